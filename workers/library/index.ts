@@ -12,7 +12,7 @@ export type {
 } from '../protocols/algorithms/own/interface.ts';
 export type * from './types.ts';
 
-/** One run, to rest or to `until`. A mistake in the algorithm rejects with one sentence. */
+/** Runs a protocol until it is at rest, or to `until`. A mistake in the algorithm rejects with one sentence. */
 export async function simulate<State>(
   protocol: types.Runnable<State>,
   options: types.Options = {},
@@ -28,7 +28,7 @@ export async function start<State>(
   return (await import('./simulate.ts')).start(protocol, options);
 }
 
-/** Many seeds with random faults; 100 unless `seeds` says otherwise. */
+/** Searches for violations with random faults; 100 seeds unless `seeds` says otherwise. */
 export async function hunt<State>(
   protocol: types.Runnable<State>,
   options: types.HuntOptions = {},
@@ -36,7 +36,7 @@ export async function hunt<State>(
   return (await import('./hunt.ts')).hunt(protocol, options);
 }
 
-/** Every order of messages and timers. */
+/** Searches for violations in every order of messages and timers. */
 export async function explore<State>(
   protocol: types.Runnable<State>,
   options: types.ExploreOptions = {},

@@ -13,7 +13,7 @@ import { STORE } from '../protocols/shared/layers/served-store.ts';
 import type { Options, Runnable, Seeds, Warning } from './types.ts';
 
 const catalog = createCatalog(familyLoaders);
-/** What may lie below any protocol. */
+/** The routing protocol that may run below any other. */
 const ROUTING = 'dijkstra';
 
 export type Prepared = {

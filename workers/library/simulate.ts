@@ -47,7 +47,8 @@ class SteppedRun<State> implements Simulation<State> {
 
   #stepBy(until: Nanoseconds): TapeEvent | null {
     const kernel = this.#kernel;
-    // A step that finds nothing due would judge the time until the next event, in which a fault may yet be injected.
+    // The kernel is stepped only if an event is due: otherwise it would check the time up to the next event, in which a
+    // fault may yet be injected.
     const event = kernel.nextTime !== null && kernel.nextTime <= until ? kernel.step() : null;
     if (kernel.halt) throw new InputError(kernel.halt.key, kernel.halt.args);
     if (event) this.#digest.add(event);
@@ -66,7 +67,7 @@ class SteppedRun<State> implements Simulation<State> {
 
   runUntil(isReached: (states: RunResult<State>['states']) => unknown): boolean {
     const until = this.now + this.#prepared.scenario.horizon;
-    // The nodes start one after the other, and a condition speaks of all of them.
+    // The nodes start one after the other, and a condition needs the states of all.
     if (this.#kernel.world.event === 0) this.runFor('0s');
     while (!isReached(this.states)) if (!this.#stepBy(until)) return false;
     return true;

@@ -140,7 +140,7 @@ export type ExploreResult = {
   readonly states: number;
   readonly transitions: number;
   readonly depth: number;
-  /** If not, `gaps` and `warnings` say why. */
+  /** Whether every order was explored. If not, `gaps` and `warnings` say why. */
   readonly complete: boolean;
   readonly gaps: readonly ('limit' | 'random' | 'clock')[];
   readonly sometimes: { readonly [name: string]: number | null };

@@ -1,4 +1,4 @@
-/** What the service loads with the first question about a whole tape. */
+/** The analyses of a whole tape, which the service loads on first use. */
 export { CausesReader } from '../analysis/causes/reader.ts';
 export { trialsOf } from '../analysis/causes/trials.ts';
 export { detoursOf } from '../analysis/detours.ts';

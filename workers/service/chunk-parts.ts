@@ -1,7 +1,7 @@
 /** Splits a chunk into several messages: the page is blocked while it deserializes one. */
 import type { EventChunk, ChunkPart } from './contract.ts';
 
-/** Values in one part: read in a few milliseconds. */
+/** The most values in one part, so that the page reads it in a few milliseconds. */
 const PART_VALUES = 40_000;
 
 const empty: ChunkPart = { nodes: [], links: [], flights: [], events: [], panels: [] };
@@ -17,7 +17,7 @@ export function splitChunk({ opening: { nodes, links, flights }, events, panels 
   ];
 }
 
-/** What is left of a chunk without what its parts hold. */
+/** A chunk without the lists that travel in its parts. */
 export function withoutLists(chunk: EventChunk): EventChunk {
   return { ...chunk, opening: { ...chunk.opening, nodes: [], links: [], flights: [] }, events: [], panels: [] };
 }
@@ -38,7 +38,7 @@ function portions<Item>(items: readonly Item[]): Item[][] {
   return found;
 }
 
-/** How many values something consists of. What is met again in one message is sent once, and named from then on. */
+/** Counts the values in an object. An object that occurs again counts once, because a message holds it only once. */
 function valuesIn(value: unknown, met: Set<object>): number {
   if (typeof value !== 'object' || value === null || met.has(value)) return 1;
   met.add(value);

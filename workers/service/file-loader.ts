@@ -22,7 +22,7 @@ import type { CaptureOptions, FileSummary, OpenFileRequest, Progress, Recording 
 import { Urgency, type Jobs } from './jobs.ts';
 import type { Tasks } from './tasks.ts';
 
-/** Browsers have it in workers, and Node has none. */
+/** `FileReaderSync` exists in a browser's workers, but not in Node. */
 declare const FileReaderSync: undefined | (new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer });
 
 function readRange(blob: Blob, start: number, end: number): Uint8Array {
@@ -33,7 +33,7 @@ function readRange(blob: Blob, start: number, end: number): Uint8Array {
   }
 }
 
-/** Only workers can wait for a part of a `Blob`. */
+/** A file's bytes. Only workers can read part of a `Blob` synchronously. */
 async function bytesOf(file: Uint8Array | PickedFile): Promise<FileBytes> {
   if (file instanceof Uint8Array) return file;
   const blob = file.blob as Blob;
@@ -67,7 +67,7 @@ export class FileLoader {
     return opened.kind === 'graph' ? scenarioOf(opened.graph, request, await catalog.registry()) : opened.scenario;
   }
 
-  /** For a scenario that comes back from the page, or from its storage. */
+  /** Reads the attachment of a scenario that comes back from the page, or from its storage. */
   attach(scenario: Scenario): Promise<Scenario> {
     return withAttachment(scenario, this.#readAttachment);
   }

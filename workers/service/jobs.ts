@@ -82,7 +82,7 @@ export class Jobs {
     }
   }
 
-  /** Gives every job a step. Work that was stopped can end then, although newer work would keep it waiting for hours. */
+  /** Advances every job by one step, so that stopped work can end even though newer work has priority. */
   advanceAll(): void {
     for (const job of this.#jobs) if (job.step()) this.#jobs = this.#jobs.filter((candidate) => candidate !== job);
   }
@@ -114,7 +114,7 @@ export class Jobs {
 const PAUSE_MAX = 4;
 
 /**
- * Lets messages in. Unlike a timer, a message channel is not slowed down when it is used often. But WebKit passes a
+ * Yields, so that messages can arrive. Unlike a timer, a message channel is not throttled. But WebKit passes a
  * channel's messages through the page's thread, which may be busy drawing, so a timer ends the pause at the latest.
  */
 function pause(): Promise<void> {

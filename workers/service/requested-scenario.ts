@@ -32,7 +32,7 @@ export async function requestedScenario(request: OpenRequest, catalog: Catalog):
   return { scenario: applySettings(placed, { ...request, set }, registry), registry };
 }
 
-/** A trace is given as text. Its reader, with that of tables, is too large to come with the first picture. */
+/** Parses the traces among the settings. The parser is loaded lazily, because it is too large for the first picture. */
 async function withTracesRead({ parameters }: Scenario, set: JsonObject): Promise<JsonObject> {
   const read = { ...set };
   for (const { name, type } of parameters) {

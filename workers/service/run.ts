@@ -23,7 +23,7 @@ export class Run {
   readonly id: RunId;
   readonly scenario: Scenario;
   readonly #branches: Branch[];
-  /** What it was opened from, where that was a recording. */
+  /** The recording from which the run was opened, if any. */
   readonly #recorded: Recorded | null;
   readonly #keyframeBudget: number;
   readonly #keyframes: KeyframeStore;
@@ -125,9 +125,9 @@ export class Run {
 
   /**
    * Makes a branch, and computes it as far as the first event that may differ.
-   * @param registry the protocols of the new branch, where the edit brings others than the parent's
-   * @param again what an edit with `rerun` leads to
-   * @throws InputError where a message is changed into none of its protocol
+   * @param registry the protocols of the new branch, if the edit brings others than the parent's
+   * @param again the rebuilt scenario and its interventions, for an edit with `rerun`
+   * @throws InputError if an edited message is not valid in its protocol
    */
   *fork(
     parent: Branch,
@@ -160,7 +160,10 @@ export class Run {
     return info;
   }
 
-  /** The same interventions on a changed scenario: no part of the tape is shared. @throws InputError */
+  /**
+   * Makes a branch with the same interventions on a changed scenario, which shares no part of the tape.
+   * @throws InputError
+   */
   #draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>, registry: Registry, again?: Rerun): BranchInfo {
     const { setup } = parent.tape;
     const scenario = again?.scenario ?? drawn(setup.scenario, edit.do, registry);
@@ -172,7 +175,7 @@ export class Run {
     const tape = Tape.start({ ...setup, scenario, seed, interventions, registry }, this.#keyframes);
     const last = again?.interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0) ?? 0;
     const wanted = Math.max(isNew ? 0 : parent.wanted, scenario.horizon, last + scenario.horizon / 2);
-    // Each edit is a new run, and nobody waits for the end of the one before.
+    // An edit starts a new run, so the previous one is not computed any further.
     if (isNew) parent.wanted = Math.min(parent.wanted, parent.tape.head.world.time);
     const from = parent.info.branch;
     const facts = this.#factsOf(tape.setup);
@@ -190,7 +193,7 @@ export class Run {
     return info;
   }
 
-  /** The id that an intervention wants, or a new one where that is taken or none is wanted. */
+  /** An intervention's requested id, or a new one if that is missing or taken. */
   #idFor(parent: Branch, wanted: string | undefined): string {
     const isTaken = (id: string): boolean => parent.info.interventions.some((intervention) => intervention.id === id);
     if (wanted !== undefined && !isTaken(wanted)) return wanted;
@@ -200,9 +203,7 @@ export class Run {
     return id;
   }
 
-  /**
-   * What has become of the violations of the recording from which the run was opened. Computes its branch to the end.
-   */
+  /** Reports whether the recording's violations still happen. Computes the recorded branch to its end. */
   *violationFindings(isSameTape: boolean): Steps<Finding[]> {
     const branch = this.#recorded && this.branch(this.#recorded.branch);
     if (!branch) return [];
@@ -240,7 +241,7 @@ function recordedOf(
   return { ...recorded, changed: changedProtocols(behaviours, registry) };
 }
 
-/** The worker does not run ahead for ever: what lies further is computed when someone goes there. */
+/** The most events that the worker computes ahead; later events are computed when the user seeks them. */
 const EVENTS_AHEAD_MAX = 5_000_000;
 
 function addressOf(interventions: readonly AddressedIntervention[], id: string): Address {

@@ -10,7 +10,7 @@ import type { Track } from './tasks.ts';
 
 export class Runs {
   readonly #jobs: Jobs;
-  /** Bytes of keyframes that they keep together. */
+  /** The bytes of keyframes that all open runs may keep together. */
   readonly #keyframeBudget: number;
   readonly #runs = new Map<RunId, Run>();
   /** Branches being computed ahead. */
@@ -30,7 +30,7 @@ export class Runs {
     return run.info;
   }
 
-  /** The same run with its branches, which get the numbers that they had. */
+  /** Opens a recording with its branches, which get the numbers that they had. */
   async reopen(recording: Recording, registry: Registry, track: Track): Promise<RunInfo> {
     const { scenario, seed, branches } = recording;
     const run = this.#open({ ...scenario, seed }, registry, this.#keyframeBudget, recording);
@@ -48,7 +48,7 @@ export class Runs {
     return run;
   }
 
-  /** Runs that are open side by side keep together what one of them may keep alone. */
+  /** Divides the keyframe budget among the open runs. */
   #shareBudget(): void {
     for (const run of this.#runs.values()) run.shareBudget(this.#runs.size);
   }
@@ -65,7 +65,10 @@ export class Runs {
     return this.#runs.get(run)?.branch(branch)?.tape;
   }
 
-  /** Whatever is more urgent goes first: until that is done, the branch counts as being computed. */
+  /**
+   * Computes a branch ahead at low priority. The branch counts as being computed even while more urgent work goes
+   * first.
+   */
   computeAhead(run: Run, id: BranchId): void {
     const branch = run.branch(id)!;
     if (this.#ahead.has(branch)) return;

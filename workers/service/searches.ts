@@ -13,7 +13,10 @@ import { writeLink } from '../io/recordings/share.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import { requestedScenario, type LoadedScenario } from './requested-scenario.ts';
 
-/** Less than on the command line: the page has one thread, and runs own code in the sandbox. */
+/**
+ * The effort of a hunt. It is less than on the command line, because the page has one thread and runs own code in the
+ * sandbox.
+ */
 const EFFORT = 3;
 
 /** Methods throw an InputError where the request is wrong. */
@@ -41,7 +44,8 @@ export class Searches {
       this.#exploring = { scenario, registry, explorer: new Explorer(scenario, registry, allowance), found: null };
     }
     if (!this.#exploring) throw new Error('nothing is being explored');
-    // The page asks for pieces whose size depends on the machine's speed; what it shows at a violation must not.
+    // Exploring stops at the first violation, so that the result does not depend on the machine's speed as the batch
+    // size does.
     const found = this.#exploring.explorer.explore({ states, depth: Infinity, violations: 1 });
     this.#exploring.found = found;
     return {
@@ -52,7 +56,7 @@ export class Searches {
       gaps: found.gaps,
       sometimes: found.sometimes,
       always: found.always,
-      // Without a final state, these were never judged.
+      // The `eventually` checks were never judged if no final state was reached.
       eventually: found.ends > 0 ? found.eventually : [],
       first: found.first,
       violations: found.violations.map(({ invariant, depth, args }) => ({ invariant, depth, args })),

@@ -8,17 +8,17 @@ import { watchers } from '../io/code/watchdog.ts';
 import type { RunningCode } from '../core/model/fault.ts';
 
 /**
- * A page has less to spare than a terminal: its engine lets garbage grow to four times what is kept. Much less than
- * this costs more memory, not less: of the largest network one keyframe is three quarters of it, and without some
- * between, replays are long.
+ * The page's budget for keyframes is below the command line's, because a browser lets garbage grow to four times the
+ * live data. A much smaller budget would cost more memory: one keyframe of the largest network takes three quarters of
+ * this one, and with too few keyframes replays are long.
  */
 const KEYFRAME_BUDGET = 104 * 1024 * 1024;
 
-// No code runs unless the page, which says so in its handshake, has been asked.
+// No code may run until the page's handshake has supplied a way to ask for consent.
 const catalog = { ...withShortForm(createCatalog(familyLoaders)), mayRun: async () => false };
 expose(createSimulator(catalog, KEYFRAME_BUDGET));
 
-/** A browser may end a worker without a word to its page. */
+/** Holds a Web Lock, by which the page notices if the browser ends the worker silently. */
 function holdLock(): void {
   // Only pages from HTTPS or this machine have locks.
   if (!('locks' in navigator)) return;
@@ -27,7 +27,7 @@ function holdLock(): void {
     postMessage(alive);
     return new Promise(() => {});
   });
-  // Refused, as in a sandbox: the page hears of errors only.
+  // If the lock is refused, as in a sandboxed frame, the page notices only errors.
   held.catch(() => {});
 }
 

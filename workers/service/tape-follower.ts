@@ -1,10 +1,7 @@
 import type { Tape } from '../core/tape/tape.ts';
 import type { Setup } from '../core/kernel/world.ts';
 
-/**
- * Reads along the tape that somebody looks at. Questions are answered in turn, because they share the place up to which
- * it has been read.
- */
+/** Reads the tape on screen incrementally. Questions are answered in turn, because they share the reading position. */
 export class Follower<Reader> {
   readonly #readerOf: (setup: Setup) => Promise<Reader>;
   #following: { readonly tape: Tape; readonly reader: Promise<Reader>; last: Promise<unknown> } | null = null;

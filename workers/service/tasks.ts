@@ -1,4 +1,4 @@
-/** How far the work has come that a person waits for, and how it is stopped. */
+/** Tracks the progress of the tasks that a user waits for, and stops them. */
 import type { Progress, Task } from './contract.ts';
 import type { Steps, Tape } from '../core/tape/tape.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
@@ -6,12 +6,12 @@ import type { Nanoseconds } from '../core/model/time.ts';
 /** Does work, and reports its progress. @returns null if it was stopped */
 export type Track = <Result>(work: Steps<Result>, progress: () => Progress) => Steps<Result | null>;
 
-/** For work that nobody watches. */
+/** Runs work without reporting its progress. */
 export const untracked: Track = (work) => work;
 
 export class Tasks {
   readonly #progress = new Map<Task, Progress>();
-  /** How often each was stopped: work ends when the count is no longer the one with which it began. */
+  /** How often each task was stopped: work ends when the count differs from the one at its start. */
   readonly #stops = new Map<Task, number>();
 
   /** Null while no such work is being done. */
@@ -23,13 +23,13 @@ export class Tasks {
     this.#stops.set(task, (this.#stops.get(task) ?? 0) + 1);
   }
 
-  /** For all pieces of one request: the next `stop` ends them, also those that have not begun yet. */
+  /** A tracker for all pieces of one request: the next `stop` ends them, including those that have not begun. */
   stoppable(task: Task): Track {
     const stops = this.#stops.get(task);
     return (work, progress) => this.#track(task, work, progress, () => this.#stops.get(task) !== stops);
   }
 
-  /** For work that ends only with its job. */
+  /** Reports the progress of work that `stop` cannot end. */
   reported<Result>(task: Task, work: Steps<Result>, progress: () => Progress): Steps<Result | null> {
     return this.#track(task, work, progress, () => false);
   }
@@ -58,7 +58,7 @@ export function progressOf(done: number, events: number): Progress {
   return { event: Math.max(0, done - 1), fraction: Math.min(1, done / Math.max(1, events)) };
 }
 
-/** Of a tape that is computed as far as a time. */
+/** The progress of computing a tape up to a time. */
 export function progressUntil(tape: Tape, time: Nanoseconds): Progress {
   return { event: Math.max(0, tape.events - 1), fraction: Math.min(1, tape.time / Math.max(1, time)) };
 }

@@ -11,7 +11,7 @@ import { Clock } from '../../panels/timeline/Clock.tsx';
 import { GoTo } from '../../panels/timeline/GoTo.tsx';
 import { Rail } from '../../panels/timeline/Rail.tsx';
 import { Keys } from '../../panels/timeline/Transport.tsx';
-import { keepRun } from '../../run/persistence/kept-run.ts';
+import { startAutosave } from '../../run/persistence/kept-run.ts';
 import { isPlayingLesson } from '../../run/state/lesson.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -50,7 +50,7 @@ export function EmbedScreen({ session, pair, stages }: ScreenProps): ReactNode {
   const warnings = useStore(session.store, (state) => state.info.warnings);
   const writes = useStore(session.store, (state) => isPlayingLesson(state) && hasCode(state));
   // A learner's answers outlive the visit. A figure opens as its author left it.
-  useEffect(() => (isLesson ? keepRun(first, pair) : undefined), [isLesson, first, pair]);
+  useEffect(() => (isLesson ? startAutosave(first, pair) : undefined), [isLesson, first, pair]);
   useEffect(() => writePlayheadAttributes(main.current!, session), [session]);
   useEffect(() => leaveScrollingToHost(main.current!), []);
   useEffect(() => connectHost(first), [first]);

@@ -209,14 +209,14 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
     Inspector,
     LiveMetrics,
     keepFocus,
-    keepRun,
+    startAutosave,
     showDetailsOnDemand,
     writePlayheadAttributes,
     StageTable,
     Transport,
   } = deferredUi;
   // Before the keys that were pressed early are pressed again.
-  useLayoutEffect(() => keepRun(first, pair), [keepRun, first, pair]);
+  useLayoutEffect(() => startAutosave(first, pair), [startAutosave, first, pair]);
   useEffect(
     () => (main.current ? writePlayheadAttributes(main.current, session) : undefined),
     [writePlayheadAttributes, session],

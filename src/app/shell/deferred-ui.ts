@@ -9,7 +9,7 @@ export { StageChips } from './StageChips.tsx';
 export { StageKey } from '../../stage/StageKey.tsx';
 export { StageRoute } from '../../stage/overlays/route/StageRoute.tsx';
 export { StageTools } from '../../stage/StageTools.tsx';
-export { keepRun } from '../../run/persistence/kept-run.ts';
+export { startAutosave } from '../../run/persistence/kept-run.ts';
 export { Transport } from '../../panels/timeline/Transport.tsx';
 export { Bar } from './Bar.tsx';
 export { showDetailsOnDemand } from './calm.ts';

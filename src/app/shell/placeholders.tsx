@@ -19,7 +19,7 @@ export const placeholders: typeof DeferredUi = {
   LiveMetrics: () => <div className="livemetrics" />,
   followFaults: () => () => {},
   keepFocus: () => () => {},
-  keepRun: () => () => {},
+  startAutosave: () => () => {},
   mountInput: () => () => {},
   showDetailsOnDemand: () => () => {},
   writePlayheadAttributes: () => () => {},

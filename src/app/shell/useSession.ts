@@ -58,7 +58,7 @@ export function useSession(
       if (!left && !(source.kind === 'recording' && source.isResumed)) await applyStartOptions(session, start);
       const keeping =
         source.kind === 'file' ? await importWithRetry(() => import('../../run/persistence/kept-run.ts')) : null;
-      if (!left) await keeping?.keepOpened(session, pair);
+      if (!left) await keeping?.saveOpenedFile(session, pair);
       if (stopped.current && !left) await session.cancelSeek();
       if (left) pair?.end(session);
       else setOpened({ kind: 'open', session, pair });

@@ -14,23 +14,26 @@ import { newLink, newNode } from './new-elements.ts';
 import type { IdsUnder } from '../../base/i18n/keys.ts';
 
 export type OfferedAction = {
-  /** Its name is the text `act.ID`. */
+  /** The action's label is the text `act.ID`. */
   readonly id: IdsUnder<'act.'>;
   readonly icon: IconName;
-  /** The key that does it, as it is written: `⇧D` is D with Shift. */
+  /** The keyboard shortcut as it is displayed: `⇧D` is Shift and D. */
   readonly shortcut?: string;
   readonly intervention: Intervention;
-  /** The links that it cuts, which can be shown beforehand. */
+  /** The links that the action cuts, for a preview. */
   readonly cuts?: readonly LinkId[];
 };
 
-/** @param frame the network around it, where that is known: a copy of a node has its links */
+/**
+ * The actions that a node offers.
+ * @param frame the network around the node, if known, because a copy of a node gets its links
+ */
 export function actionsOnNode(
   { spec, up, paused, clock, processes }: NodeAt,
   frame: Frame | null = null,
 ): readonly OfferedAction[] {
   const { id: node } = spec;
-  // Where there is a log or a promise to lose, some crashes take more than memory.
+  // A node with a log or a promise on its disk also offers the crashes that lose more than memory.
   const hasDisk = up && processes.some(({ process, view }) => view.strip || appearanceOf(process)?.remembers);
   const pause: OfferedAction = paused
     ? { id: 'resume-node', icon: 'play', shortcut: '⇧K', intervention: { kind: 'resume', node } }
@@ -72,7 +75,7 @@ function copyOf({ id, label }: NodeSpec, { nodes, links }: Frame): Intervention 
   return { kind: 'redraw', changes: [{ kind: 'add-node', node }, ...joined] };
 }
 
-/** `Lab2` after `Lab`. */
+/** An unused label like the given one: `Lab2` for `Lab`. */
 function freshLabel(label: string, taken: ReadonlySet<string>): string {
   const stem = label.replace(/\d+$/, '');
   let number = 2;
@@ -80,7 +83,10 @@ function freshLabel(label: string, taken: ReadonlySet<string>): string {
   return `${stem}${number}`;
 }
 
-/** @param at where it is cut, and which end can send no longer where only one way is */
+/**
+ * The actions that a link offers.
+ * @param at the position of a cut, and the end that a one-way cut silences
+ */
 export function actionsOnLink(
   { spec: { id: link, ends }, state }: LinkAt,
   { position, from = ends[0] }: Pick<Cut, 'position' | 'from'> = {},
@@ -103,7 +109,7 @@ export function actionsOnPacket({
   packet,
   flight,
 }: Pick<PacketInFlight, 'packet' | 'flight'>): readonly OfferedAction[] {
-  // As long as its link takes, so that it shows at every speed.
+  // The action delays a packet by its link's latency, so that the delay shows at every speed.
   const by = Math.max(1000, flight.arrive - flight.transmitEnd);
   return [
     { id: 'drop', icon: 'close', shortcut: '⌫', intervention: { kind: 'drop', packet } },
@@ -115,7 +121,7 @@ export function actionsOnPacket({
   ];
 }
 
-/** What can be done to what is selected; nothing to what is not there any more. */
+/** The actions that the selection offers; none if the selected element no longer exists. */
 export function actionsOn(target: Selection | null, frame: Frame | null): readonly OfferedAction[] {
   if (!target || !frame) return [];
   const { kind, id } = target;
@@ -124,7 +130,7 @@ export function actionsOn(target: Selection | null, frame: Frame | null): readon
   return frame.nodes.filter(({ spec }) => spec.id === id).flatMap((node) => actionsOnNode(node, frame));
 }
 
-/** The act that a key does. */
+/** The action whose shortcut is this key. */
 export function actionByKey(
   actions: readonly OfferedAction[],
   { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,

@@ -11,13 +11,13 @@ import type { NetworkChange } from '../../../workers/core/model/intervention.ts'
 import { newLink, newNode } from './new-elements.ts';
 import type { Frame } from '../state/types.ts';
 
-/** Nodes by their names, links by the names of their ends, with what each way costs. */
+/** An edge list: nodes by name, and links by the names of their ends, with the cost of each direction. */
 export type EdgeList = {
   readonly nodes: readonly string[];
   readonly links: readonly { readonly ends: readonly [string, string]; readonly costs: readonly [number, number] }[];
 };
 
-/** The network as it stands in a picture. What is cut is not gone. */
+/** The topology of a frame, including its cut links. */
 export function networkOf({ nodes, links }: Pick<Frame, 'nodes' | 'links'>): Topology {
   return {
     nodes: nodes.map(({ spec }) => spec),
@@ -95,7 +95,7 @@ export function applyEdgeList({ nodes, links }: Topology, plan: EdgeList): Topol
   };
 }
 
-/** The one node that has another name now, where that is all that became of the nodes. */
+/** The renamed node, if the edge list differs from the network's nodes by exactly one name. */
 export function renamedIn(
   { nodes }: Topology,
   plan: EdgeList,

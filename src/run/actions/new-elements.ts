@@ -14,7 +14,7 @@ export function newNode(isTaken: (id: NodeId) => boolean): NodeSpec {
   return { id: `n${number}`, label: `n${number}` };
 }
 
-/** A link of the default kind unless told otherwise, with a name of its own beside others between the same nodes. */
+/** A new link, of the default kind unless one is given. Its id differs from those of parallel links. */
 export function newLink(
   isTaken: (id: LinkId) => boolean,
   from: NodeId,

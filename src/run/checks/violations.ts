@@ -22,7 +22,7 @@ export function invariantText(name: string, text: Translate): string {
   return text(key, args);
 }
 
-/** What has happened where a check has failed: a rule's own name would say the opposite. */
+/** A violation's headline. The invariant's own name would state the opposite of what happened. */
 export function violationText(name: string, text: Translate): string {
   const key = `invariant.${name}.violated`;
   return hasText(key) ? text(key) : text('invariant.violated', { name: invariantText(name, text) });

@@ -1,15 +1,18 @@
-/** Ids of runs whose scenario is made on the page: each has an address of its own, and is kept under it. */
+/** The ids of runs whose scenario is made on the page. Each such run has its own URL, under which it is stored. */
 
 const ALGORITHM = /^my-algorithm-(?:([a-z0-9-]+)-)?[a-z0-9]+$/;
 const NODE = /^my-node-(\d[a-z]?)-[a-z0-9]+$/;
 const SERVED = /^served-[a-f0-9]+$/;
 
-/** An address that no algorithm had before. @param example what the code is at first */
+/**
+ * A fresh id for a new algorithm.
+ * @param example the example from which its code starts
+ */
 export function newAlgorithm(example?: string): string {
   return ['my-algorithm', ...(example === undefined ? [] : [example]), Date.now().toString(36)].join('-');
 }
 
-/** An address that no node had before. The first challenge in which nodes talk and fail is the usual beginning. */
+/** A fresh id for a new Maelstrom node. The default challenge is the first with both gossip and faults. */
 export function newNode(challenge = '3c'): string {
   return `my-node-${challenge}-${Date.now().toString(36)}`;
 }

@@ -3,10 +3,10 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
 const STORAGE_KEY = 'netsplit.agreed';
-/** Every saved draft is one. For a source that has been forgotten, the user is asked again. */
+/** The most sources that are remembered; every saved draft counts. For a forgotten source, the user is asked again. */
 const REMEMBERED_MAX = 5_000;
 
-/** For a browser that refuses storage. */
+/** A fallback in memory, for a browser that refuses storage. */
 const agreedOnPage = new Set<string>();
 
 const digestOf = (code: string): string => bytesToHex(sha256(utf8ToBytes(code)));
@@ -26,7 +26,7 @@ export function agreeTo(code: string): void {
   try {
     localStorage.setItem(STORAGE_KEY, digests.join(' '));
   } catch {
-    // That storage is refused is told when the run is to be kept.
+    // Refused storage is reported when the run is autosaved.
   }
 }
 

@@ -16,7 +16,10 @@ export function hasExample(name: string): boolean {
   return Object.hasOwn(files, pathOf(name));
 }
 
-/** @param name of a file among the examples; without one, the ping-pong with which everybody begins */
+/**
+ * The source of an example.
+ * @param name a file among the examples; default: the ping-pong starter
+ */
 export async function exampleCode(name: string | undefined): Promise<string> {
   if (name === EMPTY) return emptyCode;
   if (name === undefined || !hasExample(name)) return starterCode;

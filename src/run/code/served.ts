@@ -3,9 +3,9 @@ import type { Served } from '../../../workers/service/contract.ts';
 import { agreeTo } from './consent.ts';
 
 /**
- * Follows the file of `netsplit serve FILE`. Whoever names a file there has agreed to its code.
+ * Follows the file of `netsplit serve FILE`. Naming a file there counts as consent to its code.
  * @param missing called when no server has the file, or the server has stopped
- * @returns stops following
+ * @returns a function that stops following
  */
 export function followServed(id: string, take: (served: Served) => void, missing: () => void): () => void {
   const events = new EventSource(id);

@@ -14,17 +14,17 @@ type Slot = 'current' | 'ahead';
 export type ChunkCacheOptions = {
   readonly run: RunId;
   readonly ask: Simulator['chunk'];
-  /** Events a chunk. All chunks begin at multiples of it, so that a playhead needs one chunk only. */
+  /** The events in a chunk. All chunks begin at multiples of it, so that a playhead needs one chunk only. */
   readonly length: number;
-  /** Chunks that are kept; the ones that were looked at longest ago go first. */
+  /** The number of chunks to keep; the least recently used is evicted first. */
   readonly keep: number;
-  /** A chunk has come, or it is known that there is none. */
+  /** Called when a chunk has arrived, or is known not to exist. */
   readonly changed: () => void;
 };
 
 export class ChunkCache {
   private readonly options: ChunkCacheOptions;
-  /** By branch and number; in the order in which they were looked at. */
+  /** The loaded chunks by branch and number, least recently used first. */
   private readonly loaded = new Map<string, EventChunk>();
   private readonly asked: { [slot in Slot]: ChunkRequest | null } = { current: null, ahead: null };
   /** For each branch, the first event that is known not to exist. */
@@ -39,13 +39,13 @@ export class ChunkCache {
     this.run = options.run;
   }
 
-  /** Begins anew with a run that was opened again. */
+  /** Empties the cache for a run that was reopened. */
   reopen(run: RunId): void {
     this.run = run;
     this.forget();
   }
 
-  /** Keeps nothing of what was loaded, nor of what is on its way. */
+  /** Drops all loaded chunks and pending requests. */
   forget(): void {
     this.loaded.clear();
     this.ends.clear();
@@ -53,10 +53,7 @@ export class ChunkCache {
     this.asked.ahead = null;
   }
 
-  /**
-   * Waits no longer for the chunk under the playhead: the worker's answer, null, does not mean that the tape ends
-   * there.
-   */
+  /** Stops waiting for the chunk under the playhead, so that the worker's null is not taken for the end of the tape. */
   giveUp(): void {
     this.asked.current = null;
     for (const { resolve } of this.waiting.splice(0)) resolve();
@@ -72,7 +69,7 @@ export class ChunkCache {
     }
   }
 
-  /** The node whose panels come along. What is loaded stays until it has come again with them. */
+  /** Sets the node whose panels the chunks include. Loaded chunks stay until they have been fetched again. */
   setWatch(node: NodeId | null): void {
     this.watch = node;
   }
@@ -99,9 +96,7 @@ export class ChunkCache {
     return chunk && (eventAt(chunk, event + 1)?.time ?? chunk.nextTime);
   }
 
-  /**
-   * The next wanted event from `from` on (not that one itself), or else the first that is not there to be looked at.
-   */
+  /** The next wanted event after `from`, or else the first event that is not loaded. */
   find(
     branch: BranchId,
     isWanted: (event: TapeEvent, chunk: EventChunk) => boolean,
@@ -125,8 +120,8 @@ export class ChunkCache {
   }
 
   /**
-   * Makes sure that the chunk under a playhead at `event` comes, and the one after it in the direction of travel.
-   * @returns whether the first of them is there as it should be.
+   * Requests the chunk under a playhead at `event`, and the next one in the direction of travel.
+   * @returns whether the first is loaded and up to date
    */
   want(branch: BranchId, event: number, direction: 1 | -1): boolean {
     const number = this.number(event);
@@ -142,8 +137,8 @@ export class ChunkCache {
   }
 
   /**
-   * Makes sure that the chunk of the event after a playhead comes. The playhead's own chunk goes first: asked for in
-   * every frame, the two would call each other off for ever.
+   * Requests the chunk of the event after a playhead. The playhead's own chunk goes first, or the two requests would
+   * cancel each other in every frame.
    */
   wantNext(branch: BranchId, event: number): void {
     this.want(branch, this.fresh(branch, this.number(event)) ? event + 1 : event, 1);
@@ -179,7 +174,7 @@ export class ChunkCache {
   }
 
   private request(slot: Slot, branch: BranchId, number: number): void {
-    // What is on its way in the other slot need not be asked for again.
+    // A chunk that either slot has already requested is not requested again.
     if (this.isAsked('current', branch, number) || this.isAsked('ahead', branch, number)) return;
     const { length, ask } = this.options;
     const request: ChunkRequest = { run: this.run, branch, first: number * length, length, watch: this.watch };
@@ -194,7 +189,7 @@ export class ChunkCache {
   }
 
   private receive(slot: Slot, request: ChunkRequest, chunk: EventChunk | null): void {
-    // A newer request took its place: whatever this is, nobody waits for it any more.
+    // A newer request has replaced this one, so its answer is ignored.
     if (this.asked[slot] !== request) return;
     this.asked[slot] = null;
     if (chunk) {

@@ -1,7 +1,4 @@
-/**
- * What is cut, and what links still hold together: one answer for islands, cracks, lifelines and the order in which
- * nodes are read.
- */
+/** Cut links and connected components: the one source for islands, cracks, lifelines and the reading order of nodes. */
 import type { LinkState } from '../../../workers/core/model/event.ts';
 import type { Cut, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { LinkId, LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
@@ -20,7 +17,7 @@ export function joins({ cut }: Pick<LinkState, 'cut'>): boolean {
   return cut[0] === null || cut[1] === null;
 }
 
-/** Numbers the parts of a network that links hold together, in the order in which their first nodes come. */
+/** Numbers the connected components of a network, in the order of their first nodes. */
 export function connectedComponents(nodes: readonly NodeId[], links: Iterable<Ends>): readonly number[] {
   const indexOf = new Map(nodes.map((node, index) => [node, index]));
   const root = nodes.map((_, index) => index);
@@ -43,7 +40,7 @@ export function connectedComponents(nodes: readonly NodeId[], links: Iterable<En
   });
 }
 
-/** Follows what is done to links, each direction by itself. */
+/** Tracks which directions of which links are cut. */
 export class CutLinks {
   private readonly ends: ReadonlyMap<LinkId, LinkSpec['ends']>;
   private readonly cut = new Set<string>();

@@ -1,4 +1,4 @@
-/** Packets on their way through one chunk: from which event to which each of them flies, and where it is meanwhile. */
+/** The packets in flight during one chunk: the events between which each one flies, and its position. */
 import type { PacketInFlight, EventChunk } from '../../../workers/service/contract.ts';
 import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { DropReason, Flight, PacketId } from '../../../workers/core/model/packet.ts';
@@ -6,7 +6,10 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { TornPacket } from '../state/types.ts';
 import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
-/** How long a lost packet stays to be seen, torn in two: virtual time, so that back is forward reversed. */
+/**
+ * How long a lost packet stays visible, torn in two. It is virtual time, so that playing backward mirrors playing
+ * forward.
+ */
 export const TORN_FOR: Nanoseconds = 40_000_000;
 
 /** Events between two stored sets of flights. Any event's set is a short walk from a stored one. */
@@ -19,7 +22,7 @@ type Loss = Omit<TornPacket, 'age'> & { readonly event: number; readonly time: N
 
 export type FlightIndex = {
   readonly first: number;
-  /** In the order of their starts. */
+  /** The spans, in the order of their starts. */
   readonly spans: readonly Span[];
   /** For each event from `first` on, the number of spans that start before it. */
   readonly startsBefore: readonly number[];
@@ -87,7 +90,7 @@ class FlightRecorder {
     this.depart({ packet, process, to, bytes, message, flight, sent: event.event }, event.event);
   }
 
-  /** A packet goes on at other instants, or a copy of one begins. */
+  /** Records a packet whose flight was rescheduled, or a duplicate of one. */
   private flight(
     { packet, process, to, bytes, message, flight }: Extract<Effect, { kind: 'flight' }>,
     event: TapeEvent,
@@ -115,7 +118,7 @@ class FlightRecorder {
 export function indexFlights(chunk: EventChunk): FlightIndex {
   const recorder = new FlightRecorder();
   const first = chunk.opening.event + 1;
-  // By age, so that the order of drawing does not change where one chunk hands over to the next.
+  // Packets are sorted by age, so that the order of drawing stays the same from one chunk to the next.
   for (const packet of [...chunk.opening.flights].sort((a, b) => a.sent - b.sent)) {
     recorder.depart(packet, chunk.opening.event);
   }
@@ -158,7 +161,7 @@ export function packetsAfter(index: FlightIndex, event: number): PacketInFlight[
   return packets;
 }
 
-/** What was lost up to `event` and less than `TORN_FOR` before `time`, oldest first. */
+/** The packets lost up to `event` and less than `TORN_FOR` before `time`, oldest first. */
 export function tornAt(index: FlightIndex, event: number, time: Nanoseconds): TornPacket[] {
   const torn: TornPacket[] = [];
   for (let at = lastIndexWhere(index.losses, (loss) => loss.event <= event); at >= 0; at--) {

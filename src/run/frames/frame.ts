@@ -12,11 +12,11 @@ type Still = Pick<Frame, 'topology' | 'nodes' | 'links' | 'flights' | 'panels' |
 type ChunkIndex = {
   readonly network: NetworkIndex;
   readonly flights: FlightIndex;
-  /** What does not move between two events, at the event that was asked for last. */
+  /** Caches the parts of a frame that change only at events, for the event requested last. */
   still: Still | null;
 };
 
-/** Made once a chunk, gone with it. */
+/** Each chunk's index, built once and collected with the chunk. */
 const indices = new WeakMap<EventChunk, ChunkIndex>();
 
 function indexOf(chunk: EventChunk): ChunkIndex {
@@ -27,15 +27,12 @@ function indexOf(chunk: EventChunk): ChunkIndex {
   return index;
 }
 
-/** Makes ready what pictures of this chunk need, so that the first of them takes no longer than the others. */
+/** Builds a chunk's index ahead of time, so that its first frame takes no longer than the others. */
 export function prepareChunk(chunk: EventChunk): void {
   indexOf(chunk);
 }
 
-/**
- * The list that was given last time where it holds the same things: whoever compares by identity has nothing to do
- * then.
- */
+/** Returns the previous list if it has the same items, so that a comparison by identity finds no change. */
 function reuse<Item>(previous: readonly Item[] | undefined, next: readonly Item[]): readonly Item[] {
   return previous !== next && previous?.length === next.length && previous.every((item, at) => item === next[at])
     ? previous

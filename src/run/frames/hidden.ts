@@ -1,4 +1,4 @@
-/** What is left of a run when some of its layers are hidden. */
+/** Filters a run's packets and steps when some protocol layers are hidden. */
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame, SessionState } from '../state/types.ts';

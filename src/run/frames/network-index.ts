@@ -1,6 +1,6 @@
 /**
- * Nodes, links and processes through one chunk: what each of them is after any event, found by a search instead of an
- * inverse.
+ * The state of nodes, links and processes after any event of a chunk. It is found by search, so stepping back undoes
+ * nothing.
  */
 import type { ProcessPanels, EventChunk } from '../../../workers/service/contract.ts';
 import { clockOf, isTrue, type Clock } from '../../../workers/core/model/clock.ts';
@@ -11,7 +11,7 @@ import type { View } from '../../../workers/core/model/presentation/view.ts';
 import type { LinkAt, NodeAt } from '../state/types.ts';
 import { lastAtMost, lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
-/** What something was after each event that changed it, oldest first. The same object as long as nothing changed. */
+/** A value's history: the events that changed it, oldest first, and the value after each. */
 type Track<Value> = { readonly events: number[]; readonly values: Value[] };
 
 /** The set of nodes and links from an event on. */
@@ -21,7 +21,7 @@ type Epoch = {
   readonly links: readonly Track<LinkAt>[];
 };
 
-/** What all of some tracks hold after an event. */
+/** Reads the values of several tracks after an event. */
 type Reading<Value> = (event: number) => readonly Value[];
 
 export type NetworkIndex = {
@@ -30,7 +30,7 @@ export type NetworkIndex = {
     readonly nodes: Reading<NodeAt>;
     readonly links: Reading<LinkAt>;
   }[];
-  /** One a process of the watched node. */
+  /** One track of panels for each process of the watched node. */
   readonly panels: readonly Track<ProcessPanels | null>[];
 };
 
@@ -63,7 +63,7 @@ function withView(node: NodeAt, process: string, view: View): NodeAt {
   return { ...node, processes };
 }
 
-/** A node says what its clock is only where that is off. */
+/** A node has a `clock` only if that clock is skewed. */
 function withClock(node: NodeAt, clock: Clock): NodeAt {
   const { clock: _before, ...rest } = node;
   return isTrue(clock) ? rest : { ...rest, clock };
@@ -139,7 +139,7 @@ class NetworkRecorder {
 
   private setUp(event: number, node: NodeId, up: boolean): void {
     const track = this.nodes.get(node);
-    // A crash takes what the processes knew; their start events show what they begin with again.
+    // A crash erases the processes' state; their start events bring the new one.
     if (track) record(track, event, { ...latest(track), up, ...(up ? {} : { processes: [] }) });
   }
 
@@ -206,7 +206,7 @@ export function indexNetwork(chunk: EventChunk): NetworkIndex {
   };
 }
 
-/** Within a chunk most of a large network stays as it is: only the rest is searched. */
+/** Most of a large network is constant within a chunk, so only the tracks that change are searched. */
 function readingOf<Value>(tracks: readonly Track<Value>[]): Reading<Value> {
   const last = tracks.map(latest);
   const changing = [...tracks.keys()].filter((at) => tracks[at]!.values.length > 1);

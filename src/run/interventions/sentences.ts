@@ -18,7 +18,7 @@ export type Sentence = { readonly key: TextKey; readonly args: NoteArgs };
 /** Actions that have texts of their own besides those of their kind. */
 type Variant = 'cut-one-way' | 'crash-lost' | 'power-failure' | 'stop-clock' | 'run-clock' | 'pause-for';
 
-/** What is done at the playhead, or to what the run begins with. */
+/** An intervention at the playhead, or an edit of the run's initial network. */
 type Action = Intervention | Drawing;
 
 /**
@@ -35,7 +35,7 @@ function kindOf<Done extends Action>(action: Done): Done['kind'] | Variant {
   return action.drift === DRIFT_MIN ? 'stop-clock' : action.drift === 0 ? 'run-clock' : action.kind;
 }
 
-/** What fills the slots of an intervention's texts. */
+/** The arguments for the slots of an intervention's texts. */
 function actionArgs(action: Action): NoteArgs {
   switch (action.kind) {
     case 'cut':
@@ -182,8 +182,8 @@ function directionText(set: Partial<LinkDirection>): string {
 type Configure = Extract<Intervention, { kind: 'configure' }>;
 
 /**
- * One thing that has a name is set, for all or for one node; or a node is put on a list, or taken off it; anything else
- * is told as in code.
+ * The text key of a change of settings: one named setting for all nodes or for one, a node added to or removed from a
+ * list, or else the generic form.
  */
 function settingKind({ node, set, of }: Configure): string {
   const [setting, ...others] = Object.entries(set);
@@ -210,7 +210,7 @@ function settingArgs({ process, set, of }: Configure): NoteArgs {
   };
 }
 
-/** The name of a setting inside a sentence: what 0 means there is said beside its field. */
+/** A setting's name for use in a sentence, without the remark on what 0 means. */
 export function withoutRemark(name: string): string {
   return name.replace(/\s*[(（][^()（）]*0(?:[:：]| 为)[^()（）]*[)）]/, '');
 }

@@ -6,7 +6,7 @@ import { promisifyRequest, type UseStore } from 'idb-keyval';
 
 const running = new Set<IDBTransaction>();
 
-/** Creating a database is a transaction too, and only its request leads to it. */
+/** The pending open requests: creating a database is a transaction too, and only its request can abort it. */
 const opening = new Set<IDBOpenDBRequest>();
 
 /** Resolves when the page is shown again. A new one for each time that the page enters the cache. */
@@ -27,7 +27,7 @@ function freeze({ persisted }: PageTransitionEvent): void {
 // Tests in Node have no page.
 globalThis.addEventListener?.('pagehide', freeze);
 
-/** @returns gives the connection, which is opened again after it has failed or the browser has closed it */
+/** @returns a function that gives the connection, and reopens it after it has failed or the browser has closed it */
 function connectionTo(database: string, store: string): () => Promise<IDBDatabase> {
   let connection: Promise<IDBDatabase> | null = null;
   const forget = (): void => void (connection = null);

@@ -1,6 +1,4 @@
-/**
- * When a run could not be stored, by its address: what is stored there from before must not pass for the latest state.
- */
+/** Records when a run could not be stored, by its URL, so that an older stored state does not pass for the latest. */
 
 const keyOf = (hash: string): string => `netsplit.failed-write ${hash}`;
 

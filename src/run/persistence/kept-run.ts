@@ -1,6 +1,6 @@
 /**
- * Runs are kept as they are worked on: that of a tab in its own storage, for a reload or after a crash, and each as one
- * of the recent runs of this machine. A record holds all that a person has made: drawings, lessons, code and drafts.
+ * Autosave. A tab stores its run in `sessionStorage`, for a reload or a crash, and in IndexedDB among the recent runs.
+ * A record holds all of a person's work: drawings, lessons, code and drafts.
  */
 import {
   assembleRecording,
@@ -40,9 +40,9 @@ const writer = randomId();
 function recordingOf(session: Session, second?: Session): Recording {
   const { info, index, branches, branch, comment: written } = session.store.getState();
   const playhead = session.player.frame() ? session.player.playhead.event : (info.recorded?.playhead ?? -1);
-  // A comment that was put away still belongs to the run.
+  // A dismissed comment still belongs to the run.
   const comment = written || info.recorded?.comment;
-  // What was drawn since stands among the branches.
+  // The first branch has the original scenario; later edits of it are stored as branches.
   const { scenario } = branches[0]?.facts ?? info;
   const { undone, ...viewState } = viewStateOf(session);
   return {
@@ -66,49 +66,49 @@ function recordedDrafts({ branches, branch, drafts }: SessionState): readonly Dr
   });
 }
 
-/** Under which id a session is kept, which record it goes on with, and when something was last done in it. */
+/** A session's storage id, the record version that it continues, and the time of its last change. */
 type Name = { id: string; readonly from: Version | null; at: number };
 
 const names = new WeakMap<OpenSession, Name>();
 
-let lastKept: { readonly name: Name; readonly run: KeptRun } | undefined;
+let lastSaved: { readonly name: Name; readonly run: KeptRun } | undefined;
 
-function keptOf({ source }: OpenSession): KeptRun | undefined {
+function restoredRecordOf({ source }: OpenSession): KeptRun | undefined {
   return source.kind === 'recording' ? source.kept : undefined;
 }
 
 function nameOf(session: OpenSession): Name {
-  const kept = keptOf(session);
+  const kept = restoredRecordOf(session);
   const from = kept ? { writer: kept.writer, ...(kept.at !== undefined && { at: kept.at }) } : null;
   const name = names.get(session) ?? { id: kept?.id ?? randomId(), from, at: kept?.at ?? Date.now() };
   names.set(session, name);
   return name;
 }
 
-/** Each change has a later time than the one before, whatever the clock says: tabs tell states apart by it. */
+/** Stamps a change with a strictly later time, whatever the clock says, because tabs order states by that time. */
 function advance(name: Name): void {
   name.at = Math.max(Date.now(), name.at + 1);
 }
 
-/** What a person would miss of a run: all but the place from which it is looked at. */
+/** The user's work in a run: everything but the playhead and the view. */
 function workIn({ scenario, branches, positions, comment, lesson, progress, beside }: Recording): Json {
   const written = [comment ?? null, lesson ?? null, progress ?? null];
   return [scenario, branches, positions ?? null, written, beside ? workIn(beside) : null];
 }
 
-/** A run that starts afresh takes over the record of the run before it, where that holds nothing else. */
+/** A restarted run reuses the record of the run before it, if that record holds no other work. */
 function reuseRecord(session: OpenSession, hash: string, recording: Recording, drafts: readonly Draft[]): void {
-  if (names.has(session) || keptOf(session) || lastKept?.run.hash !== hash) return;
-  const { name, run } = lastKept;
+  if (names.has(session) || restoredRecordOf(session) || lastSaved?.run.hash !== hash) return;
+  const { name, run } = lastSaved;
   if (JSON.stringify([workIn(run.recording), run.drafts]) !== JSON.stringify([workIn(recording), drafts])) return;
   names.set(session, name);
   advance(name);
 }
 
-/** Sessions in which something was done or brought: only these are among the recent runs. */
+/** The sessions that the user has changed or imported: only these are listed among the recent runs. */
 const touchedSessions = new WeakSet<OpenSession>();
 
-/** The state whose failed write was said last. */
+/** The timestamp of the last state whose failed write was reported. */
 let warnedAt: number | undefined;
 
 function setUnstored(session: OpenSession, unstored: boolean): void {
@@ -117,7 +117,10 @@ function setUnstored(session: OpenSession, unstored: boolean): void {
   }
 }
 
-/** A warning that was closed returns with the next change; for runs that were only viewed, it comes once a page. */
+/**
+ * Warns of a failed write. A dismissed warning returns with the next change; for runs that were only viewed, it comes
+ * once a page load.
+ */
 function warn(session: OpenSession, { viewed, at }: RecentRun): void {
   // Browsers commonly refuse storage to a frame, where a result can be saved all the same.
   if (embedding || (viewed ? warnedAt !== undefined : warnedAt === at)) return;
@@ -125,9 +128,9 @@ function warn(session: OpenSession, { viewed, at }: RecentRun): void {
   setUnstored(session, true);
 }
 
-async function keepRecent(session: OpenSession, run: RecentRun): Promise<void> {
+async function saveToRecentRuns(session: OpenSession, run: RecentRun): Promise<void> {
   const name = nameOf(session);
-  lastKept = { name, run };
+  lastSaved = { name, run };
   if (!run.viewed) askForPersistence();
   const removePending = run.viewed ? null : addPendingRun({ run: withScenarioOutlines(run), from: name.from });
   try {
@@ -144,8 +147,11 @@ async function keepRecent(session: OpenSession, run: RecentRun): Promise<void> {
   removePending?.();
 }
 
-/** @param leaving a large scenario is worth its time then: IndexedDB may have refused it */
-function keepInTab(run: KeptRun, leaving: boolean): void {
+/**
+ * Writes a run to `sessionStorage`.
+ * @param leaving the page is closing, so even a large scenario is written: IndexedDB may have refused it
+ */
+function saveToTabStorage(run: KeptRun, leaving: boolean): void {
   const forms =
     leaving && scenarioJsonLength(run.recording) < TAB_MAX
       ? [run, withScenarioOutlines(run)]
@@ -163,8 +169,8 @@ function keepInTab(run: KeptRun, leaving: boolean): void {
 }
 
 /**
- * Whether somebody has brought the run or its settings: then it is worth keeping before anything is done in it. A blank
- * sheet is not.
+ * Whether the user supplied the run or its settings, so that it is worth saving before any change. A blank sheet is
+ * not.
  */
 function isChosen({ source, store }: OpenSession): boolean {
   if (store.getState().info.scenario.topology.nodes.length === 0) return false;
@@ -202,15 +208,18 @@ function runOf(first: OpenSession, second: OpenSession | undefined, hash: string
  * Stores a file before it is shown: a reload would cut the write short, and the tab's own storage has no room for a
  * large one.
  */
-export async function keepOpened(session: OpenSession, pair: Pair | null): Promise<void> {
+export async function saveOpenedFile(session: OpenSession, pair: Pair | null): Promise<void> {
   const hash = currentHash();
-  await keepRecent(session, runOf(session, pair?.runs[1], hash));
+  await saveToRecentRuns(session, runOf(session, pair?.runs[1], hash));
   await withRecent((recent) => recent.deletePendingFile(hash)).catch(() => {});
 }
 
-/** Takes up the record from which a session was opened. @returns whether it has to be written again */
+/**
+ * Continues the record from which a session was opened.
+ * @returns whether the record has to be written again
+ */
 function resume(session: OpenSession): boolean {
-  const kept = keptOf(session);
+  const kept = restoredRecordOf(session);
   if (!kept) return false;
   const [key] = kept.scenarioKeys ?? [];
   // A scenario that was migrated is no longer the one that is stored.
@@ -224,34 +233,40 @@ function inheritedDraft({ source, store }: OpenSession, hash: string): Omit<Draf
   const code = codeOf(store.getState().info.scenario);
   const text = embedding ? null : takeReleasedDraft(hash, code !== undefined);
   if (text !== null) return { text };
-  if (source.kind !== 'scenario' || code === undefined || lastKept?.run.hash !== hash) return undefined;
-  return codeOf(lastKept.run.recording.scenario) === code ? lastKept.run.drafts?.at(-1) : undefined;
+  if (source.kind !== 'scenario' || code === undefined || lastSaved?.run.hash !== hash) return undefined;
+  return codeOf(lastSaved.run.recording.scenario) === code ? lastSaved.run.drafts?.at(-1) : undefined;
 }
 
-/** Begins to keep a session. @returns whether it differs from its record already */
+/**
+ * Registers a session for autosave.
+ * @returns whether it already differs from its record
+ */
 function begin(session: OpenSession, hash: string): boolean {
   const { store } = session;
   const name = names.get(session);
-  // The session was kept before: a run has come to stand beside it, or has gone.
+  // The session was registered before: a second run has been opened or closed beside it.
   if (name) advance(name);
   const draft = name || currentDraft(store.getState()) ? undefined : inheritedDraft(session, hash);
   if (draft) store.setState((state) => ({ drafts: withDraft(state, draft), writing: true }));
-  // An editor may be there before this module is.
-  const kept = keptOf(session);
+  // An editor may have opened before this module was loaded.
+  const kept = restoredRecordOf(session);
   const { drafts } = store.getState();
   const isDrafted = drafts.length > 0 && drafts !== kept?.drafts;
   if (isDrafted && kept) advance(nameOf(session));
   return resume(session) || isChosen(session) || isDrafted;
 }
 
-/** What still holds of the record from which a session was opened, as long as nothing is done in it. */
+/** The fields that a session inherits from its record until the first change. */
 function originOf(session: OpenSession): Partial<KeptRun> {
-  const kept = keptOf(session);
+  const kept = restoredRecordOf(session);
   return kept ? { writer: kept.writer, outdated: kept.outdated === true } : {};
 }
 
-/** Keeps what is done in a session, and in the one beside it, as soon as it is done. @returns stops keeping. */
-export function keepRun(session: OpenSession, pair: Pair | null): () => void {
+/**
+ * Autosaves a session, and the one beside it, after every change.
+ * @returns a function that stops autosaving
+ */
+export function startAutosave(session: OpenSession, pair: Pair | null): () => void {
   const hash = currentHash();
   const runs: readonly OpenSession[] = pair?.runs ?? [session];
   const [first = session, second] = runs;
@@ -260,12 +275,14 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
   const keep = (leaving: boolean): void => {
     clearTimeout(timer);
     timer = undefined;
-    // Until the first picture is there, nothing is known of where one stands. A draft cannot wait for it.
+    // The playhead is unknown until the first frame, so saving waits for it, unless there is a draft to save.
     if (!runs.every(({ player }) => player.frame()) && first.store.getState().drafts.length === 0) return;
     const run = runOf(first, second, hash);
     const touched = touchedSessions.has(first);
-    if (touched) void keepRecent(first, run);
-    if (currentHash() === hash) keepInTab(touched ? { ...run, touched } : { ...run, ...originOf(first) }, leaving);
+    if (touched) void saveToRecentRuns(first, run);
+    if (currentHash() === hash) {
+      saveToTabStorage(touched ? { ...run, touched } : { ...run, ...originOf(first) }, leaving);
+    }
   };
   const changed = (now: SessionState, before: SessionState): void => {
     const done =
@@ -277,7 +294,7 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
     const doing = (['positions', 'comment', 'lesson', 'drafts'] as const).some((part) => now[part] !== before[part]);
     if (done || doing) {
       touchedSessions.add(first);
-      const name = names.get(first) ?? (keptOf(first) && nameOf(first));
+      const name = names.get(first) ?? (restoredRecordOf(first) && nameOf(first));
       if (name) advance(name);
     }
     if (done) keep(false);
@@ -286,7 +303,7 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
       timer = setTimeout(() => keep(false), DRAGGING);
     }
   };
-  // What somebody has brought is kept with its first picture: a write that begins when the page is left may not end.
+  // An imported run is saved with its first frame, because a write that begins when the page is left may not finish.
   const pictured = (): void => {
     if (!runs.every(({ player }) => player.frame())) return;
     for (const stop of waiting) stop();

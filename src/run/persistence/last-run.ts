@@ -1,4 +1,4 @@
-/** What the page kept of the last run before it kept recordings. */
+/** Migrates the last run from the storage format that the page used before recordings. */
 import type { BranchId, OpenRequest, Recording, RunId, Simulator } from '../../../workers/service/contract.ts';
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
@@ -9,20 +9,20 @@ type LastRun = {
   readonly scenario: string;
   readonly event: number;
   readonly interventions: readonly AddressedIntervention[];
-  /** What was done only in the run beside it, where there was one. */
+  /** The interventions of the second run alone, if two runs stood side by side. */
   readonly beside?: readonly AddressedIntervention[];
 };
 
 const KEY = 'netsplit.last-run';
 
-/** Of all built-in scenarios, in the version that wrote under this key. */
+/** The revision of all built-in scenarios in the release that wrote this format. */
 const REVISION = 1;
 
-/** Gives it to be kept as a recording, once. */
+/** Converts the old record to a recording and stores it, once. */
 export async function takeLastRun(simulator: Simulator, keep: (run: RecentRun) => Promise<unknown>): Promise<void> {
   const last = lastRun();
   if (!last) return;
-  // What cannot be done again is not tried again either; what cannot be stored is.
+  // A record that cannot be replayed is dropped; one that cannot be stored is tried again later.
   const recording = await recordingOf(simulator, last).catch(() => null);
   if (recording) {
     await keep({
@@ -42,7 +42,7 @@ function lastRun(): LastRun | null {
     const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? 'null');
     return isLastRun(kept) ? kept : null;
   } catch {
-    // Storage is refused, or holds what is not ours.
+    // Storage is refused, or holds foreign data.
     return null;
   }
 }
@@ -61,7 +61,10 @@ function isLastRun(value: unknown): value is LastRun {
   );
 }
 
-/** Does again what was done. @returns null where there is no such scenario any more */
+/**
+ * Replays the old record's interventions.
+ * @returns null if its scenario no longer exists
+ */
 async function recordingOf(
   simulator: Simulator,
   { scenario: id, event, interventions, beside: alone = [] }: LastRun,

@@ -1,4 +1,4 @@
-/** Unpacking a longer link could take gigabytes. */
+/** The longest link that is unpacked here: a longer one could expand to gigabytes. */
 const LENGTH_MAX = 8_000;
 
 /**

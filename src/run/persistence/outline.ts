@@ -33,7 +33,7 @@ function lengthOf(scenario: Scenario): number {
   try {
     return JSON.stringify(scenario).length;
   } catch {
-    // Longer than a string can be, as with a trace of many million requests.
+    // The JSON exceeds the longest possible string, as with a trace of many million requests.
     return Infinity;
   }
 }
@@ -48,7 +48,7 @@ export function scenarioJsonLength(recording: Recording): number {
   return size;
 }
 
-/** For a scenario that was read from storage: it need not be written again. */
+/** Remembers the key of a scenario that was read from storage, so that it is not written again. */
 export function setKey(scenario: Scenario, key: string): void {
   keys.set(scenario, key);
 }
@@ -58,7 +58,10 @@ function keyOf(scenario: Scenario): string {
   return keys.get(scenario)!;
 }
 
-/** Enough for the gallery. Without nodes and without `runs`, an outline cannot be opened by mistake. */
+/**
+ * A scenario reduced to what the gallery shows. Without nodes and without `runs`, an outline cannot be opened by
+ * mistake.
+ */
 function outlineOf({ runs: _runs, ...scenario }: Scenario): Scenario {
   return {
     ...scenario,

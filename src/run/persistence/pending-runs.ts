@@ -1,6 +1,6 @@
 /**
- * Records on their way into IndexedDB. A write there ends with its tab, while `localStorage` is written at once: what a
- * closed tab has left here is stored by the next page that reads or writes the recent runs.
+ * A write-ahead copy of records on their way into IndexedDB. A write to IndexedDB dies with its tab, but `localStorage`
+ * is written at once, so the next page that uses the recent runs stores what a closed tab has left here.
  */
 import { isObject, type Json } from '../../../workers/core/util/json.ts';
 import { isKept } from './tab-run.ts';

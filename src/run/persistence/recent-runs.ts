@@ -21,15 +21,15 @@ const VIEWED_MAX = 30;
 const runStore = storeIn('netsplit', 'runs');
 const scenarioStore = storeIn('netsplit-scenarios', 'scenarios');
 
-/** Whether a record holds nothing but what a run has come from. */
+/** Whether a run descends from a record, so that it may overwrite the record. */
 function isContinuedBy(record: RecentRun, run: RecentRun, from: Version | null): boolean {
   return record.writer === run.writer || (record.writer === from?.writer && record.at <= (from.at ?? Infinity));
 }
 
 /**
- * Keeps a run under its id. Where another tab has gone on with that record since, they are two runs from here on.
- * @param from the state of the record that this run goes on with
- * @returns the id under which the run is kept
+ * Stores a run under its id. If another tab has changed that record meanwhile, the run gets a new id.
+ * @param from the version of the record that this run continues
+ * @returns the id under which the run is stored
  */
 export async function storeRecentRun(run: RecentRun, from: Version | null): Promise<string> {
   const record = withScenarioOutlines(run);
@@ -58,8 +58,8 @@ export async function storeRecentRun(run: RecentRun, from: Version | null): Prom
 }
 
 /**
- * Stores what tabs have left unwritten. A record that IndexedDB refuses stays for the next attempt.
- * @param except the page that asks, whose own records are on their way
+ * Stores the records that closed tabs have left unwritten. A record that IndexedDB refuses stays for the next attempt.
+ * @param except the calling page, whose own records are still being written
  */
 export async function keepPending(except?: string): Promise<void> {
   const pending = listPendingRuns();
@@ -74,7 +74,7 @@ export async function keepPending(except?: string): Promise<void> {
       remove();
     } catch {
       noteFailedWrite(run.hash, run.at);
-      // Each reload would leave one more.
+      // A record that a later pending one continues is dropped, or each reload would leave one more.
       const later = pending.filter((next) => next.run !== run && next.run.id === run.id);
       if (later.some((next) => isContinuedBy(run, next.run, next.from))) remove();
     }
@@ -123,7 +123,7 @@ async function evictViewed(): Promise<void> {
 
 /** The records, the newest first. What an earlier version of the page has left is taken over. */
 export async function recentRuns(simulator: Simulator): Promise<readonly RecentRun[]> {
-  // After a failure it is still there for the next visit, and the other runs can be listed.
+  // If the migration fails, the old record stays for the next visit, and the other runs are still listed.
   await takeLastRun(simulator, (run) => storeRecentRun(run, null)).catch(() => {});
   await keepPending();
   return all();
@@ -175,7 +175,7 @@ export async function deleteRun(id: string): Promise<void> {
   await deleteUnused(run?.scenarioKeys);
 }
 
-/** Adds a completed run that was deleted or exported. Where its id has another state by now, both are kept. */
+/** Adds back a run that was deleted or exported. If its id has another state by now, both are kept. */
 export async function restoreRun({ scenarioKeys: _keys, outdated: _outdated, ...run }: RecentRun): Promise<void> {
   const there = await get<RecentRun>(run.id, runStore);
   if (there?.at === run.at) return;

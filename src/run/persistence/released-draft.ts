@@ -1,6 +1,8 @@
-/** Drafts as the page kept them before they were part of a run's record: code by the device, YAML by the tab. */
+/**
+ * Migrates drafts from before they were part of a run's record: code from `localStorage`, YAML from `sessionStorage`.
+ */
 
-/** Gives the draft at an address, once. */
+/** Returns the old draft of a URL, and deletes it. */
 export function takeReleasedDraft(hash: string, isCode: boolean): string | null {
   const key = `netsplit.draft${hash}`;
   try {

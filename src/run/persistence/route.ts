@@ -37,7 +37,7 @@ export function scenarioHash(id: string): string {
   return `#/${encodeURIComponent(id)}`;
 }
 
-/** Writes the scenario that is seen without an address into the address, so that it can be kept and passed on. */
+/** Puts the default scenario into an empty URL, so that the URL can be bookmarked and shared. */
 export function nameFirstRoute(): void {
   if (location.hash === '' || location.hash === '#') history.replaceState('first', '', scenarioHash(FIRST_SCENARIO));
 }
@@ -70,7 +70,7 @@ function decoded(written: string): string {
   try {
     return decodeURIComponent(written);
   } catch {
-    // A damaged address is still a name, of nothing that there is.
+    // A malformed escape is kept as it is, and then names no scenario.
     return written;
   }
 }

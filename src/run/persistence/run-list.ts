@@ -7,7 +7,7 @@ import type { KeptRun } from '../state/source.ts';
 
 let last: Promise<unknown> = Promise.resolve();
 
-/** Does something with the recent runs, after all that was asked for before: who reads them finds what was written. */
+/** Queues an operation on the recent runs behind all earlier ones, so that a read sees the preceding writes. */
 export function withRecent<Value>(work: (recent: typeof RecentRuns) => Promise<Value>): Promise<Value> {
   const done = last.then(async () => work(await lazyImport(() => import('./recent-runs.ts'))));
   last = done.catch(() => {});
@@ -44,7 +44,8 @@ export function onRunsChanged(listener: () => void): () => void {
 let hasAsked = false;
 
 /**
- * Asks the browser not to clear the storage when the disk runs low. Firefox asks the person, so only work is a reason.
+ * Asks the browser not to clear the storage when the disk runs low. Firefox prompts the user, so this is called only
+ * once there is work to lose.
  */
 export function askForPersistence(): void {
   // A page from a plain http address has no `navigator.storage`.

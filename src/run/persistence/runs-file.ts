@@ -41,7 +41,7 @@ export function countOfRuns(start: string): number | null {
 
 export type Imported = {
   readonly count: number;
-  /** What was left out. */
+  /** The lines that could not be imported, each with its problem. */
   readonly failures: readonly { readonly line: number; readonly problem: Problem }[];
 };
 

@@ -19,7 +19,7 @@ export function keptRun(): KeptRun | null {
     const kept: unknown = JSON.parse(sessionStorage.getItem(TAB_KEY) ?? 'null');
     return isKept(kept) ? { ...kept, hash: normalizeHash(kept.hash) } : null;
   } catch {
-    // Storage is refused, or holds what is not ours.
+    // Storage is refused, or holds foreign data.
     return null;
   }
 }

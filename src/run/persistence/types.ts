@@ -5,6 +5,6 @@ export type Version = Pick<KeptRun, 'writer' | 'at'>;
 
 export type RecentRun = KeptRun & {
   readonly at: number;
-  /** The title that it was given in the gallery. */
+  /** The title that the user gave the run in the gallery. */
   readonly name?: string;
 };

@@ -9,14 +9,17 @@ export class ActionQueue {
     this.arrived = arrived;
   }
 
-  /** Begins when all that was asked for before is seen. @returns when its own outcome is seen */
+  /**
+   * Runs `work` once the results of all earlier actions are on screen.
+   * @returns resolves when its own result is on screen
+   */
   take(work: () => Promise<void>): Promise<void> {
     const turn = this.inTurn(work);
     this.last = turn.catch(() => {});
     return turn;
   }
 
-  /** At once where nothing is being done, otherwise after it. */
+  /** Runs `work` at once if the queue is empty, and otherwise at its end. */
   now(work: () => void): void {
     if (this.waiting === 0) work();
     else void this.take(async () => work());

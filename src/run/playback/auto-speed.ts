@@ -1,6 +1,6 @@
 /**
- * The speed "Auto": the scenario's own speed while messages of the shown layers are under way, quick through time in
- * which only timers run, and from a fault to its result within a few seconds. It moves the playhead, never the run.
+ * The speed "Auto": the scenario's own speed while messages of the shown layers are in flight, fast while only timers
+ * run, and from a fault to its result within a few seconds. It moves the playhead, never the run.
  */
 import { MILLISECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import { isPacketShown, isStep } from '../frames/hidden.ts';
@@ -12,14 +12,14 @@ import type { TapePlayer } from './player.ts';
 import type { Played } from './playing.ts';
 import type { Screen } from './screen.ts';
 
-/** Time between two steps without a message under way takes at most this long (ms). */
+/** The longest that the gap between two steps plays while no message is in flight (ms). */
 const IDLE_LONGEST = 1500;
-/** From a fault to its result (ms), and the least that is left of it where the result took long to compute. */
+/** The playing time from a fault to its result (ms), and its minimum if the result took long to compute. */
 const HURRY = 4000;
 const HURRY_SHORTEST = 1500;
 /** Where chunks come more slowly than they are played, the playhead jumps once it is this far behind (ms). */
 const LAG_MAX = 300;
-/** A tab that was hidden for longer (ms) goes on where it was left. */
+/** A tab that was hidden for longer than this (ms) resumes where it was left. */
 const ABSENCE = 2000;
 /** At the speed "even", a result this few events away is reached event by event. */
 const FEW_EVENTS = 200;
@@ -56,7 +56,7 @@ function findIdleTime(run: Screen): { readonly from: Nanoseconds; readonly to: N
 
 export class AutoSpeed {
   readonly #player: TapePlayer;
-  /** Where in its plan the playhead should be (ms), as of which frame, and where it has jumped to get there. */
+  /** The playhead's planned position (ms) as of a frame, and the target of its last jump. */
   #due: { readonly wallTime: number; readonly at: number; readonly played: Played; jumpedTo?: number } | null = null;
 
   constructor(player: TapePlayer) {
@@ -97,7 +97,10 @@ export class AutoSpeed {
     return { ...own, elapsed, speed: Math.max(0, target - time) / MILLISECOND / elapsed };
   }
 
-  /** Never past a violation, at which playing stops. @returns whether it has jumped */
+  /**
+   * Jumps towards the target, but never past a violation, at which playing stops.
+   * @returns whether the playhead has jumped
+   */
   #jump({ run, followed }: Ahead, target: Nanoseconds): boolean {
     const { end, violation } = followed;
     const { event, time } = run.playhead;

@@ -1,6 +1,6 @@
 /**
- * Where the runs on one clock are to go. Some have stops of their own, the others go along; the last picture stays
- * until all chunks are there.
+ * The target of a seek, for the runs on one clock. Some runs have a stop of their own, and the others follow by time.
+ * The last frame stays until all chunks have arrived.
  */
 import type { BranchId } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -8,7 +8,7 @@ import type { Screen } from './screen.ts';
 import { passedUntil, type Stop } from './shared-clock.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** Called with the worker's answer to where a time is on a tape. */
+/** Awaits the worker's answer to which event is at a time, and passes it to `answered`. */
 type Ask = (question: Promise<number>, answered: (event: number) => void) => void;
 
 export type Arrival = { readonly run: Screen; readonly branch: BranchId; readonly playhead: Playhead };
@@ -25,17 +25,20 @@ export class Destination {
     }
   }
 
-  /** The event on which a run is to stand; undefined where that is not known yet, or it goes along. */
+  /** A run's target event; undefined if it is not known yet, or the run only follows. */
   eventOf(run: Screen): number | undefined {
     return this.stops.get(run)?.event ?? undefined;
   }
 
-  /** Undefined where the run goes along. */
+  /** A run's own stop; undefined if the run only follows. */
   stopOf(run: Screen): Stop | undefined {
     return this.stops.get(run);
   }
 
-  /** @returns whether anybody is still to go somewhere */
+  /**
+   * Removes a run's stop.
+   * @returns whether any run still has one
+   */
   leave(run: Screen): boolean {
     this.stops.delete(run);
     return this.stops.size > 0;
@@ -53,7 +56,7 @@ export class Destination {
     }
     return [...this.stops].flatMap(([run, { branch, event }]) => {
       if (event === null) return [];
-      // After the last event of all time goes on, and nothing changes.
+      // After the tape's last event, time goes on and nothing changes.
       const until = run.chunks.timeAfter(branch, event) ?? Infinity;
       return [
         {
@@ -65,7 +68,7 @@ export class Destination {
     });
   }
 
-  /** When a stop is, as soon as its chunk is there; until then it is asked for. */
+  /** A stop's time once its chunk is loaded; until then, requests the chunk and returns null. */
   private reach(run: Screen, { branch, event, time }: Stop, direction: 1 | -1): Nanoseconds | null {
     if (event === null) return null;
     const { chunks } = run;
@@ -77,7 +80,7 @@ export class Destination {
     return null;
   }
 
-  /** Sends a run to where it stands when the others have come to their stops at `time`. */
+  /** Gives a following run the stop that matches the other runs' stops at `time`. */
   private goAlong(runs: readonly Screen[], run: Screen, time: Nanoseconds): void {
     const [lead, stop] = [...this.stops].find(([, { event }]) => event !== null) ?? [];
     const until =

@@ -1,4 +1,4 @@
-/** How the time from a fault to its result is spread over a few seconds on the wall. Pure. */
+/** Spreads the virtual time from a fault to its result over a few seconds of wall-clock time. Pure. */
 import type { Consequence } from '../../../workers/core/model/consequence.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
 
@@ -10,17 +10,17 @@ export type Stretch = {
   readonly isWait: boolean;
 };
 
-/** The share of the wall's time that waits get where there are any: their countdown is to be read. */
+/** The share of the playing time that waits get, if there are any, so that their countdown can be read. */
 const WAITS_SHARE = 0.55;
 
 const lengthOfAll = (periods: readonly Pick<Stretch, 'from' | 'to'>[]): Nanoseconds =>
   periods.reduce((sum, { from, to }) => sum + to - from, 0);
 
 /**
- * No stretch is played more slowly than at the scenario's own speed.
- * @param speed that speed; 0 if it has none in time
- * @param duration of the whole (ms)
- * @param onlyWaits whether all else keeps the scenario's speed
+ * Plans the playing time of each stretch. None plays more slowly than the scenario's own speed.
+ * @param speed that speed; 0 if it is not based on time
+ * @param duration the total playing time (ms)
+ * @param onlyWaits whether all but the waits keep the scenario's speed
  */
 export function planHurry(
   { fault, end, waits }: Pick<Consequence, 'fault' | 'end' | 'waits'>,
@@ -37,7 +37,7 @@ export function planHurry(
     .filter(({ from, to }) => to > from)
     .map((period) => {
       const length = period.to - period.from;
-      // A flood of some milliseconds gets as long as the second in which the figures recover.
+      // Each busy period gets the same playing time, whether it is a flood of milliseconds or a second of recovery.
       const hurried = period.isWait ? (forWaits * length) / waited : (duration - forWaits) / busy.length;
       const own = length / MILLISECOND / speed;
       return { ...period, duration: onlyWaits && !period.isWait ? own : Math.min(own, hurried) };

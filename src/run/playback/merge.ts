@@ -6,7 +6,8 @@ import type { Road } from './travel.ts';
 export type MergedPosition = readonly number[];
 
 /**
- * Whose event comes next after a place, and when: at one instant the earlier tape's. Null where none is known to come.
+ * The tape with the next event after a position, and that event's time; the earlier tape wins a tie. Null if no next
+ * event is known.
  */
 export function nextAfter(
   roads: readonly Road[],
@@ -31,11 +32,13 @@ export function timeOfPlace(roads: readonly Road[], place: MergedPosition): Nano
   return last;
 }
 
-/** The road from a place on: its event 0 is that place, and each further one the next event of any tape. */
+/**
+ * The merged tapes from a position on: event 0 is that position, and each further event is the next one of any tape.
+ */
 export class MergedRoad implements Road {
   private readonly roads: readonly Road[];
   private readonly from: MergedPosition;
-  /** As far as has been looked: the place, whose event each step passed, and its number and time. */
+  /** The events merged so far: the position reached, and each step's tape, event number and time. */
   private readonly place: number[];
   private readonly passed: { readonly tape: number; readonly event: number }[] = [];
   private readonly times: (Nanoseconds | null)[];

@@ -2,24 +2,24 @@
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** A step takes this long on the wall (ms), however long the gap is in the run. */
+/** The shortest animation of a step, in wall-clock time (ms). */
 export const STEP_SHORTEST = 120;
 export const STEP_LONGEST = 420;
 
 /** At speed 'even' every event gets this long (ms). */
 export const EVEN_INTERVAL = 420;
 
-/** With reduced motion, playing is a step each (ms). */
+/** The interval between steps when playing with reduced motion (ms). */
 export const STILL_INTERVAL = 800;
 
-/** How long the step over a gap is shown (ms): longer for longer gaps, by their order of magnitude; none for no gap. */
+/** The duration of a step's animation (ms): it grows with the logarithm of the gap, and is 0 without a gap. */
 export function stepDuration(gap: Nanoseconds): number {
   if (gap <= 0) return 0;
   const longer = 50 * Math.log10(Math.max(1, gap / 1_000));
   return Math.min(STEP_LONGEST, STEP_SHORTEST + longer);
 }
 
-/** A playhead on its way: forward or back, with an instant on the wall at which it began (ms). */
+/** An animated move of the playhead, forward or back, with its start in wall-clock time (ms). */
 export type Tween = {
   readonly from: Playhead;
   readonly to: Playhead;
@@ -43,6 +43,6 @@ export function tweenAt(
   const low = Math.min(from.event, to.event);
   const high = Math.max(from.event, to.event);
   const event = Math.min(high, Math.max(low, locate(time) ?? from.event));
-  // Forward, the step is done only at its end: until then the picture before it stays.
+  // A forward step reaches its event only at the end of the animation; until then the previous frame stays.
   return { playhead: { event: event === to.event && to.event > from.event ? to.event - 1 : event, time }, done: false };
 }

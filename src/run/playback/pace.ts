@@ -1,15 +1,15 @@
-/** How far playing comes in a while on the wall. */
+/** How far the playhead advances in a span of wall-clock time. */
 import { EVEN_INTERVAL, STILL_INTERVAL } from './motion.ts';
 import { partOfWay, travelEvents, travelTime, type Road, type Travelled } from './travel.ts';
 import type { Playhead, Speed } from '../state/types.ts';
 
-/** By what the way is counted, and what is left of a count that has been begun. */
+/** The unit in which playing advances, and the fraction of it that is carried over to the next frame. */
 export type Pace = { pace: 'time' | 'even' | 'still' | null; rest: number };
 
-/** `elapsed`: on the wall (ms). `still`: nothing may move between two events. */
+/** `elapsed`: wall-clock time (ms). `still`: reduced motion, so nothing moves between two events. */
 export type PaceStep = { readonly speed: Speed; readonly still: boolean; readonly elapsed: number };
 
-/** Travels on; what is left of the count is kept for the next time. */
+/** Advances the playhead by one frame, and carries the remaining fraction over. */
 export function travelAtPace(road: Road, from: Playhead, played: Pace, way: PaceStep): Travelled {
   const pace = way.still ? 'still' : way.speed === 'even' ? 'even' : 'time';
   if (pace !== played.pace) {
@@ -30,6 +30,6 @@ function travel(road: Road, from: Playhead, rest: number, { speed, still, elapse
       : { ...travelEvents(road, from, 1), rest: steps - 1 };
   }
   if (speed === 'even') return travelEvents(road, from, rest + elapsed / EVEN_INTERVAL);
-  // Virtual time is whole nanoseconds; at 0.001× the fraction of a picture would be lost.
+  // Virtual time is whole nanoseconds, so the fraction is carried over: at 0.001× it would be lost in every frame.
   return travelTime(road, from, rest + elapsed * 1_000_000 * speed);
 }

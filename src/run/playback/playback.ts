@@ -12,7 +12,7 @@ import { Steps } from './steps.ts';
 import { ActionQueue } from './action-queue.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** The animation frames of a window, or of a test. Times are on the wall (ms). */
+/** The animation frames of a window, or of a test. Times are wall-clock time (ms). */
 export type AnimationClock = {
   now(): number;
   request(tick: (now: number) => void): number;
@@ -21,7 +21,7 @@ export type AnimationClock = {
 
 export type PlaybackOptions = { readonly clock: AnimationClock; readonly reducedMotion: () => boolean };
 
-/** Playheads on their way from one place to another, both with the same times. */
+/** An animated move of all playheads between two positions, over the same span of time. */
 type Glide = {
   readonly from: readonly Playhead[];
   readonly to: readonly Playhead[];
@@ -30,17 +30,17 @@ type Glide = {
 };
 
 /**
- * All its playheads stand at the same time, and pass events in the order of (time, run). Where one run stands on an
- * event of its own, the others have passed what comes at that time before its next event. What was done by hand at one
- * instant in several runs is shown done in all of them.
+ * Plays runs on one clock. All playheads stand at the same time, and pass events in the order of (time, run). While one
+ * run stands on an event, the others have passed their events of that instant that precede its next one. An
+ * intervention made at one instant in several runs shows in all of them at once.
  */
 export class Playback {
   readonly turns = new ActionQueue(() => this.arrived());
-  /** Told as soon as every run shows what it was told to show. */
+  /** Callbacks that run as soon as every run shows its target. */
   private arrivals: (() => void)[] = [];
   private readonly options: PlaybackOptions;
   private runs: readonly Screen[];
-  /** Where the runs are to go as soon as all their chunks are there. A run that is not named goes along. */
+  /** The pending seek, which completes when all its chunks have arrived. A run without a stop of its own follows. */
   private target: Destination | null = null;
   private readonly steps = new Steps({
     runs: () => this.runs,
@@ -51,7 +51,7 @@ export class Playback {
   private glide: Glide | null = null;
   private played: Played | null = null;
   private direction: 1 | -1 = 1;
-  /** What is to be done in the next animation frame. */
+  /** The callbacks for the next animation frame. */
   private readonly due = new Set<() => void>();
   private handle: number | null = null;
   private awaited = 0;
@@ -62,19 +62,19 @@ export class Playback {
     this.runs = [run];
   }
 
-  /** Takes a run onto the same clock, after those that are there: it goes to where they stand. */
+  /** Adds a run to this clock, after the others, and moves it to their time. */
   join(run: Screen): void {
     const before = this.runs;
     this.runs = [...before, run];
     run.store.setState({ playing: this.playing });
-    // Those that stand somewhere stay there; the one that has come goes along.
+    // The earlier runs stay where they are, and the new run follows them.
     if (!this.target) this.goTo(new Map(before.map((other) => [other, currentStop(other)])));
     else this.arrive();
   }
 
   leave(run: Screen): void {
     this.runs = this.runs.filter((other) => other !== run);
-    // Where it alone was to go somewhere, the others stay where they stand.
+    // If only the leaving run had a stop, the seek is cancelled.
     if (!this.target?.leave(run)) this.target = null;
     this.glide = null;
     this.steps.leave(run);
@@ -148,7 +148,7 @@ export class Playback {
     }
   }
 
-  /** Goes where the stops say; without a tween, and at once where all of it is loaded. */
+  /** Seeks to the stops without animation, at once if their chunks are loaded. */
   goTo(stops: ReadonlyMap<Screen, Stop>): void {
     this.glide = null;
     this.steps.forget();
@@ -169,12 +169,12 @@ export class Playback {
     this.arrive();
   }
 
-  /** Where a run is on its way to, if anywhere. */
+  /** The stop that a run is seeking, if any. */
   sought(run: Screen): Stop | undefined {
     return this.target?.stopOf(run);
   }
 
-  /** The picture counts as loading while this has not been answered. */
+  /** Marks the picture as loading until `work` has settled. */
   async during<Value>(work: Promise<Value>): Promise<Value> {
     this.awaited++;
     this.tellIdle();
@@ -186,7 +186,10 @@ export class Playback {
     }
   }
 
-  /** @returns calls it off */
+  /**
+   * Runs `work` in the next animation frame.
+   * @returns a function that cancels it
+   */
   inNextFrame(work: () => void): () => void {
     this.due.add(work);
     this.wake();
@@ -284,7 +287,7 @@ export class Playback {
 
   private readonly tick = (now: number): void => {
     this.handle = null;
-    // Taken first: what is asked for meanwhile waits for the frame after this one.
+    // The callbacks are copied first, so that those added meanwhile wait for the next frame.
     const due = [...this.due];
     if (this.played && !this.target) this.playOn(this.played, now);
     if (this.glide) this.moveGlide(this.glide, now);

@@ -17,12 +17,12 @@ export class TapePlayer implements Player {
     this.shared = new Playback({ clock, reducedMotion }, this.screen);
   }
 
-  /** Runs that stand side by side have one. */
+  /** The shared playback: runs side by side have the same one. */
   get playback(): Playback {
     return this.shared;
   }
 
-  /** Takes another run onto the same clock: it goes to where this one stands. */
+  /** Puts another run on this run's clock, and moves it to this run's time. */
   join(other: TapePlayer): void {
     other.shared.leave(other.screen);
     other.shared = this.shared;

@@ -1,18 +1,16 @@
-/** How far runs on one clock come while they play. */
+/** Advances the runs on one clock while they play. */
 import { MergedRoad, nextAfter, type MergedPosition } from './merge.ts';
 import { travelAtPace, type Pace } from './pace.ts';
 import type { Screen } from './screen.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** While playing: when the last picture was, and what is left of a count that has been begun. */
+/** The time of the last frame while playing, and the fraction of a step that is carried over. */
 export type Played = { at: number } & Pace;
 
-/**
- * Where they are afterwards. `starved`: the next chunk of one run is not there yet, and the clock stands until it is.
- */
+/** The playheads after a frame. `starved`: a run's next chunk has not arrived, and the clock waits for it. */
 export type Advance = { readonly playheads: readonly Playhead[]; readonly halt: 'starved' | 'stopped' | null };
 
-/** A picture that took longer than this (ms) is not caught up with: a tab comes back where it was left. */
+/** The most time that one frame may advance (ms), so that a hidden tab resumes where it was left. */
 const LONGEST_FRAME = 100;
 
 /**
@@ -40,7 +38,10 @@ export function advancePlayback(runs: readonly Screen[], played: Played, now: nu
   return { playheads, halt: halt === 'edge' && waits(runs, place) ? 'starved' : 'stopped' };
 }
 
-/** Has the chunk of the next event fetched. @returns whether there is such an event */
+/**
+ * Requests the chunk of the next event.
+ * @returns whether there is such an event
+ */
 function waits(runs: readonly Screen[], place: MergedPosition): boolean {
   const next = nextAfter(
     runs.map((run) => run.road()),

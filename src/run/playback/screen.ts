@@ -21,17 +21,17 @@ export class Screen {
   readonly store: StoreApi<SessionState>;
   readonly chunks: ChunkCache;
   readonly locate: ScreenOptions['locate'];
-  /** Loaded after the first picture. */
+  /** The speed "Auto", whose code is loaded after the first picture. */
   auto: AutoSpeed | null = null;
   /** The event at which "Auto" pauses. */
   pausesAt: number | null = null;
   private readonly listeners = new Set<(frame: Frame) => void>();
   private shown: Shown | null = null;
-  /** The network before its first event, for as long as the first place that is sought is being computed. */
+  /** The network before its first event, shown while the first seek is being computed. */
   private beginning: Shown | null = null;
   private picture: Frame | null = null;
   private drawn: Frame | null = null;
-  /** Whether the chunk under the playhead is the one that was asked for: with what the watched node shows. */
+  /** Whether the chunk under the playhead is up to date, with the panels of the watched node. */
   private fresh = true;
 
   constructor({ store, chunks, locate }: ScreenOptions) {
@@ -59,7 +59,7 @@ export class Screen {
     return (this.shown ?? this.beginning)?.chunk ?? null;
   }
 
-  /** Draws the network at once, unless something is shown by the time that its chunk is there. */
+  /** Draws the network before its first event, unless a frame is shown by the time that its chunk arrives. */
   async showBeginning(branch: BranchId): Promise<void> {
     const chunk = await this.chunks.load(branch, -1);
     if (this.shown) return;
@@ -72,12 +72,12 @@ export class Screen {
     return () => this.listeners.delete(draw);
   }
 
-  /** Nobody draws any more. */
+  /** Removes all frame listeners. */
   dispose(): void {
     this.listeners.clear();
   }
 
-  /** Keeps neither the chunk nor the picture: nobody asks for them any more. */
+  /** Releases the chunk and the frame. */
   forget(): void {
     this.shown = null;
     this.beginning = null;
@@ -86,16 +86,15 @@ export class Screen {
     this.chunks.forget();
   }
 
-  /** Whether what was asked for is there, and, where nothing moves by itself, has been drawn. */
+  /** Whether the requested frame is loaded and, unless the run is playing, also drawn. */
   isSettled(moving: boolean): boolean {
-    // Whoever waits for the end of a step or a seek waits until it is seen; while playing there is always a next
-    // picture.
+    // A step or a seek ends only when its frame is drawn; while playing there is always a next frame.
     return this.shown !== null && this.fresh && (moving || (this.picture !== null && this.picture === this.drawn));
   }
 
   /**
-   * Shows the picture at a playhead, if its chunk is there, and has what follows fetched.
-   * @returns whether it is another picture
+   * Shows the frame at a playhead if its chunk is loaded, and prefetches the next chunk.
+   * @returns whether the frame has changed
    */
   show(branch: BranchId, playhead: Playhead, direction: 1 | -1): boolean {
     const chunk = this.chunks.get(branch, playhead.event);
@@ -112,7 +111,7 @@ export class Screen {
     return !same;
   }
 
-  /** Tells who draws, if the picture is another one than last time. */
+  /** Notifies the frame listeners if the frame has changed. */
   draw(): void {
     const frame = this.frame();
     if (!frame || frame === this.drawn) return;

@@ -1,10 +1,10 @@
-/** Where several runs on one clock stand when one of them stands somewhere. */
+/** Finds the positions of the other runs on one clock from the position of the leading run. */
 import type { BranchId, Mark } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { MergedPosition } from './merge.ts';
 import type { Screen } from './screen.ts';
 
-/** Where a playhead is to go: an event of null is still being located, a time of null is its event's. */
+/** A playhead's destination. A null event is still being located; a null time means the event's own time. */
 export type Stop = { readonly branch: BranchId; readonly event: number | null; readonly time: Nanoseconds | null };
 
 /** A run's current position, as a destination. */
@@ -12,15 +12,15 @@ export function currentStop(run: Screen): Stop {
   return { branch: run.branch ?? run.store.getState().branch, ...run.playhead };
 }
 
-/** A run that stands on an event of its own, and when. */
+/** The run that leads a seek, with its event and time. */
 type Lead = { readonly lead: Screen; readonly branch: BranchId; readonly event: number; readonly time: Nanoseconds };
 
 /**
- * Up to which time a run has passed its events while another one stands on one of its own: what comes at that time
- * before the lead's next event, in the order of (time, run).
+ * The time up to which a following run has passed its events: all that precede the lead's next event in the order of
+ * (time, run).
  */
 export function passedUntil(runs: readonly Screen[], run: Screen, { lead, branch, event, time }: Lead): Nanoseconds {
-  // Before everything are all of them before everything.
+  // While the lead stands before its first event, so do the other runs.
   if (event === -1 && time === 0) return -1;
   const isBefore = runs.indexOf(run) < runs.indexOf(lead);
   return isBefore || lead.chunks.timeAfter(branch, event) !== time ? time : time - 1;

@@ -8,12 +8,12 @@ import type { MergedPosition } from './merge.ts';
 import type { Screen } from './screen.ts';
 import { placeWith, type Stop } from './shared-clock.ts';
 
-/** What moves the runs. */
+/** The part of the playback that steps use to move the runs. */
 export type Mover = {
   readonly runs: () => readonly Screen[];
-  /** Where they are to go as soon as their chunks are there. */
+  /** The pending seek, if any. */
   readonly target: () => Destination | null;
-  /** To a place all of which is loaded. */
+  /** Moves to a position whose events are all loaded. */
   readonly stepTowards: (place: MergedPosition, atOnce: boolean) => void;
   readonly goTo: (stops: ReadonlyMap<Screen, Stop>) => void;
 };
@@ -30,7 +30,7 @@ type Search = {
 
 export class Steps {
   private readonly mover: Mover;
-  /** Steps of a run that were asked for while a target or a search was waited for. */
+  /** The steps that were requested while a seek or a search was pending. */
   private owed: { readonly run: Screen; readonly steps: number } | null = null;
   /** A search that has left the loaded chunks. */
   private search: Search | null = null;
@@ -58,7 +58,7 @@ export class Steps {
     this.look({ run, isWanted, direction, from, toEnd: false }, false);
   }
 
-  /** Takes the steps that were asked for on the way to a target, until one has to wait again. */
+  /** Takes the queued steps until one has to wait for a chunk again. */
   payOwed(): void {
     while (this.owed && this.owed.steps !== 0 && !this.isWaiting) {
       const { run, steps } = this.owed;
@@ -68,12 +68,12 @@ export class Steps {
     }
   }
 
-  /** Looks through the chunks that have come. */
+  /** Continues the search in the chunks that have arrived. */
   goOnSearching(): void {
     const { search, owed } = this;
     if (!search) return;
     this.look(search, owed !== null && owed.steps !== 0);
-    // Going to a target forgets what is owed.
+    // A seek clears the queued steps, so they are restored.
     this.owed = owed;
     this.payOwed();
   }
@@ -82,7 +82,7 @@ export class Steps {
     if (this.search) this.forget();
   }
 
-  /** Nothing that was asked for is done any more. */
+  /** Cancels the queued steps and the search. */
   forget(): void {
     this.owed = null;
     this.search = null;

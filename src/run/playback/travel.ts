@@ -1,4 +1,4 @@
-/** How far a playhead comes by itself on the part of a tape that is loaded: pure, for any way of counting. */
+/** Advances a playhead over the loaded part of a tape, by time or by events. Pure. */
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Playhead } from '../state/types.ts';
 
@@ -8,15 +8,18 @@ export interface Road {
   timeOf(event: number): Nanoseconds | null;
   /** When the one after this event happens; null where that is unknown, or where there is none. */
   timeAfter(event: number): Nanoseconds | null;
-  /** Whether one does not go on from this event by oneself. */
+  /** Whether playing pauses at this event. */
   stopsAt(event: number): boolean;
 }
 
 export type Travelled = {
   readonly playhead: Playhead;
-  /** What is left of a nanosecond, or of an event, for the next time. */
+  /** The fraction of a nanosecond, or of an event, that is carried over to the next frame. */
   readonly rest: number;
-  /** Halted on an event at which one stops, or at the edge of what is loaded; null: still going. */
+  /**
+   * `stop`: halted on an event at which playing pauses. `edge`: halted at the end of the loaded events. Null: still
+   * going.
+   */
   readonly halt: 'stop' | 'edge' | null;
 };
 

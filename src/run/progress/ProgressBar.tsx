@@ -22,7 +22,7 @@ export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode
     let wanted = true;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const ask = async (): Promise<void> => {
-      // A worker that died has been told of elsewhere.
+      // The session reports a dead worker, so the error is ignored here.
       const answer = await simulator.progress(task).catch(() => null);
       if (!wanted) return;
       setProgress(answer);

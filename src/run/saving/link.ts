@@ -7,7 +7,7 @@ import { extrasOf, sharedEvent } from '../state/view-state.ts';
 /** The address of the whole page, also from inside a frame. */
 export function pageAddress(hash: string): string {
   const url = new URL(embedding ? location.pathname + hash : hash, location.href);
-  // A link says by itself where it opens.
+  // A link holds its own playhead, so the start options are removed.
   for (const option of ['paused', 'at']) url.searchParams.delete(option);
   return url.href;
 }
@@ -23,7 +23,7 @@ export async function linkWith(
   return hash === null ? null : pageAddress(hash);
 }
 
-/** Like `linkWith`, for the runs as they are looked at. */
+/** A share link to the runs on the page, with their current view. */
 export async function shareLinkOf(runs: readonly RunOnPage[], comment: string): Promise<string | null> {
   const [first, second] = runs.map((run) => run.session);
   return first ? linkWith(first, sharedEvent(first), await extrasOf(first, second, comment)) : null;

@@ -8,8 +8,8 @@ import type { RunOnPage } from '../state/runs.ts';
 import type { Session } from '../state/types.ts';
 
 /**
- * Gives the run on the page, or both, as a file: every branch, and how one has it before one's eyes.
- * @returns why nothing was saved; null where it was
+ * Downloads the run, or both runs, as a recording with all branches and the current view.
+ * @returns why nothing was saved; null on success
  */
 export async function saveRecording(runs: readonly RunOnPage[], comment = ''): Promise<Problem | null> {
   const [first, second] = runs.map((run) => run.session);
@@ -19,7 +19,10 @@ export async function saveRecording(runs: readonly RunOnPage[], comment = ''): P
   return saveWith(first, sharedEvent(first), extras, kind);
 }
 
-/** Gives the current branch, at an event, as the file `SCENARIO.KIND.json`. @returns why nothing was saved */
+/**
+ * Downloads the current branch, at an event, as the file `SCENARIO.KIND.json`.
+ * @returns why nothing was saved
+ */
 export async function saveWith(
   session: Session,
   event: number,
@@ -32,8 +35,8 @@ export async function saveWith(
 }
 
 /**
- * Gives what the run is made of as a file: the network as it stands, what runs on it, and what was done in this branch.
- * @returns why nothing was saved; null where it was
+ * Downloads the run as a scenario: the current network, its processes, and this branch's interventions.
+ * @returns why nothing was saved; null on success
  */
 export function saveScenario(session: Session): Promise<Problem | null> {
   const {

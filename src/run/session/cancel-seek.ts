@@ -13,7 +13,7 @@ export async function cancelSeek(runs: readonly OpenSession[]): Promise<void> {
   first.simulator.stop('run').catch(() => {});
   const computed = await Promise.all(runs.map(computedOf));
   const isFar = computed.some(({ sought, index }) => isBeyond(sought, index));
-  // Stopped a second time, on the short way to where the first Stop leads.
+  // A second Stop, during the short seek that the first Stop began, changes nothing.
   if (!isFar && first.store.getState().interrupted) return;
   const refuge = fallbackOf(computed, isFar);
   if (!refuge) return;
@@ -54,11 +54,11 @@ function fallbackOf(
   computed: readonly Computed[],
   isFar: boolean,
 ): { readonly run: OpenSession; readonly stop: Stop } | null {
-  // Where the other run is further, this one would have to be computed up to there.
+  // The run that is less far computed decides, or it would have to catch up with the other.
   const [behind] = computed.toSorted((a, b) => a.index.time - b.index.time);
   if (!behind || computed.every(({ sought }) => !sought)) return null;
   const { run, index } = behind;
   if (isFar) return { run, stop: { branch: index.branch, event: index.events - 1, time: null } };
-  // The way leads back, to what has been computed before.
+  // The seek leads back to events that have already been computed.
   return run.player.screen.branch === index.branch ? { run, stop: currentStop(run.player.screen) } : null;
 }

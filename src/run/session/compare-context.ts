@@ -7,15 +7,18 @@ import type { Runs } from '../../../workers/core/model/scenario.ts';
 
 /** Opens and closes a second run beside the open one. */
 export type Comparing = {
-  /** @param runs what the second one runs on the same network, where that is something else */
+  /**
+   * Opens a second run with other settings.
+   * @param runs other protocols for the second run, on the same network
+   */
   readonly compare: (set: JsonObject, runs?: Runs) => Promise<void>;
-  /** The same run as it went in another branch. */
+  /** Opens another branch of the same run as the second run. */
   readonly compareBranch: (branch: BranchId) => Promise<void>;
-  /** The focused one of two runs goes on alone. */
+  /** Closes the second run, and keeps the focused one. */
   readonly separate: () => void;
 };
 
-/** The run that was opened, the two runs that are compared, if there are two, and how that begins and ends. */
+/** The open run, the pair that is being compared, if any, and the functions that begin and end a comparison. */
 export const CompareContext = createContext<
   Comparing & { readonly session: OpenSession | null; readonly pair: Pair | null }
 >({

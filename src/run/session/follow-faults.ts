@@ -10,7 +10,7 @@ function isFault({ event, applied = false, do: action }: Mark, until: number): b
   return event <= until && applied && action !== undefined && hasConsequence(action);
 }
 
-/** The last cut, crash or repair up to an event. Those of one instant are one, which begins with the first. */
+/** The last cut, crash or repair up to an event, with the other faults of the same instant. */
 function findFaults(marks: readonly Mark[], event: number): readonly Mark[] {
   const faults = marks.filter((mark) => isFault(mark, event));
   return faults.filter(({ time }) => time === faults.at(-1)!.time);
@@ -23,7 +23,10 @@ function isOwnStory(state: SessionState, event: number): boolean {
   return !isPlayingLesson(state) && (revision === undefined || state.index!.marks.some(isAdded));
 }
 
-/** @returns an end to it */
+/**
+ * Starts following a session's faults.
+ * @returns a function that stops it
+ */
 export function followFaults({ player, store, simulator }: OpenSession): () => void {
   let asked = '';
   const update = (): void => {
@@ -45,7 +48,7 @@ export function followFaults({ player, store, simulator }: OpenSession): () => v
         const isOwn = isOwnStory(state, faults.at(-1)!.event);
         store.setState({ followed: { ...consequence, branch, action: first.do!, isOwn, delayedBy } });
       },
-      // That the worker died is told elsewhere.
+      // The session reports a dead worker, so the error is ignored here.
       () => {},
     );
   };

@@ -1,6 +1,6 @@
 /**
- * What was done to one run: each action makes a branch, and undoing turns to its parent. It says where to look, and
- * moves no playhead.
+ * A run's undo history: each action makes a branch, and undo returns to its parent. Methods return where the playhead
+ * should go, and do not move it.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type {
@@ -23,11 +23,11 @@ export type HistoryOptions = {
   readonly simulator: Simulator;
   readonly screen: Screen;
   readonly load: (branch: BranchId, event: number) => Promise<EventChunk>;
-  /** Brings what the protocols of a scenario say, before anything of their run is shown. */
+  /** Loads the texts and appearance of a scenario's protocols, before its run is shown. */
   readonly loadProtocolsOf: ((facts: RunFacts) => Promise<void>) | undefined;
 };
 
-/** Something else that runs has a speed of its own at which it can be followed. */
+/** The speed to switch to when an edit replaces the protocol that runs. */
 function paceOf({ edit, facts }: BranchInfo, before: Scenario): Partial<SessionState> {
   if (!facts || edit?.kind !== 'draw') return {};
   const { speed } = facts.scenario.opening;
@@ -35,8 +35,8 @@ function paceOf({ edit, facts }: BranchInfo, before: Scenario): Partial<SessionS
 }
 
 /**
- * What an action changes of the beginning of a run, if anything: the network, or on a sheet the node that has the first
- * part.
+ * The edit of the initial network that an action amounts to, if any: a change of topology, or on a sheet a new source
+ * node.
  */
 function drawingOf(action: Intervention, { runs, parameters, source }: Scenario): Drawing | null {
   // The nodes and links of a system follow from its parts, and a drawing over an algorithm would lose the code.
@@ -61,16 +61,16 @@ export class RunHistory {
     this.store = options.screen.store;
   }
 
-  /** Whatever is still under way leads nowhere. */
+  /** Makes pending actions have no effect. */
   close(): void {
     this.closed = true;
   }
 
   /**
-   * Does something to the run at its playhead. What the network is made of, before anything has happened in it, is what
-   * the run begins with.
+   * Applies an intervention at the playhead. Before the first event, a change of topology edits the initial network
+   * instead.
    * @param time a later time than the playhead's
-   * @returns where to look at it
+   * @returns where the playhead should go
    */
   async act(intervention: Intervention, time = 0): Promise<Stop | null> {
     const { screen, load } = this.options;
@@ -84,7 +84,10 @@ export class RunHistory {
     return this.makeBranch(trunkAt(this.state.branches, branch, at), { kind: 'add', at, do: intervention });
   }
 
-  /** @returns where to look at what has changed */
+  /**
+   * Makes a branch with an edit.
+   * @returns where the playhead should go
+   */
   edit(edit: BranchEdit): Promise<Stop | null> {
     const { branch } = this.state;
     return this.makeBranch(edit.kind === 'draw' && edit.do.kind === 'run' ? this.trunk(branch) : branch, edit);
@@ -121,7 +124,7 @@ export class RunHistory {
     return this.store.getState();
   }
 
-  /** The branch in which nothing was done by hand yet. */
+  /** The nearest ancestor of a branch that has no intervention by the user. */
   private trunk(branch: BranchId): BranchId {
     return trunkAt(this.state.branches, branch, { time: 0, done: 0, order: 0 });
   }
@@ -145,13 +148,13 @@ export class RunHistory {
     return this.stopAt(info);
   }
 
-  /** Shows another branch, and what it is a run of. */
+  /** Switches to another branch, and to its scenario. */
   private turnTo(branch: BranchId, more: Partial<SessionState>): void {
     const { branches = this.state.branches } = more;
     this.store.setState({ ...more, branch, info: { ...this.state.info, ...factsOf(branches, branch) } });
   }
 
-  /** Where to look at what was done in a branch. What was drawn is there before the first event. */
+  /** The playhead position of a branch's edit. An edit of the initial network lies before the first event. */
   private stopAt(info: BranchInfo): Stop {
     if (isRenaming(info)) return this.here();
     if (info.early) return { branch: info.branch, event: null, time: info.forkTime };

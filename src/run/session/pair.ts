@@ -1,7 +1,7 @@
 /**
- * Two runs side by side on one clock, so that they can be compared. What is done to the network, the clients or the
- * servers is done to both: the same faults. What is compared is set in one of them alone. Undo and redo take back and
- * bring again what was done in both at once.
+ * Two runs side by side on one clock, for comparison. Faults and other changes to the network, the clients or the
+ * servers apply to both. The compared setting changes in one run only. Undo and redo treat an action in both runs as
+ * one.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Answer, BranchEdit, BranchId, OpenRequest } from '../../../workers/service/contract.ts';
@@ -17,15 +17,15 @@ import type { Frame, Selection, SessionState } from '../state/types.ts';
 import { haveSameLayers } from '../state/layers.ts';
 
 export type PairOptions = {
-  /** Whether such an action belongs to the run alone in which it is done: it sets what is compared. */
+  /** Whether an action changes a compared setting, and so applies only to the run in which it is made. */
   readonly appliesToOneRun: (action: Intervention, scenario: Scenario) => boolean;
 };
 
 type Turned = readonly [run: OpenSession, stop: Stop | null];
 
 /**
- * Opens a second run of a session's scenario beside it, with other values of its parameters, and does to it what was
- * done to the first. It goes to where the first one stands.
+ * Opens a second run of a session's scenario with other parameter values, repeats the first run's interventions in it,
+ * and moves it to the first run's time.
  */
 export async function createPair(
   session: OpenSession,
@@ -34,7 +34,7 @@ export async function createPair(
 ): Promise<Answer<Pair>> {
   const { scenario, branches } = session.store.getState().info;
   const { beside: _, ...opening } = scenario.opening;
-  // A recording may have more in its first branch than its scenario does itself.
+  // A recording's first branch may have interventions beyond those of its scenario.
   const own = new Set(scenario.interventions.map(({ id }) => id));
   const interventions =
     branches[0]?.interventions.filter(
@@ -52,7 +52,7 @@ export async function createPair(
   return { ok: true, value: pair };
 }
 
-/** Opens the run that was recorded with the one of a session: both are as they were. */
+/** Opens the second run of a recorded comparison, as it was saved. */
 export async function createPairFrom(
   session: OpenSession,
   source: Source,
@@ -63,7 +63,7 @@ export async function createPairFrom(
   if (!answer.ok) return answer;
   const second = answer.value;
   const { info, problem } = second.store.getState();
-  // Two runs of different networks could not be compared: nobody shares such, but a link may hold anything.
+  // Runs on different networks cannot be compared. The page never shares such a pair, but a link may hold anything.
   if (
     problem?.key === 'share.unreadable' ||
     JSON.stringify(info.scenario.topology) !== JSON.stringify(scenario.topology)
@@ -78,7 +78,7 @@ export async function createPairFrom(
 
 export class Pair implements PairDelegate {
   readonly runs: readonly [OpenSession, OpenSession];
-  /** The run of which panels and caption speak, and how many actions were done since the two stand side by side. */
+  /** The run that panels and caption describe, and the number of actions since the comparison began. */
   readonly store: StoreApi<{ readonly focused: OpenSession; readonly actions: number }>;
   private readonly options: PairOptions;
   /** By run: the number of the action by which each of its branches was made. An action in both runs has one number. */
@@ -94,15 +94,12 @@ export class Pair implements PairDelegate {
     this.made = new Map(this.runs.map((run) => [run, new Map()]));
   }
 
-  /**
-   * Does to the second run what was done to the first before, as far as it concerns both, and puts the two on one
-   * clock.
-   */
+  /** Repeats in the second run the first run's earlier actions that apply to both, and puts the two on one clock. */
   async begin(): Promise<void> {
     const [first, second] = this.runs;
     const { branches, branch } = first.store.getState();
     for (const { branch: made, edit } of lineage(branches, branch).reverse()) {
-      // What was drawn is there already: the second run begins with it.
+      // The second run already begins with the edited network.
       if (edit === null || edit.kind === 'draw') continue;
       const number = ++this.actions;
       this.made.get(first)?.set(made, number);
@@ -176,26 +173,28 @@ export class Pair implements PairDelegate {
     this.go(this.runs.map((run) => [run, done.includes(run) ? run.history.redo() : null]));
   }
 
-  /** The runs in which the latest action was done: all, where nothing was done since they stand side by side. */
+  /**
+   * The runs that the next undo affects: those of the latest action, or both if there was none during the comparison.
+   */
   lastDone(): readonly OpenSession[] {
-    // What the first was drawn of before, the second has never been without.
+    // An edit of the network from before the comparison cannot be undone: the second run began with it.
     if (this.runs.some((run) => isDrawnBefore(run.store.getState(), this.made.get(run)))) return [];
     const numbers = this.runs.map((run) => this.numberOf(run, run.store.getState().branch) ?? 0);
     return this.runs.filter((_run, at) => numbers[at] === Math.max(...numbers));
   }
 
-  /** The runs in which that was undone which is to come back next. */
+  /** The runs that the next redo affects. */
   lastUndone(): readonly OpenSession[] {
     const numbers = this.runs.map((run) => this.numberOf(run, run.store.getState().undone?.at(-1) ?? -1) ?? Infinity);
     return this.runs.filter((_run, at) => numbers[at] === Math.min(...numbers));
   }
 
-  /** Goes on in another branch of a run, and in the other run in one to which the same was done. */
+  /** Switches a run to another branch, and the other run to a branch with the same actions. */
   switchBranch(run: OpenSession, branch: BranchId): void {
     this.go([[run, run.history.switchTo(branch)], this.follow(run)]);
   }
 
-  /** One run stays alone on the page: the focused one, or none where one of the two is being closed. */
+  /** Ends the comparison. The focused run stays, or the other one if `closing` is given. */
   end(closing?: OpenSession): void {
     for (const stop of this.stops) stop();
     for (const run of this.runs) run.pair = null;
@@ -210,14 +209,11 @@ export class Pair implements PairDelegate {
       else run.store.setState({ undone: [] });
     }
     this.store.setState({ actions: number });
-    // Who did something in the past has left what was done later: the other run has to leave it as well.
+    // An action in the past abandons the later actions, so the other run must abandon them too.
     this.go(turned.map((each) => (each[1] ? each : this.follow(lead))));
   }
 
-  /**
-   * Shows both runs where they turned to. One that did not turn stays where it stands, if that is the time of the
-   * others.
-   */
+  /** Moves both runs to their new stops. A run without one stays where it is, if the times match. */
   private go(turned: readonly Turned[]): void {
     const stops = new Map<Screen, Stop>();
     for (const [run, stop] of turned) if (stop) stops.set(run.player.screen, stop);
@@ -231,7 +227,7 @@ export class Pair implements PairDelegate {
     this.runs[0].player.playback.goTo(stops);
   }
 
-  /** The other run turns to a branch to which the same was done as to the one of `lead`, if it is not in one. */
+  /** Switches the other run to a branch with the same shared actions as the branch of `lead`, unless it is in one. */
   private follow(lead: OpenSession): Turned {
     const other = this.other(lead);
     const { branches, branch } = other.store.getState();
@@ -241,7 +237,7 @@ export class Pair implements PairDelegate {
     return [other, counterpart ? other.history.switchTo(counterpart.branch) : null];
   }
 
-  /** What was done in a branch of a run that was done in the other run, too. */
+  /** The actions in a branch that were also made in the other run, as a key. */
   private common(run: OpenSession, branch: BranchId): string {
     const others = new Set(this.made.get(this.other(run))?.values());
     const line = lineage(run.store.getState().branches, branch).map((info) => this.numberOf(run, info.branch));
@@ -252,12 +248,12 @@ export class Pair implements PairDelegate {
     return this.made.get(run)?.get(branch);
   }
 
-  /** Whether such an action concerns one run only: what it sets is compared. */
+  /** Whether an action changes a compared setting, and so applies to one run only. */
   appliesToOneRun(run: OpenSession, action: Intervention): boolean {
     return this.options.appliesToOneRun(action, run.store.getState().info.scenario);
   }
 
-  /** What an action is in the other run; null where it is none. */
+  /** The corresponding action in the other run; null if there is none. */
   private counterpartAction(run: OpenSession, action: Intervention): Intervention | null {
     if (this.appliesToOneRun(run, action)) return null;
     if (!('packet' in action)) return action;
@@ -276,7 +272,7 @@ export class Pair implements PairDelegate {
     return id === null ? null : { ...edit, id };
   }
 
-  /** By which name an intervention goes in the other run. */
+  /** An intervention's id in the other run. */
   private counterpartId(run: OpenSession, id: string): string | null {
     const { info, branches } = run.store.getState();
     if (info.scenario.interventions.some((own) => own.id === id)) return id;
@@ -289,7 +285,7 @@ export class Pair implements PairDelegate {
     return counterpart?.edit?.kind === 'add' ? (counterpart.edit.id ?? null) : null;
   }
 
-  /** What is chosen on the page for one run holds for the other. */
+  /** Copies the page's view choices from one run to the other. */
   private share(run: OpenSession, now: SessionState, before: SessionState): void {
     if (this.sharing) return;
     const other = this.other(run);
@@ -301,7 +297,7 @@ export class Pair implements PairDelegate {
     if (now.reading !== before.reading) other.store.setState({ reading: now.reading ?? false });
     if (now.selection !== before.selection) other.select(this.counterpartSelection(run, now.selection));
     this.sharing = false;
-    // Where playing stops at what is wrong, that is what one wants to read about.
+    // When playing stops at a violation, the focus moves to the run that has it.
     const { event } = run.player.playhead;
     if (before.playing && !now.playing && now.index?.violations.some((violation) => violation.event === event)) {
       this.focus(run);
@@ -315,7 +311,7 @@ export class Pair implements PairDelegate {
   }
 }
 
-/** Whether the branch in view was drawn before two runs stood side by side. */
+/** Whether the current branch is an edit of the network from before the comparison began. */
 function isDrawnBefore({ branches, branch }: SessionState, made: ReadonlyMap<BranchId, number> | undefined): boolean {
   return findBranch(branches, branch)?.edit?.kind === 'draw' && made?.get(branch) === undefined;
 }

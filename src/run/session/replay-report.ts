@@ -2,8 +2,8 @@ import type { Recorded } from '../../../workers/service/contract.ts';
 import type { Session } from '../state/types.ts';
 
 /**
- * Says so where a recording plays otherwise than it did, or may: at once what has changed, and when the run has been
- * computed to its end, what has become of its violations.
+ * Reports that a recording replays differently, or may: at once what has changed, and after the run is computed,
+ * whether its violations still happen.
  */
 export async function reportChanges(
   { simulator, store }: Session,

@@ -4,13 +4,13 @@ import { factsOf, findBranch } from '../state/branches.ts';
 import { openRun } from '../state/source.ts';
 import type { OpenSession } from './session.ts';
 
-/** What was opened stands with the first branch: another one may be a run of something else. */
+/** The run's branches, with the opened scenario attached to the first, because later branches may have edited it. */
 export function openedBranches({ run: _run, branches, recorded: _recorded, ...facts }: RunInfo): BranchInfo[] {
   const [first, ...others] = branches;
   return first ? [{ ...first, facts }, ...others] : [];
 }
 
-/** The branches are numbered as they are made, so they get the numbers that they had. */
+/** Replays the branches in their order, so that they get the same numbers as before. */
 export async function reopenRun({ client, simulator, source, store, player }: OpenSession): Promise<void> {
   await client.restart();
   const { branches, branch, stoppedAt } = store.getState();
@@ -25,7 +25,7 @@ export async function reopenRun({ client, simulator, source, store, player }: Op
   }
   player.screen.chunks.reopen(info.run);
   store.setState({
-    // The same object, or an editor would take it for another scenario and drop what has been typed.
+    // The scenario object stays the same, or an editor would take it for another one and drop its draft.
     info: { ...info, ...factsOf(made, branch), scenario: store.getState().info.scenario },
     branches: made,
     stoppedAt: null,

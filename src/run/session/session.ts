@@ -48,13 +48,15 @@ export type SessionOptions = {
   readonly waits?: boolean;
   /** The run stands at its opening, and does not play. */
   readonly paused?: boolean;
-  /** Brings what the protocols of a scenario say, before anything of their run is shown. */
+  /** Loads the texts and appearance of a scenario's protocols, before its run is shown. */
   readonly loadProtocolsOf?: (facts: RunFacts) => Promise<void>;
 };
 
-/** Events a chunk, and chunks that are kept: fewer in a large network, where each picture and each event is larger. */
+const SMALL_NETWORK_NODES = 100;
+
+/** The events in a chunk, and the chunks to keep: fewer in a large network, whose frames and events are larger. */
 function chunkSize(nodes: number): { readonly length: number; readonly keep: number } {
-  return { length: 1_024, keep: nodes <= 100 ? 6 : 2 };
+  return { length: 1_024, keep: nodes <= SMALL_NETWORK_NODES ? 6 : 2 };
 }
 
 const windowClock: AnimationClock = {
@@ -89,7 +91,7 @@ export async function createSession(
   if (source.kind !== 'link') return opened;
   const instead: Source = { kind: 'scenario', request: { scenario: source.scenario } };
   const scenario = await openRun(client.simulator, instead);
-  // Where there is no such scenario either, what is wrong with the link is the more useful thing to know.
+  // If the fallback scenario is missing too, the link's own problem is the more useful one to report.
   if (!scenario.ok) return opened;
   const session = new OpenSession(client, instead, scenario.value, options);
   session.store.setState({ problem: { key: 'share.unreadable', args: {}, because: opened.problem } });
@@ -117,7 +119,7 @@ export interface PairDelegate {
   end(closing: OpenSession): void;
 }
 
-/** Where the first picture takes longer (ms), the network is drawn as it begins. */
+/** If the first frame takes longer than this (ms), the network is drawn in its initial state meanwhile. */
 const FIRST_PICTURE = 250;
 
 let sessions = 0;
@@ -131,9 +133,9 @@ export class OpenSession implements Session {
   readonly client: SimulatorClient;
   readonly options: SessionOptions;
   readonly source: Source;
-  /** Which of all that were opened on this page it is. */
+  /** The session's serial number on this page. */
   readonly number = ++sessions;
-  /** The two runs of which it is one, where another stands beside it. */
+  /** The comparison to which this run belongs, if any. */
   pair: PairDelegate | null = null;
   closed = false;
   private readonly chunks: ChunkCache;
@@ -217,15 +219,15 @@ export class OpenSession implements Session {
   }
 
   private playFromOpening({ runs, opening: { time, paused = false } }: Scenario): void {
-    // What somebody draws is there before anything happens in it.
+    // A paused sheet opens before its first event, so that drawing edits the initial network.
     if (runs && paused) return this.player.seekEvent(-1);
-    // A run that begins at its beginning: all of Dijkstra's events are at one instant, and the first is wanted.
+    // A run that opens at time 0 shows its first event: all of Dijkstra's events are at that instant.
     if (time === 0) this.player.seekEvent(0);
     else this.player.seekTime(time);
     if (!paused && !this.options.paused && !embedding) this.player.play();
   }
 
-  /** A recording shows what its maker looked at. */
+  /** Moves to the recorded playhead, so that a recording shows what its author looked at. */
   private standWhereRecorded(recorded: Recorded): void {
     this.player.goTo(recorded.branch, recorded.playhead, recorded.time ?? null);
     const report = async (): Promise<void> => {
@@ -237,8 +239,8 @@ export class OpenSession implements Session {
   }
 
   /**
-   * Waits until a branch has been computed as far as the chunk of an event, or to its end: after Stop, nothing shall
-   * compute it unasked.
+   * Calls `work` once a branch has been computed up to an event's chunk, or to its end. It only waits, so that nothing
+   * is computed after Stop.
    */
   private whenComputed(branch: BranchId, event: number, work: () => void): void {
     const unsubscribe = this.store.subscribe(({ index }) => {
@@ -254,13 +256,20 @@ export class OpenSession implements Session {
     );
   }
 
-  /** Makes the branch in which something is done, in this run alone. @returns where to go on */
+  /**
+   * Makes the branch of an intervention, in this run alone.
+   * @returns where the playhead should go
+   */
   async record(intervention: Intervention): Promise<Stop | null> {
     const anew = await this.restartFor(intervention);
     return anew ? this.history.edit(anew) : this.history.act(intervention, await this.postpone(intervention));
   }
 
-  /** The start-up of routers is no loss, so a fault before a sheet's first event waits for it. @returns 0 for "now" */
+  /**
+   * Delays a fault before a sheet's first event until the routers have converged, so that their start-up does not count
+   * as loss.
+   * @returns 0 for "now"
+   */
   private async postpone(action: Intervention): Promise<number> {
     const placed = this.runs.flatMap((run) => run.state.info.scenario.runs?.what ?? []);
     const isFault = hasConsequence(action) && !isDrawn(action);
@@ -269,12 +278,12 @@ export class OpenSession implements Session {
     return Math.max(0, ...offers.map(({ what, convergedBy }) => (placed.includes(what) ? (convergedBy ?? 0) : 0)));
   }
 
-  /** Only on a sheet can a run begin again with other nodes: what that needs is loaded there. */
+  /** The edit that restarts a sheet's run with a new node, if one is needed. Its code is loaded only for sheets. */
   private async restartFor(intervention: Intervention): Promise<BranchEdit | null> {
     const { scenario } = this.store.getState().info;
     const frame = this.player.frame();
     if (!scenario.runs || !frame || frame.playhead.event === -1 || !isDrawn(intervention)) return null;
-    // Two runs have one clock: where one has to begin again, both do.
+    // Two runs share one clock, so if one has to restart, both do.
     const processes = this.runs.flatMap((run) => run.state.info.scenario.processes);
     return (await importWithRetry(() => import('../actions/restart-for-new-node.ts'))).restartForNewNode(
       intervention,
@@ -346,7 +355,7 @@ export class OpenSession implements Session {
     for (const run of this.runs) await run.startAgain();
   }
 
-  /** Opens this run again in the worker that there is now. */
+  /** Reopens this run in the current worker. */
   async startAgain(): Promise<void> {
     await this.survive(this.player.playback.during(reopenRun(this).then(() => this.index.poll())));
   }
@@ -358,16 +367,17 @@ export class OpenSession implements Session {
     this.index.close();
     for (const stop of this.unsubscribe) stop();
     this.player.dispose();
-    // A browser keeps single elements long after they are gone, and with them the session that their handlers know: it
-    // holds no chunks then. Whoever closes a page still writes down where it stood, so that is later. Nobody is left to
-    // be told that the worker died while saying goodbye.
+    // A browser may keep removed elements alive, and through their handlers this session, so the chunks are released.
+    // That happens later, because autosave still reads the playhead. An error from a dead worker is ignored: the
+    // session is closed.
     const forget = (): void => this.player.screen.forget();
     this.simulator.close(this.run).then(forget, forget);
   }
 
   /**
-   * A closed run is asked for nothing more: the worker has forgotten it, and an answer to `locate` may still be on its
-   * way here. The index is never behind a chunk, or playing could pass a violation.
+   * Requests a chunk, and then updates the index, which must never lag behind a chunk or playing could pass a
+   * violation. A closed run requests nothing: the worker has forgotten it, but a late answer to `locate` may still lead
+   * here.
    */
   private async askChunk(request: ChunkRequest, slot: ChunkSlot): Promise<EventChunk | null> {
     if (this.closed) return new Promise(() => {});
@@ -380,7 +390,7 @@ export class OpenSession implements Session {
     const { playback } = this.player;
     const attempt = async (): Promise<void> => {
       await this.runs[0]?.recovery;
-      // What still waits for its turn when a run is closed is not done any more.
+      // Actions that are still queued when the run is closed are dropped.
       if (this.closed) return;
       await work().catch((error: unknown) => (isCodeStopped(error) ? attempt() : Promise.reject(error)));
     };
@@ -404,7 +414,7 @@ export class OpenSession implements Session {
     if (stop) this.player.goTo(stop.branch, stop.event, stop.time);
   }
 
-  /** The worker's death is told once, by `onDeath`; whatever waited for an answer ends here. */
+  /** Awaits work, and ignores the worker's death, which `onDeath` reports once. */
   private async survive(work: Promise<void>): Promise<void> {
     try {
       await work;
@@ -435,8 +445,8 @@ export class OpenSession implements Session {
   }
 
   /**
-   * Whose panels are shown: those of the node that is looked at, or of the sender of a packet where that plays a role.
-   * A lesson opens no inspector, but the stage shows what the scenario's own node sees.
+   * The node whose panels are shown: the selected node, or the sender of a selected packet if it has a role. During a
+   * lesson no inspector opens, but the stage shows the view of the scenario's own node.
    */
   private watched(state: SessionState): NodeId | null {
     const { selection, info } = state;

@@ -9,7 +9,7 @@ const modules = import.meta.glob<{ readonly [name: string]: Settings | true }>('
 
 const protocolOf = (path: string): string => path.split('/').at(-2) ?? '';
 
-/** The settings of each protocol that the page has names for, by the name of its folder, which is its own. */
+/** The settings of each protocol that the page has labels for, by protocol name. */
 export const declared: ReadonlyMap<string, Settings> = new Map(
   Object.entries(modules).flatMap(([path, module]) =>
     Object.values(module)
@@ -29,7 +29,9 @@ const controls: ReadonlyMap<string, readonly Control[]> = new Map(
   [...declared].map(([protocol, settings]) => [protocol, controlsIn(settings)]),
 );
 
-/** What a protocol lets a person change while it runs. What each of several nodes has stands with that node as well. */
+/**
+ * The controls for a protocol's live settings. A setting with a value for each node also gets a control at that node.
+ */
 function controlsIn(settings: Settings): readonly Control[] {
   return Object.entries(settings).flatMap(([setting, { live }]): Control[] => {
     if (!live) return [];
@@ -47,8 +49,8 @@ export function controlsOf(scenario: Pick<Scenario, 'parameters'>, protocol: str
 }
 
 /**
- * The control that names a run above its stage: of those that can, the one that the scenario lists first. What is
- * compared is what its nodes are told.
+ * The control whose value labels a run above its stage: the scenario's first eligible one. The settings that go to the
+ * same nodes are the compared ones.
  */
 export function namingControl(
   scenario: Pick<Scenario, 'processes' | 'parameters'>,

@@ -28,8 +28,8 @@ export function appliesToOneRun(action: Intervention, scenario: Scenario): boole
 }
 
 /**
- * What is compared and differs between two runs, besides what names them.
- * @param settings of a run, and of the other one
+ * The compared settings that differ between two runs, apart from the one that labels them.
+ * @param settings those of a run, and of the other one
  */
 export function differencesOf(scenario: Scenario, [own, other]: readonly [JsonObject, JsonObject]): readonly string[] {
   const naming = namingControl(scenario);
@@ -45,8 +45,8 @@ export function differencesOf(scenario: Scenario, [own, other]: readonly [JsonOb
 }
 
 /**
- * Where nothing names two runs: the parameters that both have, and in which they differ.
- * @param values of a run's parameters, and of the other one's
+ * The parameters that differ between two runs, for scenarios without a labelling control.
+ * @param values those of a run, and of the other one
  */
 export function differingParameters(
   { parameters }: Pick<Scenario, 'parameters'>,

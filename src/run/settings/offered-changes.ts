@@ -8,7 +8,7 @@ import { runtimeKey } from '../../base/i18n/keys.ts';
 /** A role that a node can be given with one click, and the intervention that gives the role. */
 export type OfferedChange = { readonly id: string; readonly name: string; readonly action: Intervention };
 
-/** What a node of this run can be made by a press, such as the one where paths start. */
+/** The roles that a node can be given with one click, such as the source of paths. */
 export function offeredChangesAt(scenario: Scenario, node: NodeId): readonly OfferedChange[] {
   return [...new Set(scenario.processes.map(({ protocol }) => protocol))].flatMap((process) =>
     controlsOf(scenario, process)

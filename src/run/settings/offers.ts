@@ -1,9 +1,6 @@
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 
-/**
- * Protocols that let a person change something while they run, by the names of their folders: known without loading
- * what that is.
- */
+/** The names of the protocols with live settings, found without loading their modules. */
 const protocols = new Set(
   Object.keys(import.meta.glob('/workers/protocols/**/controls.ts')).map((path) => path.split('/').at(-2)),
 );

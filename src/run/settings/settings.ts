@@ -1,4 +1,4 @@
-/** What is set in a run at a moment, and what setting it otherwise would be. Pure. */
+/** A run's settings at a given moment, and the interventions that change them. Pure. */
 import type { Control } from '../../../workers/core/model/presentation/control.ts';
 import type { AddressedIntervention, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
@@ -7,15 +7,12 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { Playhead } from '../state/types.ts';
 
-/**
- * So many settings of a node are shown at once; the others when they are asked for. What a scenario is about is among
- * the first.
- */
+/** The most settings of a node that are shown without expanding. A scenario's main settings come first. */
 export const OPEN_MAX = 9;
 
 /**
- * How many of a branch's interventions have been done at the playhead. They are in the order of the tape.
- * @param chunk the one under the playhead: at an instant with several events it says which of them are ahead
+ * How many of a branch's interventions, in tape order, have happened at the playhead.
+ * @param chunk the chunk under the playhead, which tells the order of events within one instant
  */
 export function doneAt(
   interventions: readonly AddressedIntervention[],
@@ -35,8 +32,8 @@ export function doneAt(
 }
 
 /**
- * What a protocol is set to on a node: the scenario's configuration, and what was laid over it since. Without a node:
- * what was set on all.
+ * A protocol's current settings on a node: the scenario's configuration with all later changes. Without a node, only
+ * changes for all nodes count.
  */
 export function settingsOf(
   { processes, parameters }: Pick<Scenario, 'processes' | 'parameters'>,
@@ -71,10 +68,10 @@ export function nodesUnderKey(settings: JsonObject, key: string): readonly NodeI
   return (Array.isArray(value) ? (value as readonly Json[]) : [value]).filter((item) => typeof item === 'string');
 }
 
-/** What a node has that was given nothing: weight 1, speed 1. */
+/** The default of a per-node value: weight 1, speed 1. */
 export const USUAL = 1;
 
-/** The settings with a value for each node, where the last one of a list also holds for the nodes after it. */
+/** Expands a per-node list whose last value also holds for the remaining nodes. */
 export function spelledOut({ setting, each, repeats }: Control, settings: JsonObject): JsonObject {
   const list = settings[setting];
   if (!repeats || each === undefined || !Array.isArray(list)) return settings;
@@ -84,7 +81,7 @@ export function spelledOut({ setting, each, repeats }: Control, settings: JsonOb
   };
 }
 
-/** The parameter that says what a setting may be. */
+/** The parameter that declares a setting's type and range. */
 export function parameterOf(
   { parameters }: Pick<Scenario, 'parameters'>,
   protocol: string,
@@ -100,7 +97,7 @@ export function controlsAt(controls: readonly Control[], settings: JsonObject, n
   return controls.filter(({ at }) => (at === null ? !isElsewhere : nodesUnderKey(settings, at).includes(node)));
 }
 
-/** Whether a control means anything as things are set. */
+/** Whether a control is relevant under the current settings. */
 export function applies({ when }: Control, settings: JsonObject): boolean {
   return when === undefined || settings[when.setting] === when.is;
 }
@@ -112,14 +109,12 @@ function toldOf({ at, to, each, members }: Control, settings: JsonObject, node: 
   return at === null ? null : nodesUnderKey(settings, at);
 }
 
-/** The node whose configuration holds what a control at `node` shows: one of those who are told of a change. */
+/** The node whose configuration holds the value of a control at `node`: the first that is notified of a change. */
 export function holderOf(control: Control, settings: JsonObject, node: NodeId): NodeId {
   return toldOf(control, settings, node)?.[0] ?? node;
 }
 
-/**
- * The action that gives a control another value: told to one node where only that one is concerned, otherwise to all.
- */
+/** The intervention that sets a control's value: for one node if only that node reads it, otherwise for all. */
 export function actionOf(
   control: Control,
   settings: JsonObject,
@@ -138,7 +133,7 @@ export function actionOf(
   };
 }
 
-/** Whose part of a list alone becomes another one; null where it is no such list, or several change. */
+/** The one node whose entry in a per-node list changes; null if it is no such list, or several entries change. */
 function changedOf(
   { setting, each, members }: Control,
   settings: JsonObject,
@@ -156,7 +151,7 @@ function changedOf(
   return place === undefined || more.length > 0 ? null : { node: nodes[place]!, place };
 }
 
-/** A list of one value a node with another one at a place; who had none had `usual`. */
+/** A per-node list with one entry replaced. Missing entries are filled with `usual`. */
 export function withOne(
   list: Json | undefined,
   count: number,
@@ -174,7 +169,7 @@ export function withMember(settings: JsonObject, setting: string, node: NodeId, 
   return holds ? [...others, node] : others;
 }
 
-/** A number made more (1) or less (−1), within what the parameter allows. */
+/** Steps a number up (1) or down (−1), within the parameter's range. */
 export function stepNumber(
   step: NonNullable<Control['step']>,
   value: number,

@@ -13,7 +13,7 @@ export function showValue(parameter: Parameter, value: Json): string {
   return showOne(parameter, value);
 }
 
-/** Times; a table where it says more of a request. */
+/** A trace as text: a list of times, or a table if its requests have more fields. */
 function showTrace(trace: readonly Traced[]): string {
   if (trace.every((request) => typeof request === 'number')) return trace.map(writeDuration).join(', ');
   const rows = trace.map((request) =>
@@ -34,7 +34,9 @@ function showOne({ type }: Parameter, value: Json): string {
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
 }
 
-/** Reads what was typed; what is no value of the type stays text, and the simulator says what it expected. */
+/**
+ * Parses a field's text. Text that does not fit the type is passed on, so that the simulator reports what it expected.
+ */
 export function readValue(parameter: Parameter, typed: string): Json {
   if (parameter.list && typed.trim() === '') return [];
   return parameter.list
@@ -46,7 +48,7 @@ function readOne({ type }: Parameter, typed: string): Json {
   switch (type) {
     case 'integer':
     case 'number': {
-      // The page itself writes 125,000.
+      // Thousands separators are accepted, because the page itself writes 125,000.
       const plain = /^[1-9]\d{0,2}(,\d{3})+$/.test(typed) ? typed.replaceAll(',', '') : typed;
       return plain !== '' && Number.isFinite(Number(plain)) ? Number(plain) : typed;
     }

@@ -1,4 +1,4 @@
-/** Where something that a person does is to happen, and in which branch. */
+/** Finds the address of a user's action on the tape, and the branch from which it forks. */
 import type { BranchId, BranchInfo, EventChunk, RunFacts } from '../../../workers/service/contract.ts';
 import {
   compareAddresses,
@@ -41,7 +41,7 @@ export function findBranch(branches: readonly BranchInfo[], branch: BranchId): B
   return branches.find((candidate) => candidate.branch === branch);
 }
 
-/** A branch and those that it came from, itself first. */
+/** A branch and its ancestors, the branch first. */
 export function lineage(branches: readonly BranchInfo[], branch: BranchId): BranchInfo[] {
   const line: BranchInfo[] = [];
   for (
@@ -54,13 +54,13 @@ export function lineage(branches: readonly BranchInfo[], branch: BranchId): Bran
   return line;
 }
 
-/** What a branch is a run of: what was drawn last, or what was opened. */
+/** A branch's scenario and its facts: those of the latest edit, or else those that were opened. */
 export function factsOf(branches: readonly BranchInfo[], branch: BranchId): RunFacts | undefined {
   return lineage(branches, branch).find(({ facts }) => facts)?.facts;
 }
 
 /**
- * Whether an action changes what the network is made of: before the first event it is drawn, and never stands on the
+ * Whether an action changes the topology. Before the first event, such an action edits the scenario and is not on the
  * tape.
  */
 export function isDrawn(action: Intervention): action is NetworkChange | Extract<Intervention, { kind: 'redraw' }> {
@@ -78,8 +78,8 @@ export function isSourceEdit({ edit }: BranchInfo): boolean {
 }
 
 /**
- * The branches as a person knows them. Drawing is kept as branches too, for undo: of those only the current one is
- * listed, and those in which something was done to the run.
+ * The branches that are listed for the user. Edits of the network are branches too, for undo, but are listed only if
+ * current or followed by an intervention.
  */
 export function listedBranches(branches: readonly BranchInfo[], current: BranchId): readonly BranchInfo[] {
   const isDraft = ({ edit }: BranchInfo): boolean => edit === null || edit.kind === 'draw';
@@ -92,9 +92,8 @@ export function listedBranches(branches: readonly BranchInfo[], current: BranchI
 }
 
 /**
- * The branch that an action at this address leaves from: the nearest one in which nothing was done by hand after it.
- * What was done later stays in its own branch, and is one undo away. What the scenario does itself belongs to every
- * branch.
+ * The branch from which an action at this address forks: the nearest ancestor without a later intervention by the user.
+ * Later interventions stay in their own branch, one undo away. The scenario's own interventions belong to every branch.
  */
 export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: Address): BranchId {
   const line = lineage(branches, branch);
@@ -107,7 +106,7 @@ export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: A
   return trunk?.branch ?? root?.branch ?? branch;
 }
 
-/** What a branch has of its own beside another one: itself and those it came from, up to the one they share. */
+/** A branch and its ancestors, up to the common ancestor with another branch. */
 function ownLine(branches: readonly BranchInfo[], branch: BranchId, other: BranchId): readonly BranchInfo[] {
   const others = lineage(branches, other);
   const line = lineage(branches, branch);
@@ -129,9 +128,9 @@ export function divergence(
 }
 
 /**
- * The same moment in another branch: the same event where the two have it in common, otherwise the last one at the same
- * time (then `event` is null). At the fork itself what the other branch does there is done, or is not: of an instant
- * with many events none are passed over.
+ * The same moment in another branch: the same event if both share it, otherwise the last event at the same time (then
+ * `event` is null). At the fork's instant the playhead stops just before or after the other branch's edit, and skips no
+ * further events.
  */
 export function momentIn(
   branches: readonly BranchInfo[],

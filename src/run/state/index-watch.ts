@@ -5,8 +5,8 @@ import { countWork, trackWork } from '../../base/util/pending-work.ts';
 import type { SessionState } from './types.ts';
 
 /**
- * While the worker computes or the run plays, the index of the tape is asked for so often (ms). Most tapes are complete
- * soon, so the first pauses are shorter.
+ * The interval at which the tape's index is polled while the worker computes or the run plays (ms). Most tapes are
+ * complete soon, so the first intervals are shorter.
  */
 const INTERVAL = 250;
 const FIRST_INTERVAL = 60;
@@ -40,7 +40,7 @@ export class IndexWatch {
     this.cancelTimer();
     const { branch, stoppedAt, info } = this.store.getState();
     if (this.closed || stoppedAt !== null) return;
-    // That the worker died is told elsewhere.
+    // The session reports a dead worker, so the error is ignored here.
     const index = await this.simulator.index(info.run, branch).catch(() => null);
     const now = this.store.getState();
     if (!index || this.closed || now.branch !== branch) return;
@@ -64,7 +64,7 @@ export class IndexWatch {
     }, this.interval);
   }
 
-  /** Asks no more until it is told to. */
+  /** Stops polling until the next `poll`. */
   rest(): void {
     this.cancelTimer();
     this.setComputing(false);
@@ -81,7 +81,7 @@ export class IndexWatch {
   }
 }
 
-/** Whether nothing has come to the index: a tape only grows. */
+/** Whether an index is unchanged. Comparing counts is enough, because a tape only grows. */
 function sameIndex(before: TapeIndex | null, now: TapeIndex): boolean {
   return (
     before !== null &&

@@ -15,23 +15,23 @@ import { delayWork } from '../../base/util/pending-work.ts';
 import type { Playhead, Session } from './types.ts';
 
 /**
- * At most so often (ms) while the run plays, and while the playhead is moved by hand. The first of several steps is
- * measured at once.
+ * The least interval between measurements (ms) while the run plays, and while the user moves the playhead. The first of
+ * several steps is measured at once.
  */
 const INTERVAL_PLAYING = 300;
 const INTERVAL_STEPPING = 50;
 
 export interface MeasuresStore {
-  /** The latest that are known; null before the first that has this part. */
+  /** The latest measurements; null until some with this part have arrived. */
   readonly current: (part?: LargePart) => Measures | null;
   /**
-   * The playhead is measured for as long as somebody is subscribed, with the large parts that somebody wants.
-   * @returns unsubscribes
+   * Measures at the playhead while there are subscribers, with the large parts that any of them wants.
+   * @returns a function that unsubscribes
    */
   readonly subscribe: (changed: () => void, part?: LargePart) => () => void;
 }
 
-/** What has to be known of a run to measure it. */
+/** The parts of a session that measuring needs. */
 export type Measurable = {
   readonly simulator: Pick<Simulator, 'measure'>;
   readonly player: {
@@ -53,7 +53,7 @@ type Place = {
   readonly run: RunId;
   readonly branch: BranchId;
   readonly event: number;
-  /** Work that hangs makes no events, so the playhead's time matters too. */
+  /** Stuck requests cause no events but grow overdue, so the playhead's time matters too. */
   readonly time: number | undefined;
   readonly parts: readonly LargePart[];
 };
@@ -93,7 +93,7 @@ class RunMeasures implements MeasuresStore {
     };
   };
 
-  /** Where the playhead is, unless its run is gone: a worker that is asked for one dies. */
+  /** The playhead's position; null if its run is closed, because a request for a closed run kills the worker. */
   private place(): Place | null {
     const chunk = this.session.player.chunk();
     const { info, branches, stoppedAt } = this.session.store.getState();
@@ -114,7 +114,7 @@ class RunMeasures implements MeasuresStore {
     const place = this.cancelPause === undefined ? this.place() : null;
     if (!place || (this.asked && covers(this.asked, place))) return;
     const { playing } = this.session.store.getState();
-    // A newer question calls the older one off: while it plays, that would leave a slow one without an answer for ever.
+    // A newer request cancels the older one, so while playing, a slow request must finish first or none ever would.
     if (playing && this.answers > 0) return;
     const wait = this.askedAt + (playing ? INTERVAL_PLAYING : INTERVAL_STEPPING) - performance.now();
     if (wait <= 0) void this.ask(place);
@@ -130,7 +130,7 @@ class RunMeasures implements MeasuresStore {
     this.asked = place;
     this.askedAt = performance.now();
     this.answers++;
-    // That the worker died is told elsewhere.
+    // The session reports a dead worker, so the error is ignored here.
     const answer = await this.session.simulator
       .measure(place.run, place.branch, place.event, this.where, place.parts, place.time)
       .catch(() => null);
@@ -149,14 +149,14 @@ function covers(asked: Place, { run, branch, event, time, parts }: Place): boole
   return isSame && parts.every((part) => asked.parts.includes(part));
 }
 
-/** What this run measures at an event that follows from where the playhead is. */
+/** A store of the run's measurements at an event that is derived from the playhead. */
 export function measuresAt(session: Measurable, where: MeasuredAt, eventNow: () => number): MeasuresStore {
   return new RunMeasures(session, where, eventNow);
 }
 
 const stores = new WeakMap<Measurable, MeasuresStore>();
 
-/** What this run measures at its playhead. All who look share one question. */
+/** The store of the run's measurements at its playhead. All subscribers share one request. */
 export function measuresOf(session: Measurable): MeasuresStore {
   const known = stores.get(session);
   if (known) return known;
@@ -175,13 +175,10 @@ export function useMeasuresIn({ subscribe, current }: MeasuresStore, part?: Larg
   return useSyncExternalStore(follow, () => current(part));
 }
 
-/**
- * What is known of two runs comes one after the other: so long (ms) the second is waited for, so that both are drawn
- * once.
- */
+/** How long the first run's measurements wait for the second's (ms), so that both are drawn together. */
 const TOGETHER = 40;
 
-/** The same for the runs that stand side by side, at most two. */
+/** `useMeasures` for the runs side by side, at most two. */
 export function useMeasuresOf(sessions: readonly Session[], part?: LargePart): readonly (Measures | null)[] {
   const [, redraw] = useReducer((times: number) => times + 1, 0);
   const [first, second] = sessions;

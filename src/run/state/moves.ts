@@ -27,7 +27,10 @@ export function recordMove({ store }: Session, node: NodeId, from: Point, to: Po
   store.setState({ moves: [...done, { node, branch, at: to, other: from, isUndone: false }] });
 }
 
-/** The stage follows the changed move. @returns whether there was one */
+/**
+ * Undoes or redoes the next move, which the stage then follows.
+ * @returns whether there was one
+ */
 export function turnMove({ store }: Session, way: 'undo' | 'redo'): boolean {
   const move = nextMove(store.getState(), way);
   if (!move) return false;

@@ -1,8 +1,8 @@
 import type { Session } from './types.ts';
 
 /**
- * Whether the playhead is at the scenario's opening, where that is later than the run's beginning. On a slow machine the
- * network is drawn before its first event meanwhile, and the jump from there is nobody's step.
+ * Whether the playhead is at the scenario's opening time, if that is after 0. A slow machine shows the initial network
+ * first, and the jump from there must not count as a user's step.
  */
 export function standsAtOpening({ store, player }: Pick<Session, 'store' | 'player'>): boolean {
   const { time } = store.getState().info.scenario.opening;

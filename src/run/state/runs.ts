@@ -10,6 +10,6 @@ export const RunsContext = createContext<readonly RunOnPage[]>([]);
 /** All runs on the page, in their order: this one alone, or the two that are compared. */
 export function useRuns(session: Session): readonly RunOnPage[] {
   const runs = use(RunsContext);
-  // Effects depend on the list: a new one at every render would begin them again.
+  // The list is memoised, because a new one at every render would rerun the effects that depend on it.
   return useMemo(() => (runs.length > 0 ? runs : [{ session, letter: null }]), [runs, session]);
 }

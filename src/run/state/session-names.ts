@@ -29,7 +29,7 @@ export function sessionNames(session: Session): SessionNames {
 }
 
 function makeNames(session: Session): SessionNames {
-  // Kept with the chunk, and gone with it.
+  // The names of each chunk, cached for as long as the chunk lives.
   const directories = new WeakMap<EventChunk | Session, Directory>();
   const look = (): Directory => {
     const frame = session.player.frame();
@@ -41,7 +41,7 @@ function makeNames(session: Session): SessionNames {
     const links = frame ? frame.links.map((link) => link.spec) : topology.links;
     const directory = {
       topology: frame?.topology ?? -1,
-      // What was removed keeps its name in sentences about the past.
+      // Removed nodes keep their names, for sentences about the past.
       nodes: new Map([...topology.nodes, ...nodes].map((node) => [node.id, node])),
       links: new Map([...topology.links, ...links].map((link) => [link.id, link])),
     };

@@ -12,27 +12,27 @@ import type { Draft } from './drafts.ts';
 /** A run as the user left it, with its URL. */
 export type KeptRun = {
   readonly id: string;
-  /** Which page wrote it, from its loading to its end. */
+  /** The id of the page load that wrote the record. */
   readonly writer: string;
-  /** When something was last done in it (ms since 1970). Earlier versions left it out of a tab's own record. */
+  /** The time of the run's last change (ms since 1970). Earlier versions left it out of a tab's own record. */
   readonly at?: number;
   readonly hash: string;
   readonly recording: Recording;
-  /** By the numbers that their branches have in the recording. */
+  /** The drafts, by their branch numbers in the recording. */
   readonly drafts?: readonly Draft[];
-  /** Nobody else's recording was there before. */
+  /** The run did not begin as another person's recording. */
   readonly own: boolean;
   /** A built-in scenario that was only looked at. No other run is ever evicted. */
   readonly viewed?: boolean;
   /** The recording has only outlines of its scenarios, which are large: they are stored apart under these keys. */
   readonly scenarioKeys?: readonly string[];
-  /** In a tab's own record: something was done, and its last write to IndexedDB may have been cut short. */
+  /** In a tab's own record: the run has changed, and its last write to IndexedDB may have been cut short. */
   readonly touched?: boolean;
   /** Later changes could not be stored. */
   readonly outdated?: boolean;
 };
 
-/** Where a run comes from: opened again from the same when a worker has died. */
+/** The source of a run, from which it is reopened after a worker has died. */
 export type Source =
   /** `lesson`: the id of a lesson of the course. */
   | { readonly kind: 'scenario'; readonly request: OpenRequest; readonly lesson?: string }
@@ -45,7 +45,7 @@ export type Source =
    */
   | { readonly kind: 'link'; readonly link: string; readonly scenario: string; readonly beside?: string }
   /**
-   * `own`: of what one did oneself. `kept`: the record that it goes on with. `instead`: what is opened where it cannot
+   * `own`: the user's own recording. `kept`: the stored record that it continues. `instead`: the fallback if it cannot
    * be read.
    */
   | {
@@ -53,7 +53,7 @@ export type Source =
       readonly recording: Recording;
       readonly own?: boolean;
       readonly kept?: KeptRun;
-      /** After a reload, or from the gallery: it stands where it was left, whatever the address says. */
+      /** The run is restored after a reload or from the gallery, so it keeps its playhead whatever the URL says. */
       readonly isResumed?: boolean;
       readonly instead?: Source;
     };

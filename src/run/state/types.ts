@@ -52,15 +52,13 @@ export type LinkAt = LinkFrame;
 export type Frame = {
   readonly playhead: Playhead;
   /**
-   * Changes when the set of nodes or links does: only then the drawing joins anew. Same number, same set (within a
-   * chunk).
+   * A number that changes with the set of nodes or links, so that the drawing repeats its D3 join only then. It is
+   * unique within a chunk.
    */
   readonly topology: number;
   readonly nodes: readonly NodeAt[];
   readonly links: readonly LinkAt[];
-  /**
-   * The same list from one event to the next. Where each stands follows from its flight and the time (`positionAt`).
-   */
+  /** The packets in flight: the same list between two events. `positionAt` gives each packet's position at a time. */
   readonly flights: readonly PacketInFlight[];
   readonly torn: readonly TornPacket[];
   /** The event under the playhead; null before the first. */
@@ -80,7 +78,7 @@ export type Stroke = {
   readonly sides: readonly [readonly NodeId[], readonly NodeId[]] | null;
 };
 
-/** An event, and what a statement says of it that was false there. */
+/** A question for "Why?": an event, and the violation at it, if any. */
 export type WhyQuestion = { readonly event: number; readonly violation?: Violation };
 
 export type Tool = 'select' | 'scissors' | 'add';
@@ -92,7 +90,7 @@ export type Speed = number | 'even';
 export type FollowedFault = Consequence & {
   readonly branch: BranchId;
   readonly action: Intervention;
-  /** The user has done or written it, or a fault before it: "Auto" hurries to its result, and pauses there. */
+  /** The user caused this fault or an earlier one, so "Auto" fast-forwards to its result, and pauses there. */
   readonly isOwn: boolean;
   /** For how long the run has played while this was computed (ms). */
   readonly delayedBy: number;
@@ -109,14 +107,14 @@ export type SessionState = {
   readonly playing: boolean;
   /** The address says `paused`: the run does not play by itself, also after an edit. */
   readonly startsPaused?: boolean;
-  /** The address names a moment: the caption speaks of that, not of the scenario. */
+  /** The URL names a moment, so the caption describes that moment instead of the scenario. */
   readonly skipsOpening?: boolean;
   /** The branch that the scenario's suggestion has made. */
   readonly suggestedIn?: BranchId;
-  /** The first screen, before anybody has asked for details: it shows few controls. */
+  /** The first screen shows few controls until the user asks for details. */
   readonly calm?: boolean;
   readonly speed: Speed;
-  /** Nobody has chosen a speed: `speed` is the scenario's own, and "Auto" departs from it. */
+  /** The user has chosen no speed: `speed` is the scenario's own, and "Auto" may depart from it. */
   readonly isAuto?: boolean;
   /** "Auto" plays faster than `speed` just now. */
   readonly skips?: boolean;
@@ -133,7 +131,7 @@ export type SessionState = {
   readonly hidden?: readonly string[];
   /** What the pointer or the focus is on. */
   readonly hover: Selection | null;
-  /** Links that something would cut, shown beforehand. */
+  /** The links that a hovered action would cut, as a preview. */
   readonly previewed?: readonly LinkId[];
   readonly tool: Tool;
   readonly stroke?: Stroke | null;
@@ -147,7 +145,7 @@ export type SessionState = {
   readonly reading?: boolean;
   /** A system is shown as its parts, not as its nodes. Absent: as `showsParts` decides. */
   readonly showsParts?: boolean;
-  /** The scenario's text or code is open. Absent: code is, text is not. */
+  /** Whether the editor is open. Default: open for code, closed for a scenario's text. */
   readonly writing?: boolean;
   readonly drafts: readonly Draft[];
   /** The browser has refused to store the latest state. */
@@ -163,9 +161,9 @@ export type SessionState = {
   /** One sentence that the user should read; null when there is none. */
   readonly problem:
     | (Problem & {
-        /** Said after it: what it comes from. */
+        /** The problem's cause, shown after it. */
         readonly because?: Problem;
-        /** Said after it: what has become of a recording. */
+        /** How the recording's replay differs, shown after the problem. */
         readonly findings?: readonly Problem[];
       })
     | null;
@@ -187,8 +185,8 @@ export interface Player {
   /** Called at most once an animation frame, when the picture changed. @returns unsubscribes. */
   onFrame(draw: (frame: Frame) => void): () => void;
   /**
-   * Has something done once, in the next animation frame, whether that brings another picture or not.
-   * @returns calls it off.
+   * Runs `work` once in the next animation frame, whether or not the picture changes.
+   * @returns a function that cancels it
    */
   inNextFrame(work: () => void): () => void;
   play(): void;
@@ -203,10 +201,7 @@ export interface Player {
   seekTime(time: Nanoseconds): void;
   /** @param time after the event and before the next; the event's own where none is given */
   seekEvent(event: number, time?: Nanoseconds): void;
-  /**
-   * To a later event, so that what lies between is seen to pass within `duration` (ms); where that is not loaded, at
-   * once.
-   */
+  /** Animates to a later event within `duration` (ms), or jumps if the events between are not loaded. */
   passTo(event: number, time: Nanoseconds, duration: number): void;
   /** To the next or previous mark of the timeline. */
   seekMark(direction: 1 | -1): void;
@@ -220,20 +215,20 @@ export interface Session {
   /** Events a chunk: all chunks begin at multiples of it. */
   readonly chunkLength: number;
   /**
-   * The chunk of this number (0 begins with the first event), for a drawing of more than the playhead needs, or for a
-   * search. One at a time: a newer request for the same calls the older one off. @returns null when it was called off,
-   * or lies beyond the end.
+   * Reads the chunk of this number (from 0), for a search or for a drawing that spans more than the playhead. A newer
+   * request in the same slot cancels the older one.
+   * @returns null if it was cancelled, or lies beyond the end
    */
   readChunk(branch: BranchId, number: number, slot?: ChunkSlot): Promise<EventChunk | null>;
   /** Does something to the run at the playhead: makes a branch and goes on in it. */
   act(intervention: Intervention): Promise<void>;
   /** @param alone the run beside this one stays as it is */
   edit(edit: BranchEdit, alone?: boolean): Promise<void>;
-  /** To the parent branch, and back. The playhead goes to the step it touches. */
+  /** Undo switches to the parent branch, and redo back. The playhead goes to the step concerned. */
   undo(): void;
   redo(): void;
   switchBranch(branch: BranchId): void;
-  /** Ends a long computation of what was sought, and stays at the last event that it has come to. */
+  /** Cancels a long seek, and stays at the last event computed. */
   cancelSeek(): Promise<void>;
   /** Does long work while the page shows its progress. Stop ends the worker's task, and aborts the signal. */
   waitFor<Value>(task: Task, work: (signal: AbortSignal) => Promise<Value>): Promise<Value>;

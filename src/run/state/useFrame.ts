@@ -24,7 +24,7 @@ export function useFrame(session: Session, interval = INTERVAL): Frame | null {
       shown = session.player.frame();
       shownChunk = session.player.chunk();
       const next = shown;
-      // The words about a large network are many: they follow the drawing in a moment, and never hold it.
+      // The panels of a large network are costly, so they render in a transition that never blocks the drawing.
       if (next && next.nodes.length > LARGE) startTransition(() => setFrame(next));
       else setFrame(next);
     };

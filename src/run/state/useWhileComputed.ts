@@ -7,8 +7,8 @@ import type { Session } from './types.ts';
 const INTERVAL = 1000;
 
 /**
- * Asks something of the current branch, again when more of it is computed, and at once when all of it is.
- * @param ask answers with what to do if the answer is still wanted; must stay the same function while the question does
+ * Queries the current branch, again as more of it is computed, and at once when it is complete.
+ * @param ask resolves to a function that applies the answer, if it is still wanted; must be memoised
  */
 export function useWhileComputed({ store }: Session, ask: (run: RunId, branch: BranchId) => Promise<() => void>): void {
   const run = useStore(store, (state) => state.info.run);
@@ -22,7 +22,7 @@ export function useWhileComputed({ store }: Session, ask: (run: RunId, branch: B
       const index = store.getState().index;
       const events = index?.branch === branch ? index.events : -1;
       if (events !== known) {
-        // A worker that died has been told of elsewhere.
+        // The session reports a dead worker, so the error is ignored here.
         const take = await ask(run, branch).catch(() => null);
         if (!wanted) return;
         known = events;

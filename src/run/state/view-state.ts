@@ -64,9 +64,9 @@ function sharedSight(session: Session): RecordingExtras {
 }
 
 /**
- * What goes into a recording of a session besides its run.
- * @param second the session that stands beside it
- * @param comment a sentence of whoever passes it on
+ * The parts of a recording beyond the run itself.
+ * @param second the session beside the first
+ * @param comment the comment of the person who shares it
  */
 export async function extrasOf(first: Session, second: Session | undefined, comment: string): Promise<RecordingExtras> {
   const extras = { ...sharedSight(first), ...(comment.trim() !== '' && { comment: comment.trim() }) };

@@ -35,7 +35,7 @@ import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { trackWork } from '../../base/util/pending-work.ts';
 import type { CodePermission, RunningCode } from '../../../workers/core/model/fault.ts';
 
-/** What a call is answered with when the worker has died. */
+/** The error with which a call rejects when the worker has died. */
 export class WorkerDied extends Error {
   override readonly name = 'WorkerDied';
   /** The code because of which the worker was ended. The next worker does not start that code. */
@@ -53,7 +53,7 @@ export const isCodeStopped = (error: unknown): boolean => error instanceof Worke
 const STOP_WAIT = 500;
 
 export interface SimulatorClient {
-  /** The same object through restarts. */
+  /** The simulator's proxy, which stays the same object when the worker restarts. */
   readonly simulator: Simulator;
   /** Told once for every worker that dies. @returns unsubscribes. */
   onDeath(listener: (reason: WorkerDied) => void): () => void;
@@ -73,10 +73,7 @@ class Connection {
   private readonly worker: Worker;
   private readonly remote: Remote<Simulator>;
   private readonly onDeath: (reason: WorkerDied) => void;
-  /**
-   * Whoever waits for an answer. Not a race with one promise of its death: that would keep every answer for as long as
-   * it lives.
-   */
+  /** The reject functions of the pending calls. A race against one long-lived promise would retain every answer. */
   private readonly waiting = new Set<(reason: WorkerDied) => void>();
   private blockedBy: RunningCode | null = null;
   private isStopOverdue = false;
@@ -131,7 +128,7 @@ class Connection {
     }
   }
 
-  /** A worker that throws has a broken run behind it: it is not asked again. */
+  /** Calls the worker. A worker that throws has a broken run, so it counts as dead. */
   async call<Value>(ask: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> {
     if (this.dead) throw this.dead;
     let giveUp: (reason: WorkerDied) => void = () => {};
@@ -154,7 +151,7 @@ class Connection {
   async greet(mayRun: MayRun): Promise<void> {
     const { version } = await this.call((remote) => remote.hello(CONTRACT_VERSION, proxy(mayRun)));
     if (version === CONTRACT_VERSION) return;
-    // An old page from a cache with a new worker, or the other way round.
+    // A cached page has met a newer worker, or the other way round.
     this.die(new WorkerDied(`Page and worker are of different versions (${CONTRACT_VERSION}, ${version})`));
     throw this.dead ?? new WorkerDied('');
   }
@@ -237,7 +234,7 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     return connection.call(question);
   };
   const ask: typeof poll = (question) => (tracked ? trackWork('answers', poll(question)) : poll(question));
-  /** For what needs no open run: where code ends the worker, the next worker is asked. */
+  /** A call that needs no open run: if code kills the worker, the call is repeated in the next one. */
   const askAny = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
     try {
       return await ask(question);
@@ -248,8 +245,8 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     }
   };
 
-  // What follows from a late answer may still ask about a run that has been closed, or that died with an earlier worker.
-  // The worker would throw, and be given up with all other runs.
+  // The closed runs. A late answer may trigger a request for a run that is closed or died with an earlier worker, which
+  // would make the worker throw and lose all other runs.
   const closed = new Set<string>();
   const openedIn = new Map<string, Connection>();
   const askOf = <Value>(
@@ -266,7 +263,7 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
   ): Promise<Answer<RunInfo>> => {
     const answer = await askAny(question);
     if (!answer.ok) return answer;
-    // A new worker uses the names of the old one again.
+    // A new worker reuses the run ids of the old one.
     closed.delete(answer.value.run);
     openedIn.set(answer.value.run, connection);
     return answer;

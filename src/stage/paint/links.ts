@@ -55,7 +55,7 @@ export type LinkLayer = {
   element(index: number): SVGGElement | undefined;
 };
 
-/** From so many links a node on, lines cover what moves on them. */
+/** The links per node from which a network counts as dense: its lines would hide the packets. */
 const DENSE = 8;
 
 /** The drawing of a crack about (0, 0), across a link that lies level. */

@@ -1,4 +1,4 @@
-/** A lesson as it turns out in its run, and what a learner's responses are worth. */
+/** A lesson's steps as resolved in its run, and the marks for a learner's responses. */
 import type { NoteArgs } from '../model/event.ts';
 import type { Address, AddressedIntervention } from '../model/intervention.ts';
 import type { Parameter } from '../model/scenario.ts';
@@ -17,11 +17,11 @@ export type TaskStart = { readonly at: Address; readonly interventions: readonly
 
 export type PlannedStep = FoundMoment &
   TaskStart & {
-    /** Of a question: where the answer shows, and the indices of the right choices. */
+    /** For a question: the moment that reveals the answer, and the indices of the right choices. */
     readonly answer?: FoundMoment & { readonly correct: readonly number[] };
-    /** Of a task: the interventions that the lesson's own run adds before the next step. */
+    /** For a task: the interventions that the lesson's own run adds before the next step. */
     readonly solution?: readonly AddressedIntervention[];
-    /** Of a task: the settings that it allows. */
+    /** For a task: the settings that the learner may change. */
     readonly settings?: readonly Parameter[];
     /** What is wrong with the step, such as a moment that never comes. Such a step counts for no point. */
     readonly problem?: Problem;

@@ -5,7 +5,10 @@ import { codeOf, type Scenario } from '../model/scenario.ts';
 
 type Recorded = Pick<Recording, 'scenario' | 'seed' | 'interventions' | 'branches' | 'branch' | 'undone'>;
 
-/** A recording has one algorithm's code, and no edit that depends on the code before. */
+/**
+ * Whether a branch is a code edit, with which a recording starts anew: a recording holds only one version of an
+ * algorithm's code.
+ */
 function beginsRecording({ edit }: BranchInfo): boolean {
   return edit?.kind === 'draw' && edit.do.kind === 'source' && (edit.do.rerun ?? codeOf(edit.do) !== undefined);
 }

@@ -5,7 +5,7 @@ import type { NodeId } from '../model/topology.ts';
 import type { Json } from '../util/json.ts';
 import type { PlacedProblem } from './run.ts';
 
-/** Settings without what only the worker can call. */
+/** Declarations of settings without their functions, so that they can be sent to the page. */
 export type Declarations = { readonly [name: string]: Shape & { readonly default: Json } };
 
 /** A kind of part: its settings, the most used first, and the kinds at which each of its arrows may end. */
@@ -15,11 +15,11 @@ export type KindOfPart = {
   readonly icon: string;
   readonly settings: Declarations;
   readonly arrows: { readonly [arrow: string]: readonly string[] };
-  /** Its parts pass each request on as it is, as a balancer does. */
+  /** Parts of this kind pass each request on unchanged, as a balancer does. */
   readonly forwards?: true;
-  /** Of a kind whose parts may have steps: what a step may say of its call. */
+  /** For a kind whose parts may have steps: the options of a step's call. */
   readonly callOptions?: Fields;
-  /** Of a kind whose `count` may be an autoscaler: its settings. */
+  /** For a kind whose `count` may be an autoscaler: the autoscaler's settings. */
   readonly autoscaling?: Declarations;
 };
 

@@ -13,7 +13,7 @@ export type SweepAxis = {
   readonly values: readonly { readonly value: Json; readonly label: string; readonly set?: JsonObject }[];
 };
 
-/** What a run leaves out at its start: a share of its messages or requests, or a time. */
+/** The warm-up that a run's figures leave out: a share of its messages or requests, or a time. */
 export type WarmUp = { readonly share: number } | { readonly time: Nanoseconds };
 
 /** How each run is measured. Without `until`, a run ends at the scenario's horizon or at quiescence. */
@@ -44,9 +44,9 @@ export type Measurement = {
   readonly metrics: { readonly [name: string]: number | null };
   /** Whether the delay had settled after the warm-up; null where there were too few messages or requests to tell. */
   readonly steady: boolean | null;
-  /** Of a scenario with expectations: those that the run has missed. */
+  /** The scenario's expectations that the run has missed, if it has any. */
   readonly missed?: readonly string[];
-  /** Of a system of parts: where its requests wait or are refused at the end. */
+  /** For a system of parts: the part at which requests wait or are refused at the end. */
   readonly bottleneck?: string;
   /** The first invariant that was violated. */
   readonly violation: string | null;
@@ -75,7 +75,10 @@ export type Limit = {
     readonly missed: readonly string[];
     readonly bottleneck: string | null;
   } | null;
-  /** Of a model with assumed numbers of workers: the limits with the fewest that its recording allows, and with twice the assumed. */
+  /**
+   * For a model with assumed numbers of workers: the limit with the fewest workers that its recording allows, and with
+   * twice the assumed number.
+   */
   readonly band?: { readonly fewest: BandEdge; readonly twice: BandEdge };
 };
 

@@ -166,9 +166,9 @@ export type Check = {
   readonly lapsedAt?: number;
   /** Why there is no verdict. */
   readonly undecided?: Undecided['why'];
-  /** Of a liveness property: how soon after the last fault it must hold. */
+  /** For a liveness property: how soon after the last fault it must hold. */
   readonly within?: Nanoseconds;
-  /** A case that some run should reach, and no rule. */
+  /** The check is a `sometimes`: a case that some run should reach, not an invariant. */
   readonly isSometimes?: boolean;
   /** The time since which a liveness property has held, or at which a case was first reached; null: not yet. */
   readonly since?: Nanoseconds | null;
@@ -200,7 +200,7 @@ export type Measures = ChartReading & {
   readonly metrics: { readonly [name: string]: number | null };
   readonly drops: { readonly [reason: string]: number };
   readonly work?: WorkReport | null;
-  /** Over the trailing window. */
+  /** The load of a system's parts over the trailing window. */
   readonly system?: SystemLoad | null;
   readonly expectations?: readonly JudgedExpectation[];
   /** What has become of the units of work that were offered in each window, from time 0 on. */

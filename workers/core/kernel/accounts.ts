@@ -1,4 +1,7 @@
-/** The accounts of a run: one fold for each protocol that declares useful work, and the report that they make. */
+/**
+ * A run's accounts of useful work (requests, messages, entries): one fold for each protocol that declares such work,
+ * and the report of their figures.
+ */
 import type { TapeEvent } from '../model/event.ts';
 import {
   packetHeadline,
@@ -35,8 +38,10 @@ type Kept = { readonly account: Account; readonly memory: Json };
 
 /** The time that the first units may wait for elections, connections and subscriptions. */
 const STARTUP = 5 * SECOND;
-/** No delay is judged more finely than this. */
+/** The least time that a unit of work is assumed to need. */
 const NEEDS_MIN = MILLISECOND;
+const WINDOWS_MIN = 5;
+const WINDOWS_USUAL = 100;
 
 /** The largest of 1, 2 and 5 times a power of ten that does not exceed a time; at least 1 ms. */
 function roundedDown(time: Nanoseconds): Nanoseconds {
@@ -45,9 +50,10 @@ function roundedDown(time: Nanoseconds): Nanoseconds {
   return power * (time >= 5 * power ? 5 : time >= 2 * power ? 2 : 1);
 }
 
-/** One second, unless the run would have fewer than 5 windows, or more than about 100. */
+/** The length of the trailing window: one second, unless the run would have too few windows, or too many. */
 function windowOfScenario({ horizon }: Scenario): Nanoseconds {
-  return horizon < 5 * SECOND ? roundedDown(horizon / 5) : Math.max(SECOND, roundedDown(horizon / 100));
+  if (horizon < WINDOWS_MIN * SECOND) return roundedDown(horizon / WINDOWS_MIN);
+  return Math.max(SECOND, roundedDown(horizon / WINDOWS_USUAL));
 }
 
 /** The highest layer that has useful work in a scenario, or that declares none and is measured by its packets. */
@@ -92,7 +98,8 @@ export class AccountFold implements Fold<Kept> {
     this.headline = headline;
     this.#scenario = scenario;
     this.#present = present;
-    // A layer above knows what it does with a unit, as a service does with a broker's message.
+    // A higher layer may need more time for a unit, as a service does for a broker's message, so the longest need
+    // counts.
     const needs = (group: string): Nanoseconds =>
       Math.max(0, ...entries.map((entry) => entry.headline?.needs?.(scenario, this.#nameOf(group)) ?? 0));
     this.#rules = {
@@ -164,7 +171,8 @@ type Circumstances = {
 };
 
 /**
- * The figures are those of the headline's own account. State, groups and outages are also those of the accounts below.
+ * Reports a run's work. The figures come from the top layer's account; state, groups and outages also include the
+ * accounts of lower layers.
  */
 export function reportWork(
   own: AccountReading,

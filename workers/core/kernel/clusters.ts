@@ -32,7 +32,7 @@ class Cluster {
     this.scenario = { ...scenario, processes: scenario.processes.filter((spec) => !this.#others.includes(spec)) };
   }
 
-  /** A node may be a client of one cluster and of another. */
+  /** Whether a process belongs to this cluster. One node may be a client of several clusters. */
   #has(node: NodeId, process: string | null): boolean {
     return (
       this.nodes.has(node) && !this.#others.some(({ protocol, nodes }) => protocol === process && nodes.includes(node))
@@ -120,7 +120,7 @@ class Cluster {
 
 type Check = readonly [Invariant, Cluster];
 
-/** One invariant that stands for those of its name in all clusters. Its value has a place for each. */
+/** Merges the invariants of one name in all clusters into one, whose value has an entry for each cluster. */
 function joinChecks(checks: readonly Check[]): Invariant<readonly Json[]> {
   const { name, source, sense, deadline } = checks[0]![0];
   const isAskedFor = ({ on }: Invariant, { input, effects }: TapeEvent): boolean =>

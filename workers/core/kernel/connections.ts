@@ -20,17 +20,20 @@ import {
 
 /** The data in one Ethernet frame, after the headers of IP and TCP with timestamps. */
 const SEGMENT = 1448;
-/** RFC 6928. */
+/** The initial congestion window (RFC 6928). */
 const INITIAL_WINDOW = 10 * SEGMENT;
 /** The most that Linux lets a receive buffer grow to (`tcp_rmem`). */
 const WINDOW_MAX = 33_554_432;
-/** Linux adds at least this much to the round trip, and waits no longer than the maximum. */
+/** The bounds of Linux's retransmission timeout: the least that is added to the round trip, and the longest wait. */
 const TIMEOUT_MIN = 200 * MILLISECOND;
 const TIMEOUT_MAX = 120 * SECOND;
 const DELAYED_ACK = 40 * MILLISECOND;
 /** Added to two round trips before a tail loss probe (RFC 8985, 7.2). */
 const PROBE_SLACK = 2 * MILLISECOND;
-/** `tcp_retries2` and the tail loss probe; for a new connection, `tcp_syn_retries` and `tcp_syn_linear_timeouts`. */
+/**
+ * The retransmissions before Linux gives up: `tcp_retries2` and the tail loss probe; for a new connection,
+ * `tcp_syn_retries` and `tcp_syn_linear_timeouts`.
+ */
 const TRIES_MAX = 16;
 const OPENING_TRIES_MAX = 10;
 const OPENING_TRIES_LINEAR = 4;
@@ -57,7 +60,10 @@ export function peerOfTimer({ nodeIndices }: World, timer: string): number {
 
 const timerName = (world: World, peer: number): string => SOCKET_TIMER + world.nodes[peer]!.spec.id;
 
-/** @param roundTrip 0 where the peer cannot be reached, which the first message then finds out */
+/**
+ * Opens one end of a connection.
+ * @param roundTrip 0 if the peer cannot be reached, which the first message then finds out
+ */
 export function openSocket(world: World, process: number, peer: number, id: number, roundTrip: Nanoseconds): Socket {
   const socket: Socket = {
     id,
@@ -90,7 +96,7 @@ export function closeSocket(world: World, { process, peer }: Socket): void {
   forgetTimer(world, record, timerName(world, peer));
 }
 
-/** A message carries the acknowledgement of those that have come, unless that has left alone by now. */
+/** Lets an outgoing message acknowledge the received ones, unless a delayed ACK has already done so. */
 export function piggybackAck(socket: Socket, now: Nanoseconds): void {
   if (socket.unansweredSince < 0) return;
   socket.ackDelay = Math.floor((7 * socket.ackDelay + Math.min(DELAYED_ACK, now - socket.unansweredSince)) / 8);
@@ -168,8 +174,8 @@ export function planSending(world: World, socket: Socket): void {
 }
 
 /**
- * One connection stands for all between two processes, and a new one inherits nothing. So a connection that the peer has
- * forgotten is closed, and each end that has timed out tries again now.
+ * Prepares a socket for a new connection. One socket stands for all connections between two processes, and a new one
+ * inherits nothing: a connection that the peer has forgotten is closed, and each end that has timed out retries now.
  */
 export function renewSocket(world: World, socket: Socket): void {
   const { node, name } = world.processes[socket.process]!;
@@ -275,7 +281,7 @@ function take(world: World, socket: Socket, { place }: Packet): void {
   if (socket.early.size > 0) releaseEarly(world, socket);
 }
 
-/** The next message in order arrives again, in an event of its own, if it has been waiting behind a gap. */
+/** Delivers the next message in order, in an event of its own, if it has been waiting behind a gap. */
 function releaseEarly(world: World, socket: Socket): void {
   const next = numberMapGet(socket.early, socket.received + 1);
   if (!next) return;

@@ -35,7 +35,10 @@ function afterLoss({ disk, entry }: ProcessRecord): Json | undefined {
   return disk === undefined ? undefined : entry.protocol.afterDiskLoss?.(disk);
 }
 
-/** Write-back makes no event: it is caught up with before the next write or crash, which alone can tell. */
+/**
+ * Performs the write-back if it is due. Write-back makes no event: it is applied before the next write or crash, the
+ * only things that can observe it.
+ */
 function writeBack(process: ProcessRecord, now: Nanoseconds): void {
   if (process.writeBackAt !== null && process.writeBackAt <= now) sync(process);
 }

@@ -380,7 +380,7 @@ export class Folds {
     return this.#accounts[index]!.read(this.#kept(world, index), time);
   }
 
-  /** The accounts that the headline counts besides its own: where it is about a broker, those of the other brokers. */
+  /** Whether the live metrics also count this account: if they measure a broker, they include the other brokers. */
   #isCountedToo({ headline, entry }: AccountFold, index: number): boolean {
     return (
       index > 0 && entry?.nodes !== undefined && headline.unit === this.subject.unit && headline.countsBelow === true
@@ -435,7 +435,7 @@ export class Folds {
   }
 
   /**
-   * Headline, groups and outages; null if the run computes no metrics.
+   * The run's live metrics, in total and by group, with its outages; null if the run computes no metrics.
    * @param time not before the last event, and not after the next
    */
   report(world: World, time = world.time): WorkReport | null {

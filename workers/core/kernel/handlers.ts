@@ -33,7 +33,7 @@ export type Handled = {
   readonly effects: readonly Effect[];
 };
 
-/** An error in a user's algorithm already has its message. */
+/** Whether an error is a mistake in a user's algorithm, which already has its message. */
 export function isMistake(error: unknown): error is Halt {
   return error instanceof Error && 'key' in error && 'args' in error && String(error.key).startsWith('code.');
 }
@@ -119,13 +119,16 @@ export class Handlers {
     return this.#sentWhileDown(index, () => sockets.forEach(({ peer, id }) => this.#self.sendReset(peer, id, false)));
   }
 
-  /** Answers a reliable message that no connection takes. */
+  /** The reset that answers a reliable message for which there is no connection. */
   #resetsFor({ place, source, background }: Packet, index: number): readonly Effect[] {
     if (place!.number === 0) return [];
     return this.#sentWhileDown(index, () => this.#self.sendReset(source, place!.connection, background));
   }
 
-  /** @returns null where the packet is the process's to receive */
+  /**
+   * Passes a reliable message through its socket.
+   * @returns null if the process is to receive the message now
+   */
   #arriveReliably(packet: Packet, index: number, delay: Delay, isWayBackCut: boolean): Handled | null {
     const world = this.#world;
     const arrival = world.processes[index]!.sockets ? arrive(world, index, packet, delay, isWayBackCut) : 'refused';

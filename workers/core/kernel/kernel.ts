@@ -26,8 +26,8 @@ import { isRunning, type ProcessRecord, type QueueEntry, type Halt, type Setup, 
 export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
 
 /**
- * The same for an algorithm in code, whose events take far longer. Many of its events at one instant are a
- * loop only where they cause each other.
+ * The limit of events at one instant for a user's algorithm, whose events take far longer. Only events that cause each
+ * other count as a loop.
  */
 export const CODE_EVENTS_AT_ONE_INSTANT_MAX = 20_000;
 const CODE_CHAIN_MAX = 100;
@@ -87,8 +87,8 @@ export class Kernel {
   }
 
   /**
-   * The time at which the work is read for a playhead: between this event and the next. Work that is open when nothing
-   * more will happen is read at the horizon, because it hangs.
+   * The time at which the live metrics are read for a playhead: between this event and the next. If nothing more will
+   * happen, open work is stuck, and is read at the horizon.
    */
   readingTime(playhead = this.world.time): Nanoseconds {
     const { world, nextTime, folds, setup, halt } = this;

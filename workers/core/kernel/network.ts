@@ -67,7 +67,7 @@ function drawJitter(
   return jitter > 0 ? drawBelow(key, whose, number, purposeOf(Purpose.jitter, side, hops, copy), jitter + 1) : 0;
 }
 
-/** How much later than in its turn a packet arrives on a link that reorders. */
+/** The extra delay of a packet on a link that reorders. */
 function drawLateness(
   key: DrawWords,
   { whose, number }: PacketKey,

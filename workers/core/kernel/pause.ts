@@ -52,7 +52,7 @@ export function postpone(world: World, entry: QueueEntry): readonly Effect[] {
   return [flightEffect(world, held)];
 }
 
-/** A timer's entry is known by its identity. */
+/** Replaces a queue entry, and updates the timer's map, which finds its entry by identity. */
 function moved({ processes }: World, entry: QueueEntry, next: QueueEntry): QueueEntry {
   if (entry.work.kind !== 'timer') return next;
   const { timers } = processes[entry.work.process]!;

@@ -284,7 +284,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     return true;
   }
 
-  /** Tells a peer that a connection is no more. */
+  /** Sends a peer the reset of a connection. */
   sendReset(peer: number, connection: number, background: boolean): void {
     const world = this.#world;
     const place = { connection, number: 0, size: 0, sentAt: world.time };

@@ -12,7 +12,10 @@ import {
   type World,
 } from './world.ts';
 
-/** The names of sockets' timers begin so. They stand for packets and round trips too, so no node's clock changes them. */
+/**
+ * The prefix of the names of socket timers. These timers also stand for packets and round trips, so a node's clock does
+ * not affect them.
+ */
 export const SOCKET_TIMER = 'connection:';
 
 /**
@@ -91,7 +94,7 @@ function isStale({ processes }: World, entry: QueueEntry): boolean {
   return current !== entry && !(current?.work.kind === 'timer' && current.work.alarm === entry);
 }
 
-/** Stands in the place of a timer while its handler runs. It is in no queue, and counts as no timer. */
+/** The placeholder of a timer while its handler runs. It is in no queue, and counts as no timer. */
 const expiring: QueueEntry = {
   time: Infinity,
   sequence: 0,

@@ -50,7 +50,7 @@ export type Packet = {
    */
   readonly number: number | null;
   readonly copy: number;
-  /** Of a reliable message. */
+  /** The position of a reliable message in its connection; null for other packets. */
   readonly place: Place | null;
 };
 
@@ -65,12 +65,12 @@ export type Place = {
 
 /** One end of a connection for reliable messages (`connections.ts`). */
 export type Socket = {
-  /** The same at both ends. */
+  /** The connection's id, which is the same at both ends. */
   readonly id: number;
   readonly process: number;
   readonly peer: number;
   isAccepted: boolean;
-  /** Counts of messages: those that the process has handed over, that were sent at least once, and that it was given. */
+  /** Counts of messages: written by the process, transmitted at least once, and received by the process. */
   written: number;
   transmitted: number;
   received: number;
@@ -81,13 +81,15 @@ export type Socket = {
   window: number;
   freeAt: Nanoseconds;
   roundTrip: Nanoseconds;
-  /** Since when a message waits for one in return to acknowledge it (−1: none does), and the smoothed length of that wait. */
+  /**
+   * Since when a received message has been unacknowledged (−1: none is), and the smoothed delay of acknowledgements.
+   */
   unansweredSince: Nanoseconds;
   ackDelay: Nanoseconds;
   peerAckDelay: Nanoseconds;
-  /** When the newest of this end's messages that have arrived was sent. */
+  /** The send time of this end's newest message that has arrived. */
   arrivedSentAt: Nanoseconds;
-  /** By their places: messages that were lost or have to wait, and those that have arrived behind a gap. */
+  /** By message number: the messages that were lost or wait to be sent, and those that have arrived out of order. */
   unsent: NumberMap<Packet>;
   early: NumberMap<{ readonly packet: Packet; readonly delay: Delay; readonly at: Nanoseconds }>;
 };

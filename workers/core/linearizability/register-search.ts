@@ -40,6 +40,9 @@ export function comparisonKey(value: Json): string {
   return typeof value === 'string' ? `"${value}` : JSON.stringify(value);
 }
 
+/** The bits of a state's key that are packed into one number, which thus stays a small integer. */
+const BITS_PER_WORD = 30;
+
 /** A path of the search, as a linked list from the last operation back to the start. */
 type Way = {
   /** The index of the last operation on the path; −1 at the start. */
@@ -310,7 +313,7 @@ export class Search {
       at++
     ) {
       if (this.#placed[this.#answered[at]!] === 1) bits |= 1 << count;
-      if (++count < 30) continue;
+      if (++count < BITS_PER_WORD) continue;
       key += `.${bits}`;
       bits = 0;
       count = 0;

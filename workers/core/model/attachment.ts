@@ -26,7 +26,7 @@ export type Attachment = {
   /** Bytes. */
   readonly size: number;
   readonly options: CaptureOptions;
-  /** Only on the page. */
+  /** The picked file, which exists only on the page. */
   readonly picked?: PickedFile;
 };
 

@@ -85,11 +85,11 @@ export interface StreamBytes<Message> {
   readonly parts: (message: Message) => readonly StreamPart[];
 }
 
-/** What only a whole capture, or its user, knows of a packet. */
+/** The facts about a packet that only the whole capture, or its user, can supply. */
 export type Hints = {
   /** The number of bytes before this segment that the capture lacks. */
   readonly missed?: number;
-  /** Of a connection whose handshake is not in the capture. */
+  /** The packet's sender, for a connection whose handshake is not in the capture. */
   readonly sender?: 'client' | 'server';
   /** The codec that "Decode as" names. */
   readonly format?: string;

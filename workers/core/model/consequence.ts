@@ -46,7 +46,7 @@ export type RouteStory = {
 };
 
 export type Rerouting = {
-  /** The route that tells most; null if none has changed. */
+  /** The most informative changed route; null if none has changed. */
   readonly example: RouteStory | null;
   /** Whether the example is the route of the scenario's own traffic. */
   readonly carriesTraffic: boolean;
@@ -64,16 +64,16 @@ export type Rerouting = {
   readonly neighbours: readonly { readonly node: NodeId; readonly noticesAt: number | null }[];
 };
 
-/** All figures are those at `end`. */
+/** The consequence of one fault. All figures are read at `end`. */
 export type Consequence = {
   readonly fault: Place;
   readonly end: Place;
   /** An outage that lasts at the end lasts at least until this time; null: for ever, since nothing more happens. */
   readonly followedUntil: Nanoseconds | null;
-  /** Another fault comes before anything can be said of this one. */
+  /** Another fault happens before this one's result is known. */
   readonly isOvertaken: boolean;
   readonly waits: readonly Wait[];
-  /** The outages between fault and end, as one. */
+  /** The outages between fault and end, merged into one. */
   readonly outage: RunOutage | null;
   readonly state: WorkState;
   /** The units of useful work, or else the protocol's packets, since the fault. */

@@ -34,7 +34,10 @@ export function usualFaults(
 /** The source that runs in the sandbox. `isLoading`: its top level does, and no function of its definition. */
 export type RunningCode = { readonly code: string; readonly isLoading: boolean };
 
-/** Whether a source may run. One that was stopped in a step is loaded and not started, and one that was loading not even that. */
+/**
+ * Whether a source may run. Code that was stopped in a step is loaded but not started; code that was stopped while
+ * loading is not loaded again.
+ */
 export type CodePermission = boolean | 'stopped' | 'stopped-loading';
 
 /** Thrown by the watchdog. The verdict depends on the wall clock, so a catcher rethrows it and keeps it out of the run. */

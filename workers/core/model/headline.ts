@@ -1,4 +1,7 @@
-/** A protocol's useful work, of which delay, throughput, reliability and state are measured. */
+/**
+ * The headline is a run's live metrics: delay, throughput, reliability and state. They measure the useful work that a
+ * protocol declares, such as requests.
+ */
 import type { Json } from '../util/json.ts';
 import type { TapeEvent } from './event.ts';
 import type { WorldView } from './invariant.ts';
@@ -48,13 +51,16 @@ export interface Headline<Memory extends Json = Json> {
   readonly unit: HeadlineUnit;
   /** Whether the scenario has such work. Where it has none, the layer below is measured. Default: always. */
   readonly concerns?: (scenario: Scenario) => boolean;
-  /** Users depend on this work also where another layer is above, so its groups and outages count there too. */
+  /** Users depend on this work even if another layer is above, so its groups and outages count there too. */
   readonly countsBelow?: true;
-  /** The time of work that a group's unit needs if it waits nowhere. Default, and at least: a link's round trip. */
+  /** The time that a group's unit needs without any queueing. Default, and at least: a link's round trip. */
   readonly needs?: (scenario: Scenario, group: string) => Nanoseconds;
-  /** The time for elections, connections and subscriptions at the start is allowed for, unless this says that there is none. */
+  /**
+   * Whether work is served from time 0. Default: time is allowed for elections, connections and subscriptions at the
+   * start.
+   */
   readonly startsAtOnce?: (scenario: Scenario) => boolean;
-  /** Whether nobody is meant to take a group's units, so that they are never overdue. */
+  /** Whether a group has no consumer by design, so that its units are never overdue. */
   readonly isUnread?: (scenario: Scenario, group: string) => boolean;
   /** Whether a group is a view into the others' work, as an endpoint is. It counts in no total, state or outage. */
   readonly isDetail?: (group: string) => boolean;
@@ -63,11 +69,14 @@ export interface Headline<Memory extends Json = Json> {
   /** The input kinds and note keys of the events that `observe` is given, besides interventions. */
   readonly on: readonly string[];
   readonly initial: Memory;
-  /** Enters an event into the account. @returns what the headline remembers besides */
+  /**
+   * Enters an event into the account.
+   * @returns the headline's own next memory
+   */
   observe(work: AccountDraft, observed: Observed, memory: Memory): Memory;
 }
 
-/** What a run's headline is about. `window`: the length of the trailing window. */
+/** The work that a run's live metrics measure. `window`: the length of the trailing window. */
 export type HeadlineSubject = {
   readonly unit: HeadlineUnit;
   readonly keyMetric: string | null;
@@ -86,7 +95,7 @@ export type HeadlineReading = WorkSummary & {
   /** When the run stalled, or began to fail or to fall behind; if it is well, when it recovered. */
   readonly since: Nanoseconds | null;
   readonly lastDoneAt: Nanoseconds | null;
-  /** The time after which a unit is overdue now, in the most patient group; null before any unit. */
+  /** The current wait after which a unit is overdue, in the group with the longest limit; null before any unit. */
   readonly overdueAfter: Nanoseconds | null;
   readonly agreement: Omit<Agreement, 'grace'> | null;
   /** The values of the subject's metrics. */

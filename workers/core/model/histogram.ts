@@ -1,21 +1,21 @@
 /**
- * Counts of latencies in classes, so that a percentile is right to within 1 %, in bounded memory: the layout of
- * HdrHistogram (G. Tene) with two significant digits, 128 classes to each doubling, as JSON that a fold can keep.
+ * A latency histogram with bounded memory whose percentiles are right to within 1%: the layout of HdrHistogram (G.
+ * Tene) with two significant digits and 128 buckets for each doubling, as JSON that a fold can keep.
  */
 import type { Nanoseconds } from './time.ts';
 import { COUNTS_CHUNK, countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../util/counts.ts';
 
-/** How many samples there are, and how many in each class. */
+/** The number of samples, and the count of each bucket (`classes`). */
 export type Histogram = { readonly count: number; readonly classes: Counts };
 
 /** The finest step (ns). */
 const UNIT = 1000;
-/** Classes below the first doubling; in each doubling half as many. */
+/** The buckets below the first doubling; each doubling adds half as many. */
 const CLASSES = 256;
 
 export const emptyHistogram: Histogram = { count: 0, classes: noCounts };
 
-/** The class of a latency: each is twice as wide from one doubling to the next. */
+/** The bucket of a latency. Buckets get twice as wide from one doubling to the next. */
 function classOf(latency: Nanoseconds): number {
   let part = Math.max(0, Math.round(latency / UNIT));
   let doubling = 0;
@@ -26,7 +26,7 @@ function classOf(latency: Nanoseconds): number {
   return (doubling * CLASSES) / 2 + part;
 }
 
-/** The highest latency (ns) that falls into a class. */
+/** The highest latency (ns) that falls into a bucket. */
 function highestOf(index: number): Nanoseconds {
   const doubling = index < CLASSES ? 0 : Math.floor((2 * index) / CLASSES) - 1;
   let above = index - (doubling * CLASSES) / 2 + 1;
@@ -50,15 +50,12 @@ export function histogramOfSamples(latencies: readonly Nanoseconds[]): Histogram
   return { count: latencies.length, classes };
 }
 
-/** All samples of both. */
+/** A histogram with the samples of both. */
 export function mergedHistograms(a: Histogram, b: Histogram): Histogram {
   return { count: a.count + b.count, classes: mergedCounts(a.classes, b.classes, plus) };
 }
 
-/**
- * The latency (ns) that so many per cent of the samples (to a tenth) do not exceed, as the upper end of its class; null
- * without any.
- */
+/** A percentile (ns, with `percent` to a tenth), as the upper end of its bucket; null without samples. */
 export function percentile({ count, classes }: Histogram, percent: number): Nanoseconds | null {
   // In tenths, so that 99.9 % of 1,000 are 999 and not, by rounding, 1,000.
   let left = Math.max(1, Math.ceil((count * Math.round(percent * 10)) / 1000));

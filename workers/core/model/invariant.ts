@@ -37,13 +37,13 @@ export interface WorldView {
   isLinkUsable(link: LinkId, from: NodeId): boolean;
   /** For each link in `links`, the counters from the first end to the second, and back. */
   readonly traffic: readonly (readonly [Traffic, Traffic])[];
-  /** Of the reliable messages, where a kernel runs. */
+  /** The counters of reliable messages; absent during `explore`, which runs no kernel. */
   readonly connections?: ConnectionCounts;
   /** The state of a process; undefined while the process is not running. */
   state(node: NodeId, process: string): Json | undefined;
   /** What a process would read from its disk if it started now. */
   disk(node: NodeId, process: string): Json | undefined;
-  /** The messages of a protocol that are under way: in packets, and in the buffers of carriers such as TCP. */
+  /** The messages of a protocol that are in flight: in packets, and in the buffers of carriers such as TCP. */
   messages(process: string, senders?: ReadonlySet<NodeId>): readonly Json[];
   /**
    * The current configuration of a process, also on a node that is down or removed; undefined if there is no such

@@ -47,7 +47,10 @@ export type CarriedMessage = {
 /** What the kernel gives a process in the place of a message when a connection for reliable messages has ended. */
 export const RESET = { kind: 'Reset' } as const;
 
-/** Of all connections together. `read`: bytes received in order; the first left at `firstAt`, the last came at `lastAt`. */
+/**
+ * The counters of all connections together. `read`: bytes received in order; the first left at `firstAt`, the last came
+ * at `lastAt`.
+ */
 export type ConnectionCounts = {
   readonly segments: number;
   readonly timeouts: number;

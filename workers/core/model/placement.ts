@@ -54,7 +54,7 @@ export type Placement = PlacementText & {
 export type RoleChoice = { readonly name: string; readonly title: InEachLanguage };
 
 /**
- * The role of each node. Until somebody chooses, the node `first` has the first role, and the other nodes have the
+ * The role of each node. Until the user chooses, the node `first` has the first role, and the other nodes have the
  * further roles in their order.
  */
 export function rolesOf(choices: readonly RoleChoice[], { nodes }: Topology, runs: Runs): readonly NodeRole[] {

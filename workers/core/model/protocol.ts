@@ -65,7 +65,9 @@ export interface Self<Config, Message, Timer extends string> {
   readonly monotonic: Nanoseconds;
   /** Only checks follow this run, so a note that is costly and only serves as a caption may be left empty. */
   readonly isUnwatched?: boolean;
-  /** Says that a reading of the clocks has decided something. Only exploring has this, because no time passes there. */
+  /**
+   * Reports that a decision depended on the clock. Only `explore` supplies this function, because no time passes there.
+   */
   dependOnClock?(): void;
   /** The whole current topology, for centralised algorithms such as Dijkstra's (see `Protocol.seesMap`). */
   map(): Topology;
@@ -179,7 +181,7 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   /** The protocol can send reliable messages (`ProcessSpec.transport`): `receive` takes `RESET`. */
   readonly takesResets?: true;
   /**
-   * For a protocol that stands for its own TCP between neighbours, and has no acknowledgements on the tape: when the
+   * For a protocol that models its own TCP between neighbours without acknowledgements on the tape: the delay until the
    * sender notices that a message is lost (null: never). Its `told` then gets a `Loss` from the layer `connection`.
    */
   readonly noticesLossAfter?: (message: Message, reason: DropReason, roundTrip: Nanoseconds) => Nanoseconds | null;
@@ -229,8 +231,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   /** Likewise answers a message for the crashed process, until the node restarts. */
   readonly receiveAfterCrash?: (self: Self<Config, Message, Timer>, from: NodeId, message: Message) => void;
   /**
-   * What outlasts a lost disk because only the simulation keeps it there, such as the count by which a workload names
-   * its messages. Without this function, nothing does.
+   * The part of a lost disk that survives because only the simulation keeps it there, such as the counter by which a
+   * workload names its messages. Default: nothing.
    */
   readonly afterDiskLoss?: (disk: Json) => Json | undefined;
   readonly linkChanged?: (self: Self<Config, Message, Timer>, state: State, link: LinkId, up: boolean) => State;
@@ -258,7 +260,7 @@ export interface ProtocolEntry {
   readonly headline?: Headline;
   /** The metric that stands beside delay, throughput and reliability. */
   readonly keyMetric?: string;
-  /** The metrics that stand in their place while no work has been offered. */
+  /** The metrics that replace delay, throughput and reliability while no work has been offered. */
   readonly idleMetrics?: readonly string[];
   /** For `--set load`: the settings with which requests arrive at this share of the capacity; null if there are none. */
   atLoad?(config: JsonObject, load: number): JsonObject | null;
@@ -298,8 +300,8 @@ export interface ProtocolEntry {
   /** Whether a scenario repeats what real processes have done. Nothing would answer a change, so it accepts none. */
   readonly isRecorded?: (scenario: Scenario) => boolean;
   /**
-   * Of somebody's own algorithm: the first and last line of each key of its definition, and the short scenario in which
-   * it runs unless a scenario says otherwise.
+   * For a user's algorithm: the first and last line of each key of its definition, and its default scenario in the
+   * short form.
    */
   readonly code?: {
     readonly keys: { readonly [key: string]: readonly [number, number] };

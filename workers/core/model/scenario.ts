@@ -91,7 +91,7 @@ export type Scenario = {
   /** The id of the scenario's family. */
   readonly family: string;
   readonly text: InEachLanguage<ScenarioText>;
-  /** What `try` asks for, and what comes of it. */
+  /** The action that the text `try` suggests, with its expected result. */
   readonly suggestion?: Suggestion;
   readonly seed: number;
   readonly topology: Topology;
@@ -139,7 +139,7 @@ export function codeOf({ source }: Pick<Scenario, 'source'>): string | undefined
   return typeof code === 'string' ? code : undefined;
 }
 
-/** For a scenario that has become another than the one for which its suggestion was written. */
+/** Removes the suggestion from a scenario that has been changed, because it was written for the original. */
 export function withoutSuggestion({ suggestion: _suggestion, ...scenario }: Scenario): Scenario {
   if (!scenario.source) return scenario;
   const { suggestion: _written, ...document } = scenario.source.document;

@@ -50,7 +50,7 @@ const units = {
 
 export type Quantity = keyof typeof units;
 
-/** Settings say by their names what their numbers count. */
+/** The quantity that a setting's name implies. */
 const named: readonly (readonly [RegExp, Quantity])[] = [
   [/\.ms$|(^|\.)(heartbeat-interval|election-timeout)$/, 'milliseconds'],
   [/^drift$/, 'drift'],

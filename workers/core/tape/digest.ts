@@ -17,7 +17,7 @@ export function canonical({ event, time, cause, node, process, by, input, effect
   return { event, time, cause, node, process, by, input, effects: effects.filter(({ kind }) => kind !== 'note') };
 }
 
-/** The text of one block. The command line has a faster one, which needs Node. */
+/** Accumulates and hashes the text of one block. The command line has a faster implementation, which needs Node. */
 export interface BlockText {
   /** Appends the value's JSON and a newline. */
   add(value: object): void;

@@ -11,7 +11,10 @@ const PARTS = 96;
 /** `event`: the first event after the reading. */
 type Sample = { readonly event: number; readonly reading: HeadlineReading };
 
-/** The times of the readings depend on the horizon alone, so a branch has those that it would have by itself. */
+/**
+ * The live metrics over time. The times of the readings depend on the horizon alone, so a branch has the same readings
+ * as a run from the start.
+ */
 export class HeadlineHistory {
   readonly #horizon: Nanoseconds;
   readonly #samples: Sample[];

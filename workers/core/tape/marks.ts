@@ -2,7 +2,7 @@ import type { Mark } from '../contract/types.ts';
 import type { Setup } from '../kernel/world.ts';
 import type { TapeEvent } from '../model/event.ts';
 
-/** Changes of routes share a mark for this part of the horizon, unless another mark comes between them. */
+/** Route changes within this fraction of the horizon share one mark, unless another mark comes between them. */
 const ROUTES_MARK_SHARE = 1 / 100;
 
 /** The mark that an event gets on the timeline, if any. It follows from the marks before it, which a branch shares. */

@@ -213,7 +213,8 @@ export class Tape {
     if (this.time <= time) return this.events - 1;
     const keyframe = this.#strip.keyframes.findLast((candidate) => candidate.event === 0 || candidate.time <= time)!;
     const kernel = new Kernel(this.setup, copyWorld(keyframe.world));
-    // A step that finds nothing due has judged the time until the next event, which a branch may change.
+    // The kernel is stepped only if an event is due: otherwise it would check the time up to the next event, which a
+    // branch may change.
     while ((kernel.nextTime ?? Infinity) <= time && kernel.step()) {
       if (++this.replayed % PAUSE_EVENTS === 0) yield;
     }

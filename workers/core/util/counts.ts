@@ -24,7 +24,10 @@ export function withCount(counts: Counts, index: number, count: number): Counts 
   return after;
 }
 
-/** Both, number by number. @param combine gives the other one where one of them is 0 */
+/**
+ * Combines two lists of counts, index by index.
+ * @param combine must return the other count if one of them is 0
+ */
 export function mergedCounts(a: Counts, b: Counts, combine: (x: number, y: number) => number): Counts {
   const [long, short] = a.length < b.length ? [b, a] : [a, b];
   return long.map((chunk, place) => mergedChunks(chunk, short[place] ?? nothing, combine));

@@ -1,4 +1,4 @@
-/** What the editors need of scenarios, and the branches that edits make. */
+/** The methods that the scenario editors call, and those that make a branch from an edit. */
 import type { BranchEdit, Simulator } from '../contract.ts';
 import { drawn } from '../../io/scenarios/drawn.ts';
 import { InputError } from '../../io/text/input-error.ts';

@@ -1,4 +1,4 @@
-/** Plans and judges lessons and suggestions. */
+/** The worker's methods for lessons: they find the moments of steps and suggestions, and grade a learner's attempts. */
 import type { BranchId, RunId, Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import type { Judging } from '../../analysis/lessons/judge.ts';

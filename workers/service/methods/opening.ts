@@ -34,7 +34,7 @@ export function openingMethods(service: Service): Pick<Simulator, Method> {
     },
 
     async openFile(request) {
-      // Taken before anything is awaited, so that a stop during that time counts.
+      // The tracker is taken before anything is awaited, so that a Stop during that time counts.
       const track = tasks.stoppable('run');
       return answerOrProblem(async () => {
         const opened = await (await fileLoader()).open(request, service.catalog);

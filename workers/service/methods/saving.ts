@@ -32,7 +32,7 @@ export function savingMethods(service: Service): Pick<Simulator, Method> {
 
     async digest(run, branch, events) {
       const { tape, wanted } = runs.find(run, branch).branch;
-      // Checks a recording while it is looked at: nobody waits for that, and the run must be able to play meanwhile.
+      // A recording is verified in the background, because the run must be able to play meanwhile.
       if (events !== undefined) return jobs.named(`${run}/`, Urgency.ahead, tape.digest(events));
       const track = tasks.stoppable('digest');
       const last = await jobs.named(

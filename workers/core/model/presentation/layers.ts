@@ -32,7 +32,7 @@ export function layersBelowSubject(
   if (subject === undefined) return [];
   const below = layers.slice(layers.indexOf(subject) + 1);
   const isInsidePackets = !appearanceOf(subject)?.seenThrough && below.some((layer) => appearanceOf(layer)?.holds);
-  // An own algorithm's clients lie below it, and belong to what is watched.
+  // The clients of a user's algorithm are a lower layer, but are shown with it.
   const isShown = (layer: string) => appearanceOf(subject)?.glyphsInTurn && appearanceOf(layer)?.workload;
   return isInsidePackets ? [] : below.filter((layer) => !isShown(layer));
 }

@@ -8,7 +8,7 @@ import type { InEachLanguage } from './language.ts';
 
 export const STEPS_MAX = 100;
 export const CHOICES_MAX = 8;
-/** Of the conditions of one goal, and of what one task allows. */
+/** The most conditions of one goal, and the most permissions of one task. */
 export const CONDITIONS_MAX = 20;
 export const LESSON_TEXT_MAX = 1_000;
 
@@ -87,12 +87,14 @@ export type Task = {
   readonly solution?: JsonObject;
 };
 
-/** A note, or with `question` or `task` one of those. */
+/** One step of a lesson: a note, a question or a task. */
 export type LessonStep = {
   readonly says: LessonText;
   /** Default: where the step before has ended. */
   readonly when?: LessonMoment;
-  /** What the lesson does at this moment. In a task that is the solution, which the learner's run is without. */
+  /**
+   * The lesson's interventions at this moment. In a task they are the solution, and are left out of the learner's run.
+   */
   readonly do?: readonly LessonAction[];
   readonly question?: Question;
   readonly task?: Task;
@@ -132,7 +134,7 @@ export type LessonProgress = {
   /** The last step has been shown. */
   readonly finished?: true;
   readonly learner?: string;
-  /** The author is at work. */
+  /** Set while the author edits or previews the lesson. */
   readonly mode?: 'edit' | 'preview';
   /** The short form of the lesson's scenario: a recording keeps only the draft that the learner has edited last. */
   readonly source?: Source;

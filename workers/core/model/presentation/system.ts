@@ -53,7 +53,7 @@ export type SystemLoad = {
   readonly warning: TextRef | null;
 };
 
-/** What a system's load is read with. Over the `whole` run, utilisation is that of the last 60 s. */
+/** The inputs for reading a system's load. Over the `whole` run, utilisation is that of the last 60 s. */
 export type SystemQuery = {
   readonly period: 'whole' | 'recent';
   readonly time: Nanoseconds;

@@ -9,8 +9,8 @@ export type Topic = {
   readonly scenarios: readonly string[];
   /** After these come the family's other scenarios that run this protocol. */
   readonly protocol?: string;
-  /** The gallery lists it under its family. */
+  /** The gallery lists the topic under its family. */
   readonly listed?: true;
-  /** Its place on the gallery's path for beginners, and what it is about. */
+  /** The topic's position on the gallery's path for beginners, and a one-line summary. */
   readonly step?: { readonly number: number; readonly gist: InEachLanguage };
 };

@@ -159,7 +159,7 @@ export type QueueCell = {
   readonly text: string;
   readonly state: 'waits' | 'works' | 'held' | 'over';
   readonly attempt?: number;
-  /** Of a record in a log. */
+  /** The offset of a record in a log. */
   readonly offset?: number;
 };
 

@@ -22,7 +22,10 @@ import { emptyTally, TallyDraft, type Moment, type Tally, type Units } from './t
 import type { Fault, Outage } from './trouble.ts';
 import type { Allowance } from './usual-delay.ts';
 
-/** `client`: who waits for the answer, and gives up by crashing. `had`: the receivers that have a message already. */
+/**
+ * Units that have not ended yet. `client`: the node that waits for the answer, and gives up by crashing. `had`: the
+ * receivers that already have a message.
+ */
 export type OpenUnits = Units & {
   readonly group: string;
   readonly client: NodeId | null;
@@ -30,14 +33,14 @@ export type OpenUnits = Units & {
 };
 
 /**
- * What a protocol has agreed on: `value` is the leader or the decision, and null while there is none. Of a lock it is
- * null while clients wait and no running client holds it.
+ * A protocol's current leader or decision: `value` is null while there is none. For a lock it is null while clients
+ * wait and no running client holds it.
  */
 export type Agreement = {
   readonly on: 'leader' | 'decision' | 'lock';
   readonly value: string | null;
   readonly since: Nanoseconds;
-  /** A longer time without a value is an outage; null: no time is. */
+  /** The longest time without a value that is no outage; null: no limit. */
   readonly grace: Nanoseconds | null;
 };
 
@@ -63,7 +66,7 @@ export const emptyAccount: Account = {
   outages: [],
 };
 
-/** What a scenario decides of its account. `window`: the length of the trailing window. */
+/** The scenario's parameters for an account. `window`: the length of the trailing window. */
 export type AccountRules = { readonly window: Nanoseconds; readonly allowance: (group: string) => Allowance };
 
 /** The packet that an event has dropped. */
@@ -75,7 +78,7 @@ export type DroppedPacket = {
 };
 
 const FAULTS_MAX = 16;
-/** Of more lost units than this, some are forgotten, and stay failed even if they turn up. */
+/** The most lost units that are tracked. Beyond it some are forgotten, and stay failed even if they arrive. */
 const LOST_MAX = 10_000;
 const REPAIRS: readonly Intervention['kind'][] = ['restore', 'heal', 'restart', 'resume', 'release'];
 const NO_FAULTS: readonly Intervention['kind'][] = ['request', 'set-breakpoint', 'clear-breakpoint'];
@@ -172,7 +175,7 @@ export class AccountDraft {
     this.#account.lost = tableSet(kept, key, { ...units, count: known + units.count });
   }
 
-  /** The unit leaves the account, because other keys stand for it from now on. */
+  /** Removes a unit from the account, because other keys track it from now on. */
   passOn(key: string): void {
     const open = this.#find(key);
     const lost = tableGet(this.#account.lost, key);
@@ -209,7 +212,10 @@ export class AccountDraft {
     account.agreement = { on, value, since: this.#now, grace };
   }
 
-  /** Remembers an intervention as a possible cause. Comes before all else that its event records. */
+  /**
+   * Remembers an intervention as a possible cause of an outage. Must be called before anything else that its event
+   * records.
+   */
   noteIntervention({ input }: TapeEvent): void {
     if (input.kind !== 'intervention' || !input.applied || NO_FAULTS.includes(input.intervention.do.kind)) return;
     for (const { draft } of this.allGroups()) draft.expectChange();
@@ -242,7 +248,7 @@ export class AccountDraft {
     return { ...units, count, bad };
   }
 
-  /** The open units of a key, after their group has found out whether they are overdue. */
+  /** The open units of a key, after their group has marked the overdue ones. */
   #find(key: string): OpenUnits | undefined {
     const { open } = this.#account;
     const units = tableGet(open, key);

@@ -1,4 +1,4 @@
-/** Whether a group's pending units pile up by more than chance explains at a load of up to 85%. */
+/** Detects overload: whether a group's pending units pile up by more than chance explains at a load of up to 85%. */
 import type { Nanoseconds } from '../time.ts';
 import type { UsualDelay } from './usual-delay.ts';
 
@@ -23,7 +23,7 @@ export type Backlog = {
 
 export type BacklogDraft = { -readonly [Field in keyof Backlog]: Backlog[Field] };
 
-/** Growth, in standard deviations, that is no chance. */
+/** The backlog's growth, in standard deviations, beyond which it is not put down to chance. */
 const DEVIATIONS = 4.7;
 /** At 85% load a backlog shrinks by this much with each arrival or end, so a long growth needs less evidence. */
 const SPARE_DRIFT = 0.08;
@@ -52,7 +52,7 @@ export function countArrival(backlog: BacklogDraft, count: number, isSameInstant
   backlog.variance += backlog.burst * backlog.burst - together * together;
 }
 
-/** The mean age of the pending units, in times of what a unit needs. */
+/** The mean age of the pending units, as a multiple of the time that one unit needs. */
 export function relativeAge({ size, sinceSum }: Backlog, now: Nanoseconds, needs: Nanoseconds): number {
   return size > 0 ? (now - sinceSum / size) / needs : 0;
 }

@@ -1,4 +1,7 @@
-/** What accounts say at a time: the figures of the whole run and of the trailing window, the state, and the outages. */
+/**
+ * Reads the accounts of work at a time: the figures of the whole run and of the trailing window, the state, and the
+ * outages.
+ */
 import { countAt } from '../../util/counts.ts';
 import { tableValues } from '../../util/table.ts';
 import { percentile } from '../histogram.ts';
@@ -29,7 +32,9 @@ export type WorkSummary = HeadlineFigures & WorkCounts & { readonly state: WorkS
 /** The totals of a period, and the waits of the units that are overdue at its end. */
 export type Outcomes = Totals & { readonly waits: readonly Nanoseconds[] };
 
-/** A group at a time. In `recent`, `overdue` counts the units that have become overdue within the window. */
+/**
+ * One group's figures at a time. In `recent`, `overdue` counts the units that have become overdue within the window.
+ */
 export type GroupReading = {
   readonly name: string;
   readonly whole: Outcomes;
@@ -93,7 +98,7 @@ function readGroup(
   };
   const start = windowStart(time, window);
   const before = tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? tally;
-  // What an outage has left behind for good must not darken the window after the recovery.
+  // Units that a past outage left stuck for good must not count against the window after the recovery.
   const lasting = outages.at(-1)?.to === null ? outages.at(-1)!.from : start;
   const recent = { ...totalsBetween(before, tally), waits: waitsFrom(lasting), overdue: waitsFrom(start).length };
   const whole = { ...totalsBetween(noTotals, tally), waits: waitsFrom(0) };
@@ -101,7 +106,7 @@ function readGroup(
 }
 
 export function totalsBetween(first: Totals, last: Totals): Totals {
-  // What seemed lost may turn up again, and a message may move to another group.
+  // The differences can be negative, because a lost unit may arrive after all, and a message may move to another group.
   return {
     offered: Math.max(0, last.offered - first.offered),
     done: last.done - first.done,
@@ -128,7 +133,10 @@ export function allDelays({ delays, waits }: Outcomes): DelaySamples {
   return addDelays(delays, collectDelays(waits));
 }
 
-/** @param span the length of the period */
+/**
+ * The delay, throughput and reliability of a period.
+ * @param span the length of the period
+ */
 export function computeFigures(
   outcomes: Outcomes,
   span: Nanoseconds,
@@ -137,7 +145,7 @@ export function computeFigures(
   const { offered, done, failed, waits } = outcomes;
   const { histogram, sum, max } = allDelays(outcomes);
   const { count } = histogram;
-  // A percentile is the upper end of its class, which may lie above every sample.
+  // A percentile is the upper end of its bucket, which may lie above every sample, so the maximum caps it.
   const delayAt = (percent: number): number | null =>
     count === 0 ? null : Math.min(max, percentile(histogram, percent)!) / MILLISECOND;
   const judged = done + failed + overdue;
@@ -177,7 +185,7 @@ export function overallState({
   return { state: state === 'stalled' && groups.some(isServed) ? 'failing' : state, since };
 }
 
-/** A group's outages, with the units that have no answer yet told from those that had a late one. */
+/** A group's outages, each with its unanswered units counted apart from those that were answered late. */
 function groupOutages({ name, outages, open }: Pick<GroupReading, 'name' | 'outages' | 'open'>): RunOutage[] {
   return outages.map((outage, at) => {
     const until = outages[at + 1]?.from ?? Infinity;
@@ -189,7 +197,7 @@ function groupOutages({ name, outages, open }: Pick<GroupReading, 'name' | 'outa
   });
 }
 
-/** An outage and one that begins no earlier, as one. */
+/** Merges an outage with one that begins no earlier. */
 export function joinOutages(first: RunOutage, next: RunOutage): RunOutage {
   return {
     from: first.from,

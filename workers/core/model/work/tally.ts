@@ -1,4 +1,4 @@
-/** The account of one group of clients or consumers: its counts and delays, and what they say of its health. */
+/** The account of one group of clients or consumers: its counts and delays, and the health that follows from them. */
 import { countAt, noCounts, withCount, type Counts } from '../../util/counts.ts';
 import { emptyTable, tableFirst, tableRemove, tableSet, type Table } from '../../util/table.ts';
 import type { Nanoseconds } from '../time.ts';
@@ -40,7 +40,7 @@ export type Totals = {
 
 export const noTotals: Totals = { offered: 0, done: 0, failed: 0, delays: noDelays };
 
-/** When units became overdue or failed, and the number of the trouble that they belong to. */
+/** When units became overdue or failed, and the number of their trouble: a run of bad units (`trouble.ts`). */
 export type Verdict = { readonly at: Nanoseconds; readonly trouble: number };
 
 /** `count` units that were offered together. */
@@ -70,7 +70,7 @@ export type Tally = Totals & {
   readonly outages: readonly { readonly trouble: number; readonly outage: Outage }[];
   /** The totals at the beginning of each recent slot in which something happened. */
   readonly slots: readonly (Totals & { readonly slot: number })[];
-  /** By the window in which the units were offered. */
+  /** Counts of the units, by the window in which they were offered. */
   readonly offeredIn: Counts;
   readonly failedIn: Counts;
 };
@@ -108,14 +108,14 @@ export function emptyTally(allowance: Allowance, time: Nanoseconds): Tally {
 
 export type Moment = { readonly now: Nanoseconds; readonly window: Nanoseconds; readonly faults: readonly Fault[] };
 
-/** A run that goes on far beyond its horizon counts all the rest in the last of this many windows. */
+/** The most windows that are counted apart; the last one takes the rest of a run that goes far beyond its horizon. */
 const WINDOWS_MAX = 4096;
 
 export function windowIndex(time: Nanoseconds, window: Nanoseconds): number {
   return Math.min(WINDOWS_MAX - 1, Math.floor(time / window));
 }
 
-/** Sorts by the time of the offer. */
+/** A table key that sorts units by the time of their offer. */
 const placeInLine = ({ since, key }: Units): string => String(since).padStart(16, '0') + key;
 
 /** A tally while one event changes it, or while it is read. */
@@ -129,7 +129,7 @@ export class TallyDraft {
   /** Brings the tally up to the moment. @param markOverdue is told of the units that have become overdue meanwhile */
   constructor(before: Tally, moment: Moment, markOverdue: (key: string, bad: Verdict) => void) {
     const { size, sinceSum, variance, burst, calm } = before.backlog;
-    // Key by key: this runs twice for every unit, and spreading costs ten times as much.
+    // The tally is copied key by key: this runs twice for every unit, and a spread costs ten times as much.
     this.tally = {
       offered: before.offered,
       done: before.done,
@@ -252,7 +252,7 @@ export class TallyDraft {
     else this.#countDone(this.#moment.now - delay);
   }
 
-  /** After an intervention, a bad unit begins a new outage, and earlier odds of failure say nothing any more. */
+  /** Notes an intervention: the next bad unit begins a new outage, and the earlier failure rate no longer counts. */
   expectChange(): void {
     const { trouble } = this.tally;
     if (!trouble) return;
@@ -297,7 +297,10 @@ export class TallyDraft {
     tally.trouble = null;
   }
 
-  /** Enough units in a row were good, none from before them can still turn out bad, and no late ones are draining. */
+  /**
+   * Whether a trouble has ended: enough units in a row were good, no earlier one can still turn out bad, and no late
+   * ones are draining.
+   */
   #isOver({ provedSince, waiting, lateDoneAt }: Trouble): boolean {
     if (provedSince === null) return false;
     const isDraining = waiting > 0 && lateDoneAt !== null && this.#moment.now - lateDoneAt <= this.limit;
@@ -329,7 +332,7 @@ export class TallyDraft {
     return isGrowing(this.tally.backlog, this.#age);
   }
 
-  /** While the backlog grows, delays are not usual: the limit must not follow them. */
+  /** Tracks the backlog's growth. While it grows, the overdue limit must not learn from the rising delays. */
   #watchBacklog(): void {
     const { tally } = this;
     const { backlog, usual } = tally;
@@ -416,7 +419,7 @@ export class TallyDraft {
     const { backlog, served, outages, allowance, usual } = this.tally;
     const { now, faults, window } = this.#moment;
     const began = this.#isGrowing ? Math.min(since, backlog.calm.time) : since;
-    // Units that a fault destroys may have waited for long, and were not in trouble meanwhile.
+    // Units that a fault destroys may have waited for long without being late, so their trouble begins at the fault.
     const destroying = faults.findLast(({ time, isRepair }) => time === now && !isRepair);
     const cause = destroying ?? causeOfTrouble(faults, began, began + slowestUsual(allowance, usual));
     const isExplained = cause !== null && !cause.isRepair && since - cause.time <= Math.max(this.limit, window);

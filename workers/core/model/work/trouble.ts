@@ -15,7 +15,7 @@ export type Outage = {
   /** The units that failed, and those that did not fail but were overdue for a time, or still are. */
   readonly failed: number;
   readonly late: number;
-  /** The intervention before it. */
+  /** The intervention before the outage, if any. */
   readonly cause: Fault | null;
 };
 
@@ -47,7 +47,7 @@ export type Trouble = Omit<Outage, 'to'> & {
 
 export type TroubleDraft = { -readonly [Field in keyof Trouble]: Trouble[Field] };
 
-/** Bad units that make an outage where no fault explains them, and good units in a row that end a total one. */
+/** The bad units that make an outage if no fault explains them, and the good units in a row that end a total outage. */
 export const EVIDENCE = 3;
 /** After this many good units in a row, a bad one begins a new trouble. */
 export const GOOD_TO_FORGET = 50;
@@ -107,7 +107,7 @@ export function countDone(trouble: TroubleDraft, since: Nanoseconds, now: Nanose
   if (trouble.goodInARow >= goodToRecover(trouble)) trouble.provedSince ??= since;
 }
 
-/** The number of good units in a row that would be no chance, at this trouble's share of bad ones. */
+/** The good units in a row that prove a recovery, given this trouble's share of bad ones. */
 export function goodToRecover({ good, bad }: Trouble): number {
   return EVIDENCE + Math.ceil((TIMES_USUAL_RUN * good) / bad);
 }

@@ -1,7 +1,7 @@
 /** When a unit of work is overdue: the limit follows the delays that a group has while it is well. */
 import type { Nanoseconds } from '../time.ts';
 
-/** What a scenario says of a group's delay, before anything is measured. */
+/** The delay that a scenario implies for a group, before anything is measured. */
 export type Allowance = {
   /** The time that a unit needs if it waits nowhere, by the scenario's times of work and latencies. */
   readonly needs: Nanoseconds;
@@ -49,7 +49,10 @@ type Service = {
   readonly offersUnserved: number;
 };
 
-/** @param faultAt the time of the last intervention; 0 if there was none */
+/**
+ * The wait after which a group's unit is overdue.
+ * @param faultAt the time of the last intervention; 0 if there was none
+ */
 export function overdueLimit(service: Service, now: Nanoseconds, faultAt: Nanoseconds): Nanoseconds {
   const { allowance, usual, served } = service;
   if (allowance.stated !== null) return allowance.stated;
@@ -59,7 +62,7 @@ export function overdueLimit(service: Service, now: Nanoseconds, faultAt: Nanose
   return isStarting ? limit : Math.min(limit, limitBySilence(service, now, faultAt));
 }
 
-/** Where units keep coming and nothing at all is served, less patience is needed, and still less after a fault. */
+/** A shorter limit for a group whose units keep arriving while none is served; shorter still after a fault. */
 function limitBySilence(service: Service, now: Nanoseconds, faultAt: Nanoseconds): Nanoseconds {
   const { allowance, usual, servedAt, offersUnserved } = service;
   if (servedAt === null) return Infinity;

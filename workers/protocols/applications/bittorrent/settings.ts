@@ -18,7 +18,7 @@ export const bittorrentSettings = {
   /** Peers that get something at the same time, and how often that is decided anew. */
   uploadSlots: { type: 'integer', default: 4, minimum: 1, maximum: 100 },
   unchokeInterval: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
-  /** After so many decisions another peer is tried out, whatever it gives. */
+  /** The choking rounds between two optimistic unchokes, which try a new peer whatever its upload rate. */
   optimisticRounds: { type: 'integer', default: 3, minimum: 1, maximum: 1000 },
   /** Requests to one peer that may be unanswered. */
   requestQueue: { type: 'integer', default: 2, minimum: 1, maximum: 500 },

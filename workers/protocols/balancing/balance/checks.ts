@@ -1,4 +1,4 @@
-/** What must hold in every run, and which rules can be turned off to see it fail. */
+/** The invariants of load balancing, and the bug switches that violate them. */
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import { joinNames, splitNames } from '../../../core/util/names.ts';
@@ -25,10 +25,13 @@ export const balanceBugs: readonly BugSwitch[] = [
   },
 ];
 
-/** Requests sent and not heard of, by balancer and by server. */
+/** The number of unanswered requests, by balancer and by server. */
 type Underway = Table<Table<number>>;
 
-/** What a balancer counts as under way at each server is what it has sent there and not heard of, or given up. */
+/**
+ * A balancer's count of active requests at each server equals the requests sent there, minus those answered or given
+ * up.
+ */
 const activeCounts: Invariant<Underway> = {
   name: 'balance.active-counts',
   source: 'nginx, ngx_http_upstream_least_conn: conns goes up with each pick and down with each free',

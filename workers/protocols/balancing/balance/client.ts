@@ -14,7 +14,7 @@ import { variate } from '../../shared/variates.ts';
 
 type Process = Self<Config, Message, Timer>;
 
-/** All nodes that are neither balancer nor server, in their order. */
+/** The clients: all nodes that are neither balancer nor server, in their order. */
 export function clientsOf({
   config,
   peers,
@@ -48,7 +48,7 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
 /** After a change of settings, the next request is planned anew, counted from the previous one. */
 export function reconfigureClient(self: Process, state: ClientState): ClientState {
   self.clearTimer('next');
-  // In a closed loop it waits for an answer first.
+  // In a closed loop the client waits for an answer first.
   if (self.config.loop === 'open' || state.pending.size === 0) planNext(self, state);
   if (self.config.timeout === 0) self.clearTimer('timeout');
   watchTimeout(self, self.config.timeout, state.pending);
@@ -85,7 +85,7 @@ export function expireAtClient(self: Process, state: ClientState, timer: Timer):
   return after;
 }
 
-/** Sends the next request. What it is depends on the client and its number alone. */
+/** Sends the next request, whose content depends only on the client and the request's number. */
 export function sendNextRequest(self: Process, state: ClientState): ClientState {
   const { balancers, loop, arrivals, trace, service, serviceMean, serviceShape } = self.config;
   const request = state.begun + 1;
@@ -116,7 +116,7 @@ export function sendNextRequest(self: Process, state: ClientState): ClientState 
   return after;
 }
 
-/** Bytes of a request's body, or of its answer's: they depend on the client and the request's number alone, too. */
+/** The body size of a request or of its answer, which also depends only on the client and the request's number. */
 function bytesOf(self: Process, part: 'body' | 'answer', request: number): number {
   const { requestBytes, responseBytes, sizes, sizesShape } = self.config;
   return variate(sizes, part === 'body' ? requestBytes : responseBytes, sizesShape, (n, below) =>

@@ -14,7 +14,7 @@ export type Message = Exclude<AnyMessage, { readonly kind: 'Reset' }>;
 type RequestMessage = Extract<Message, { readonly kind: 'Request' }>;
 type ResponseMessage = Extract<Message, { readonly kind: 'Response' }>;
 type Header = readonly [name: string, value: string | number];
-/** What stands before the body: three words, and the headers. */
+/** The head of an HTTP message: the three parts of the start line, and the headers. */
 export type Head = { readonly start: readonly [string, string | number, string]; readonly headers: readonly Header[] };
 
 const PROXY: Header = ['Via', '1.1 balancer'];
@@ -29,10 +29,7 @@ export const phrases: { readonly [status in Status]?: string } = {
   504: 'Gateway Timeout',
 };
 
-/**
- * Letters, digits, `.`, `_`, `~` and `-` stand for themselves (RFC 3986, section 2.3). Half of a pair of code units has
- * no encoding.
- */
+/** Percent-encodes a text (RFC 3986, section 2.3). A lone surrogate has no encoding, and becomes U+FFFD. */
 export function encoded(text: string): string {
   return /^[\w.~-]*$/.test(text) ? text : encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\ufffd'));
 }
@@ -131,7 +128,7 @@ export function lengthOfHead({ start, headers }: Head): number {
   return length;
 }
 
-/** What stands before the body, in the words of `workers/wire`. */
+/** The start line and the headers, as fields of the HTTP codec in `workers/wire`. */
 export function fieldsOf(message: Message): JsonObject {
   return fieldsOfHead(headOf(message));
 }
@@ -145,7 +142,7 @@ export function fieldsOfHead({ start, headers }: Head): JsonObject {
   return { ...line, headers: headers.map(([name, value]) => [name, String(value)]) };
 }
 
-/** The whole message. Nobody reads its body: it is as long as it says. */
+/** Encodes a message, with a filler body of the stated length. */
 export function encode(message: Message): Uint8Array {
   const body = httpBodyLength(message);
   return encodeFields(http1, { ...fieldsOf(message), ...(body > 0 && { body: 'x'.repeat(body) }) }, 'client').bytes;
@@ -154,7 +151,7 @@ export function encode(message: Message): Uint8Array {
 type Fields = ReadonlyMap<string, string>;
 
 /**
- * The message that some bytes are.
+ * Decodes a message.
  * @throws Error with what is wrong and what was expected
  */
 export function decode(bytes: Uint8Array): Message {

@@ -18,7 +18,7 @@ export function serverWith(state: ServerState, changes: Partial<ServerState>): S
   );
 }
 
-/** A copy to write to, for what every request changes: `Object.assign` looks up each key anew. */
+/** A writable copy for the fields that every request changes; `Object.assign` would look up each key anew. */
 type Draft<State> = { -readonly [Key in keyof State]: State[Key] };
 
 export function knownWith(known: Known, changes: Partial<Known>): Known {

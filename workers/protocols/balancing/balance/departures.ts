@@ -1,4 +1,4 @@
-/** Where a balancer is known to differ from the program that it is like. */
+/** Warnings about the known differences between a balancer and the real program that `like` names. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { configsOf } from '../../shared/scenarios/configs.ts';
@@ -7,7 +7,9 @@ import { goesByKey } from './balancer/choosing.ts';
 import { balancerSettings } from './settings.ts';
 import type { BalancerConfig } from './state.ts';
 
-/** HAProxy's queues are followed exactly, except where places change hands between servers or retries. */
+/**
+ * Whether the queue order may differ from HAProxy's, which happens only where slots pass between servers or retries.
+ */
 function mayReorderQueue(config: BalancerConfig): boolean {
   const { like, attempts, retryOn, retryAt, backups, policy } = config;
   const losesPlace = attempts > 1 && (retryOn.includes('reset') || (retryAt === 'other' && goesByKey(policy)));

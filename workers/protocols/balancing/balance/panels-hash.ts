@@ -1,6 +1,6 @@
 /**
- * A hash ring or a lookup table as it is, where keys lie on it, and where they lay before the set of servers changed
- * last.
+ * The panel of a hash ring or lookup table: where keys lie now, and where they lay before the set of servers last
+ * changed.
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -14,7 +14,7 @@ import { remainderOf, xxhash64 } from '../policies/xxhash64.ts';
 import { isHashing } from './balancer/key-assignment.ts';
 import type { BalancerState, KeyAssignment } from './state.ts';
 
-/** What the three policies remember, as far as it is drawn. */
+/** The part of a hashing policy's state that the panel draws. */
 type Memory = {
   readonly virtualNodes?: number;
   readonly places?: readonly number[];
@@ -27,10 +27,10 @@ function drawnMemory(memory: Json): Memory {
   return (memory ?? {}) as Memory;
 }
 
-/** What a policy has made of a set of servers, and whose each key is by it. */
+/** A policy's ring or table for a set of servers, and the server of each key. */
 type Layout = { readonly memory: Memory; readonly owners: readonly number[] };
 
-/** Points of a ring that can be told apart, and cells of a table. */
+/** The most points of a ring, and cells of a table, that are drawn. */
 const POINTS_MAX = 1024;
 const CELLS_MAX = 512;
 
@@ -62,7 +62,7 @@ function hashPanel(policy: PolicyId, memory: Json, placing: KeyAssignment): Pane
   const settings = { choices: 1, tableSize: table.length, virtualNodes, loadBound: 0, decay: 0 };
   const layout = (by: PolicyId, members: Members, from?: Json): Layout =>
     layoutOf(by, members, placing, settings, from);
-  // One is made from the other: of a ring of a thousand servers only those who came or went are hashed.
+  // The new layout is derived from the old one, so only servers that joined or left are hashed.
   const current = layout(policy, now, memory);
   const last = before && layout(policy, before, current.memory);
   const { table: entries = [] } = current.memory;
@@ -96,8 +96,8 @@ function hashPanel(policy: PolicyId, memory: Json, placing: KeyAssignment): Pane
 }
 
 /**
- * The policy itself is asked, as for a request, while nobody is busy.
- * @param from what it remembers at first
+ * Finds each key's server by calling the policy itself, with all servers idle.
+ * @param from the policy's initial state
  */
 function layoutOf(
   by: PolicyId,
@@ -161,7 +161,7 @@ function movedBetween(before: readonly number[], now: readonly number[]): number
   return now.filter((owner, at) => owner !== before[at]).length;
 }
 
-/** How many keys lie elsewhere than before, and how many would if they went by the hash modulo n. */
+/** The panel's note: how many keys have moved, and how many would have moved under hash modulo n. */
 function asideOf(policy: PolicyId, keys: readonly PlacedKey[], modulo: number | null): TextRef {
   if (modulo === null) return { key: 'balance.keys', args: { keys: keys.length } };
   const moved = keys.filter(({ node, was }) => was !== node).length;

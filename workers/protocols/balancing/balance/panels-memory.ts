@@ -1,4 +1,4 @@
-/** What a policy remembers from one choice to the next, in words that a reader can check its arithmetic by. */
+/** The panel of a policy's state between choices, so that a reader can check the policy's arithmetic. */
 import type { Json } from '../../../core/util/json.ts';
 import type { NodeList, Panel } from '../../../core/model/presentation/panel.ts';
 import { inTurn, policyOf } from '../policies/policies.ts';

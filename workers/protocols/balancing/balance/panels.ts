@@ -1,4 +1,4 @@
-/** What is shown of a client, a balancer and a server. */
+/** The inspector's panels of a client, a balancer and a server. */
 import { queuedJobs } from '../../shared/requests/queue.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
@@ -11,7 +11,7 @@ import { requestsAtServer } from './server.ts';
 import type { BalancerState, ClientState, Job, Message, ServerState, State } from './state.ts';
 import { balanceAppearance } from './view.ts';
 
-/** Rows of a list that a person can take in. */
+/** The most rows that a panel lists. */
 const ROWS_MAX = 40;
 
 const tenths = (time: number): number => Math.round(time / (MILLISECOND / 10)) / 10;

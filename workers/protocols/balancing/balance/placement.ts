@@ -4,7 +4,7 @@ import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['policy', 'rate', 'arrivals', 'service', 'serviceMean'];
 
-/** Until roles are chosen, one node balances, the next one asks, and all others serve. */
+/** By default the first node is the balancer, the second a client, and all others are servers. */
 export const balancePlacement: Placement = {
   name: 'balance',
   title: { en: 'Load balancing', zh: '负载均衡' },

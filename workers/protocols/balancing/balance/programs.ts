@@ -1,4 +1,4 @@
-/** What nginx, HAProxy and Envoy do when they are told nothing else. */
+/** The default settings of nginx, HAProxy and Envoy. */
 import { SECOND } from '../../../core/model/time.ts';
 
 /** `generic` is no particular program: it tries every failure again anywhere, and has Envoy's limits. */

@@ -1,7 +1,7 @@
 import type { Pseudocode } from '../../../core/model/presentation/pseudocode.ts';
 import { balanceSettings } from './settings.ts';
 
-/** The line of a policy that decides. */
+/** The pseudocode line at which a policy picks the server. */
 const pick = {
   notes: ['balance.pick'],
   steps: 'arithmetic',

@@ -40,7 +40,7 @@ function abilityOf(
   };
 }
 
-/** As it is now: while it is cold, less. */
+/** The server's current capacity in requests a second, which is lower during warm-up. */
 function rateOf(
   self: Process,
   { workers, speed, bootedAt }: Pick<ServerState, 'workers' | 'speed' | 'bootedAt'>,
@@ -51,15 +51,15 @@ function rateOf(
     : (workers * speed * SECOND) / (serviceMean * slowdown(self.config, bootedAt, self.now));
 }
 
-/** A little warmer than when it was seen last. */
+/** Updates the server's capacity as its warm-up proceeds. */
 function warmed(self: Process, state: ServerState): ServerState {
   const rate = rateOf(self, state);
   return rate === state.rate ? state : { ...state, rate };
 }
 
 /**
- * Its settings have changed: what is left of the work in hand takes as long as the new speed makes it, and those who
- * wait line up anew.
+ * Applies changed settings: the remaining work of running jobs is rescaled to the new speed, and the queue is
+ * reordered.
  */
 export function reconfigureServer(self: Process, state: ServerState): ServerState {
   const ability = abilityOf(self, state.bootedAt);
@@ -75,7 +75,7 @@ export function reconfigureServer(self: Process, state: ServerState): ServerStat
           (line, job) => enqueue(line, ability.discipline, job, job.place, job.demand),
           emptyQueue<Job>(),
         );
-  return fill(self, { ...state, ...ability, serving, waiting });
+  return startQueuedJobs(self, { ...state, ...ability, serving, waiting });
 }
 
 /** Requests waiting and in service. */
@@ -105,12 +105,12 @@ export function receiveAtServer(self: Process, before: ServerState, from: NodeId
     respond(self, state, job, 500);
     return state;
   }
-  return take(self, state, job);
+  return admitJob(self, state, job);
 }
 
 function checked(self: Process, state: ServerState, from: NodeId, number: number): ServerState {
   if (self.config.checksWait) {
-    return take(self, state, {
+    return admitJob(self, state, {
       from,
       client: '',
       request: 0,
@@ -127,8 +127,8 @@ function checked(self: Process, state: ServerState, from: NodeId, number: number
   return state;
 }
 
-/** Begins a job, puts it in the line, or refuses it. */
-function take(self: Process, state: ServerState, job: Job): ServerState {
+/** Starts a job, queues it, or refuses it. */
+function admitJob(self: Process, state: ServerState, job: Job): ServerState {
   const { queueLimit } = self.config;
   const after = serverWith(state, { arrived: state.arrived + 1 });
   if (after.serving.length < after.workers) return wake(self, begin(self, after, job));
@@ -148,7 +148,7 @@ function take(self: Process, state: ServerState, job: Job): ServerState {
 }
 
 function begin(self: Process, state: ServerState, job: Job): ServerState {
-  const serving: Serving = { job, startedAt: self.now, until: self.now + timeFor(self, state, job) };
+  const serving: Serving = { job, startedAt: self.now, until: self.now + serviceTimeOf(self, state, job) };
   const { client, request, check } = job;
   if (check === 0) {
     self.note('balance.serve', {
@@ -171,8 +171,8 @@ function begin(self: Process, state: ServerState, job: Job): ServerState {
   return serverWith(state, { serving: appended(state.serving, serving) });
 }
 
-/** Work / speed; while it is cold, more. */
-function timeFor(self: Process, { bootedAt, speed }: ServerState, { demand }: Job): Nanoseconds {
+/** A job's service time: its work divided by the server's speed, and longer during warm-up. */
+function serviceTimeOf(self: Process, { bootedAt, speed }: ServerState, { demand }: Job): Nanoseconds {
   return Math.round((demand / speed) * slowdown(self.config, bootedAt, self.now));
 }
 
@@ -192,11 +192,11 @@ export function expireAtServer(self: Process, before: ServerState): ServerState 
     served: state.served + finished.length,
   });
   for (const { job, startedAt } of finished) finish(self, after, job, startedAt);
-  return fill(self, after);
+  return startQueuedJobs(self, after);
 }
 
-/** Idle workers take up those who wait. */
-function fill(self: Process, state: ServerState): ServerState {
+/** Gives queued jobs to idle workers. */
+function startQueuedJobs(self: Process, state: ServerState): ServerState {
   let after = state;
   while (after.serving.length < after.workers && after.waiting.size > 0) {
     const { job, rest } = dequeue(after.waiting, after.discipline);

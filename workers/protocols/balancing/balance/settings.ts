@@ -12,7 +12,7 @@ const MANY = 1_000_000;
 /** A value large enough to stand for "no limit". */
 const NO_LIMIT = 1_000_000_000_000;
 
-/** Told to the balancers, to the servers, to the clients: these are all that neither of the others names. */
+/** The nodes that are told of a live change: the balancers, the servers, or the clients, which are all other nodes. */
 const balancers = { at: 'balancers' } as const satisfies Live;
 const servers = { at: 'servers' } as const satisfies Live;
 const clients = { at: null } as const satisfies Live;
@@ -20,11 +20,11 @@ const added = { live: balancers, isAdded: true } as const;
 const withPolicy = (is: string) => ({ at: 'balancers', when: { setting: 'policy', is } }) as const satisfies Live;
 
 /**
- * What can be set of clients, servers and balancers, the most used first. Of what a real system has under that name,
- * the default is its own (Kubernetes' for scaling, Envoy's where none is named).
+ * The settings of clients, servers and balancers, the most used first. A setting that a real system has takes that
+ * system's default: Kubernetes' for scaling, and Envoy's where none is named.
  */
 export const balanceSettings = {
-  /** On all nodes that are neither balancer nor server there are clients. */
+  /** The balancers' nodes. Every node that is neither balancer nor server is a client. */
   balancers: { type: 'node', list: true, default: [], fixed: true },
   servers: { type: 'node', list: true, default: [], fixed: true },
   /** Servers that answer every request with an error (500), at once. */
@@ -101,7 +101,10 @@ export const balanceSettings = {
   },
   /** Time in which an old latency loses all but 1/e of its weight (peak EWMA). */
   decay: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
-  /** Of each server, in their order; none given: 1 for all. A server without one, or with 0, gets nothing. */
+  /**
+   * The servers' weights, in their order; an empty list gives each weight 1. A server with weight 0, or beyond the
+   * list, gets nothing.
+   */
   weights: {
     type: 'number',
     list: true,
@@ -123,7 +126,7 @@ export const balanceSettings = {
   },
   /** Requests of all clients together; 0: without end. */
   requests: { type: 'integer', default: 0, minimum: 0, maximum: MANY, group: 'first', live: clients },
-  /** Of each server, in their order; 1 where there is none. */
+  /** The servers' speeds, in their order; 1 for a server beyond the list. */
   speeds: {
     type: 'number',
     list: true,
@@ -133,7 +136,7 @@ export const balanceSettings = {
     group: 'first',
     live: { at: 'servers', each: 'servers', step: 'double' },
   },
-  /** The program whose defaults, status codes and ways of connecting and checking the balancer has. */
+  /** The real program that the balancer imitates in its defaults, status codes, connections and health checks. */
   like: {
     type: 'text',
     choices: programs,
@@ -153,13 +156,13 @@ export const balanceSettings = {
     group: 'work',
     live: { ...servers, step: 'one' },
   },
-  /** Work in a request: how long a server of speed 1 takes for it. */
+  /** The distribution of a request's service time on a server of speed 1. */
   service: { type: 'text', choices: distributions, default: 'constant', group: 'work', live: clients },
   serviceMean: { type: 'duration', default: 20 * MILLISECOND, maximum: HOUR, group: 'work', live: clients },
   serviceShape: { type: 'number', default: 2, minimum: 0.01, maximum: 20, group: 'work', live: clients },
   /** Requests that may wait at a server; more are refused (503). */
   queueLimit: { type: 'integer', default: 1000, minimum: 0, maximum: NO_LIMIT, group: 'work', live: servers },
-  /** Of the waiting: the first, the last, or the shortest job. */
+  /** The queue discipline: first in, last in, or shortest job first. */
   discipline: { type: 'text', choices: disciplines, default: 'FIFO', group: 'work', live: servers },
   /** How long a server that has started is slower, and how many times slower it is at first. */
   warmUp: { type: 'duration', default: 0, maximum: HOUR, group: 'work', live: servers },
@@ -182,7 +185,10 @@ export const balanceSettings = {
   },
   /** The requests of a trace, in the order of their times: the clients take them in turn. */
   trace: { type: 'trace', default: [], group: 'clients' },
-  /** Open: requests come whatever is under way. Closed: each client asks again `think` after its answer. */
+  /**
+   * Open loop: requests arrive regardless of those in flight. Closed loop: each client sends again `think` after its
+   * answer.
+   */
   loop: { type: 'text', choices: ['open', 'closed'], default: 'open', group: 'clients' },
   think: {
     type: 'duration',
@@ -207,7 +213,7 @@ export const balanceSettings = {
   sizes: { type: 'text', choices: distributions, default: 'constant', group: 'clients', live: clients },
   sizesShape: { type: 'number', default: 2, minimum: 0.01, maximum: 20, group: 'clients', live: clients },
 
-  /** Times that a request is sent at most, and how long each of them may take; 0: for ever. */
+  /** The most attempts of a request, and the timeout of each attempt; 0: no timeout. */
   attempts: {
     type: 'integer',
     default: 1,
@@ -217,9 +223,14 @@ export const balanceSettings = {
     live: { ...balancers, step: 'one' },
   },
   attemptTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'retries', live: balancers },
-  /** A retry waits a drawn part of this, the next one of twice as much, and so on up to 10 times (Envoy). */
+  /**
+   * Exponential backoff with jitter: a retry waits a random part of this time, which doubles with each retry up to
+   * tenfold (Envoy).
+   */
   backOff: { type: 'duration', default: 25 * MILLISECOND, maximum: HOUR, group: 'retries', live: balancers },
-  /** Retries at once: at most this per cent of the requests under way and waiting, and 3 in any case (Envoy); 0: no budget. */
+  /**
+   * The most concurrent retries, in per cent of the active and pending requests, but at least 3 (Envoy); 0: no budget.
+   */
   retryBudget: { type: 'number', default: 20, minimum: 0, maximum: MANY, group: 'retries', live: balancers },
   /** Retries at once where there is no budget (Envoy, `max_retries`); 0: no limit. */
   retriesMax: { type: 'integer', default: 0, minimum: 0, maximum: MANY, group: 'retries', ...added },
@@ -231,8 +242,8 @@ export const balanceSettings = {
    */
   retryAt: { type: 'text', choices: ['any', 'untried', 'same', 'other'], default: 'any', group: 'retries', ...added },
   /**
-   * With `retryAt: other`, a request that its key or session binds to a server leaves it only at every so-manieth retry.
-   * −1: at the last one.
+   * With `retryAt: other`, a request that its key or session binds to a server changes server only at every nth retry;
+   * −1: at the last retry.
    */
   redispatch: { type: 'integer', default: -1, minimum: -100, maximum: 100, group: 'retries', ...added },
   /** Whether a write is sent again that a server may have received. */
@@ -264,8 +275,8 @@ export const balanceSettings = {
   healthCheck: { type: 'text', choices: ['http', 'tcp'], default: 'http', group: 'health', ...added },
   healthTimeout: { type: 'duration', default: 0, least: MILLISECOND, maximum: HOUR, group: 'health', ...added },
   /**
-   * Passive health checks as in nginx: after so many failed attempts a server gets nothing for `failTimeout`; 0: never.
-   * Both are of each server, and the last value also holds for the servers after it.
+   * Passive health checks as in nginx: after this many failed attempts a server gets nothing for `failTimeout`; 0:
+   * never. Both settings list a value for each server, and the last value also holds for the servers after it.
    */
   maxFails: {
     type: 'integer',
@@ -288,18 +299,18 @@ export const balanceSettings = {
   },
   /** Whether all backups share the requests, or the first one that is up gets them. */
   allBackups: { type: 'boolean', default: true, group: 'health', ...added },
-  /** Whether health checks wait in the line like requests. */
+  /** Whether health checks wait in the server's queue like requests. */
   checksWait: { type: 'boolean', default: false, group: 'health', live: servers },
   /**
-   * Whether what is under way at a server that is taken for down fails at once (Envoy,
+   * Whether requests in flight fail at once when their server is marked down (Envoy,
    * close_connections_on_host_health_failure).
    */
   closeOnDown: { type: 'boolean', default: false, group: 'health', live: balancers },
-  /** Whether answers also tell how long the server's line is; otherwise only health checks do. */
+  /** Whether responses also report the server's queue length; otherwise only health checks do. */
   reports: { type: 'boolean', default: true },
   /**
-   * Outlier ejection after so many errors in a row; 0: none. For `ejectTime` × how often of late, at most `ejectMost`
-   * per cent of the servers.
+   * Outlier ejection after this many consecutive errors; 0: none. An ejection lasts `ejectTime` × the server's recent
+   * ejections, and at most `ejectMost` per cent of the servers are ejected.
    */
   ejectAfter: {
     type: 'integer',
@@ -319,15 +330,17 @@ export const balanceSettings = {
     live: balancers,
   },
   sweepInterval: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
-  /** With fewer per cent of the servers available, all are taken for it. */
+  /** Panic mode: when fewer than this percentage of the servers are available, the balancer ignores their health. */
   panicThreshold: { type: 'number', default: 50, minimum: 0, maximum: 100, group: 'health', live: balancers },
   /** How long a server that came back gets less than its weight; 0: not at all. */
   slowStart: { type: 'duration', default: 0, maximum: HOUR, group: 'health', live: balancers },
   aggression: { type: 'number', default: 1, minimum: 0.01, maximum: 100, group: 'health', live: balancers },
 
-  /** Circuit breaker: requests under way at one server at most; 0: no limit. */
+  /** Circuit breaker: the most requests in flight at one server; 0: no limit. */
   requestsMax: { type: 'integer', default: 0, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
-  /** The same for each server, in their order; `requestsMax` where there is none. */
+  /**
+   * A limit like `requestsMax` for each server, in their order; `requestsMax` holds for the servers beyond the list.
+   */
   serverLimits: {
     type: 'integer',
     list: true,
@@ -342,8 +355,8 @@ export const balanceSettings = {
   queueTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'limits', ...added },
   /**
    * Circuit breaker of all servers together (Envoy, max_connections and max_pending_requests; over HTTP/1.1 a
-   * connection carries one request): so many requests under way at once, 0: no limit; so many more wait at the
-   * balancer, and the others are refused.
+   * connection carries one request): the most requests in flight, 0: no limit. Up to `pendingMax` more wait at the
+   * balancer, and the rest are refused.
    */
   connectionsMax: { type: 'integer', default: 1024, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
   pendingMax: { type: 'integer', default: 1024, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
@@ -357,8 +370,8 @@ export const balanceSettings = {
   sticky: { type: 'boolean', default: false, group: 'keys', live: balancers },
 
   /**
-   * Autoscaling: requests a second that each server should get; 0: none. Every `scaleInterval`, unless within the
-   * tolerance (a part).
+   * Autoscaling: the target of requests a second for each server; 0: none. The count is adjusted every `scaleInterval`,
+   * unless the rate is within the fraction `scaleTolerance` of the target.
    */
   scaleTarget: {
     type: 'number',
@@ -387,7 +400,7 @@ export const balanceSettings = {
     group: 'scaling',
     live: { ...balancers, step: 'one' },
   },
-  /** 0: as many as there are. */
+  /** The most servers that autoscaling uses; 0: all. */
   scaleMax: {
     type: 'integer',
     default: 0,
@@ -396,7 +409,7 @@ export const balanceSettings = {
     group: 'scaling',
     live: { ...balancers, step: 'one' },
   },
-  /** From when a server is asked for until it takes requests. */
+  /** The time from a server's start by the autoscaler until it takes requests. */
   bootTime: { type: 'duration', default: 10 * SECOND, maximum: HOUR, group: 'scaling', live: balancers },
 } as const satisfies Settings;
 

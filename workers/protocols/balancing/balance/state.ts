@@ -16,12 +16,14 @@ import type { balanceRequests, balancerSettings, balanceSettings } from './setti
 export type Config = ConfigOf<typeof balanceSettings>;
 export type BalancerConfig = ConfigOf<typeof balancerSettings>;
 
-/** Where keys lie: who could be chosen at the last choice by a hash, and before that set changed last. */
+/**
+ * For the picture of a hashing policy: the candidate servers at the last choice, and those before the set last changed.
+ */
 export type KeyAssignment = {
   readonly servers: readonly NodeId[];
   readonly keys: readonly string[];
   readonly now: Members;
-  /** Null where the set has not changed. */
+  /** The previous set of candidates; null if the set has never changed. */
   readonly before: Members | null;
 };
 
@@ -34,20 +36,20 @@ export type RequestContext = {
   readonly timeout: Nanoseconds;
   /** What the callee is to do; absent where it does only one thing. */
   readonly endpoint?: string;
-  /** Of a caller with a pool: the connections that it uses with this one, and those that it keeps open. */
+  /** If the caller has a connection pool: its connections in use, including this one, and its open connections. */
   readonly pool?: readonly [inUse: number, open: number];
   /** The balancer that has forwarded the request to another, and so gets the reply. */
   readonly via?: NodeId;
 };
 
-/** What a request is, wherever it is. */
+/** The fields of a request that stay the same on every hop. */
 export type ClientRequest = {
   readonly client: NodeId;
   readonly request: number;
   readonly key: string;
   /** Work (ns at speed 1). */
   readonly demand: Nanoseconds;
-  /** Of its body, and of the body of its answer. */
+  /** The body sizes of the request and of its response. */
   readonly bytes: number;
   readonly answer: number;
   readonly context?: RequestContext;
@@ -74,11 +76,11 @@ export type Message =
       readonly status: Status;
       /** The server that answered; empty if none did. */
       readonly server: NodeId;
-      /** Requests waiting and in service there, once this one has left. */
+      /** The server's requests waiting and in service, not counting this one. */
       readonly queue: number;
       readonly bytes: number;
     }
-  /** From the machine of a crashed server. */
+  /** A TCP reset from the machine of a crashed server. */
   | typeof RESET
   | { readonly kind: 'HealthCheck'; readonly number: number }
   | { readonly kind: 'HealthReply'; readonly number: number; readonly queue: number };
@@ -93,12 +95,12 @@ export type PendingRequest = { readonly request: number; readonly at: Nanosecond
 
 export type ClientState = {
   readonly role: 'client';
-  /** Which of how many clients it is, as it found them when it started. */
+  /** The client's index among all clients, and their number, at the client's start. */
   readonly place: number;
   readonly clients: number;
   /** Requests begun, and which of them have no answer yet, by their number. */
   readonly begun: number;
-  /** From when the time to its next request counts: when the last one came (open loop) or ended (closed loop). */
+  /** The time from which the next request is scheduled: the last one's arrival (open loop) or end (closed loop). */
   readonly since: Nanoseconds;
   readonly pending: NumberMap<PendingRequest>;
   readonly done: number;
@@ -125,23 +127,23 @@ export type Known = Required<Candidate> & {
   /** With checks on a schedule of its own: when the last one began or ended, and whether any has passed. */
   readonly check: { readonly at: Nanoseconds; readonly hasPassed: boolean };
   readonly healthy: boolean;
-  /** The health check that is not answered, 0 without one; failures or answers in a row. */
+  /** The number of the unanswered health check, or 0; and the count of consecutive failures or successes. */
   readonly checked: number;
   readonly streak: number;
   readonly errors: number;
   readonly ejectedUntil: Nanoseconds;
-  /** How many times the base time its next ejection adds to; it falls again while the server does well. */
+  /** The multiplier of the base ejection time. It grows with each ejection, and falls while the server does well. */
   readonly ejections: number;
-  /** When its last ejection ended; −1: it never was ejected. */
+  /** When the server's last ejection ended; −1: never ejected. */
   readonly returnedAt: Nanoseconds;
-  /** When it came back; its slow start begins there. −1: it was there from the beginning. */
+  /** When the server came back and its slow start began; −1: the server was up from the beginning. */
   readonly since: Nanoseconds;
 };
 
 /** The servers that a request has been to, and when its first attempt began. */
 type History = { readonly tried: readonly number[]; readonly since: Nanoseconds };
 
-/** `history` is null during the first attempt. */
+/** A request as the balancer stores it. `history` is null during the first attempt. */
 type KeptRequest = Omit<ClientRequest, 'context'> & {
   readonly context: RequestContext | null;
   readonly history: History | null;
@@ -153,9 +155,9 @@ export type ForwardedRequest = KeptRequest & {
   readonly server: number;
   readonly at: Nanoseconds;
   readonly stream: number;
-  /** The client's own number for it. */
+  /** The client's stream number for the request. */
   readonly asked: number;
-  /** Nobody listens there, so a reset is a refusal. */
+  /** No process listens at the server, so a reset means a refused connection. */
   readonly isRefused: boolean;
 };
 
@@ -178,12 +180,12 @@ export type Scale = Replicas & {
 
 export type BalancerState = {
   readonly role: 'balancer';
-  /** Whose memory this is. */
+  /** The policy to which `memory` belongs. */
   readonly policy: PolicyId;
   readonly memory: Json;
   readonly servers: readonly Known[];
   readonly streams: number;
-  /** By stream, so the oldest is the first. */
+  /** The requests in flight by stream number, so the oldest is first. */
   readonly underway: NumberMap<ForwardedRequest>;
   /** Requests whose server has not answered the handshake yet, by stream. */
   readonly connecting: NumberMap<ForwardedRequest>;
@@ -193,30 +195,30 @@ export type BalancerState = {
   /** The highest `changed` of a server. */
   readonly changes: number;
   readonly again: readonly PendingRetry[];
-  /** Requests under way that are not the first attempt. */
+  /** The number of retries in flight. */
   readonly retrying: number;
   readonly checks: number;
   /** When the last health checks went out. */
   readonly checkedAt: Nanoseconds;
-  /** When it was last seen who may come back from an ejection. */
+  /** The time of the last outlier sweep. */
   readonly sweptAt: Nanoseconds;
-  /** Requests that wait for one under way to end, in their order. */
+  /** The pending requests that the circuit breaker holds back, in their order. */
   readonly waiting: JobQueue<PendingRetry>;
   readonly scale: Scale;
   readonly bucket: { readonly level: number; readonly at: Nanoseconds };
-  /** Keys that are held to a server, by its index. */
+  /** Sticky sessions: the server index of each key. */
   readonly held: Table<number>;
   readonly placing: KeyAssignment;
-  /** Where the last request was sent, and whom its policy drew besides. */
+  /** The server of the last request, and the other servers that the policy drew. */
   readonly chosen: { readonly to: NodeId | null; readonly among: readonly NodeId[] };
-  /** Whether one of them was in its slow start then. */
+  /** Whether a candidate was in slow start at the last choice. */
   readonly isEased: boolean;
   /**
-   * Places of those that may get something now, those that get nothing, and whether only because too few are left
-   * (panic). Brought up to date when one of them changes, not with every request.
+   * The indices of the available servers, the excluded servers, and whether the balancer is in panic mode. They are
+   * updated when a server changes, not with every request.
    */
   readonly open: readonly number[];
-  /** Places of the backups that are up and not open. */
+  /** The indices of the backups that are up and on standby. */
   readonly spare: readonly number[];
   readonly out: LaneChoice['out'];
   readonly panic: boolean;
@@ -232,7 +234,7 @@ export type Job = {
   readonly demand: Nanoseconds;
   readonly answer: number;
   readonly arrivedAt: Nanoseconds;
-  /** How many had come before it, itself included. */
+  /** The job's arrival number at this server, from 1. */
   readonly place: number;
   /** The number of a health check; 0 for a request. */
   readonly check: number;
@@ -243,13 +245,13 @@ export type Serving = { readonly job: Job; readonly startedAt: Nanoseconds; read
 export type ServerState = {
   readonly role: 'server';
   readonly bootedAt: Nanoseconds;
-  /** Its place among all servers. */
+  /** The server's index among all servers. */
   readonly index: number;
-  /** As the configuration says, so that it is seen what a change of it changes. */
+  /** Copies of the settings, so that a reconfiguration can compare old and new values. */
   readonly workers: number;
   readonly speed: number;
   readonly discipline: Config['discipline'];
-  /** Requests a second that it can serve on average; null where requests are no work. */
+  /** The server's mean capacity in requests a second; null if requests take no time. */
   readonly rate: number | null;
   /** The server answers every request with an error. */
   readonly failing: boolean;

@@ -7,7 +7,7 @@ const atServer = [...request, 'server'];
 const aboutServer = ['node', 'server', 'target'];
 const unanswered = { refused: [], 'connect-timeout': [], reset: [] };
 
-/** How requests look, and how heavy the notes are. */
+/** How the page draws nodes and requests, and the weight of each note. */
 export const balanceAppearance: ProtocolAppearance<Message> = {
   nodes: {
     client: { name: 'balance.node.client', outline: 'circle', column: 0, end: true },

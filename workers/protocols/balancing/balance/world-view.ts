@@ -5,7 +5,7 @@ import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { balance } from './protocol.ts';
 import type { Config, State } from './state.ts';
 
-/** Undefined while the node is down. */
+/** The protocol's state at a node; undefined while the node is down. */
 export function stateAt(worldView: WorldView, node: NodeId): State | undefined {
   return stateOf(balance, worldView, node);
 }

@@ -1,16 +1,13 @@
 import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
 
-/** When a server is due, and when it joined the line (the smaller first among equals). */
+/** A server's deadline, and its order of joining the schedule, which breaks ties. */
 type Due = { readonly deadline: number; readonly order: number };
 
 function isBefore(a: Due, b: Due): boolean {
   return a.deadline < b.deadline || (a.deadline === b.deadline && a.order < b.order);
 }
 
-/**
- * The line, by the servers' places: to look through it once costs less than to keep it in order. `size`: how many are
- * in it.
- */
+/** The schedule, by server index: one scan costs less than keeping it sorted. `size` counts the scheduled servers. */
 type Line = {
   readonly now: number;
   readonly joined: number;
@@ -19,9 +16,9 @@ type Line = {
 };
 
 /**
- * Earliest deadline first: who is chosen is due again after 1 / weight; among equals who has waited longer.
- * 1,2 → b a b b a b. When servers come or go the line is made anew; who is only full leaves it, and joins again
- * at now + 1 / weight.
+ * Earliest deadline first: the chosen server is due again after 1 / weight, and the longest wait breaks a tie. Weights
+ * 1,2 → b a b b a b. When servers come or go, the schedule is rebuilt; a server that is only full leaves it, and
+ * rejoins at now + 1 / weight.
  */
 export const edf: Policy<Line> = {
   id: 'edf',
@@ -66,7 +63,7 @@ export const edf: Policy<Line> = {
   },
 };
 
-/** Without those that have left. */
+/** The schedule without the servers that are no longer candidates. */
 function only(line: readonly (Due | null)[], candidates: readonly Candidate[]): readonly (Due | null)[] {
   const present = new Set(candidates.map(({ index }) => index));
   return line.map((due, index) => (present.has(index) ? due : null));

@@ -1,6 +1,7 @@
 /**
  * HAProxy's round-robin. A round has as many positions as all weights together, and a server's turns lie total / weight
- * positions apart. Each round begins anew with the heaviest servers, which fill the positions at which nobody is due.
+ * positions apart. Each round begins anew with the heaviest servers, which fill the positions at which no server is
+ * due.
  */
 import { partitionPoint } from '../../../core/util/binary-search.ts';
 import { findCandidate, type Candidate, type Policy } from './policy.ts';
@@ -30,7 +31,7 @@ const scaled = ({ weight }: Candidate): number => Math.max(1, Math.round(weight 
 const byWeight = ({ weight }: Turn): number => -weight;
 const byPosition = ({ due, rest, weight }: Turn): number => 256 * due + Math.floor((rest - weight) / SCALE);
 
-/** Behind its equals. */
+/** Inserts a turn by its rank, behind turns of the same rank. */
 function inserted(turns: readonly Turn[], turn: Turn, rank: (turn: Turn) => number): readonly Turn[] {
   const at = partitionPoint(turns, (other) => rank(other) <= rank(turn));
   return turns.toSpliced(at, 0, turn);

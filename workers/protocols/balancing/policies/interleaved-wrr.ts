@@ -18,7 +18,7 @@ export const interleavedWrr: Policy<{ readonly last: number; readonly round: num
         round = round + 1 > most ? 1 : round + 1;
       }
       const { index, weight } = candidates[place]!;
-      // Where all weights are below 1, as in slow start, round 1 serves whoever has the greatest.
+      // If all weights are below 1, as in slow start, round 1 serves the server with the greatest weight.
       if (weight < Math.min(round, most)) continue;
       return {
         server: index,

@@ -16,8 +16,8 @@ function tellLoad(candidate: Candidate): string {
 }
 
 /**
- * An idle server, or else the one that would have the fewest requests for its weight with this one. Among equals, the
- * one that has had its number of requests for longest.
+ * Picks an idle server, or else the one with the fewest requests for its weight, counting this request. A tie goes to
+ * the server whose count has been unchanged for longest.
  */
 export const leastconn: Policy<null> = {
   id: 'leastconn',

@@ -2,7 +2,7 @@ import { areMembers, membersOf, nobody, type Members } from './members.ts';
 import type { Candidate, Choice, Policy } from './policy.ts';
 import { remainderOf, xxhash64 } from './xxhash64.ts';
 
-/** How a server goes through the table: (offset + j · skip) mod M is its j-th wish. */
+/** A server's preference list for the table: its j-th preference is (offset + j · skip) mod M. */
 export type Permutation = { readonly offset: number; readonly skip: number; readonly weight: number };
 
 function isPrime(number: number): boolean {
@@ -13,9 +13,9 @@ function isPrime(number: number): boolean {
 
 /**
  * Maglev's table (Eisenbud et al.: "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, pseudocode
- * 1): the servers take turns, each takes the first free entry that it wishes. With weights, as in Envoy, who weighs
- * less sits out turns.
- * @returns for each entry, which of the permutations has it
+ * 1): the servers take turns, and each takes the first free entry of its preference list. With weights, as in Envoy, a
+ * lighter server skips turns.
+ * @returns for each entry, the index of the permutation that owns it
  * @throws Error when the size is no prime: then a permutation would not reach every entry
  */
 export function maglevTable(permutations: readonly Permutation[], size: number): readonly number[] {
@@ -38,7 +38,7 @@ export function maglevTable(permutations: readonly Permutation[], size: number):
   return table;
 }
 
-/** A server's way through the table, as Envoy hashes it. */
+/** A server's preference list, hashed as in Envoy. */
 function permutationOf(server: string, weight: number, size: number): Permutation {
   return { offset: remainderOf(xxhash64(server), size), skip: remainderOf(xxhash64(server, 1), size - 1) + 1, weight };
 }
@@ -59,8 +59,8 @@ export function buildMaglevTable(
 type Table = { readonly members: Members; readonly table: readonly number[] };
 
 /**
- * Maglev hashing: the key's place in a table in which every server has nearly its share, and which changes little with
- * them.
+ * Maglev hashing: a key's hash indexes a lookup table that gives each server nearly its share, and that changes little
+ * when servers come or go.
  */
 export const maglev: Policy<Table> = {
   id: 'maglev',

@@ -1,10 +1,7 @@
-/**
- * Which servers a ring or a table was made of, with what weights: told apart without making a text of a thousand of
- * them.
- */
+/** The servers and weights from which a ring or a table was built, in a form that is cheap to compare. */
 import type { Candidate } from './policy.ts';
 
-/** Places and weights, in the order of the places. */
+/** The servers' indices in ascending order, and their weights. */
 export type Members = { readonly indices: readonly number[]; readonly weights: readonly number[] };
 
 export const nobody: Members = { indices: [], weights: [] };
@@ -13,7 +10,7 @@ export function membersOf(candidates: readonly Candidate[]): Members {
   return { indices: candidates.map(({ index }) => index), weights: candidates.map(({ weight }) => weight) };
 }
 
-/** Whether these are the very same, with the same weights. */
+/** Whether the candidates are exactly these members, with the same weights. */
 export function areMembers({ indices, weights }: Members, candidates: readonly Candidate[]): boolean {
   if (candidates.length !== indices.length) return false;
   for (let at = 0; at < candidates.length; at++) {

@@ -4,10 +4,13 @@ import { exp } from '../../shared/variates.ts';
 
 type Measured = Pick<Candidate, 'latency' | 'latencyAt'>;
 
-/** What Finagle takes for the load of a server that has requests under way and has never answered (ns). */
+/** Finagle's load for a server that has requests in flight and has never answered (ns). */
 const PENALTY = 0x7fffffffffff;
 
-/** After a sample (Finagle, `Metric.observe`): a slower one counts at once, a faster one little by little. */
+/**
+ * Updates the peak EWMA with a sample (Finagle, `Metric.observe`): a slower sample counts at once, a faster one
+ * gradually.
+ */
 export function observeLatency(
   { latency, latencyAt }: Measured,
   sample: Nanoseconds,
@@ -19,19 +22,19 @@ export function observeLatency(
   return { latency: latency * old + sample * (1 - old), latencyAt: now };
 }
 
-/** As it is looked at: Finagle takes a look for a sample of 0, so that what is old counts less and less. */
-export function lookedAt<One extends Measured>(one: One, now: Nanoseconds, decay: Nanoseconds): One {
+/** Decays a server's latency on reading: Finagle treats each read as a sample of 0, so old samples fade. */
+export function withDecayedLatency<One extends Measured>(one: One, now: Nanoseconds, decay: Nanoseconds): One {
   return { ...one, ...observeLatency(one, 0, now, decay) };
 }
 
-/** Peak EWMA of the latency × (requests under way + 1): how long the next one may have to wait. */
+/** The expected wait at a server: the peak EWMA of its latency × (requests in flight + 1). */
 function waitOf({ latency, active }: Candidate): number {
   return latency === 0 && active > 0 ? PENALTY + active : latency * (active + 1);
 }
 
 const milliseconds = (load: number): string => (load >= PENALTY ? '∞' : decimal(load / MILLISECOND));
 
-/** Two different ones at random, or the only one. */
+/** Draws two distinct candidates at random, or the only one. */
 function pairOf(
   candidates: readonly Candidate[],
   draw: (below: number) => number,
@@ -54,7 +57,7 @@ export const peakEwma: Policy<null> = {
   source: 'Finagle, P2CPick with PeakEwma; linkerd',
   initial: () => null,
   pick(state, candidates, { now }, draw, { decay }) {
-    const drawn = pairOf(candidates, draw).map((one) => lookedAt(one, now, decay));
+    const drawn = pairOf(candidates, draw).map((one) => withDecayedLatency(one, now, decay));
     const [first, last = first!] = drawn;
     const least = waitOf(first!) < waitOf(last) ? first! : last;
     return {

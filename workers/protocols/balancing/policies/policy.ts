@@ -1,4 +1,6 @@
-/** What a load-balancing policy is: whom it sees, what it chooses, and the arithmetic that it shows. */
+/**
+ * The interface of a load-balancing policy: its candidates, its choice, and the arithmetic that explains the choice.
+ */
 import { partitionPoint } from '../../../core/util/binary-search.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -40,12 +42,12 @@ export const withoutSlowStart: readonly PolicyId[] = ['source-hash', 'rehash', '
 export type Candidate = {
   readonly index: number;
   readonly server: NodeId;
-  /** Above 0: who has none is no candidate. Slow start lowers it. */
+  /** The server's weight, above 0: a server of weight 0 is no candidate. Slow start lowers it. */
   readonly weight: number;
-  /** Requests that this balancer has under way there, and how many it has ever sent there. */
+  /** The requests that this balancer has in flight at the server, and all that it has ever sent there. */
   readonly active: number;
   readonly picked: number;
-  /** What this server last said of its own line: requests waiting and in service. */
+  /** The server's last reported queue length: requests waiting and in service. */
   readonly queue: number;
   /** Peak EWMA of its latency (ns) and when it was measured; 0 without a sample. */
   readonly latency: Nanoseconds;
@@ -81,9 +83,8 @@ export type PolicyRequest = {
 };
 
 /**
- * The arithmetic as the caption shows it, in the order in which it is done: each candidate's (`s2: 3 / 2 = 1.5`) and
- * the rule with its numbers (`i = (1 + 1) mod 3 = 2`), the last of which decides; and what is reckoned once it is
- * decided.
+ * A choice's arithmetic for the caption. `steps` has each candidate's value (`s2: 3 / 2 = 1.5`) and the rule with its
+ * numbers (`i = (1 + 1) mod 3 = 2`), and the last step decides; `after` is the update that follows the choice.
  */
 export type Explanation = { readonly steps: readonly string[]; readonly after?: string };
 
@@ -92,27 +93,27 @@ export type Choice<State extends Json> = {
   readonly server: number;
   readonly state: State;
   readonly why: Explanation;
-  /** Indices of those that were drawn to be compared, where a policy looks at a few alone. */
+  /** The indices of the servers that were sampled, if the policy compares only a few. */
   readonly drawn?: readonly number[];
   /** The servers whose weight counted in this choice, which takes 1 off their `penalty`. */
   readonly weighed?: readonly Candidate[];
 };
 
 /**
- * A policy: a pure function from what it remembers and whom it may choose to its choice. `random(below)` is keyed by
- * the request (client, request, attempt) and by how often it was drawn for it, never by an order of requests.
+ * A policy is a pure function from its state and the candidates to a choice. `random(below)` is keyed by the request
+ * (client, request, attempt) and by the number of the draw, never by the order of requests.
  */
 export interface Policy<State extends Json = Json> {
   readonly id: PolicyId;
   /** The real system or textbook whose rule it is. */
   readonly source: string;
-  /** @param servers how many there are, whether they may be chosen or not */
+  /** @param servers the number of all servers, available or not */
   initial(servers: number): State;
-  /** What is left of it when servers come or go, or weigh otherwise; without this, all. */
+  /** The state after servers have come or gone, or changed weight. Default: unchanged. */
   anew?(state: State): State;
-  /** For a policy that keeps a place for each server: these are up now, backups included. */
+  /** For a policy that keeps a slot for each server: takes note of the servers that are up now, backups included. */
   follow?(state: State, usable: readonly Candidate[]): State;
-  /** What a search leaves behind that finds all open servers full. */
+  /** The state after a search that finds all open servers full. */
   passOver?(state: State, pool: Pool): State;
   /** `candidates` are those that may be chosen now, in the order of their index, at least one. */
   pick(
@@ -137,7 +138,7 @@ export type PolicySettings = {
 /** The most candidates that a caption lists. */
 const TOLD_MAX = 12;
 
-/** What is told of each candidate; nothing where they are too many. */
+/** One explanation for each candidate; none if there are more than `TOLD_MAX` candidates. */
 export function tellEach(candidates: readonly Candidate[], tell: (candidate: Candidate) => string): readonly string[] {
   return candidates.length > TOLD_MAX ? [] : candidates.map((candidate) => `${candidate.server}: ${tell(candidate)}`);
 }
@@ -147,18 +148,18 @@ export function decimal(value: number): string {
   return String(Math.round(value * 1000) / 1000);
 }
 
-/** Requests under way for its weight. */
+/** A server's active requests divided by its weight. */
 export function loadOf({ active, weight }: Candidate): number {
   return active / weight;
 }
 
-/** The same as it is told: `2`, or with a weight `2 / 5 = 0.4`. */
+/** A server's load as text: `2`, or with a weight `2 / 5 = 0.4`. */
 export function tellLoad(candidate: Candidate): string {
   const { active, weight } = candidate;
   return weight === 1 ? String(active) : `${active} / ${decimal(weight)} = ${decimal(loadOf(candidate))}`;
 }
 
-/** The first candidate whose number is least. */
+/** The first candidate with the least load. */
 export function leastOf(candidates: readonly Candidate[], load: (candidate: Candidate) => number): Candidate {
   let least = candidates[0]!;
   let lowest = load(least);
@@ -187,10 +188,10 @@ export function findCandidate(candidates: readonly Candidate[], index: number): 
 }
 
 /**
- * Where the first candidate stands that comes after a server in the order of all; as many as there are where none does.
+ * The position of the first candidate whose server index is above `last`; the number of candidates if there is none.
  */
 export function placeAfter(candidates: readonly Candidate[], last: number): number {
-  // Mostly everybody may be chosen, and it stands at its own index.
+  // Usually all servers are candidates, so a server's position equals its index.
   if (candidates[last + 1]?.index === last + 1) return last + 1;
   return partitionPoint(candidates, ({ index }) => index <= last);
 }

@@ -24,8 +24,8 @@ function drawnOf(
 }
 
 /**
- * Of d candidates drawn at random, the one with the fewest requests under way; the one drawn first among equals. With
- * weights, both go by them.
+ * Power of d choices: of d random candidates, picks the one with the fewest active requests, and the first drawn on a
+ * tie. Weights apply to both the draw and the comparison.
  */
 export const powerOfTwo: Policy<null> = {
   id: 'power-of-two',

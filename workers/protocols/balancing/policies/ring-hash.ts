@@ -6,7 +6,7 @@ import { xxhash64 } from './xxhash64.ts';
 /** Places on the ring are the upper 52 bits of a hash, so that a plain number holds them. */
 export const RING_SIZE = 4_503_599_627_370_496;
 
-/** A ring: places in ascending order, and whose each is. */
+/** A hash ring: its points in ascending order, and the server of each. */
 type Ring = {
   readonly virtualNodes: number;
   readonly members: Members;
@@ -34,8 +34,8 @@ function pointsOf({ index, server, weight }: Candidate, virtualNodes: number): P
 }
 
 /**
- * Points on a ring at most (Envoy, maximum_ring_size, has 8 million): with heavy weights each server has fewer a unit
- * of weight.
+ * The most points on a ring (Envoy's maximum_ring_size is 8 million). With heavy weights, each unit of weight gets
+ * fewer points.
  */
 const POINTS_MAX = 200_000;
 
@@ -46,8 +46,7 @@ function pointsAUnit(candidates: readonly Candidate[], virtualNodes: number): nu
 }
 
 /**
- * The ring of these servers. Those who were on the last one keep their points: of a thousand servers, who comes or goes
- * is hashed alone.
+ * The ring of these servers. Servers of the last ring keep their points, so only those that join or leave are hashed.
  */
 function ringOf(last: Ring, candidates: readonly Candidate[], virtualNodes: number): Ring {
   const weights = new Map(
@@ -79,7 +78,7 @@ function ringOf(last: Ring, candidates: readonly Candidate[], virtualNodes: numb
   return { virtualNodes, members: membersOf(candidates), places, owners };
 }
 
-/** The first place at or after `place`; past the last one, the first of all. */
+/** The index of the first point at or after `place`, wrapping around at the end of the ring. */
 function firstFrom(places: readonly number[], place: number): number {
   const first = partitionPoint(places, (each) => each < place);
   return first === places.length ? 0 : first;
@@ -90,9 +89,8 @@ function comparison(active: number, bound: number): string {
 }
 
 /**
- * How many requests each may have under way, so that nobody has more than `loadBound` times its share: together that
- * many times all requests, this one included, dealt out by weight, and one in any case (HAProxy,
- * chash_server_is_eligible).
+ * Each server's limit of active requests under bounded loads: `loadBound` × all requests, including this one, shared out
+ * by weight, and at least 1 (HAProxy, chash_server_is_eligible).
  */
 function boundsOf(candidates: readonly Candidate[], loadBound: number): readonly number[] {
   let requests = 1;
@@ -111,9 +109,8 @@ function boundsOf(candidates: readonly Candidate[], loadBound: number): readonly
 }
 
 /**
- * Consistent hashing on a ring with virtual nodes: the key's server is the first one clockwise. Bounded loads
- * (Mirrokni, Thorup, Zadimoghaddam: "Consistent Hashing with Bounded Loads", 2018): who has its share already is passed
- * over.
+ * Consistent hashing on a ring with virtual nodes: the key's server is the first one clockwise. With bounded loads
+ * (Mirrokni, Thorup, Zadimoghaddam: "Consistent Hashing with Bounded Loads", 2018), a server at its limit is skipped.
  */
 export const ringHash: Policy<Ring> = {
   id: 'ring-hash',

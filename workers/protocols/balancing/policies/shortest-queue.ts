@@ -1,6 +1,6 @@
 import { leastOf, tellEach, type Policy } from './policy.ts';
 
-/** Join the shortest queue, by what each server last said of its own; at random among equals. */
+/** Join the shortest queue, by the length that each server last reported; ties are broken at random. */
 export const shortestQueue: Policy<null> = {
   id: 'shortest-queue',
   source: 'Haight: "Two Queues in Parallel", 1958',

@@ -2,7 +2,7 @@ import { areMembers, membersOf, nobody, type Members } from './members.ts';
 import { commonDivisor, greatestOf, type Candidate, type Policy } from './policy.ts';
 import { remainderOf, xxhash64 } from './xxhash64.ts';
 
-/** The greatest weight of HAProxy, which knows whole ones. */
+/** HAProxy's greatest weight. Its weights are integers. */
 const WEIGHT_MAX = 256;
 
 /** The number of entries of each server: the weights as integers without a common divisor. */
@@ -17,8 +17,8 @@ function entriesOf(candidates: readonly Candidate[]): readonly number[] {
 }
 
 /**
- * HAProxy's map (recalc_server_map): in each entry everybody's score grows by its weight; the first of those furthest
- * ahead gets it, and pays the sum.
+ * HAProxy's map (recalc_server_map): for each entry, every server's score grows by its weight; the first server with
+ * the highest score gets the entry, and its score falls by the sum of the weights.
  */
 export function mapOf(candidates: readonly Candidate[]): readonly number[] {
   const entries = entriesOf(candidates);
@@ -49,10 +49,7 @@ function entriesText(server: string, entries: readonly number[]): string {
   return `${server}: ${entries.slice(0, TOLD_MAX).join(' ')}${more}`;
 }
 
-/**
- * Hash of the key modulo the number of servers that can be chosen, each counted as its weight says: one less, and
- * nearly every key moves.
- */
+/** The key's hash modulo the total weight of the available servers. When one server leaves, nearly every key moves. */
 export const sourceHash: Policy<Table> = {
   id: 'source-hash',
   source: 'HAProxy `balance source` with `hash-type map-based`',

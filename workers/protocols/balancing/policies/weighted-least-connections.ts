@@ -4,10 +4,10 @@ import { decimal, leastOf, tellEach, type Candidate, type Policy } from './polic
 /** The time for which IPVS keeps a closed connection (ip_vs_proto_tcp.c, timeout of TIME_WAIT). */
 const KEPT = 120 * SECOND;
 
-/** How many connections each server had had at some time, by its place. */
+/** Each server's total of connections at one time, by server index. */
 type Mark = { readonly at: Nanoseconds; readonly picked: readonly number[] };
 
-/** With a mark of now, where the last one is a second old; those that are too old go, but for the youngest of them. */
+/** Adds a mark for now if the last one is a second old, and drops expired marks except the youngest of them. */
 function markedAt(marks: readonly Mark[], candidates: readonly Candidate[], now: Nanoseconds): readonly Mark[] {
   const last = marks.at(-1);
   if (last && now - last.at < SECOND) return marks;
@@ -21,8 +21,8 @@ function markedAt(marks: readonly Mark[], candidates: readonly Candidate[], now:
 }
 
 /**
- * The fewest connections for its weight, the first in the list among equals. One that is open counts 256 times as much
- * as one of the last two minutes that is closed: so servers that are idle share what comes.
+ * Picks the server with the fewest connections for its weight, and the first on a tie. An open connection counts 256
+ * times as much as one that closed in the last two minutes, so idle servers share the arrivals.
  */
 export const weightedLeastConnections: Policy<{ readonly marks: readonly Mark[] }> = {
   id: 'weighted-least-connections',

@@ -13,7 +13,10 @@ export function serverAtMark(candidates: readonly Candidate[], mark: number): Ca
   return candidates.at(-1)!;
 }
 
-/** One of them, with a probability in proportion to its weight, and the mark that was drawn of the sum of all. */
+/**
+ * Draws a candidate with a probability in proportion to its weight. `mark` is the random point within the sum of the
+ * weights.
+ */
 export function drawnByWeight(
   candidates: readonly Candidate[],
   draw: (below: number) => number,

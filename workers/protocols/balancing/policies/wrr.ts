@@ -16,7 +16,8 @@ function divisorOf(candidates: readonly Candidate[]): number {
 }
 
 /**
- * The current weight where the step has become another one: the kernel keeps the least weight that a server must have.
+ * Converts the current weight after the common divisor has changed. Linux keeps the least weight that a server must
+ * have.
  */
 function inSteps({ current, step }: { readonly current: number; readonly step: number }, now: number): number {
   const least = current - step + 1;
@@ -24,14 +25,14 @@ function inSteps({ current, step }: { readonly current: number; readonly step: n
 }
 
 /**
- * Weighted round-robin as in Linux: it goes round among those whose weight is at least the current one, which falls by
- * the greatest common divisor with each round, from the greatest weight down. Bursty: 4,3,2 → a a b a b c a b c.
+ * Weighted round-robin as in Linux: each round serves the servers whose weight is at least the current weight, which
+ * starts at the greatest weight and falls by the greatest common divisor. Bursty: 4,3,2 → a a b a b c a b c.
  */
 export const wrr: Policy<{ readonly last: number; readonly current: number; readonly step: number }> = {
   id: 'wrr',
   source: 'Linux IPVS, net/netfilter/ipvs/ip_vs_wrr.c',
   initial: () => ({ last: -1, current: 0, step: 1 }),
-  // It goes on with its round from the first server (ip_vs_wrr_dest_changed).
+  // After a change of servers, the round continues from the first server (ip_vs_wrr_dest_changed).
   anew: (state) => ({ ...state, last: -1 }),
   pick(state, candidates) {
     const step = divisorOf(candidates);

@@ -25,9 +25,7 @@ function xor([aHigh, aLow]: Halves, [bHigh, bLow]: Halves): Halves {
   return [(aHigh ^ bHigh) >>> 0, (aLow ^ bLow) >>> 0];
 }
 
-/**
- * The lower 64 bits of the product: that of the lower halves is made of 16 bits at a time, so that no sum is inexact.
- */
+/** The lower 64 bits of a product. The lower halves are multiplied 16 bits at a time, so that every sum is exact. */
 function multiply([aHigh, aLow]: Halves, [bHigh, bLow]: Halves): Halves {
   const a1 = aLow >>> 16;
   const b0 = bLow & 0xffff;
@@ -57,7 +55,7 @@ function eightAt(view: DataView, at: number): Halves {
   return [view.getUint32(at + 4, true), view.getUint32(at, true)];
 }
 
-/** Of 32 bytes or more: four lanes take 8 bytes each in turn. */
+/** The hash's main loop, for inputs of 32 bytes or more: four lanes take 8 bytes each in turn. */
 function lanesOf(view: DataView, seed: Halves): Halves {
   let lanes: readonly Halves[] = [
     add(add(seed, PRIMES[0]), PRIMES[1]),
@@ -98,7 +96,7 @@ export function xxhash64(text: string, seed = 0): Halves {
   return xor(hash, shift(hash, 32));
 }
 
-/** What is left of a hash, divided by a number of up to 2^26: exact, for no product passes 2^53. */
+/** A hash modulo a divisor of up to 2^26. The result is exact, because no product exceeds 2^53. */
 export function remainderOf([high, low]: Halves, divisor: number): number {
   return ((high % divisor) * (0x100000000 % divisor) + low) % divisor;
 }

@@ -24,7 +24,7 @@ export function receiveAppendEntries(self: Process, state: State, from: NodeId, 
   }
   const following = hearLeader(self, state, from, message.term);
   const known = termAt(state.log, prevLogIndex);
-  // What a snapshot has replaced is committed, so it is what the leader has.
+  // Entries that a snapshot has replaced are committed, so they match the leader's.
   if (known !== prevLogTerm && prevLogIndex >= state.log.snapshotIndex) {
     const conflict = conflictOf(self, state.log, prevLogIndex);
     const args = {
@@ -40,7 +40,13 @@ export function receiveAppendEntries(self: Process, state: State, from: NodeId, 
     return refuse(self, following, from, message, conflict);
   }
   const verified = prevLogIndex + entries.length;
-  const after = learnCommit(self, take(self, following, from, message), from, message.leaderCommit, verified);
+  const after = learnCommit(
+    self,
+    appendNewEntries(self, following, from, message),
+    from,
+    message.leaderCommit,
+    verified,
+  );
   const reply: Message = {
     kind: 'AppendEntriesReply',
     term: after.currentTerm,
@@ -54,8 +60,8 @@ export function receiveAppendEntries(self: Process, state: State, from: NodeId, 
 }
 
 /**
- * A leader of this term is there: whoever is not following it does from now on, and waits anew.
- * @returns a copy, which what follows may change
+ * Accepts the sender as the leader of this term: the server becomes its follower, and resets the election timer.
+ * @returns a copy, which the caller may change
  */
 export function hearLeader(self: Process, state: State, leader: NodeId, term: number): Draft {
   const { electionTimeoutMin, electionTimeoutMax } = self.config;
@@ -75,7 +81,7 @@ export function hearLeader(self: Process, state: State, leader: NodeId, term: nu
     return hearing;
   }
   if (state.role === 'follower') self.note('raft.follow', args);
-  // Two leaders in one term: only with a rule turned off.
+  // Two leaders in one term occur only with a bug switch on.
   else self.note('raft.concede', { ...args, ...(state.role === 'leader' && { form: 'leader' }) });
   const follower = becomeFollower(self, state, term, leader);
   follower.leaderHeardAt = self.monotonic;
@@ -131,7 +137,7 @@ function countKnown(log: State['log'], prevLogIndex: number, entries: AppendEntr
  * If an existing entry conflicts with a new one, delete it and all that follow it; append any new entries not already
  * in the log.
  */
-function take(
+function appendNewEntries(
   self: Process,
   state: Draft,
   leader: NodeId,

@@ -1,6 +1,6 @@
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 
-/** Rules of Raft that can be turned off, each with where it stands. */
+/** The bug switches of Raft: each turns off one rule, and names the rule's source. */
 export const raftBugs: readonly BugSwitch[] = [
   {
     name: 'vote-not-persisted',

@@ -1,4 +1,4 @@
-/** All logs of a cluster side by side, with what each server had to delete; its leaders and commits over time. */
+/** Raft's charts: all logs side by side with their deleted entries, and leaders and commits over time. */
 import type { ChartFold, LogCell, LogRow } from '../../../core/model/presentation/chart.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { leadershipCharts, type Election } from '../../shared/charts/leadership.ts';
@@ -42,7 +42,10 @@ const logs: ChartFold<Deleted> = {
   },
 };
 
-/** @param gone each as `TERM COMMAND` */
+/**
+ * The cells of deleted entries.
+ * @param gone each entry as `TERM COMMAND`
+ */
 function cellsFrom(first: number, gone: readonly (string | null)[]): readonly LogCell[] {
   return gone.map(String).map((entry, at) => {
     const space = entry.indexOf(' ');

@@ -1,4 +1,4 @@
-/** What is committed, and is applied in order (paper, section 5.3; the rule of section 5.4.2 and Figure 8). */
+/** Commits entries, and applies them in order (paper, section 5.3; the rule of section 5.4.2 and Figure 8). */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { commandText } from './command.ts';
@@ -29,14 +29,16 @@ export function advanceCommit(self: Process, state: State): State {
   return applyUpTo(self, draftOf(state), index);
 }
 
-/** Whether enough servers store more than is committed: mostly they do not, and one look at each says so. */
+/** A quick test of whether a majority may store entries beyond commitIndex, which is usually false. */
 function mayHaveMoved(self: Process, { commitIndex, configuration, progress }: State): boolean {
   let count = 1;
   for (const { matchIndex } of progress) if (matchIndex > commitIndex) count++;
   return count >= majorityOf(self, configuration.voters);
 }
 
-/** How much of its log a server stores, as far as the leader knows. Of its own it counts what the disk has. */
+/**
+ * The last index that a server stores, as far as the leader knows. For the leader itself, only synced entries count.
+ */
 function storedBy(self: Process, { progress, syncing, commitIndex, log }: State, server: NodeId): number {
   if (server === self.id) return syncing ? commitIndex : log.lastIndex;
   return progress.find((follower) => follower.server === server)?.matchIndex ?? 0;

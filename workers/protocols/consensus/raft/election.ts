@@ -1,4 +1,4 @@
-/** Leader election, as the one who wants to lead sees it (paper, section 5.2; Pre-Vote: dissertation, section 9.6). */
+/** Leader election, as the candidate sees it (paper, section 5.2; Pre-Vote: dissertation, section 9.6). */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { hasJustHeard, promiseOf, resetElectionTimer } from './follower.ts';
 import { lastTerm } from './log.ts';
@@ -9,8 +9,8 @@ import { becomeLeader } from './replication.ts';
 import { changed, type Message, type State } from './state.ts';
 
 /**
- * Why a server stands: nobody led for a whole election timeout, its last election came to nothing, somebody asked it
- * to, it won its Pre-Votes, or its leader hands over.
+ * Why a server starts an election: its election timeout elapsed, its last election failed, a user requested it, it won
+ * the Pre-Vote, or the leader transfers leadership to it.
  */
 type Cause = 'timeout' | 'again' | 'asked' | 'pre-votes' | 'transfer';
 
@@ -25,8 +25,8 @@ function stand(self: Process, state: State, cause: Cause): State {
 }
 
 /**
- * Somebody wants an election now. Where a leader may hold a lease by the word of this server, its own vote has to wait
- * as any other.
+ * Starts an election on request. If the leader's lease may depend on this server, the server withholds its own vote
+ * like any other.
  */
 export function standNow(self: Process, state: State): State {
   if (state.role === 'leader' || self.config.reads !== 'lease' || !hasJustHeard(self, state)) {
@@ -36,7 +36,7 @@ export function standNow(self: Process, state: State): State {
   return state;
 }
 
-/** Asks whether an election could be won. No term changes, neither here nor there. */
+/** Starts a Pre-Vote, which tests whether an election could be won without changing any server's term. */
 function askForPreVotes(self: Process, state: State, cause: Cause): State {
   resetElectionTimer(self);
   const after = withVote(changed(state, { role: 'pre-candidate', leaderId: null, votes: [] }), self.id, true);
@@ -70,7 +70,7 @@ export function campaign(self: Process, state: State, cause: Cause): State {
   return tallyVotes(self, requestVotes(self, after, term, false, cause === 'transfer'));
 }
 
-/** The usual cause is what the sentence says without a form of its own. */
+/** The note's form for a cause. A timeout uses the default sentence. */
 function formOf(cause: Cause): { readonly form?: Cause } {
   return cause === 'timeout' ? {} : { form: cause };
 }
@@ -99,7 +99,10 @@ function withVote(state: State, server: NodeId, granted: boolean): State {
   return changed(state, { votes: [...state.votes.filter((vote) => vote.server !== server), { server, granted }] });
 }
 
-/** Goes on as soon as a majority is for it. Nothing counts before its own vote is on the disk. */
+/**
+ * Counts the votes, and proceeds as soon as a majority has granted them. No vote counts before the candidate's own is
+ * on the disk.
+ */
 export function tallyVotes(self: Process, state: State): State {
   if ((state.role !== 'candidate' && state.role !== 'pre-candidate') || state.syncing) return state;
   const granted = new Set(state.votes.filter((vote) => vote.granted).map((vote) => vote.server));
@@ -107,7 +110,7 @@ export function tallyVotes(self: Process, state: State): State {
   return state.role === 'candidate' ? becomeLeader(self, state) : campaign(self, state, 'pre-votes');
 }
 
-/** An answer. The term of a granted Pre-Vote is the one that was asked about; of all other answers, the voter's own. */
+/** Handles a vote. A granted Pre-Vote carries the proposed term; every other reply carries the voter's own term. */
 export function receiveRequestVoteReply(
   self: Process,
   state: State,

@@ -5,7 +5,10 @@ import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import type { Process } from './persistence.ts';
 import { changed, type Draft, type State } from './state.ts';
 
-/** Waits for a leader, for a time drawn anew (paper, section 5.2). @returns that time */
+/**
+ * Restarts the election timer with a new random timeout (paper, section 5.2).
+ * @returns the timeout
+ */
 export function resetElectionTimer(self: Process): Nanoseconds {
   const { electionTimeoutMin, electionTimeoutMax } = self.config;
   const timeout = electionTimeoutMin + self.random(Math.max(0, electionTimeoutMax - electionTimeoutMin) + 1);
@@ -14,17 +17,17 @@ export function resetElectionTimer(self: Process): Nanoseconds {
 }
 
 /**
- * Whether it has heard from a leader within the minimum election timeout. Until that is over it votes for nobody
- * (dissertation, section 4.2.3), and a leader's lease rests on it (section 6.4.1): so it holds whatever newer term is
- * learnt of meanwhile.
+ * Whether the server has heard from a leader within the minimum election timeout. Until then it grants no vote
+ * (dissertation, section 4.2.3). A leader's lease depends on that (section 6.4.1), so it holds even if the server
+ * learns of a newer term.
  */
 export function hasJustHeard(self: Process, { leaderHeardAt }: State): boolean {
   return leaderHeardAt !== null && self.monotonic - leaderHeardAt < self.config.electionTimeoutMin;
 }
 
 /**
- * What a server that votes for nobody waits for, as its note says it: since when it has heard from no leader, or since
- * when it runs again.
+ * The arguments of the note on a withheld vote: the time since the server last heard from a leader or restarted, and
+ * the timeout.
  */
 export function promiseOf(
   self: Process,
@@ -67,9 +70,7 @@ function resign(self: Process, state: State, term: number, leader: NodeId | null
   notifyStateMachine(self, { kind: 'stepped-down', term, leader });
 }
 
-/**
- * Rules for All Servers: a message of a higher term makes a follower of whoever gets it (paper, Figure 2; section 5.1).
- */
+/** Rules for All Servers: a message with a higher term makes its receiver a follower (paper, Figure 2; section 5.1). */
 export function meetHigherTerm(self: Process, state: State, from: NodeId, term: number): State {
   const args = { node: self.id, from, term, was: state.currentTerm };
   if (state.role === 'leader') self.note('raft.step-down', args);

@@ -78,14 +78,17 @@ export function receiveForwardReply(
   return changed(state, { forwarded: state.forwarded.toSpliced(place, 1) });
 }
 
-/** A new leader gets what has waited, and the open reads. A proposal is never sent twice: it might be applied twice. */
+/**
+ * Sends a new leader the unsent requests and the open reads. A proposal is never sent twice, because it might be
+ * applied twice.
+ */
 function sendAgain(self: Process, state: State): State {
   const isDue = (request: Forwarded): boolean => !request.isSent || (request.read && request.index === null);
   const rest: State = changed(state, { forwarded: state.forwarded.filter((request) => !isDue(request)) });
   return state.forwarded.filter(isDue).reduce((after, request) => {
     if (after.role !== 'leader') return forwardOrHold(self, after, request);
     if (request.read) return read(self, after, { ref: request.ref, from: null });
-    // A single server commits at once, so the state machine has to know the place before.
+    // A single server commits at once, so the state machine has to learn the entry's index first.
     notifyStateMachine(self, {
       kind: 'proposed',
       ref: request.ref,

@@ -12,7 +12,7 @@ export type Log = {
   readonly snapshotTerm: number;
   /** Index of the first entry of `chunks[0]`: at most `snapshotIndex + 1`, because whole chunks are dropped. */
   readonly firstIndex: number;
-  /** Each holds `CHUNK` entries. */
+  /** The full chunks, each of `CHUNK` entries. */
   readonly chunks: readonly (readonly Entry[])[];
   /** The entries after them, fewer than `CHUNK`. */
   readonly tail: readonly Entry[];
@@ -102,7 +102,7 @@ export function compactTo(log: Log, index: number): Log {
 /** At most `count` entries from `from` on. */
 export function slice(log: Log, from: number, count: number): readonly Entry[] {
   const end = Math.min(log.lastIndex, from + count - 1);
-  // Mostly it is the newest entry alone, and an array that is pushed to takes room for seventeen.
+  // The usual slice is one entry, and an array that is pushed to would allocate room for seventeen.
   if (end === from) return [entryAt(log, from)!];
   const entries: Entry[] = [];
   for (let index = from; index <= end; index++) entries.push(entryAt(log, index)!);

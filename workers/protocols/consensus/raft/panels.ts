@@ -1,4 +1,4 @@
-/** What is shown of a server: beside its node, and in the inspector. */
+/** The view of a server: beside its node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Strip, TextRef, View } from '../../../core/model/presentation/view.ts';
@@ -78,7 +78,9 @@ function listed(name: string, nodes: readonly NodeId[]): Field[] {
   return nodes.length === 0 ? [] : [{ name, value: '', nodes: nodes.map((node) => ({ node })) }];
 }
 
-/** What is there only at times: another configuration than the first, a snapshot, and what a leader has begun. */
+/**
+ * The fields that are shown only at times: a changed configuration, a snapshot, and a leader's operations in progress.
+ */
 function passingFields({
   currentTerm,
   commitIndex,

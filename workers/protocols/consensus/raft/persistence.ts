@@ -1,7 +1,7 @@
 /**
- * What survives a crash is written before anything that depends on it is said (paper, Figure 2: "Updated on stable
- * storage before responding to RPCs"). Where the disk takes its time, everything that is sent waits for it; a sync
- * covers what was written before it ends.
+ * Persistent state is written before any message that depends on it is sent (paper, Figure 2: "Updated on stable
+ * storage before responding to RPCs"). With a slow disk, all outgoing messages wait for the sync, which covers
+ * everything written before it ends.
  */
 import type { Self } from '../../../core/model/protocol.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
@@ -30,14 +30,16 @@ export function sendAll(self: Process, state: State, messages: readonly Outgoing
 }
 
 /**
- * Something that has to survive changes now. Its own vote and its own entries count for a server only when they are
+ * Whether a write that is made now is still unsynced. A server counts its own vote and entries only once they are
  * synced.
  */
 export function hasUnsyncedWrites(self: Process, state: State): boolean {
   return state.syncing || self.config.syncDelay > 0;
 }
 
-/** Ends a handler: writes what has to survive, if it changed, and lets go what need not wait. */
+/**
+ * Ends a handler: writes the persistent state if it changed, and sends the messages that need not wait for the disk.
+ */
 export function persistAndFlush(self: Process, before: State, after: State): State {
   const { syncDelay } = self.config;
   let state = after;
@@ -49,7 +51,7 @@ export function persistAndFlush(self: Process, before: State, after: State): Sta
   return state.syncing || state.outbox.length === 0 ? state : release(self, state);
 }
 
-/** The disk has synced what was written: what waited for it goes out. */
+/** Sends the messages that waited for the disk, once the sync has ended. */
 export function handleDiskSynced(self: Process, state: State): State {
   self.sync();
   self.note('raft.synced', {

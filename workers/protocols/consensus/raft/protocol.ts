@@ -63,7 +63,7 @@ export const raft: Protocol<Config, State, Message, Timer, Request> = {
     const before = timer === 'sync' ? handleDiskSynced(self, state) : state;
     return conclude(self, before, expire(self, before, timer));
   },
-  // What a snapshot holds is said by the process above, where there is one.
+  // If there is a state machine, only the state machine may supply a snapshot.
   request: (self, state, request) =>
     request.kind === 'snapshot' && self.config.stateMachine !== ''
       ? state
@@ -84,11 +84,11 @@ function isStalled(self: Process, from: NodeId, link: LinkId | null): boolean {
 }
 
 /**
- * What a server has of itself when it starts: what survived, and nothing else (Figure 2: "When servers start up, they
- * begin as followers").
+ * A server's state at its start: the persistent state, and nothing else (Figure 2: "When servers start up, they begin
+ * as followers").
  */
 function start(self: Process, config: Config, disk: Disk | undefined): State {
-  const kept = disk ?? founded(config.initial);
+  const kept = disk ?? initialDisk(config.initial);
   const snapshotIndex = kept.snapshot?.lastIncludedIndex ?? 0;
   const recoveredAt = disk === undefined ? null : self.monotonic;
   const { configuration, configurationIndex } = configurationAtStart(self, kept.log, kept.snapshot);
@@ -110,7 +110,8 @@ function start(self: Process, config: Config, disk: Disk | undefined): State {
     reads: [],
     forwarded: [],
     isStopping: false,
-    // What it promised to a leader before the crash is forgotten: it waits as if it had just heard of one.
+    // A crash erases when the server last heard from a leader, so the server withholds its vote as if that had been
+    // just now.
     leaderHeardAt: recoveredAt,
     recoveredAt,
     transferTo: null,
@@ -138,7 +139,7 @@ function start(self: Process, config: Config, disk: Disk | undefined): State {
 }
 
 /** The disk at the first start: empty, or as the scenario says. */
-function founded(initial: Initial | null): Disk {
+function initialDisk(initial: Initial | null): Disk {
   if (initial === null) return { currentTerm: 0, votedFor: null, log: emptyLog, snapshot: null };
   const { votedFor, terms, commands } = initial;
   // A server that stores an entry has seen the entry's term.
@@ -151,8 +152,8 @@ function founded(initial: Initial | null): Disk {
 }
 
 /**
- * Rules for All Servers: whoever meets a higher term becomes a follower in it. A question that changes no term is asked
- * first.
+ * Rules for All Servers: a server that sees a higher term becomes a follower in that term. RequestVote is handled
+ * first, because it may leave the term unchanged.
  */
 function receive(self: Process, state: State, from: NodeId, message: Message): State {
   if (message.kind === 'RequestVote') return receiveRequestVote(self, state, from, message);
@@ -195,8 +196,8 @@ function expire(self: Process, state: State, timer: Timer): State {
 }
 
 /**
- * What follows from an event beyond its own rule: what was applied may be compacted, and a leader that has learnt
- * something may go on with a change of members, with handing over, and with reads. Then what must survive is written.
+ * The work after every handler: compacts the applied entries, lets a leader continue a membership change, a transfer
+ * and reads, and then writes the persistent state.
  */
 function conclude(self: Process, before: State, after: State): State {
   let state = useCommitted(self, before, after);
@@ -218,7 +219,10 @@ function announceLeader(self: Process, { leaderId }: State): void {
   if (forwarding.includes(self.config.stateMachine)) notifyStateMachine(self, { kind: 'leader', leader: leaderId });
 }
 
-/** The layers of one node tell each other requests; of its settings a process is told under the name `config`. */
+/**
+ * Whether another layer of this node sent a request. A change of settings arrives the same way, under the name
+ * `config`.
+ */
 function isRequest(layer: string, data: Json): data is Request & Json {
   return layer !== 'config' && typeof data === 'object' && data !== null && 'kind' in data;
 }

@@ -152,7 +152,7 @@ export const pseudocode: Pseudocode = {
     'raft.timeout-now-late',
     'raft.transfer-aborted',
     'raft.stop-unanswered',
-    // As in etcd.
+    // Forwarding to the leader, as in etcd.
     'raft.forward',
     'raft.forward-waits',
     'raft.forward-answered',

@@ -33,7 +33,7 @@ export function read(self: Process, state: State, reader: Reader, unchecked = fa
     const left = leaseEnd(self, state) - self.monotonic;
     if (left > 0) return readInLease(self, state, reader, left);
   }
-  return ask(self, state, [reader]);
+  return startReadIndex(self, state, [reader]);
 }
 
 /** A follower answers its read itself, once it has applied the read index. */
@@ -48,8 +48,10 @@ function hasCommittedOwn({ log, commitIndex, currentTerm }: State): boolean {
   return termAt(log, commitIndex) === currentTerm;
 }
 
-/** Steps 2 and 3: the read index is the commit index now; a round of heartbeats shows that nobody else leads. */
-function ask(self: Process, state: State, readers: readonly Reader[]): State {
+/**
+ * Steps 2 and 3: takes the commit index as the read index, and starts a round of heartbeats to confirm the leadership.
+ */
+function startReadIndex(self: Process, state: State, readers: readonly Reader[]): State {
   const round = state.round + 1;
   self.note(
     'raft.read-index',
@@ -68,7 +70,7 @@ export function serveReads(self: Process, state: State): State {
   const waiting = state.reads.filter(({ round }) => round === NO_ROUND);
   if (waiting.length > 0 && hasCommittedOwn(state)) {
     const reads = state.reads.filter(({ round }) => round !== NO_ROUND);
-    return serveReads(self, ask(self, changed(state, { reads }), waiting));
+    return serveReads(self, startReadIndex(self, changed(state, { reads }), waiting));
   }
   const ready = state.reads.filter((pending) => isReady(self, state, pending));
   if (ready.length === 0) return state;
@@ -110,9 +112,9 @@ function readInLease(self: Process, state: State, reader: Reader, left: Nanoseco
 }
 
 /**
- * Until when nobody else can have been elected, by this server's clock: a majority has heard of this leader no earlier
- * than when the newest round that it acknowledged began, and refuses votes for an election timeout of its own, perhaps
- * faster, clock. Somebody who was told to stand at once is not held back by that, so then there is no lease.
+ * The end of the leader's lease, by its own clock. A majority heard from this leader no earlier than the start of the
+ * newest round that it acknowledged, and refuses votes for an election timeout on its own, perhaps faster, clocks.
+ * TimeoutNow overrides that refusal, so it ends the lease.
  */
 function leaseEnd(self: Process, state: State): Nanoseconds {
   if (state.timeoutNowSent) return -Infinity;

@@ -37,7 +37,7 @@ export function becomeLeader(self: Process, state: State): State {
   return advanceCommit(self, beginRound(self, changed(leading, { log, syncing }), 'election'));
 }
 
-/** Repeats what has not been acknowledged, or says that the leader is there. */
+/** Sends heartbeats, which also repeat the unacknowledged entries. */
 export function heartbeatExpired(self: Process, state: State): State {
   if (state.role !== 'leader') return state;
   if (isQuorumCheckDue(self) && !hearsMajority(self, state)) return loseQuorum(self, state);
@@ -52,8 +52,8 @@ export function heartbeatExpired(self: Process, state: State): State {
 }
 
 /**
- * Asks all others at once whether they still follow: at an election, by a heartbeat, or because somebody reads. Rounds
- * that began longer ago than the shortest election timeout prove nothing any more, and are forgotten.
+ * Starts a round of heartbeats that confirms the leadership: after an election, on the timer, or for a read. Rounds
+ * older than the minimum election timeout prove nothing, and are forgotten.
  */
 export function beginRound(self: Process, state: State, reason: 'election' | 'heartbeat' | 'read'): State {
   const since = self.monotonic - self.config.electionTimeoutMin;
@@ -131,7 +131,10 @@ export function announceCommit(self: Process, state: State): State {
   return replicate(self, state, 'commit');
 }
 
-/** Sends AppendEntries to all; `news` only to those that have what was before it and need not answer first. */
+/**
+ * Sends AppendEntries to all followers; for `news`, only to those that have the preceding entries and are not being
+ * probed.
+ */
 function replicate(self: Process, state: State, reason: 'election' | 'heartbeat' | 'read' | 'news' | 'commit'): State {
   const messages: Outgoing[] = [];
   const progress = state.progress.map((follower) => {
@@ -161,7 +164,7 @@ function putMessage(
   const prevLogTerm = termAt(log, prevLogIndex);
   if (prevLogTerm === undefined) return putSnapshot(self, state, follower, messages, background);
   const before = messages.at(-1)?.message;
-  // Followers that are equally far share one message.
+  // Followers with the same nextIndex share one message object.
   const isSame = before?.kind === 'AppendEntries' && before.prevLogIndex === prevLogIndex;
   const message = isSame ? before : appendEntriesAfter(self, state, prevLogIndex, prevLogTerm);
   messages.push({ to: follower.server, message, background: background || message.entries.length === 0 });
@@ -183,7 +186,7 @@ function appendEntriesAfter(self: Process, state: State, prevLogIndex: number, p
   };
 }
 
-/** Written out as `draftOf` is: this is done for every entry and follower. */
+/** Copies a progress record key by key, like `draftOf`, because this runs for every entry and follower. */
 function withNextIndex(
   { server, matchIndex, heardAt, round, snapshotOffset, probing }: Progress,
   nextIndex: number,
@@ -192,8 +195,8 @@ function withNextIndex(
 }
 
 /**
- * If the entry before is gone, only a snapshot can help: one chunk, and the next one when it is acknowledged (section
- * 7).
+ * Sends a snapshot when the entry before nextIndex has been compacted: one chunk, and the next after its
+ * acknowledgement (section 7).
  */
 function putSnapshot(
   self: Process,
@@ -221,17 +224,18 @@ function putSnapshot(
 export function receiveAppendEntriesReply(self: Process, state: State, from: NodeId, reply: Reply): State {
   const place = placeOf(state, from);
   const known = state.progress[place];
-  // An answer of round 0 is to what this server sent when it led an older term: it neither follows now, nor has it
-  // compared logs.
+  // Round 0 answers a message from an older term of this leader, so it proves nothing about leadership or logs.
   if (state.role !== 'leader' || reply.term < state.currentTerm || !known || reply.round === 0) {
     self.note('raft.reply-late', { node: self.id, from, term: reply.term, currentTerm: state.currentTerm });
     return state;
   }
-  return reply.success ? agreed(self, state, place, known, reply) : refused(self, state, place, known, reply);
+  return reply.success
+    ? onAppendAccepted(self, state, place, known, reply)
+    : onAppendRefused(self, state, place, known, reply);
 }
 
 /** If successful: update nextIndex and matchIndex for follower, and see what is committed by it. */
-function agreed(self: Process, state: State, place: number, known: Progress, reply: Reply): State {
+function onAppendAccepted(self: Process, state: State, place: number, known: Progress, reply: Reply): State {
   const matchIndex = Math.max(known.matchIndex, reply.matchIndex);
   const nextIndex = Math.max(known.nextIndex, matchIndex + 1);
   const follower: Progress = {
@@ -268,10 +272,11 @@ function agreed(self: Process, state: State, place: number, known: Progress, rep
 }
 
 /**
- * If AppendEntries fails because of log inconsistency: decrement nextIndex and retry. What was sent meanwhile is
- * refused as well, and that is no news. A refusal of what the follower once had can only mean that it has lost it.
+ * If AppendEntries fails because of log inconsistency: decrement nextIndex and retry. Refusals of the messages that
+ * were pipelined behind it are ignored. A refusal of entries that the follower once had means that it has
+ * lost them.
  */
-function refused(self: Process, state: State, place: number, known: Progress, reply: Reply): State {
+function onAppendRefused(self: Process, state: State, place: number, known: Progress, reply: Reply): State {
   const heard: Progress = { ...known, heardAt: self.monotonic, round: Math.max(known.round, reply.round) };
   const prevLogIndex = reply.matchIndex;
   const isNews = heard.probing ? prevLogIndex === heard.nextIndex - 1 : prevLogIndex >= heard.matchIndex;
@@ -304,7 +309,7 @@ function sendNext(self: Process, state: State, place: number, follower: Progress
   return sendAll(self, withProgress(state, place, sent), messages);
 }
 
-/** Sends one server what is next for it, if it is a member. */
+/** Sends a member its next entries or snapshot chunk. */
 export function sendTo(self: Process, state: State, server: NodeId): State {
   const place = placeOf(state, server);
   const follower = state.progress[place];

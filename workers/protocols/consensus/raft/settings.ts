@@ -73,11 +73,14 @@ export const raftSettings = {
   snapshotChunk: { type: 'integer', default: 1024, minimum: 1, maximum: 1_000_000_000 },
   /** How a read is served (dissertation, section 6.4). */
   reads: { type: 'text', choices: ['log', 'read-index', 'lease'], default: 'read-index' },
-  /** By how much clocks may run apart, in parts per million: a lease is that much shorter than an election timeout. */
+  /**
+   * The most by which clock rates may differ, in parts per million: a lease is that much shorter than an election
+   * timeout.
+   */
   clockDriftBound: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000 },
-  /** How long the disk takes to sync; what depends on it waits. 0: at once. */
+  /** How long the disk takes to sync, which delays the messages that depend on the write. 0: no delay. */
   syncDelay: { type: 'duration', default: 0, maximum: DAY },
-  /** The process above, which is told what to apply; empty: none. */
+  /** The process on the same node that applies the committed entries; empty: none. */
   stateMachine: { type: 'text', choices: ['', 'kv', 'kafka', 'rabbitmq', 'consul'], default: '' },
   /** What is on the disk at the first start, for a scenario that begins in the middle of a story. */
   initial: {
@@ -96,7 +99,7 @@ export const raftSettings = {
 export const raftDefaults = defaultsOf(raftSettings);
 
 /**
- * What may be asked of a server, by a person, a scenario, or the process above (`told`). `ref` comes back with the
+ * The requests that a server takes from a person, a scenario or the state machine (`told`). `ref` comes back with the
  * answer.
  */
 export const raftRequests = {

@@ -52,9 +52,12 @@ export type Message =
       readonly candidateId: NodeId;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
-      /** A question only: nobody changes its term (dissertation, section 9.6). */
+      /** A Pre-Vote changes no server's term (dissertation, section 9.6). */
       readonly preVote: boolean;
-      /** The leader itself wants this election (dissertation, section 3.10): a voter does not defend it. */
+      /**
+       * The leader asked for this election (dissertation, section 3.10), so voters grant it even though they have a
+       * leader.
+       */
       readonly transfer: boolean;
     }
   | {
@@ -72,8 +75,7 @@ export type Message =
       readonly entries: readonly Entry[];
       readonly leaderCommit: number;
       /**
-       * Which round of heartbeats it belongs to: replies tell a read or a lease that the leader led when the round
-       * began.
+       * The round of heartbeats. Replies prove to a read or a lease that the sender was leader when the round began.
        */
       readonly round: number;
     }
@@ -89,7 +91,7 @@ export type Message =
        */
       readonly conflictTerm: number;
       readonly conflictIndex: number;
-      /** The round that is answered; 0 for a message of an older term, which proves nothing to who leads now. */
+      /** The round that is answered; 0 for a message of an older term, which proves nothing to the current leader. */
       readonly round: number;
     }
   | {
@@ -112,7 +114,7 @@ export type Message =
       readonly kind: 'InstallSnapshotReply';
       readonly term: number;
       readonly lastIncludedIndex: number;
-      /** Bytes of that snapshot that are there. */
+      /** The bytes of that snapshot that the follower has received. */
       readonly offset: number;
       readonly done: boolean;
       readonly round: number;
@@ -142,13 +144,13 @@ export type Progress = {
   readonly matchIndex: number;
   /** When the last answer of this leader's term came (own clock). */
   readonly heardAt: Nanoseconds;
-  /** The newest round of heartbeats that it has answered. */
+  /** The newest round of heartbeats that the follower has answered. */
   readonly round: number;
-  /** Bytes of the snapshot that it has; null when it is sent entries. */
+  /** The bytes of the snapshot that the follower has; null while it is sent entries. */
   readonly snapshotOffset: number | null;
   /**
-   * Where its log agrees is not known: one AppendEntries at a time, repeated by the heartbeat. Otherwise they follow
-   * each other without waiting.
+   * The match point of the follower's log is unknown, so the leader sends one AppendEntries at a time, repeated by the
+   * heartbeat. Otherwise messages are pipelined.
    */
   readonly probing: boolean;
 };
@@ -169,10 +171,7 @@ export type Forwarded = {
   readonly index: number | null;
 };
 
-/**
- * One round of sending a new server what was in the log when the round began; who comes after it, and what
- * configuration all are for.
- */
+/** One round of catching up a new server, with the servers that come next and the target configuration. */
 export type CatchUp = {
   readonly server: NodeId;
   readonly round: number;
@@ -198,22 +197,20 @@ export type State = Disk & {
   readonly round: number;
   readonly rounds: readonly { readonly round: number; readonly at: Nanoseconds }[];
   readonly reads: readonly PendingRead[];
-  /** The oldest first. */
+  /** The requests forwarded to the leader, oldest first. */
   readonly forwarded: readonly Forwarded[];
   /** This server was asked to stop while it led, and waits for its successor. */
   readonly isStopping: boolean;
   /** When this server last heard from a leader of its term (own clock); null: never since it started. */
   readonly leaderHeardAt: Nanoseconds | null;
   /**
-   * When it was last started with something on its disk (own clock): until it hears from a leader, `leaderHeardAt` is
-   * that time.
+   * When the server last restarted from its disk (own clock). Until it hears from a leader, `leaderHeardAt` has the
+   * same time.
    */
   readonly recoveredAt: Nanoseconds | null;
   /** To whom leadership is being handed (dissertation, section 3.10). */
   readonly transferTo: NodeId | null;
-  /**
-   * This leader has told somebody to stand at once: an election may come at any time, whatever others have promised.
-   */
+  /** This leader has sent TimeoutNow, so an election may come at any time, and the lease is void. */
   readonly timeoutNowSent: boolean;
   /** A server being caught up before it is added (dissertation, section 4.2.1). */
   readonly catchingUp: CatchUp | null;
@@ -225,7 +222,7 @@ export type State = Disk & {
   readonly outbox: readonly { readonly to: NodeId; readonly message: Message; readonly background: boolean }[];
 };
 
-/** A state that nobody has seen yet. */
+/** A writable copy of the state that has not been returned to the kernel yet. */
 export type Draft = { -readonly [Field in keyof State]: State[Field] };
 
 /**

@@ -41,7 +41,10 @@ function isReady(state: State): boolean {
   );
 }
 
-/** As soon as the target has the whole log, it is told to stand: once, because it would begin a second election. */
+/**
+ * Sends TimeoutNow as soon as the target has the whole log, and only once, because another would start a second
+ * election.
+ */
 export function continueTransfer(self: Process, before: State, state: State): State {
   const { transferTo: to } = state;
   if (to === null || !isReady(state) || isReady(before)) return state;
@@ -65,7 +68,7 @@ export function transferExpired(self: Process, state: State): State {
   return changed(state, { transferTo: null });
 }
 
-/** The target acts as if its election timer had elapsed. Nobody defends the leader that asked for it. */
+/** The target acts as if its election timer had elapsed. Voters grant this election even though they have a leader. */
 export function receiveTimeoutNow(self: Process, state: State, from: NodeId, term: number): State {
   if (term < state.currentTerm || state.role === 'leader' || !isVoter(state.configuration, self.id)) {
     const form = isVoter(state.configuration, self.id) ? {} : { form: 'no-voter' };
@@ -75,7 +78,10 @@ export function receiveTimeoutNow(self: Process, state: State, from: NodeId, ter
   return campaign(self, state, 'transfer');
 }
 
-/** The systems that stand on Raft end it in their own ways; only the plain one and the store's hands over. */
+/**
+ * Whether a graceful stop transfers leadership: only for plain Raft and the key-value store, because other systems shut
+ * down in their own ways.
+ */
 export function handsOverAtStop({ role }: State, { stateMachine }: Config): boolean {
   return role === 'leader' && (stateMachine === '' || stateMachine === 'kv');
 }

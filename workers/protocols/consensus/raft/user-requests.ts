@@ -34,7 +34,7 @@ export const raftAsks: readonly Ask[] = [
   ask('remove-server', [server], isLeader, (values) => ({ kind: 'remove-server', server: values['server'] ?? '' })),
 ];
 
-/** Its kind, as Raft calls it, and what it is about: `propose x ← 3`. */
+/** A request as text, with its kind and its subject: `propose x ← 3`. */
 export function requestText(request: Json): string {
   if (typeof request !== 'object' || request === null || !('kind' in request)) return JSON.stringify(request);
   const { kind, data, to, server: about } = request;

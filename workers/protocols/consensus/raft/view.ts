@@ -12,7 +12,7 @@ const change = ['node', 'to', 'term', 'index', 'commitIndex', 'committedTerm'];
 const tally = ['count', 'majority', 'servers'];
 const joint = { joint: ['countOld', 'majorityOld', 'serversOld'] };
 
-/** How Raft looks and how heavy its notes are. */
+/** How the page draws Raft, and the weight of each note. */
 export const raftAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Raft', zh: 'Raft 算法' },
   nodes: { disc: server },

@@ -23,8 +23,8 @@ export function receiveRequestVote(self: Process, state: State, from: NodeId, me
 
 /**
  * Within the minimum election timeout of hearing from a leader, a server neither raises its term nor grants a vote
- * (dissertation, section 4.2.3), so that who was cut off cannot depose a leader that works. An election that the leader
- * itself asked for is not meant (3.10).
+ * (dissertation, section 4.2.3), so that a server that was cut off cannot depose a working leader. A leadership
+ * transfer is exempt (3.10).
  */
 function defendsLeader(self: Process, state: State, { preVote, transfer, term }: RequestVote): boolean {
   if (transfer || term < state.currentTerm || !(self.config.checkQuorum || self.config.reads === 'lease' || preVote)) {
@@ -32,7 +32,7 @@ function defendsLeader(self: Process, state: State, { preVote, transfer, term }:
   }
   const isNewer = term > state.currentTerm;
   if (state.role === 'leader') return isNewer;
-  // It may have learnt of this very term since, and not voted in it.
+  // The server may have learnt of this term since, without voting in it.
   const isOpen = isNewer || (state.votedFor === null && !self.bug('promise-ends-with-term'));
   return isOpen && hasJustHeard(self, state);
 }
@@ -49,7 +49,7 @@ function defend(self: Process, state: State, from: NodeId, message: RequestVote)
   });
 }
 
-/** Grants a Pre-Vote where it would grant a vote in that term. It changes nothing. */
+/** Grants a Pre-Vote if the server would grant a vote in that term. The state does not change. */
 function answerPreVote(self: Process, state: State, from: NodeId, message: RequestVote): State {
   const then = message.term > state.currentTerm ? changed(state, { currentTerm: message.term, votedFor: null }) : state;
   const refusal = whyNot(self, then, message);

@@ -7,7 +7,7 @@ import { timingConflicts } from '../../shared/scenarios/election-timing.ts';
 import { raftSettings } from './settings.ts';
 import type { Config } from './state.ts';
 
-/** etcd's `Config.Validate`. */
+/** The limits that etcd's `Config.Validate` enforces. */
 const [ETCD_HEARTBEATS_MIN, ETCD_TIMEOUT_MAX] = [5, 50 * SECOND];
 
 function etcdConflicts(config: Config, conflicts: Conflicts<keyof Config>): ProtocolWarning[] {

@@ -1,6 +1,6 @@
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 
-/** Rules of Multi-Paxos that can be turned off, each with where it stands. */
+/** The bug switches of Multi-Paxos: each turns off one rule, and names the rule's source. */
 export const multiPaxosBugs: readonly BugSwitch[] = [
   {
     name: 'accepted-forgotten',

@@ -10,7 +10,7 @@ export const multiPaxosElection: Election = {
   proposes: 'multi-paxos.propose',
   applies: 'multi-paxos.apply',
   index: 'slot',
-  // A new leader has an open slot decided with the same command in a ballot of its own.
+  // Entries are compared by command, because a new leader proposes an open slot's command again in its own ballot.
   tells: 'command',
 };
 

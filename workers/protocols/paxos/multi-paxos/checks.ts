@@ -1,4 +1,4 @@
-/** What must hold of every run of Multi-Paxos, and what is measured. */
+/** The invariants and metrics of Multi-Paxos. */
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -30,7 +30,10 @@ const slotAgreement = sameApplied(
   },
 );
 
-/** A ballot belongs to one server, so two leaders have two ballots: the older one can have nothing chosen any more. */
+/**
+ * A ballot belongs to one server, so two leaders have two ballots, and the older leader can get no more commands
+ * chosen.
+ */
 const oneLeaderABallot: Invariant<{ readonly [ballot: string]: NodeId }> = {
   name: 'multi-paxos.ballot-owner',
   source: 'Paxos Made Simple, section 2.5: different proposers choose their numbers from disjoint sets',

@@ -1,4 +1,4 @@
-/** What leaders and followers share: memory, and what the process above is told. */
+/** Helpers of leaders and followers: the disk, and the state machine. */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { dataText } from '../../shared/layers/command-text.ts';
@@ -13,14 +13,14 @@ export function ballotAbove({ id, peers }: Process, seen: number): number {
   return nextBallot(seen, peers.indexOf(id), peers.length);
 }
 
-/** What promises and acceptances rest on is on the disk before they are answered. */
-export function remember(self: Process, state: State): State {
+/** Writes the promised ballot and the accepted slots to disk, before any reply that depends on them. */
+export function persistAcceptor(self: Process, state: State): State {
   const { ballot, log, lastSlot } = state;
   self.persist({ ballot, log, lastSlot });
   return state;
 }
 
-/** Applies what is chosen, in the order of the slots, up to one of them or to the first gap. */
+/** Applies the chosen commands in slot order, up to the slot `to` or the first gap. */
 export function applyTo(self: Process, state: State, to: number): State {
   let { chosen } = state;
   for (let next = placeAt(state.log, chosen + 1); next && chosen < to; next = placeAt(state.log, chosen + 1)) {
@@ -42,8 +42,8 @@ export function applyTo(self: Process, state: State, to: number): State {
   return chosen === state.chosen ? state : { ...state, chosen };
 }
 
-/** Somebody has a higher ballot: from now on it follows. */
-export function follow(self: Process, state: State, ballot: number, leader: NodeId | null): State {
+/** Makes the server a follower after it has seen a higher ballot. */
+export function becomeFollower(self: Process, state: State, ballot: number, leader: NodeId | null): State {
   if (state.role === 'leader') {
     self.clearTimer('heartbeat');
     notifyStateMachine(self, { kind: 'stepped-down', term: state.ballot, leader });

@@ -1,12 +1,12 @@
-/** What a server does that does not lead: it accepts, learns what is chosen, and asks for what it has missed. */
+/** A follower accepts commands, learns which are chosen, and fetches those that it has missed. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { placeAt } from '../log.ts';
-import { applyTo, remember, type Process } from './common.ts';
-import { heard } from './leading.ts';
+import { applyTo, persistAcceptor, type Process } from './common.ts';
+import { followOrRefuse } from './leading.ts';
 import { slotsFrom, withSlot } from './slots.ts';
 import type { Message, State } from './state.ts';
 
-/** Slots that are sent at once to somebody who lacks them. */
+/** The most slots in one reply to a server that is catching up. */
 const ENTRIES_MAX = 64;
 
 export function onAccept(
@@ -15,16 +15,16 @@ export function onAccept(
   from: NodeId,
   { ballot, slot, command, chosen }: Extract<Message, { kind: 'Accept' }>,
 ): State {
-  const follower = heard(self, state, from, ballot);
+  const follower = followOrRefuse(self, state, from, ballot);
   if (!follower) return state;
   if (slot <= follower.chosen) {
     self.send(from, { kind: 'Accepted', ballot, slot });
     return follower;
   }
   self.note('multi-paxos.accept', { node: self.id, from, slot, ballot });
-  const after = remember(self, withSlot(follower, { slot, ballot, command }));
+  const after = persistAcceptor(self, withSlot(follower, { slot, ballot, command }));
   self.send(from, { kind: 'Accepted', ballot, slot });
-  return learn(self, after, from, chosen);
+  return learnChosenSlots(self, after, from, chosen);
 }
 
 export function onHeartbeat(
@@ -33,17 +33,17 @@ export function onHeartbeat(
   from: NodeId,
   { ballot, chosen, round }: Extract<Message, { kind: 'Heartbeat' }>,
 ): State {
-  const follower = heard(self, state, from, ballot);
+  const follower = followOrRefuse(self, state, from, ballot);
   if (!follower) return state;
   self.send(from, { kind: 'HeartbeatReply', ballot, round }, undefined, true);
-  return learn(self, follower, from, chosen);
+  return learnChosenSlots(self, follower, from, chosen);
 }
 
 /**
- * The leader says that all slots up to `chosen` are decided. What was accepted in its ballot is what was chosen;
- * anything older may have been replaced, and what is missing was never heard of: both are asked for.
+ * Learns that all slots up to `chosen` are decided. A command accepted in the leader's ballot is the chosen one; slots
+ * that are missing, or were accepted in an older ballot, are fetched.
  */
-function learn(self: Process, state: State, leader: NodeId, chosen: number): State {
+function learnChosenSlots(self: Process, state: State, leader: NodeId, chosen: number): State {
   let known = state.chosen;
   while (known < chosen && placeAt(state.log, known + 1)?.ballot === state.ballot) known++;
   const after = applyTo(self, state, known);
@@ -53,7 +53,7 @@ function learn(self: Process, state: State, leader: NodeId, chosen: number): Sta
   return after;
 }
 
-/** Somebody lacks what is chosen. */
+/** Sends chosen slots to a server that lacks them. */
 export function onFetch(
   self: Process,
   state: State,
@@ -77,5 +77,5 @@ export function onChosen(
   const last = fresh.at(-1);
   if (!last || state.role === 'leader') return state;
   self.note('multi-paxos.learn', { node: self.id, from, first: fresh[0]!.slot, last: last.slot });
-  return applyTo(self, remember(self, fresh.reduce(withSlot, state)), last.slot);
+  return applyTo(self, persistAcceptor(self, fresh.reduce(withSlot, state)), last.slot);
 }

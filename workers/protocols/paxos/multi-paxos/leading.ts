@@ -1,13 +1,14 @@
 /** How a server becomes leader: phase 1 of Paxos, for all slots at once. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { majorityOf, sendToOthers, waitForLeader } from '../servers.ts';
-import { ballotAbove, follow, remember, type Process } from './common.ts';
-import { drain, heartbeat, offer } from './proposing.ts';
+import { ballotAbove, becomeFollower, persistAcceptor, type Process } from './common.ts';
+import { proposeQueued, heartbeatExpired, sendAccept } from './proposing.ts';
 import { slotsFrom } from './slots.ts';
 import type { Accepted, Command, Message, State } from './state.ts';
 
 /**
- * It has heard no leader for too long: "a new leader … executes phase 1 of infinitely many instances" with one message.
+ * Starts phase 1 after the leader timeout: "a new leader … executes phase 1 of infinitely many instances" with one
+ * message.
  */
 export function campaign(self: Process, state: State): State {
   const from = state.chosen + 1;
@@ -21,12 +22,12 @@ export function campaign(self: Process, state: State): State {
     majority: majorityOf(self),
     servers: self.peers.length,
   });
-  const after = remember(self, { ...follow(self, state, ballot, null), role: 'candidate' });
+  const after = persistAcceptor(self, { ...becomeFollower(self, state, ballot, null), role: 'candidate' });
   sendToOthers(self, { kind: 'Prepare', ballot, from });
-  return counted(self, after, self.id, slotsFrom(after, from));
+  return countPromise(self, after, self.id, slotsFrom(after, from));
 }
 
-/** Answers a candidate: from now on it accepts nothing below its ballot. */
+/** Promises a candidate to accept nothing below its ballot. */
 export function onPrepare(
   self: Process,
   state: State,
@@ -41,7 +42,7 @@ export function onPrepare(
   const accepted = self.bug('accepted-forgotten') ? [] : slotsFrom(state, slot);
   self.note('multi-paxos.promise', { node: self.id, from, ballot, promised: state.ballot, slots: accepted.length });
   waitForLeader(self);
-  const after = remember(self, follow(self, state, ballot, null));
+  const after = persistAcceptor(self, becomeFollower(self, state, ballot, null));
   self.send(from, { kind: 'Promise', ballot, accepted });
   return after;
 }
@@ -52,10 +53,10 @@ export function onPromise(
   from: NodeId,
   { ballot, accepted }: Extract<Message, { kind: 'Promise' }>,
 ): State {
-  return state.role === 'candidate' && ballot === state.ballot ? counted(self, state, from, accepted) : state;
+  return state.role === 'candidate' && ballot === state.ballot ? countPromise(self, state, from, accepted) : state;
 }
 
-function counted(self: Process, state: State, from: NodeId, accepted: readonly Accepted[]): State {
+function countPromise(self: Process, state: State, from: NodeId, accepted: readonly Accepted[]): State {
   const promises = [...state.promises.filter((known) => known.from !== from), { from, accepted }];
   const majority = majorityOf(self);
   if (from !== self.id) {
@@ -68,14 +69,14 @@ function counted(self: Process, state: State, from: NodeId, accepted: readonly A
     });
   }
   const after: State = { ...state, promises };
-  return promises.length >= majority ? lead(self, after) : after;
+  return promises.length >= majority ? becomeLeader(self, after) : after;
 }
 
 /**
- * A majority has promised. Whatever they have accepted may be chosen, so it is proposed again in this ballot; in a slot
- * between of which nobody has told, nothing can be chosen, and a no-op closes the gap.
+ * Takes the lead once a majority has promised. Any command that they have accepted may be chosen, so it is proposed
+ * again in this ballot. A slot that no promise reports cannot be chosen, and a no-op fills the gap.
  */
-function lead(self: Process, state: State): State {
+function becomeLeader(self: Process, state: State): State {
   const told = new Map<number, Accepted>();
   for (const accepted of state.promises.flatMap((promise) => promise.accepted)) {
     if (accepted.ballot > (told.get(accepted.slot)?.ballot ?? 0)) told.set(accepted.slot, accepted);
@@ -94,12 +95,12 @@ function lead(self: Process, state: State): State {
   });
   for (let slot = state.chosen + 1; slot <= last; slot++) {
     const command: Command = told.get(slot)?.command ?? { kind: 'no-op' };
-    after = offer(self, after, slot, command);
+    after = sendAccept(self, after, slot, command);
   }
-  return heartbeat(self, drain(self, after));
+  return heartbeatExpired(self, proposeQueued(self, after));
 }
 
-/** Somebody has promised a higher ballot to another server. */
+/** Steps down when an acceptor has promised a higher ballot to another server. */
 export function onRefused(
   self: Process,
   state: State,
@@ -109,11 +110,14 @@ export function onRefused(
   if (ballot !== state.ballot || promised <= ballot || state.role === 'follower') return state;
   self.note('multi-paxos.step-down', { node: self.id, from, ballot, promised });
   waitForLeader(self);
-  return remember(self, follow(self, state, promised, null));
+  return persistAcceptor(self, becomeFollower(self, state, promised, null));
 }
 
-/** Whether somebody else leads in this ballot now; the one who had led hears of it. */
-export function heard(self: Process, state: State, leader: NodeId, ballot: number): State | null {
+/**
+ * Follows the sender as the leader of this ballot.
+ * @returns null if the ballot is stale; the sender then gets a refusal
+ */
+export function followOrRefuse(self: Process, state: State, leader: NodeId, ballot: number): State | null {
   if (ballot < state.ballot && !self.bug('any-ballot-accepted')) {
     self.note('multi-paxos.old-leader', { node: self.id, from: leader, ballot, promised: state.ballot });
     self.send(leader, { kind: 'Refused', ballot, promised: state.ballot });
@@ -122,6 +126,6 @@ export function heard(self: Process, state: State, leader: NodeId, ballot: numbe
   waitForLeader(self);
   if (state.leader === leader && state.ballot === ballot) return state;
   self.note('multi-paxos.follow', { node: self.id, leader, ballot });
-  const after = follow(self, state, Math.max(ballot, state.ballot), leader);
-  return ballot <= state.ballot ? after : remember(self, after);
+  const after = becomeFollower(self, state, Math.max(ballot, state.ballot), leader);
+  return ballot <= state.ballot ? after : persistAcceptor(self, after);
 }

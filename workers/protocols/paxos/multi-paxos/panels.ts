@@ -1,4 +1,4 @@
-/** What is shown of a server: beside its node, and in the inspector. */
+/** The view of a server: beside its node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
 import { dataText } from '../../shared/layers/command-text.ts';

@@ -1,19 +1,19 @@
-/** What a leader does: one round trip a command, heartbeats, and reads that no other leader can overtake. */
+/** The leader's work: one round trip a command, heartbeats, and linearizable reads. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { dataText } from '../../shared/layers/command-text.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { placeAt } from '../log.ts';
 import { majorityOf, sendToOthers, withNode } from '../servers.ts';
-import { applyTo, remember, type Process } from './common.ts';
+import { applyTo, persistAcceptor, type Process } from './common.ts';
 import { withSlot } from './slots.ts';
 import type { Command, Message, Read, Request, State } from './state.ts';
 
-/** Asks everybody to accept a command in a slot, and accepts it itself. */
-export function offer(self: Process, state: State, slot: number, command: Command): State {
+/** Sends Accept for a command in a slot to all other servers; the leader accepts it too. */
+export function sendAccept(self: Process, state: State, slot: number, command: Command): State {
   const { ballot } = state;
   sendToOthers(self, { kind: 'Accept', ballot, slot, command, chosen: state.chosen });
-  const after = remember(self, withSlot(state, { slot, ballot, command }));
-  return choose(self, { ...after, pending: [...after.pending, { slot, by: [self.id], round: state.round }] });
+  const after = persistAcceptor(self, withSlot(state, { slot, ballot, command }));
+  return applyChosenSlots(self, { ...after, pending: [...after.pending, { slot, by: [self.id], round: state.round }] });
 }
 
 export function propose(
@@ -26,11 +26,11 @@ export function propose(
     if (ref !== null) notifyStateMachine(self, { kind: 'refused', ref, leader: state.leader });
     return state;
   }
-  return drain(self, { ...state, waiting: [...state.waiting, { data, ref }] });
+  return proposeQueued(self, { ...state, waiting: [...state.waiting, { data, ref }] });
 }
 
-/** Proposes what waits, as far as the window has room. */
-export function drain(self: Process, state: State): State {
+/** Proposes the queued commands while the window has room. */
+export function proposeQueued(self: Process, state: State): State {
   let after = state;
   while (after.waiting.length > 0 && after.pending.length < self.config.window) {
     const { data, ref } = after.waiting[0]!;
@@ -45,7 +45,7 @@ export function drain(self: Process, state: State): State {
       servers: self.peers.length,
     });
     if (ref !== null) notifyStateMachine(self, { kind: 'proposed', ref, index: slot, term: after.ballot });
-    after = offer(self, { ...after, waiting }, slot, { kind: 'command', data, origin: after.ballot });
+    after = sendAccept(self, { ...after, waiting }, slot, { kind: 'command', data, origin: after.ballot });
   }
   return after;
 }
@@ -61,11 +61,14 @@ export function onAccepted(
   if (state.role !== 'leader' || ballot !== state.ballot || !pending) return state;
   const by = withNode(self, pending.by, from);
   self.note('multi-paxos.accepted', { node: self.id, from, slot, accepts: by.length, majority: majorityOf(self) });
-  return drain(self, choose(self, { ...state, pending: state.pending.with(at, { slot, by, round: pending.round }) }));
+  return proposeQueued(
+    self,
+    applyChosenSlots(self, { ...state, pending: state.pending.with(at, { slot, by, round: pending.round }) }),
+  );
 }
 
-/** Slots are applied in their order: one that is chosen before an earlier one waits for it. */
-function choose(self: Process, state: State): State {
+/** Applies the slots that a majority has accepted, in order: a slot that is chosen early waits for those before it. */
+function applyChosenSlots(self: Process, state: State): State {
   const majority = majorityOf(self);
   const open = state.pending.findIndex(({ by }) => by.length < majority);
   const ended = open < 0 ? state.pending : state.pending.slice(0, open);
@@ -79,14 +82,14 @@ function choose(self: Process, state: State): State {
     majority,
     was: state.chosen,
   });
-  return readable(self, applyTo(self, { ...state, pending: state.pending.slice(ended.length) }, last.slot));
+  return serveReads(self, applyTo(self, { ...state, pending: state.pending.slice(ended.length) }, last.slot));
 }
 
 /**
- * Tells everybody that it still leads, and what is chosen. Whoever answers confirms it for all reads that were asked
- * for before.
+ * Sends a round of heartbeats with the chosen index. A reply confirms the leadership for all reads requested before the
+ * round.
  */
-function confirm(self: Process, state: State): State {
+function sendHeartbeatRound(self: Process, state: State): State {
   const round = state.round + 1;
   sendToOthers(
     self,
@@ -96,8 +99,8 @@ function confirm(self: Process, state: State): State {
   return { ...state, round };
 }
 
-/** Time for the next heartbeat. What was asked for before the last one and is not chosen yet is asked for again. */
-export function heartbeat(self: Process, state: State): State {
+/** Handles the heartbeat timer, and repeats the Accepts from before the last heartbeat that are not chosen yet. */
+export function heartbeatExpired(self: Process, state: State): State {
   const { ballot, chosen } = state;
   self.setTimer('heartbeat', self.config.heartbeatInterval, state.pending.length === 0 && state.reads.length === 0);
   for (const { slot, by } of state.pending.filter((pending) => pending.round < state.round)) {
@@ -106,20 +109,20 @@ export function heartbeat(self: Process, state: State): State {
       if (!by.includes(peer)) self.send(peer, { kind: 'Accept', ballot, slot, command, chosen });
     }
   }
-  return confirm(self, state);
+  return sendHeartbeatRound(self, state);
 }
 
-/** A read may not miss what another leader has done: it waits for a majority that still follows this one. */
-export function read(self: Process, state: State, { ref }: Extract<Request, { kind: 'read' }>): State {
+/** Starts a read. It waits until a majority confirms this leader, so that it cannot miss another leader's writes. */
+export function startRead(self: Process, state: State, { ref }: Extract<Request, { kind: 'read' }>): State {
   if (state.role !== 'leader') {
     self.note('multi-paxos.propose-refused', { node: self.id, leader: state.leader });
     notifyStateMachine(self, { kind: 'refused', ref, leader: state.leader });
     return state;
   }
-  // What the last leader had chosen is known when everything that stood in the log at the beginning is.
+  // The previous leader's chosen commands are known once all slots that this leader took over are chosen.
   const waits: Read = { ref, round: state.round + 1, slot: state.pending.at(-1)?.slot ?? state.chosen };
   self.note('multi-paxos.read', { node: self.id, slot: waits.slot, majority: majorityOf(self) });
-  return readable(self, confirm(self, { ...state, reads: [...state.reads, waits] }));
+  return serveReads(self, sendHeartbeatRound(self, { ...state, reads: [...state.reads, waits] }));
 }
 
 export function onHeartbeatReply(
@@ -131,14 +134,14 @@ export function onHeartbeatReply(
   if (state.role !== 'leader' || ballot !== state.ballot) return state;
   const before = state.confirmed.find((known) => known.from === from);
   if (before && before.round >= round) return state;
-  return readable(self, {
+  return serveReads(self, {
     ...state,
     confirmed: [...state.confirmed.filter((known) => known !== before), { from, round }],
   });
 }
 
-/** Reads whose round a majority has answered, and whose slot is applied. */
-function readable(self: Process, state: State): State {
+/** Answers the reads whose round a majority has confirmed, and whose slot is applied. */
+function serveReads(self: Process, state: State): State {
   if (state.reads.length === 0) return state;
   const majority = self.bug('read-unconfirmed') ? 1 : majorityOf(self);
   const isConfirmed = (round: number): boolean =>

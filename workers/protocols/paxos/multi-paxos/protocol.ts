@@ -14,7 +14,7 @@ import { waitForLeader } from '../servers.ts';
 import type { Process } from './common.ts';
 import { onAccept, onChosen, onFetch, onHeartbeat } from './following.ts';
 import { campaign, onPrepare, onPromise, onRefused } from './leading.ts';
-import { heartbeat, onAccepted, onHeartbeatReply, propose, read } from './proposing.ts';
+import { heartbeatExpired, onAccepted, onHeartbeatReply, propose, startRead } from './proposing.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
 import { multiPaxosService } from '../../../wire/codecs/services/consensus-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
@@ -34,7 +34,7 @@ const fresh: Omit<State, 'servers'> = {
   reads: [],
 };
 
-/** What was chosen is learnt anew from the leader: only promises and acceptances are on the disk. */
+/** Only promises and accepted slots are on the disk, so a restarted server learns from the leader which are chosen. */
 function start(self: Process, disk: Disk | undefined): State {
   waitForLeader(self);
   if (disk) self.note('multi-paxos.recover', { node: self.id, ballot: disk.ballot, slots: disk.lastSlot });
@@ -43,7 +43,7 @@ function start(self: Process, disk: Disk | undefined): State {
 
 function request(self: Process, state: State, asked: Request): State {
   if (asked.kind === 'propose') return propose(self, state, asked);
-  if (asked.kind === 'read') return read(self, state, asked);
+  if (asked.kind === 'read') return startRead(self, state, asked);
   return state.role === 'leader' ? state : campaign(self, state);
 }
 
@@ -79,7 +79,7 @@ export const multiPaxos: Protocol<Config, State, Message, Timer, Request> = {
   size: grpcLengths(multiPaxosService),
   start: (self, _config, disk) => start(self, disk as Disk | undefined),
   receive,
-  expire: (self, state, timer) => (timer === 'heartbeat' ? heartbeat(self, state) : campaign(self, state)),
+  expire: (self, state, timer) => (timer === 'heartbeat' ? heartbeatExpired(self, state) : campaign(self, state)),
   request,
   told: (self, state, layer, data) => (layer === 'config' ? state : request(self, state, data as Request)),
 };

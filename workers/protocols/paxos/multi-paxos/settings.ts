@@ -3,18 +3,20 @@ import { electionTiming } from '../../shared/scenarios/election-timing.ts';
 
 /** The times are Raft's, so that both can be compared under the same faults. */
 export const multiPaxosSettings = {
-  /** A server that hears no leader for so long tries to lead; drawn anew each time from [min, max]. */
+  /** A server that hears from no leader for a random time in [min, max] starts phase 1. */
   ...electionTiming,
-  /** Slots that may be under way at once: what comes beyond that waits. */
+  /** The most slots in flight at once; further commands are queued. */
   window: { type: 'integer', default: 64, minimum: 1, maximum: 10_000 },
-  /** The process above, which is told what to apply; empty: none. */
+  /** The process on the same node that applies the chosen commands; empty: none. */
   stateMachine: { type: 'text', choices: ['', 'kv'], default: '' },
 } as const satisfies Settings;
 
-/** What the process above, a scenario or a person may ask of a server. `ref` comes back with the answer. */
+/**
+ * The requests that a server takes from its state machine, a scenario or a person. `ref` comes back with the answer.
+ */
 export const multiPaxosRequests = {
   propose: { data: { type: 'json' }, ref: { type: 'text', optional: true } },
   read: { ref: { type: 'text' } },
-  /** It tries to lead now. */
+  /** The server starts phase 1 now. */
   campaign: {},
 } as const satisfies Requests;

@@ -10,7 +10,7 @@ export function withSlot(state: State, accepted: Accepted): State {
   };
 }
 
-/** What stands in the slots from one to another, at most so many. */
+/** The accepted entries in a range of slots, up to a maximum count. */
 export function slotsFrom(
   { log, lastSlot }: Pick<State, 'log' | 'lastSlot'>,
   from: number,

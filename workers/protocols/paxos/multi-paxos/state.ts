@@ -13,20 +13,17 @@ import type { multiPaxosRequests, multiPaxosSettings } from './settings.ts';
 export type Config = ConfigOf<typeof multiPaxosSettings>;
 export type Request = RequestOf<typeof multiPaxosRequests>;
 
-/**
- * A command with the ballot in which it was proposed first, by which the one who proposed it knows it again; a no-op
- * fills a gap.
- */
+/** A command carries the ballot of its first proposal, by which its proposer recognises it. A no-op fills a gap. */
 export type Command =
   | { readonly kind: 'command'; readonly data: Json; readonly origin: number }
   | { readonly kind: 'no-op' };
 
-/** What an acceptor has accepted in a slot, newest ballot first come. */
+/** The command that an acceptor has accepted in a slot, with the ballot of the acceptance. */
 export type Accepted = { readonly slot: number; readonly ballot: number; readonly command: Command };
 
 export type Message =
   | { readonly kind: 'Prepare'; readonly ballot: number; readonly from: number }
-  /** Everything that was accepted from the slot asked about on. */
+  /** A promise lists all accepted entries from the Prepare's slot on. */
   | { readonly kind: 'Promise'; readonly ballot: number; readonly accepted: readonly Accepted[] }
   /** All slots up to `chosen` are decided; the receiver asks for what it lacks of them. */
   | {
@@ -44,8 +41,8 @@ export type Message =
   | { readonly kind: 'Chosen'; readonly entries: readonly Accepted[] };
 
 /**
- * A slot whose command is under way: who has accepted it in the leader's ballot, in the order of the servers, and the
- * round in which it was asked for.
+ * A slot in phase 2: the servers that have accepted it in the leader's ballot, in their order, and the heartbeat round
+ * in which it was proposed.
  */
 export type Pending = { readonly slot: number; readonly by: readonly NodeId[]; readonly round: number };
 
@@ -53,19 +50,19 @@ export type Pending = { readonly slot: number; readonly by: readonly NodeId[]; r
 export type Read = { readonly ref: string; readonly round: number; readonly slot: number };
 
 export type State = {
-  /** All servers, itself included. */
+  /** All servers, including this one. */
   readonly servers: readonly NodeId[];
   readonly role: 'follower' | 'candidate' | 'leader';
-  /** The highest ballot that it has promised. */
+  /** The highest ballot that this server has promised. */
   readonly ballot: number;
-  /** Whose ballot that is, if it leads as far as this server knows. */
+  /** The leader of that ballot, if this server knows one. */
   readonly leader: NodeId | null;
-  /** What it has accepted, by slot (`keyOf`). What is chosen is never accepted anew. */
+  /** The accepted entries by slot (`keyOf`). A chosen entry is never replaced. */
   readonly log: Table<Accepted>;
   readonly lastSlot: number;
   /** All slots up to this one are known to be chosen, and applied. */
   readonly chosen: number;
-  /** As candidate: who has promised. */
+  /** As candidate: the promises received. */
   readonly promises: readonly { readonly from: NodeId; readonly accepted: readonly Accepted[] }[];
   /** As leader: slots that are not chosen yet, in their order. */
   readonly pending: readonly Pending[];

@@ -8,7 +8,7 @@ function isPropose(request: Json): request is Extract<Request, { kind: 'propose'
   return typeof request === 'object' && request !== null && 'data' in request;
 }
 
-/** How Multi-Paxos looks and how heavy its notes are: in the colours of single-decree Paxos. */
+/** How the page draws Multi-Paxos, in the colours of single-decree Paxos, and the weight of each note. */
 export const multiPaxosAppearance: ProtocolAppearance<Message> = {
   spelling: 'Multi-Paxos',
   pseudocode: true,

@@ -1,6 +1,6 @@
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 
-/** Rules of Paxos that can be turned off, each with where it stands. */
+/** The bug switches of Paxos: each turns off one rule, and names the rule's source. */
 export const paxosBugs: readonly BugSwitch[] = [
   {
     name: 'accepted-forgotten',

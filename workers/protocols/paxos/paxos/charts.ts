@@ -1,6 +1,6 @@
 /**
- * The stairs of promises: each acceptor's highest ballot over time, the accepts that came too late for it, and where
- * two majorities overlap.
+ * The chart of promises: each acceptor's highest ballot over time, the Accepts that it refused, and the overlap of two
+ * majorities.
  */
 import type { Chart, ChartFold, ChartMark } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
@@ -19,9 +19,7 @@ type Stairs = {
   readonly ballots: number;
   /** How many acceptors a value needs. */
   readonly majority: number;
-  /**
-   * Who has accepted in which ballot, whatever became of them afterwards: most accepts first, then the newer ballot.
-   */
+  /** The acceptors that have ever accepted in each ballot, sorted by most acceptances, then by the newer ballot. */
   readonly tallies: readonly Tally[];
   /** When the ballots that are shown began, and when the last thing happened in them. */
   readonly begun: readonly Nanoseconds[];
@@ -46,7 +44,7 @@ const nothing: Stairs = {
   chosen: null,
 };
 
-/** So many ballots can be read at once; with the next one, the older half leaves the chart. */
+/** The most ballots that the chart shows; with one more, the older half is dropped. */
 const BALLOTS_SHOWN = 6;
 const MARKS_MAX = 64;
 const TALLIES_MAX = 64;
@@ -101,7 +99,7 @@ const refuse: Step = (stairs, said, time) => {
   const outdone = stairs.promised
     .find(({ name }) => name === said['node'])
     ?.points.find(([, ballot]) => ballot > Number(said['ballot']));
-  // An acceptor that has outdone the ballot with a proposal of its own has sent no promise.
+  // An acceptor whose own proposal has a higher ballot has sent no promise.
   if (!outdone) return { marks: withMark(stairs, 'paxos.chart.refused', said, time, true) };
   const args = { ...said, promised: outdone[1], late: millisecondsOf(time - outdone[0]) };
   const isNewer = Number(said['ballot']) > Number(stairs.refused?.['ballot'] ?? 0);
@@ -123,7 +121,7 @@ const steps = new Map<string, Step>([
   ['paxos.chosen', ({ chosen }, args) => ({ chosen: chosen ?? args })],
 ]);
 
-/** What makes Paxos safe, with the sets of this run. */
+/** The sentence on quorum intersection, which makes Paxos safe, for the last two majorities of this run. */
 function overlapOf([one, other]: readonly Majority[]): readonly TextRef[] {
   if (!one || !other) return [];
   const shared = one.members.filter((member) => other.members.includes(member));
@@ -131,7 +129,7 @@ function overlapOf([one, other]: readonly Majority[]): readonly TextRef[] {
   return [{ key: shared.length > 0 ? 'paxos.chart.overlap' : 'paxos.chart.disjoint', args }];
 }
 
-/** Whether anything is chosen: that is so once a majority has accepted it, before anybody knows. */
+/** The sentences on the outcome. A value is chosen once a majority has accepted it, even before any node knows that. */
 function outcomeOf({ ballots, majority, tallies: [tally], refused, chosen }: Stairs): readonly TextRef[] {
   if (chosen) return [{ key: 'paxos.chart.chosen', args: chosen }];
   const most = tally && { ballot: tally.ballot, value: tally.value, accepts: tally.by.length };

@@ -1,4 +1,4 @@
-/** What must hold of every run of Paxos, and what is measured. */
+/** The invariants and metrics of Paxos. */
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { ofState, type Invariant, type WorldView, type Metric, type Fold } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
@@ -64,7 +64,7 @@ const validity: Invariant<readonly string[]> = {
   },
 };
 
-/** The value that somebody asks for at this event. */
+/** The value that a user or a client proposes at this event. */
 function askedFor(event: TapeEvent): string | null {
   if (!isEventOf(paxos, event)) return null;
   const { input } = event;
@@ -100,7 +100,7 @@ const promisesKept: Invariant<Promised> = {
   },
 };
 
-/** What was accepted in each ballot, and by whom; and the lowest ballot in which a majority did. */
+/** Each ballot's value and acceptors, and the lowest ballot that a majority accepted. */
 type Ballots = {
   readonly accepted: readonly { readonly ballot: number; readonly value: string; readonly by: readonly NodeId[] }[];
   readonly chosen: { readonly ballot: number; readonly value: string } | null;

@@ -1,9 +1,9 @@
-/** A client: it asks one proposer to have its value chosen, and when that is answered, asks another what was chosen. */
+/** A client asks one proposer to get its value chosen, and after the answer reads the chosen value from another. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { proposersOf, type Process } from './roles.ts';
 import type { ClientState, Message } from './state.ts';
 
-/** What clients want, in their order; further ones want their own name. */
+/** The clients' values, in their order; further clients propose their own name. */
 const drinks = ['tea', 'coffee', 'milk', 'juice', 'water', 'cocoa', 'cider', 'soda', 'lemonade'];
 
 /** The proposer `further` places after the one that this client asks first. */

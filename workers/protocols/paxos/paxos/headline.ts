@@ -7,7 +7,7 @@ function learn(work: AccountDraft, { node, value }: NoteArgs): void {
   work.agree('decision', String(value));
 }
 
-/** From a proposer's first ballot until it knows which value is chosen, its own or another. */
+/** The live metrics time a proposal from the proposer's first ballot until it learns the chosen value. */
 export const paxosHeadline = timedByNotes({
   unit: 'proposals',
   startsAtOnce: hasNoLowerLayer,

@@ -1,4 +1,4 @@
-/** What is shown of a process: beside its node, and in the inspector. */
+/** The view of a process: beside its node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { TextRef, View } from '../../../core/model/presentation/view.ts';

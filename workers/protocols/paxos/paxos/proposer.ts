@@ -3,37 +3,37 @@
  */
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { accept, remember, reported } from './acceptor.ts';
-import { acceptorsOf, ballotAbove, majorityOf, triersOf, type Process } from './roles.ts';
+import { acceptProposal, persistAcceptor, reportedProposal } from './acceptor.ts';
+import { acceptorsOf, ballotAbove, majorityOf, activeProposersOf, type Process } from './roles.ts';
 import type { Message, Proposal, ServerState, ProposedValue } from './state.ts';
 
-/** Refusals after which the pause grows no more. */
+/** The most times that the backoff doubles. */
 const DOUBLINGS_MAX = 10;
 
 function sendToOthers(self: Process, nodes: readonly NodeId[], message: Message): void {
   for (const node of nodes) if (node !== self.id) self.send(node, message);
 }
 
-/** Somebody asks for a value. A proposer that has one already, or knows the outcome, begins nothing. */
+/** Starts proposing a value, unless the proposer already has one or knows the outcome. */
 export function propose(self: Process, state: ServerState, wish: ProposedValue): ServerState {
-  const [proposer] = triersOf(self);
-  if (proposer !== undefined && !triersOf(self).includes(self.id)) {
+  const [proposer] = activeProposersOf(self);
+  if (proposer !== undefined && !activeProposersOf(self).includes(self.id)) {
     self.note('paxos.hand-on', { node: self.id, to: proposer, value: wish.value });
     self.send(proposer, { kind: 'Propose', wish });
     return state;
   }
   if (state.wish !== null) return state;
-  return prepare(self, { ...state, wish, attempts: 0 });
+  return sendPrepare(self, { ...state, wish, attempts: 0 });
 }
 
 /**
- * Phase 1 (a): a ballot above every one that it has met. It is on the disk before it is used (section 2.5), so that
- * none is used twice. What the node is as acceptor promises at once.
+ * Phase 1 (a): sends Prepare with a ballot above all that the proposer has seen. The ballot is written to disk first
+ * (section 2.5), so that none is used twice. If the node is also an acceptor, it promises at once.
  */
-export function prepare(self: Process, state: ServerState): ServerState {
+export function sendPrepare(self: Process, state: ServerState): ServerState {
   const ballot = ballotAbove(self, state.ballot);
   const acceptors = acceptorsOf(self);
-  const begun = remember(self, { ...state, ballot, attempts: state.attempts + 1, promises: [], accepts: [] });
+  const begun = persistAcceptor(self, { ...state, ballot, attempts: state.attempts + 1, promises: [], accepts: [] });
   self.note(begun.attempts === 1 ? 'paxos.prepare' : 'paxos.prepare-again', {
     node: self.id,
     ballot,
@@ -46,10 +46,10 @@ export function prepare(self: Process, state: ServerState): ServerState {
   sendToOthers(self, acceptors, { kind: 'Prepare', ballot });
   if (self.config.timeout > 0) self.setTimer('timeout', self.config.timeout);
   if (!acceptors.includes(self.id)) return begun;
-  return counted(self, begun, self.id, reported(self, state));
+  return countPromise(self, begun, self.id, reportedProposal(self, state));
 }
 
-/** An answer to a ballot that is over, or that it has forgotten in a crash. */
+/** Whether a reply belongs to a ballot that is over, or that the proposer forgot in a crash. */
 function isLate({ ballot: now, wish }: ServerState, ballot: number): boolean {
   return ballot !== now || wish === null;
 }
@@ -65,26 +65,26 @@ export function onPromise(
     self.note('paxos.late', { node: self.id, from, ballot, now: state.ballot });
     return state;
   }
-  return counted(self, state, from, accepted);
+  return countPromise(self, state, from, accepted);
 }
 
-/** Another promise. The one that completes the majority begins phase 2; later ones change nothing. */
-function counted(self: Process, state: ServerState, from: NodeId, accepted: Proposal | null): ServerState {
+/** Counts a promise. The one that completes the majority begins phase 2; later ones change nothing. */
+function countPromise(self: Process, state: ServerState, from: NodeId, accepted: Proposal | null): ServerState {
   const heard = new Map([...state.promises.map((known) => [known.from, known.accepted] as const), [from, accepted]]);
   const promises = acceptorsOf(self).flatMap((node) =>
     heard.has(node) ? [{ from: node, accepted: heard.get(node)! }] : [],
   );
   const majority = majorityOf(self);
   const after: ServerState = { ...state, promises };
-  if (promises.length === majority && state.promises.length < majority) return ask(self, after);
+  if (promises.length === majority && state.promises.length < majority) return sendAccept(self, after);
   if (from !== self.id) {
     self.note('paxos.promised', { node: self.id, from, ballot: state.ballot, promises: promises.length, majority });
   }
   return after;
 }
 
-/** The newest proposal among those that the promises tell of. */
-function newestOf(promises: ServerState['promises']): Proposal | null {
+/** The highest-numbered proposal that the promises report. */
+function highestProposalOf(promises: ServerState['promises']): Proposal | null {
   return promises.reduce<Proposal | null>(
     (newest, { accepted }) => (accepted && accepted.ballot > (newest?.ballot ?? 0) ? accepted : newest),
     null,
@@ -92,12 +92,12 @@ function newestOf(promises: ServerState['promises']): Proposal | null {
 }
 
 /**
- * Phase 2 (a): it asks to accept the value of the newest proposal among the answers, or its own where there is none.
- * That is what makes Paxos safe: a value that may be chosen already is the only one that can follow.
+ * Phase 2 (a): sends Accept with the value of the highest-numbered proposal among the promises, or with the proposer's
+ * own value if there is none. This rule makes Paxos safe: only a value that may already be chosen can follow.
  */
-function ask(self: Process, state: ServerState): ServerState {
+function sendAccept(self: Process, state: ServerState): ServerState {
   const { ballot, promises } = state;
-  const newest = newestOf(promises);
+  const newest = highestProposalOf(promises);
   const wish = newest?.wish ?? state.wish!;
   const acceptors = acceptorsOf(self);
   const said = {
@@ -113,7 +113,7 @@ function ask(self: Process, state: ServerState): ServerState {
   sendToOthers(self, acceptors, { kind: 'Accept', ballot, wish });
   const asked: ServerState = { ...state, wish, majority: self.config.refusals ? said.from : [] };
   if (!acceptors.includes(self.id)) return asked;
-  return countedAccept(self, accept(self, asked, ballot, wish)!, self.id);
+  return countAcceptance(self, acceptProposal(self, asked, ballot, wish)!, self.id);
 }
 
 export function onAccepted(self: Process, state: ServerState, from: NodeId, ballot: number): ServerState {
@@ -121,11 +121,11 @@ export function onAccepted(self: Process, state: ServerState, from: NodeId, ball
     self.note('paxos.late', { node: self.id, from, ballot, now: state.ballot });
     return state;
   }
-  return countedAccept(self, state, from);
+  return countAcceptance(self, state, from);
 }
 
-/** Another acceptor has accepted. With a majority the value is chosen, and everybody is told. */
-function countedAccept(self: Process, state: ServerState, from: NodeId): ServerState {
+/** Counts an acceptance. With a majority the value is chosen, and all nodes are told. */
+function countAcceptance(self: Process, state: ServerState, from: NodeId): ServerState {
   const accepts = acceptorsOf(self).filter((node) => node === from || state.accepts.includes(node));
   const { ballot } = state;
   const wish = state.wish!;
@@ -158,19 +158,19 @@ function countedAccept(self: Process, state: ServerState, from: NodeId): ServerS
     { kind: 'Chosen', ballot, wish },
   );
   if (wish.client !== null) self.send(wish.client, { kind: 'Proposed' });
-  return learn(self, after, { ballot, wish });
+  return learnChosenValue(self, after, { ballot, wish });
 }
 
-/** The outcome is known: nothing is left to do but to tell it. */
-export function learn(self: Process, state: ServerState, proposal: Proposal): ServerState {
+/** Records the chosen value, and stops the proposer's timers. */
+export function learnChosenValue(self: Process, state: ServerState, proposal: Proposal): ServerState {
   self.clearTimer('timeout');
   self.clearTimer('backoff');
-  return remember(self, { ...state, ballot: proposal.ballot, accepted: proposal, chosen: true });
+  return persistAcceptor(self, { ...state, ballot: proposal.ballot, accepted: proposal, chosen: true });
 }
 
 /**
- * A higher ballot is about. It tries again above that one: at once, or after a pause at random that lets the other one
- * through.
+ * Retries with a ballot above the one in the refusal: at once, or after a random backoff that lets the competing
+ * proposer finish.
  */
 export function onRefused(
   self: Process,
@@ -187,7 +187,7 @@ export function onRefused(
   const outdone: ServerState = { ...state, ballot: promised };
   if (backoff === 0) {
     self.note('paxos.outdone', { node: self.id, from, ballot, promised });
-    return prepare(self, outdone);
+    return sendPrepare(self, outdone);
   }
   const most = backoff * (1 << Math.min(state.attempts - 1, DOUBLINGS_MAX));
   const pause = self.random(most + 1);

@@ -12,7 +12,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { receiveAtClient, startClient } from './client.ts';
-import { learn, onAccepted, onPromise, onRefused, prepare, propose } from './proposer.ts';
+import { learnChosenValue, onAccepted, onPromise, onRefused, sendPrepare, propose } from './proposer.ts';
 import { acceptorsOf, type Process } from './roles.ts';
 import type { Config, Disk, Message, Request, ServerState, State, Timer } from './state.ts';
 import { paxosService } from '../../../wire/codecs/services/consensus-services.ts';
@@ -47,7 +47,9 @@ function noteRecovery(self: Process, { ballot, accepted, chosen }: Disk, isAccep
   else self.note('paxos.recover', { node, promised: ballot, accepted: accepted.ballot, value: accepted.wish.value });
 }
 
-/** Who knows the outcome takes part in no ballot any more. It tells what was chosen where it would refuse. */
+/**
+ * A node that knows the outcome takes part in no more ballots, and replies with the chosen value instead of a refusal.
+ */
 function answerWithOutcome(self: Process, state: ServerState, from: NodeId, message: Message): ServerState {
   const { ballot, wish } = state.accepted!;
   if (message.kind === 'Read') {
@@ -77,7 +79,7 @@ function receiveAtServer(self: Process, state: ServerState, from: NodeId, messag
       return onRefused(self, state, from, message.ballot, message.promised);
     case 'Chosen':
       self.note('paxos.learn', { node: self.id, from, ballot: message.ballot, value: message.wish.value });
-      return learn(self, state, { ballot: message.ballot, wish: message.wish });
+      return learnChosenValue(self, state, { ballot: message.ballot, wish: message.wish });
     default:
       return state;
   }
@@ -95,7 +97,7 @@ export const paxos: Protocol<Config, State, Message, Timer, Request> = {
   receive: (self, state, from, message) =>
     state.role === 'client' ? receiveAtClient(self, state, from, message) : receiveAtServer(self, state, from, message),
   expire: (self, state) =>
-    state.role === 'client' || state.chosen || state.wish === null ? state : prepare(self, state),
+    state.role === 'client' || state.chosen || state.wish === null ? state : sendPrepare(self, state),
   request(self, state, { value }) {
     if (state.role === 'client') return state;
     if (!state.chosen) return propose(self, state, { value, client: null });

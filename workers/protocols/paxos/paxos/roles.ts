@@ -1,4 +1,4 @@
-/** Who is what, and the rules that follow from how many they are. */
+/** The nodes of each role, and the majorities and ballot numbers that follow from their count. */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Config, Message, Timer } from './state.ts';
@@ -19,8 +19,8 @@ export function proposersOf(self: Pick<Process, 'config' | 'peers'>): readonly N
   return self.config.proposers.length > 0 ? self.config.proposers : serversOf(self);
 }
 
-/** The proposers that try: the distinguished one, or all. */
-export function triersOf(self: Pick<Process, 'config' | 'peers'>): readonly NodeId[] {
+/** The active proposers: the distinguished one, or else all. */
+export function activeProposersOf(self: Pick<Process, 'config' | 'peers'>): readonly NodeId[] {
   const { distinguished } = self.config;
   return distinguished === '' ? proposersOf(self) : [distinguished];
 }
@@ -42,6 +42,6 @@ export function nextBallot(seen: number, place: number, count: number): number {
 
 export function ballotAbove(self: Pick<Process, 'id' | 'config' | 'peers'>, seen: number): number {
   // A distinguished proposer need not be listed among the proposers.
-  const proposers = [...new Set([...proposersOf(self), ...triersOf(self)])];
+  const proposers = [...new Set([...proposersOf(self), ...activeProposersOf(self)])];
   return nextBallot(seen, proposers.indexOf(self.id), proposers.length);
 }

@@ -8,17 +8,20 @@ import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 export const paxosSettings = {
   proposers: { type: 'node', list: true, default: [] },
   acceptors: { type: 'node', list: true, default: [] },
-  /** Nodes that ask a proposer to have their value chosen, and then read what was. */
+  /** Nodes that ask a proposer to get their value chosen, and then read the chosen value. */
   clients: { type: 'node', list: true, default: [] },
-  /** The only proposer that tries (section 2.4); the others hand it what they are asked for. Empty: everybody tries. */
+  /**
+   * The distinguished proposer (section 2.4), to which the others forward their values. Empty: all proposers are
+   * active.
+   */
   distinguished: { type: 'node', default: '' },
   /** An acceptor tells a proposer of the higher ballot that it has promised (section 2.5). */
   refusals: { type: 'boolean', default: true },
   /** How long a proposer waits for a majority before it tries a higher ballot; 0: for ever. */
   timeout: { type: 'duration', default: 100 * MILLISECOND, maximum: DAY },
   /**
-   * After a refusal it waits at random, at most this long, and twice as long after each further refusal; 0: it tries
-   * again at once.
+   * The most that a proposer waits, at random, after a refusal; the limit doubles with each further refusal. 0: no
+   * wait.
    */
   backoff: { type: 'duration', default: 0, maximum: DAY },
 } as const satisfies Settings;

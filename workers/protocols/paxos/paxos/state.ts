@@ -6,7 +6,7 @@ import type { paxosRequests, paxosSettings } from './settings.ts';
 export type Config = ConfigOf<typeof paxosSettings>;
 export type Request = RequestOf<typeof paxosRequests>;
 
-/** What somebody wants to have chosen. `client` is answered when it is; null where a person or a scenario asked. */
+/** A proposed value. `client` is told the outcome, and is null if a person or a scenario proposed the value. */
 export type ProposedValue = { readonly value: string; readonly client: NodeId | null };
 
 /** A value with the number of the ballot in which it was proposed. */
@@ -17,7 +17,7 @@ export type Message =
   | { readonly kind: 'Promise'; readonly ballot: number; readonly accepted: Proposal | null }
   | { readonly kind: 'Accept'; readonly ballot: number; readonly wish: ProposedValue }
   | { readonly kind: 'Accepted'; readonly ballot: number }
-  /** To what was asked in `ballot`: a higher one is promised. */
+  /** The refusal of `ballot`, because the acceptor has promised the higher ballot `promised`. */
   | { readonly kind: 'Refused'; readonly ballot: number; readonly promised: number }
   | { readonly kind: 'Chosen'; readonly ballot: number; readonly wish: ProposedValue }
   /** A client's value, or one that a proposer hands on. */
@@ -28,27 +28,24 @@ export type Message =
 
 export type ServerState = {
   readonly role: 'server';
-  /** Whether its promises and votes count; the others propose and learn. */
+  /** Whether this node is an acceptor; other nodes only propose and learn. */
   readonly acceptor: boolean;
-  /**
-   * As acceptor, what it has promised: nothing below this. As proposer, the ballot that it tries, unless it has met a
-   * higher one.
-   */
+  /** As acceptor: the highest ballot promised. As proposer: the current ballot, unless a higher one has been seen. */
   readonly ballot: number;
   /** As acceptor: the newest proposal that it has accepted. */
   readonly accepted: Proposal | null;
-  /** As proposer: what it tries to have chosen. */
+  /** As proposer: the value that is being proposed. */
   readonly wish: ProposedValue | null;
-  /** Who has promised in its ballot, and what they had accepted, in the order of the acceptors. */
+  /** The promises for the current ballot, each with its accepted proposal, in the order of the acceptors. */
   readonly promises: readonly { readonly from: NodeId; readonly accepted: Proposal | null }[];
   /**
-   * Its last majority of promises, which stays on show while it tries again. Empty without refusals, so that the
-   * explored states are those of the published model.
+   * The last majority of promises, which the panel keeps showing during a retry. It is empty without refusals, so that
+   * the explored states are those of the published model.
    */
   readonly majority: readonly NodeId[];
-  /** Who has accepted in its ballot, in the order of the acceptors. */
+  /** The acceptors that have accepted the current ballot, in their order. */
   readonly accepts: readonly NodeId[];
-  /** Ballots that it has begun since somebody's value is its own. */
+  /** The number of ballots begun for the current value. */
   readonly attempts: number;
   /** As learner: it knows that what it has accepted is chosen. */
   readonly chosen: boolean;
@@ -57,7 +54,7 @@ export type ServerState = {
 export type ClientState = {
   readonly role: 'client';
   readonly awaits: 'Proposed' | 'ReadReply' | null;
-  /** What was read; null before. */
+  /** The chosen value that the client has read; null until then. */
   readonly read: string | null;
 };
 

@@ -4,7 +4,7 @@ import type { Message, Request } from './state.ts';
 const asked = ['node', 'from', 'ballot', 'promised'];
 const counted = ['node', 'from', 'ballot', 'majority'];
 
-/** How Paxos looks and how heavy its notes are. Phase 1 is orange, phase 2 violet. */
+/** How the page draws Paxos, and the weight of each note. Phase 1 is orange, phase 2 violet. */
 export const paxosAppearance: ProtocolAppearance<Message, Request> = {
   nodes: {
     disc: { name: 'paxos.node.server', outline: 'disc' },

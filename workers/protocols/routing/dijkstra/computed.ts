@@ -7,8 +7,8 @@ import { buildGraph } from '../shortest-path/graph.ts';
 import { shortestPaths } from '../shortest-path/shortest-paths.ts';
 import type { Config, State, Timer } from './state.ts';
 
-/** The whole run in one event, with the fast module: the twin of the stepped one. */
-export function compute(self: Self<Config, never, Timer>, source: NodeId, before: State | null): State {
+/** Runs the whole search in one event with the fast implementation. The result equals that of the stepped search. */
+export function searchAtOnce(self: Self<Config, never, Timer>, source: NodeId, before: State | null): State {
   const previous = before?.routes ?? emptyTable();
   const { nodes, links } = self.map();
   const ids = nodes.map((node) => node.id).sort((a, b) => (a < b ? -1 : 1));

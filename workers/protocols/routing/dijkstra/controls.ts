@@ -1,2 +1,2 @@
-/** Every node offers to be the one where the paths start. */
+/** The page offers to make any node the source. */
 export { dijkstraSettings } from './settings.ts';

@@ -10,7 +10,7 @@ import { dijkstraAppearance } from './view.ts';
 
 type Row = Extract<Panel, { kind: 'table' }>['rows'][number];
 
-/** Found and not settled, nearest first. */
+/** The nodes that are discovered but not settled, nearest first. */
 function waitingIn(queue: Table<number>): readonly { readonly node: NodeId; readonly distance: number }[] {
   const waiting: { node: NodeId; distance: number }[] = [];
   tableForEach(queue, (distance, node) => waiting.push({ node, distance }));
@@ -25,7 +25,10 @@ function settledIn(labels: Table<Label>): readonly { readonly node: NodeId; read
   return order;
 }
 
-/** Every event carries the whole search: of larger maps only the panels tell. */
+/**
+ * The most nodes for which the stage shows the search, because every event carries all of it. Larger maps have only
+ * panels.
+ */
 const SEARCHED_MAX = 80;
 
 function searchOf({ labels, queue, tried }: State): Search {
@@ -44,7 +47,7 @@ function searchOf({ labels, queue, tried }: State): Search {
   return { nodes: [...settled, ...waiting, ...unfound], ways, tried };
 }
 
-/** Every event carries its panels: of longer tables only these rows. */
+/** The most rows of a table, because every event carries its panels. */
 const ROWS_MAX = 100;
 /** Maps with more nodes show no tree while the search goes on. */
 const TREE_MAX = 1_000;
@@ -85,7 +88,7 @@ function distanceRow(node: NodeId, { distance, predecessors, settled }: Label, h
   };
 }
 
-/** While the search goes on in a large map: the node settled last, and where its links lead. */
+/** The table of distances. During the search of a large map it lists only the node settled last and its neighbours. */
 function distancesPanel({ labels, edges, relaxed, phase, current, source }: State): Panel {
   const rows: Row[] = [];
   const touched = edges[relaxed - 1]?.to;
@@ -112,7 +115,7 @@ function distancesPanel({ labels, edges, relaxed, phase, current, source }: Stat
   };
 }
 
-/** The table of steps has a row and a column for each node. */
+/** The most nodes for the table of steps, which has a row and a column for each. */
 const STEPS_MAX = 30;
 
 function stepsPanels(state: State): Panel[] {
@@ -122,7 +125,10 @@ function stepsPanels(state: State): Panel[] {
 
 const trees = new WeakMap<readonly Edge[], Panel>();
 
-/** The tree grows when a node is settled; until the next one it is the same object, which travels once. */
+/**
+ * The panel of the shortest-path tree. It stays the same object until the next node is settled, so it is sent to the
+ * page once.
+ */
 function treePanel(state: State): Panel {
   const { edges, relaxed, labels, current } = state;
   // Only a link of cost 0 can be one more way to a node that is settled already.

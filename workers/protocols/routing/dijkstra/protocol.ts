@@ -1,20 +1,20 @@
 import type { Protocol, Self } from '../../../core/model/protocol.ts';
-import { compute } from './computed.ts';
+import { searchAtOnce } from './computed.ts';
 import type { Config, State, Timer } from './state.ts';
-import { initialise, step } from './stepped.ts';
+import { initialiseSearch, stepSearch } from './stepped.ts';
 
 type Process = Self<Config, never, Timer>;
 
-/** Begins anew, with the configuration and the map as they are now. */
-function begin(self: Process, before: State | null): State {
+/** Restarts the search with the current settings and map. */
+function restartSearch(self: Process, before: State | null): State {
   const source = self.config.source === '' ? self.id : self.config.source;
   self.clearTimer('step');
-  return self.config.stepped ? initialise(self, source, before) : compute(self, source, before);
+  return self.config.stepped ? initialiseSearch(self, source, before) : searchAtOnce(self, source, before);
 }
 
 /**
  * Dijkstra's algorithm on the map of the network (E. W. Dijkstra, A note on two problems in connexion with graphs,
- * 1959). It is told of every change of the map at once, and begins anew.
+ * 1959). A node learns of every change of the map at once, and restarts its search.
  */
 export const dijkstra: Protocol<Config, State, never, Timer, never> = {
   name: 'dijkstra',
@@ -23,12 +23,12 @@ export const dijkstra: Protocol<Config, State, never, Timer, never> = {
   seesMap: true,
   settling: () => 0,
   size: () => 0,
-  start: (self) => begin(self, null),
+  start: (self) => restartSearch(self, null),
   receive: (_self, state) => state,
-  expire: step,
-  told: (self, state, layer) => (layer === 'config' ? begin(self, state) : state),
+  expire: stepSearch,
+  told: (self, state, layer) => (layer === 'config' ? restartSearch(self, state) : state),
   linkChanged(self, state, link) {
     self.note('dijkstra.map-changed', { source: state.source, link });
-    return begin(self, state);
+    return restartSearch(self, state);
   },
 };

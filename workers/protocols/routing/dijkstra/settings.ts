@@ -1,6 +1,6 @@
 import type { Settings } from '../../../core/model/setting.ts';
 
-/** Every node computes for itself, at once. */
+/** By default, every node computes its own paths in one event. */
 export const dijkstraSettings = {
   /** Where the paths start; empty: at the node that computes. */
   source: { type: 'node', default: '', live: { at: null, here: true } },

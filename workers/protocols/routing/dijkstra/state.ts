@@ -15,22 +15,22 @@ export type Predecessor = { readonly node: NodeId; readonly link: LinkId };
 export type Label = {
   /** d(v): the least cost found so far; null while no way is known (∞). */
   readonly distance: number | null;
-  /** All equal-cost ones. */
+  /** The predecessors on all shortest paths of equal cost. */
   readonly predecessors: readonly Predecessor[];
-  /** Which one it was to be settled, from 0; null while it is not. */
+  /** The node's position in the order of settling, from 0; null while it is not settled. */
   readonly settled: number | null;
   /** The paths that a shorter one has replaced, for the table of steps. */
   readonly replaced?: readonly StepEntry[];
 };
 
-/** An edge out of the node that was settled last; what it costs, in decimal places that can be added. */
+/** An edge out of the node that was settled last, with its cost scaled so that sums are exact. */
 export type Edge = { readonly link: LinkId; readonly to: NodeId; readonly cost: number };
 
 export type State = {
   readonly source: NodeId;
-  /** How often it has begun. */
+  /** The number of searches begun. */
   readonly run: number;
-  /** In which unit costs are added (see `costScale`). */
+  /** The factor that scales costs so that sums are exact (see `costScale`). */
   readonly scale: number;
   readonly phase: 'stepping' | 'done' | 'computed';
   readonly labels: Table<Label>;

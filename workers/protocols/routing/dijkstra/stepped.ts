@@ -18,7 +18,7 @@ type Process = Self<Config, never, Timer>;
 const unknown: Label = { distance: null, predecessors: [], settled: null };
 
 /** d(source) = 0 and d(v) = ∞ for every other node; the source is all that the queue holds. */
-export function initialise(self: Process, source: NodeId, previous: State | null): State {
+export function initialiseSearch(self: Process, source: NodeId, previous: State | null): State {
   const map = self.map();
   const nodes = map.nodes.map((node) => node.id).sort((a, b) => (a < b ? -1 : 1));
   const labels = nodes.map((node) => (node === source ? { ...unknown, distance: 0 } : unknown));
@@ -45,16 +45,16 @@ export function initialise(self: Process, source: NodeId, previous: State | null
 }
 
 /**
- * One step: relaxes the next edge of the node settled last; when there is none left settles the nearest; when there is
- * none, ends.
+ * One step of the search: relaxes the next edge of the node settled last, or else settles the nearest node, or else
+ * ends.
  */
-export function step(self: Process, state: State): State {
+export function stepSearch(self: Process, state: State): State {
   if (state.relaxed < state.edges.length) {
     self.setTimer('step', 0);
     return relax(self, state);
   }
   const nearest = nearestOf(state.queue);
-  if (nearest === null) return finish(self, state);
+  if (nearest === null) return finishSearch(self, state);
   self.setTimer('step', 0);
   return settle(self, state, nearest);
 }
@@ -98,7 +98,7 @@ function settle(self: Process, state: State, node: NodeId): State {
   };
 }
 
-/** Links out of a node that carry, in the order of the map. */
+/** The usable links out of a node, in the order of the map. */
 function edgesFrom(self: Process, node: NodeId, scale: number): Edge[] {
   const leavesNode = ({ id, ends: [a, b] }: LinkSpec) =>
     a !== b && (a === node || b === node) && self.isLinkUsable(id, node);
@@ -164,7 +164,7 @@ function withPathReplaced(label: Label): Label {
   return first ? { ...label, replaced: [...replaced, { distance, predecessor: first.node }] } : label;
 }
 
-function finish(self: Process, state: State): State {
+function finishSearch(self: Process, state: State): State {
   const routes = routesOf(self, state);
   self.note('dijkstra.done', {
     source: state.source,

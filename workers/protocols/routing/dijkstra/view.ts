@@ -1,7 +1,7 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { nodes } from '../nodes.ts';
 
-/** How it looks and how heavy its notes are. */
+/** How the page draws the search, and the weight of each note. */
 export const dijkstraAppearance: ProtocolAppearance<never> = {
   title: { en: 'Dijkstra', zh: 'Dijkstra 算法' },
   nodes,

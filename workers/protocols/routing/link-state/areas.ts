@@ -11,7 +11,7 @@ import type { DrawKey } from '../../../core/model/protocol.ts';
 import type { Process } from './neighbours.ts';
 import type { Config, Message, Timer } from './state.ts';
 
-/** The areas in which a node is, ascending; those who stand in none are in the backbone, area 0. */
+/** A node's areas in ascending order. A node that is listed in none is in the backbone, area 0. */
 export function areasOf({ areas }: Pick<Config, 'areas'>, node: NodeId): readonly number[] {
   const found = areas.flatMap((members, area) => (splitNames(members).includes(node) ? [area] : []));
   return found.length > 0 ? found : [0];
@@ -24,7 +24,8 @@ export function areaBetween(config: Pick<Config, 'areas'>, a: NodeId, b: NodeId)
 }
 
 /**
- * Timers that a router has once for each of its areas: behind the name of one stands the area, but for its first one.
+ * Separates a timer's name from its area. A border router has such timers for each area; those of its first area have
+ * no suffix.
  */
 const SIGN = ':area ';
 
@@ -36,8 +37,8 @@ export function areaOfTimer(timer: string): { readonly timer: Timer; readonly ar
 }
 
 /**
- * A router's surroundings as one of its areas has them: the links that lie there, and timers of their own.
- * @param install what becomes of its routes
+ * A router's `Process` restricted to one area: only that area's links, and timers of its own.
+ * @param install receives the area's routes
  */
 export class AreaProcess implements Process {
   readonly #self: Process;

@@ -1,6 +1,6 @@
 /**
- * A router in several areas: in each it is a router like others, and tells each what lies in the others (RFC 2328,
- * sections 3.3 and 12.4.3).
+ * An area border router runs the protocol in each of its areas, and advertises each area's routes to the others (RFC
+ * 2328, sections 3.3 and 12.4.3).
  */
 import type { Route, Routes } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet } from '../../../core/util/table.ts';
@@ -25,7 +25,7 @@ function joined(parts: readonly State[], like: Routes): Routes {
   return buildRoutingTable(routes, like);
 }
 
-/** Does something in one area; the forwarding table, and what the other areas are told, follow. */
+/** Runs a handler in one area, and then updates the forwarding table and the summaries for the other areas. */
 function within(self: Process, state: State, index: number, handle: (process: Process, part: State) => State): State {
   const parts = [...areaStatesOf(state)];
   const before = parts[index]!;

@@ -1,4 +1,4 @@
-/** Rules that can be turned off. Each has a check that finds it out. */
+/** The bug switches of Link-State routing. Each turns off one rule, and a check detects it. */
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 
 export const linkStateBugs: readonly BugSwitch[] = [

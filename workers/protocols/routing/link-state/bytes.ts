@@ -1,4 +1,4 @@
-/** OSPFv2 packets (RFC 2328, appendix A) on links without numbers of their own: a router's id is its address. */
+/** OSPFv2 packets (RFC 2328, appendix A) on unnumbered links: a router's id is its address. */
 import type { Carriage, MessageBytes } from '../../../core/model/bytes.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -19,12 +19,12 @@ type Packet = Carriage<State, Config>;
 const [HELLO, DESCRIPTION, REQUEST, UPDATE, ACKNOWLEDGEMENT] = [1, 2, 3, 4, 5] as const;
 const POINT_TO_POINT = 1;
 const TRANSIT = 2;
-/** By its number. */
+/** The LS type code of each kind of LSA. */
 const types = { router: 1, network: 2, summary: 3 } as const;
-/** A router in several areas says so (A.4.2, bit B). */
+/** The flag of an area border router (A.4.2, bit B). */
 const BORDER = '0x01';
 const ONE_HOST = '255.255.255.255';
-/** On a shared segment, all addresses begin alike. */
+/** The network mask of a shared segment. */
 const SEGMENT_MASK = '255.0.0.0';
 const groups: { readonly [group in Group]: string } = { AllSPFRouters: '224.0.0.5', AllDRouters: '224.0.0.6' };
 const OPTIONS: JsonObject = { e: 1 };
@@ -36,7 +36,7 @@ function typeOf({ other }: Pick<Header, 'other'>): number {
   return types[other ? other.type : 'router'];
 }
 
-/** Which advertisement it is: a segment is named by the address of its designated router. */
+/** An LSA's type, Link State ID and advertising router. A segment's ID is the address of its designated router. */
 function nameIn(
   named: Pick<Header, 'origin' | 'other'>,
   { addressOf }: Pick<Packet, 'addressOf'>,
@@ -66,7 +66,7 @@ function grouped<Item extends Copy | Header>(items: readonly Item[], write: (ite
 /** A metric has 16 bits. */
 const metricOf = (cost: number): number => Math.min(Math.round(cost), MAX_LINK_METRIC);
 
-/** An advertisement with all that it says. */
+/** The fields of a whole LSA. */
 export function advertisementOf({ lsa, age }: Copy, packet: Pick<Packet, 'addressOf' | 'config'>): JsonObject {
   const { addressOf } = packet;
   if (lsa.other?.type === 'summary') {
@@ -93,18 +93,17 @@ export function advertisementOf({ lsa, age }: Copy, packet: Pick<Packet, 'addres
   };
 }
 
-/** Checksums and lengths of advertisements: many routers tell of the same ones. */
+/** Caches each LSA's checksum and length, because many routers send the same LSA. */
 const heads = new WeakMap<Lsa, JsonObject>();
 
-/** What is said of an advertisement without its links. */
+/** The fields of an LSA's header. */
 function summaryOf(header: Header, packet: Packet): JsonObject {
   const { origin, sequence, age } = header;
   const known = areaStatesOf(packet.state)
     .map(({ database }) => recordOf(database, origin)?.copy.lsa)
     .find((lsa) => lsa?.sequence === sequence && lsa.checksum === header.checksum);
   const head = headOf(header, age, packet);
-  // A newer instance has taken its place meanwhile: what it held is gone. Only a router's may say nothing behind its
-  // header (A.4).
+  // A newer instance has replaced this one, so its content is unknown. The length is the least for its type (A.4).
   if (!known) return { ...head, chksum: '0x0000', length: header.other ? 28 : 24 };
   let rest = heads.get(known);
   if (!rest) {

@@ -20,9 +20,9 @@ type Seen = Spent & {
   /** When the network last changed, or 0. */
   readonly since: Nanoseconds;
   readonly announcedAt: Nanoseconds | null;
-  /** Since when each router that will compute its routes knows that it must. */
+  /** For each router with a pending SPF run, when it learnt of the change. */
   readonly due: Table<Nanoseconds>;
-  /** As of the last route that changed; null where none has since. */
+  /** The parts up to the last route change; null if no route has changed since the network did. */
   readonly parts: Parts | null;
 };
 
@@ -56,7 +56,7 @@ function withNote(seen: Seen, node: NodeId, key: string, time: Nanoseconds): See
   return seen.announcedAt === null && ANNOUNCED.test(key) ? { ...seen, announcedAt: time } : seen;
 }
 
-/** A router has other routes, and has known since `due` that it must compute them. */
+/** Records a router's route change. `due` is when the router learnt of the cause. */
 function withRoutes(seen: Seen, due: Nanoseconds, time: Nanoseconds): Seen {
   const announced = seen.announcedAt ?? time;
   const told = Math.max(announced, due);

@@ -54,7 +54,7 @@ const databasesAgree: Invariant = {
   },
 };
 
-/** The lowest node of each node's connected part. */
+/** For each node, the lowest node of its connected component. */
 function partsOf(size: number, edges: readonly Edge[]): number[] {
   const part = Array.from({ length: size }, (_item, index) => index);
   for (let changed = true; changed;) {
@@ -90,8 +90,8 @@ function lsasIn({ database }: State): Lsa[] {
 }
 
 /**
- * How long a router has to wait at least between two runs (RFC 8405, section 5.1): one of the later delays, or until
- * nothing has changed for the hold-down interval.
+ * The least time between two SPF runs (RFC 8405, section 5.1): the short or the long delay, or the wait until the
+ * hold-down interval has passed without a change.
  */
 function leastBetweenRuns({ spfInitial, spfShort, spfLong, spfHolddown, lateBy }: Config): Nanoseconds {
   return Math.min(spfShort, spfLong, Math.max(0, spfHolddown - Math.max(spfInitial, spfShort, spfLong) - lateBy));
@@ -110,7 +110,7 @@ const runsApart: Invariant<Table<Nanoseconds>> = {
     const { runs } = (area === null ? stateOf(linkState, worldView, node)! : stateIn(worldView, node, area)).spf;
     const key = `${node} ${input.timer}`;
     const before = tableGet(value, key);
-    // The first run after a start follows on no other. A clock runs at most twice as fast.
+    // The first SPF run after a start has no predecessor. The limit is halved because a clock may run twice as fast.
     const isEarly =
       runs > 1 && before !== undefined && time - before < leastBetweenRuns(configOf(linkState, worldView, node)!) / 2;
     if (isEarly) broken({ node, apart: millisecondsOf(time - before) });
@@ -166,7 +166,7 @@ function sends(name: string, kind: Message['kind']): Metric<number> {
   };
 }
 
-/** A router in several areas has such a timer for each. */
+/** Whether a timer is the SPF timer of any area. */
 function isSpf(timer: string): boolean {
   return areaOfTimer(timer).timer === 'spf';
 }

@@ -4,12 +4,12 @@ import { advertisementOf } from './bytes.ts';
 import { sumOfText, type Sum } from './lsa.ts';
 import type { Process } from './neighbours.ts';
 
-/** Where it stands in an LSA's bytes (A.4.1). */
-const AT = 16;
+/** The checksum's offset in an LSA's bytes (A.4.1). */
+const CHECKSUM_OFFSET = 16;
 
 /**
- * How a router makes the checksums of LSAs. With RFC 2328's own exchange they are those of the bytes that routers send
- * (12.1.7); who uses the brief exchange is content with a sum of the same kind over text.
+ * A router's checksum function. With the full exchange it sums the LSA's real bytes (12.1.7); with the brief exchange
+ * it takes a sum of the same kind over text.
  */
 export function sumOf(self: Process): Sum {
   if (self.config.databaseExchange === 'brief') return sumOfText;
@@ -23,6 +23,6 @@ export function sumOf(self: Process): Sum {
       advertisementOf({ lsa, age: 0 }, { addressOf, config: self.config }),
       'client',
     );
-    return bytes[AT]! * 256 + bytes[AT + 1]!;
+    return bytes[CHECKSUM_OFFSET]! * 256 + bytes[CHECKSUM_OFFSET + 1]!;
   };
 }

@@ -10,7 +10,7 @@ export const MIN_LS_INTERVAL: Nanoseconds = 5 * SECOND;
 export const MIN_LS_ARRIVAL: Nanoseconds = 1 * SECOND;
 /** Seconds after which an LSA counts no longer. */
 export const MAX_AGE = 3600;
-/** Seconds of age after which, again and again, the checksum of an LSA in the database is verified. */
+/** The interval of age, in seconds, at which the checksum of an LSA in the database is verified. */
 export const CHECK_AGE = 300;
 /** Seconds by which two ages must differ for the younger one to be the newer instance. */
 export const MAX_AGE_DIFF = 900;
@@ -18,7 +18,7 @@ export const MAX_AGE_DIFF = 900;
 export const INITIAL_SEQUENCE = -0x7fffffff;
 export const MAX_SEQUENCE = 0x7fffffff;
 
-/** The cost of a way that is none: no summary-LSA tells of it. */
+/** The cost of an unreachable destination, which no summary-LSA advertises. */
 export const LS_INFINITY = 0xffffff;
 /**
  * The highest cost of a link in a router-LSA: with it, paths lead over a router only where there is no other (RFC

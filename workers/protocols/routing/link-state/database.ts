@@ -10,7 +10,7 @@ import { eachRecord, recordOf, wholeSeconds, withRecords } from './records.ts';
 import { isSummary, summariesChanged } from './routes/summaries.ts';
 import type { Batch, Copy, Lsa, State } from './state.ts';
 
-/** Newest instances that a router is shown to know. */
+/** The most recently learnt instances that a router keeps for its view. */
 const RECENT_MAX = 64;
 
 /** Whether the routes may change when one instance takes the place of another. */
@@ -19,10 +19,10 @@ function matters(before: Copy | undefined, after: Copy): boolean {
   return !sameLinks(before.lsa.links, after.lsa.links);
 }
 
-/** What was put into the database, by origin, and the instances that gave way. */
+/** The LSAs just installed, by origin, and the instances that they replaced. */
 export type Installed = { readonly state: State; readonly batch: Batch; readonly replaced: readonly Lsa[] };
 
-/** Puts instances into the database (13.2), and schedules a run where they say something new. */
+/** Installs instances in the database (13.2), and schedules an SPF run if their content has changed. */
 export function installLsas(self: Process, state: State, given: readonly Copy[]): Installed {
   const copies = given.length < 2 ? given : [...given].sort((a, b) => (a.lsa.origin < b.lsa.origin ? -1 : 1));
   const batch: Batch = { learnt: self.monotonic, copies };
@@ -72,7 +72,10 @@ function withFlushed(flushed: readonly NodeId[], copies: readonly Copy[]): reado
   return [...flushed.filter((origin) => !copies.some(({ lsa }) => lsa.origin === origin)), ...more];
 }
 
-/** @param except the link over which they came */
+/**
+ * Floods the LSAs that were just installed.
+ * @param except the link over which they came
+ */
 export function floodInstalled(
   self: Process,
   { state, batch, replaced }: Installed,
@@ -97,12 +100,9 @@ export function ageExpired(self: Process, state: State): State {
   return forgetFlushed(floodInstalled(self, installed));
 }
 
-/**
- * Whether an LSA whose age has come to a multiple of CheckAge since then no longer has the checksum that it came with
- * (14).
- */
+/** Whether an LSA has a wrong checksum, among those whose age has passed a multiple of CheckAge since `since` (14). */
 export function corruptedSince(self: Process, { database, agesAt }: State, since: Nanoseconds): boolean {
-  // The oldest one tells whether any has come that far.
+  // If the oldest LSA is younger than CheckAge, all are.
   if (agesAt === null || agesAt - self.monotonic > (MAX_AGE - CHECK_AGE) * SECOND) return false;
   const sum = sumOf(self);
   let found = false;

@@ -37,21 +37,21 @@ function updatesOf(copies: readonly Copy[]): Packet[] {
   }));
 }
 
-/** LSAs as they are sent on now: older by what the link takes (13.3). */
+/** The LSAs to send now, aged by their time in the database and the transmission delay (13.3). */
 function leaving(self: Process, batches: readonly Batch[]): readonly Copy[] {
   const isAgeless = self.bug('no-age');
   const lists = batches.map(({ learnt, copies }) => {
     const seconds = isAgeless ? 0 : wholeSeconds(self.monotonic - learnt) + TRANSMIT_DELAY;
     return copies.map((copy) => olderBy(copy, seconds));
   });
-  // Not `flat`: that leaves room for more in a list which is kept until it is acknowledged.
+  // `flat` would allocate spare capacity in a list that is kept until it is acknowledged.
   return lists.length === 1 ? lists[0]! : new Array<Copy>().concat(...lists);
 }
 
 /**
- * Sends these LSAs to every neighbour that exchanges with us but the one that sent them, until each acknowledges
- * (13.3).
- * @param replaced origins of which there was another instance before
+ * Floods LSAs to every neighbour in state Exchange or beyond except their sender, and repeats them until each
+ * acknowledges (13.3).
+ * @param replaced the origins that had an earlier instance
  */
 export function flood(
   self: Process,
@@ -80,7 +80,7 @@ export function flood(
   return { ...state, neighbours };
 }
 
-/** On a shared segment an LSA is sent once, for all who are adjacent there; each is still waited for. */
+/** On a shared segment an LSA is multicast once, but each adjacent router must acknowledge it. */
 function floodSegments(
   self: Process,
   state: State,
@@ -130,7 +130,7 @@ function awaiting(self: Process, { sent }: Neighbour, copies: readonly Copy[]): 
   return self.bug('forward-before-acknowledged') ? sent : addSent(sent, self.monotonic, copies);
 }
 
-/** Keeps the timer for the oldest LSA on the list: none without any. */
+/** Sets the retransmission timer for the oldest LSA on the list, or clears it if the list is empty. */
 function watchSent(self: Process, neighbour: Neighbour): Neighbour {
   const oldest = neighbour.sent.times[0];
   if (oldest === undefined) {
@@ -143,7 +143,7 @@ function watchSent(self: Process, neighbour: Neighbour): Neighbour {
   return { ...neighbour, resendAt };
 }
 
-/** The time for gathering is over: everything that waits goes out. */
+/** Sends all waiting LSAs when the pacing timer expires. */
 export function gatherExpired(self: Process, state: State, neighbour: Neighbour): State {
   return withNeighbour(state, send(self, { ...neighbour, waiting: [] }, leaving(self, neighbour.waiting)));
 }
@@ -164,10 +164,10 @@ export function resendExpired(self: Process, state: State, neighbour: Neighbour)
 }
 
 /**
- * LSAs were taken off a neighbour's lists: acknowledged, or replaced by newer ones. The timers follow.
- * @param before the neighbour with them
+ * Updates the timers after LSAs were taken off a neighbour's lists, because they were acknowledged or replaced.
+ * @param before the neighbour before the removal
  */
-export function unlisted(self: Process, before: Neighbour, after: Neighbour): Neighbour {
+export function updateListTimers(self: Process, before: Neighbour, after: Neighbour): Neighbour {
   if (after === before) return before;
   if (after.waiting.length === 0 && before.waiting.length > 0) self.clearTimer(`gather:${before.link}`);
   return watchSent(self, after);
@@ -193,7 +193,7 @@ export function ackExpired(self: Process, state: State, neighbour: Neighbour): S
 export function receiveAck(self: Process, state: State, neighbour: Neighbour, headers: readonly Header[]): State {
   const acknowledged = new Map(headers.map((header) => [header.origin, header]));
   const left = withoutListed(neighbour, (copy) => isNamed(copy, acknowledged.get(copy.lsa.origin)));
-  const after = unlisted(self, neighbour, left);
+  const after = updateListTimers(self, neighbour, left);
   self.note('link-state.ack', {
     node: self.id,
     neighbour: neighbour.node,

@@ -17,19 +17,19 @@ export function compareInstances(a: Header, b: Header): number {
   return Math.abs(a.age - b.age) > MAX_AGE_DIFF ? b.age - a.age : 0;
 }
 
-/** The same for copies. Most are of one LSA, and too young for their ages to tell them apart. */
+/** Compares two copies like `compareInstances`, with a shortcut for young copies of the same LSA. */
 export function compareCopies(a: Copy, b: Copy): number {
   if (a.lsa === b.lsa && a.age < MAX_AGE_DIFF && b.age < MAX_AGE_DIFF) return 0;
   return compareInstances(headerOf(a), headerOf(b));
 }
 
 /**
- * Copies and headers by LSA and age. In a large network every router holds, sends and acknowledges every LSA, mostly at
- * the same few ages: they share one object for each. That only saves room; nobody asks which object it is.
+ * Caches copies and headers by LSA and age. In a large network all routers hold the same LSAs at a few ages, so they
+ * share one object for each. The cache only saves memory: no result depends on object identity.
  */
 const made = new WeakMap<Lsa, { readonly copies: Copy[]; readonly headers: Header[] }>();
 
-/** Older ones are rare, and would pile up over time. */
+/** The greatest age that is cached. Older copies are rare, and would pile up over time. */
 const SHARED_AGE_MAX = 60;
 
 function madeOf(lsa: Lsa): { readonly copies: Copy[]; readonly headers: Header[] } {
@@ -42,7 +42,7 @@ export function lsaCopy(lsa: Lsa, age: number): Copy {
   return age < 0 || age > SHARED_AGE_MAX ? { lsa, age } : (madeOf(lsa).copies[age] ??= { lsa, age });
 }
 
-/** What names the instance in lists and acknowledgements. */
+/** An instance's header, which identifies it in lists and acknowledgements. */
 export function headerOf({ lsa, age }: Copy): Header {
   return age < 0 || age > SHARED_AGE_MAX ? newHeader(lsa, age) : (madeOf(lsa).headers[age] ??= newHeader(lsa, age));
 }
@@ -56,12 +56,12 @@ export function olderBy(copy: Copy, seconds: number): Copy {
   return seconds === 0 ? copy : lsaCopy(copy.lsa, Math.min(MAX_AGE, copy.age + seconds));
 }
 
-/** The list made last of those that begin with a copy. */
+/** Caches the latest list that begins with each copy. */
 const lists = new WeakMap<Copy, readonly Copy[]>();
 
 /**
- * What a router has to acknowledge is mostly what its neighbour waits for to be acknowledged: equal lists become one.
- * That only saves room, too.
+ * Shares equal lists to save memory: a router's pending acknowledgements mostly equal its neighbour's retransmission
+ * list.
  */
 export function sharedList(copies: readonly Copy[]): readonly Copy[] {
   const first = copies[0];
@@ -72,7 +72,7 @@ export function sharedList(copies: readonly Copy[]): readonly Copy[] {
   return copies;
 }
 
-/** LSAs whose checksum is known to be right: every router asks that of every LSA. */
+/** Caches the LSAs with a verified checksum, because every router verifies every LSA. */
 const sound = new WeakSet<Lsa>();
 
 /** The router that originated an LSA. */
@@ -80,12 +80,14 @@ export function advertiserOf({ origin, other }: Lsa): NodeId {
   return other ? other.by : origin;
 }
 
-/** The node of which an LSA tells. */
+/** The node that an LSA describes. */
 export function subjectOf({ origin, other }: Lsa): NodeId {
   return other ? other.about : origin;
 }
 
-/** What names an LSA that is no router-LSA: several routers may tell of the same. */
+/**
+ * The key of a network-LSA or summary-LSA. It includes the advertising router, because several may describe one node.
+ */
 export function lsaName(about: NodeId, by: NodeId): string {
   return joinNames([about, by]);
 }
@@ -93,7 +95,10 @@ export function lsaName(about: NodeId, by: NodeId): string {
 /** Makes the checksum of an LSA (checksum.ts). */
 export type Sum = (lsa: Lsa) => number;
 
-/** An LSA with its checksum. @param more what it is if it is no router-LSA, and where it is told */
+/**
+ * Makes an LSA with its checksum.
+ * @param more the area, and the type if it is no router-LSA
+ */
 export function createLsa(
   origin: string,
   sequence: number,
@@ -108,7 +113,7 @@ export function createLsa(
   return lsa;
 }
 
-/** Whether an LSA says what its router said. */
+/** Whether an LSA's checksum matches its content. */
 export function isSound(lsa: Lsa, sum: Sum): boolean {
   if (sound.has(lsa)) return true;
   if (lsa.checksum !== sum(lsa)) return false;
@@ -157,14 +162,14 @@ export function sequenceText(sequence: number): string {
   return `0x${(sequence >>> 0).toString(16).padStart(8, '0')}`;
 }
 
-/** A time in seconds, to the millisecond: for those who read it. */
+/** A time in seconds for display, rounded to the millisecond. */
 export function secondsOf(time: Nanoseconds): number {
   return Math.round(time / MILLISECOND) / 1000;
 }
 
 const OSPF_HEADER = 24;
 export const LSA_HEADER = 20;
-/** A database description without headers, and a request without requests; what each request takes. */
+/** The bytes of an empty Database Description, of an empty LS Request, and of each request in one. */
 export const DESCRIPTION_EMPTY = OSPF_HEADER + 8;
 export const REQUESTS_EMPTY = OSPF_HEADER;
 export const REQUEST = 12;

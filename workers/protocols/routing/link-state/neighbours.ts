@@ -7,7 +7,7 @@ export type Process = Self<Config, Message, Timer>;
 
 const nothingSent: Sent = { times: [], lists: [] };
 
-/** Before an adjacency, and after it. */
+/** The exchange fields of a neighbour without an adjacency. */
 export const nothingExchanged = {
   acknowledged: false,
   received: false,
@@ -18,7 +18,7 @@ export const nothingExchanged = {
   acks: [],
 } as const;
 
-/** An interface of which nothing has been heard. */
+/** The initial record of a neighbour from which no Hello has come. */
 export function silent(face: Interface): Neighbour {
   return {
     link: face.link,
@@ -52,10 +52,10 @@ export function overShared(state: State, link: LinkId): readonly Neighbour[] {
 }
 
 /**
- * Watches for silence. That is background work as long as Hellos come; when one is missing, the rest of the dead
- * interval is not, because the network is about to change.
+ * Sets the inactivity timer. It is a background timer while Hellos arrive; once one is missing, the rest of the dead
+ * interval keeps the run from coming to rest, because the network is about to change.
  */
-export function watch(self: Process, neighbour: Neighbour): void {
+export function resetInactivityTimer(self: Process, neighbour: Neighbour): void {
   const { helloInterval, deadInterval } = self.config;
   self.setTimer(`dead:${neighbour.link}`, Math.min(deadInterval, Math.floor(helloInterval * 1.5)), true);
 }
@@ -75,14 +75,14 @@ export function withNeighbour(state: State, neighbour: Neighbour): State {
   return { ...state, neighbours: state.neighbours.map((old) => (old.link === neighbour.link ? neighbour : old)) };
 }
 
-/** Whether LSAs are flooded to it and accepted from it (13.3: Exchange or beyond). */
+/** Whether LSAs are flooded to the neighbour and accepted from it (13.3: Exchange or beyond). */
 export function exchanges(neighbour: Neighbour): boolean {
   return isSynchronizing(neighbour) || neighbour.phase === 'Full';
 }
 
 /**
- * On a shared segment an exchange begins when both have chosen who is designated: until then, what the other one sends
- * is ignored (10.6).
+ * Whether a neighbour on a shared segment is before ExStart. Its exchange packets are ignored until both ends have
+ * elected the designated router (10.6).
  */
 export function isWaiting({ shared, phase }: Neighbour): boolean {
   return shared !== undefined && (phase === 'Down' || phase === 'Init' || phase === '2-Way');

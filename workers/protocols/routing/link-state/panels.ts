@@ -21,10 +21,7 @@ const DATABASE_ROWS = 64;
 /** Links of one LSA that are written out. */
 const LINKS_SHOWN = 8;
 
-/**
- * Keeps what was made of an object as long as the object lives: the same panel for every event that changed nothing in
- * it.
- */
+/** Memoises a panel by the object that it shows, so that events that leave the object unchanged share one panel. */
 function remember<Key extends object, Value>(
   make: (key: Key, ...rest: readonly string[]) => Value,
 ): (key: Key, ...rest: readonly string[]) => Value {
@@ -77,7 +74,7 @@ function forwardingOf(state: State): Panel {
   return panel;
 }
 
-/** On a shared segment routers write what the neighbour is there behind its state: `Full/DR`. */
+/** A neighbour's state as routers print it, with its role on a shared segment: `Full/DR`. */
 function phaseOf({ phase, node, shared }: Neighbour): string {
   if (!shared) return phase;
   return `${phase}/${shared.designated === node ? 'DR' : shared.backup === node ? 'BDR' : 'DROther'}`;
@@ -188,7 +185,7 @@ function groupsOf(state: State): Pick<View, 'groups'> {
     : { groups: areaStatesOf(state).map(({ area }) => ({ key: 'link-state.area', args: { area: area! } })) };
 }
 
-/** What it is on shared segments, as routers are called there. */
+/** The badge beside a router: withdrawn, or its role on a shared segment. */
 function badgeOf({ withdrawn, segments }: State): Pick<View, 'badge'> {
   if (withdrawn) return { badge: WITHDRAWN };
   const parts = segments?.flatMap(({ part }) => (part === 'DR' ? ['DR'] : part === 'Backup' ? ['BDR'] : [])) ?? [];
@@ -218,10 +215,7 @@ function isLarge({ size }: Database): boolean {
   return size > LARGE;
 }
 
-/**
- * The instances that were learnt last. The list is a new one whenever one of them is, so what was made of it can be
- * kept.
- */
+/** The versions of the instances learnt last, cached by the list `recent`, which is replaced whenever one changes. */
 function versionsOf({ database, recent }: State): readonly Version[] {
   const known = learnt.get(recent);
   if (known) return known;
@@ -243,7 +237,7 @@ export const linkStateView: ProtocolView<State, Message> = {
       ...badgeOf(state),
       numbers: numbersOf(state),
       knows: state.beyond ? areaStatesOf(state).flatMap(versionsOf).slice(-KNOWN_MAX) : versionsOf(state),
-      // What is told in one area, the others do not know.
+      // With areas, a router does not know the LSAs of other areas.
       ...((isLarge(state.database) || state.area !== undefined) && { knowsMore: true }),
       ...groupsOf(state),
     };

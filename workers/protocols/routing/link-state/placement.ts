@@ -1,12 +1,9 @@
 import type { Placement } from '../../../core/model/placement.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
-/** Every router keeps the whole database: beyond these, a run takes more memory than a usual machine gives it. */
+/** The most routers: each keeps the whole database, so a larger run needs more memory than a usual machine gives it. */
 const ROUTERS_MAX = 2_000;
-/**
- * From this many routers on, what is flooded over one interface is paced as real routers do it: 33 ms is Cisco's
- * default.
- */
+/** Networks of at least this many routers pace their flooding like real routers: 33 ms is Cisco's default. */
 const PACED_FROM = 200;
 const FLOOD_PACING = 33 * MILLISECOND;
 

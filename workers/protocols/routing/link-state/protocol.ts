@@ -20,15 +20,15 @@ import { expire, linkChanged, receive, request, start } from './router.ts';
 import type { Config, Message, Request, State, Timer } from './state.ts';
 
 /**
- * Link-State routing after OSPFv2 (RFC 2328): areas, point-to-point links and shared segments. What differs is said
- * where it does: the brief exchange of databases (brief-exchange.ts), the answered Hello (hello.ts), and with that
- * exchange the checksum (checksum.ts).
+ * Link-State routing after OSPFv2 (RFC 2328): areas, point-to-point links and shared segments. The departures are
+ * described where they are made: the brief database exchange (brief-exchange.ts), its checksum (checksum.ts), and the
+ * immediate answer to a Hello (hello.ts).
  */
 export const linkState: Protocol<Config, State, Message, Timer, Request> = {
   name: 'link-state',
   behaviour: 4,
   header: IP_HEADERS,
-  // A Hello that is missing is noticed after one and a half intervals; from then on something is under way.
+  // A missing Hello is noticed after one and a half intervals; from then on a timer keeps the run from coming to rest.
   settling: (config) => 2 * config.helloInterval,
   size: ospfPacketSize,
 

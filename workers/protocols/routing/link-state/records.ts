@@ -30,7 +30,7 @@ function chunkOf({ chunks }: Database, origin: NodeId): DatabaseChunk | undefine
   return chunks[low];
 }
 
-/** What the database has of an origin, as old as it was when it came at `learnt`. */
+/** The database's copy of an origin's LSA, with the age that it had on arrival at `learnt`. */
 export function recordOf(
   database: Database,
   origin: NodeId,
@@ -42,7 +42,7 @@ export function recordOf(
   return copy?.lsa.origin === origin ? { copy, learnt: chunk.learnt[at]! } : undefined;
 }
 
-/** The same, as old as it is now. */
+/** The database's copy of an origin's LSA, with its current age. */
 export function heldAt(database: Database, origin: NodeId, now: Nanoseconds): Copy | undefined {
   const record = recordOf(database, origin);
   return record && olderBy(record.copy, wholeSeconds(now - record.learnt));
@@ -59,7 +59,7 @@ export function eachRecord(database: Database, visit: (copy: Copy, learnt: Nanos
   }
 }
 
-/** What names each LSA, as old as it is now. */
+/** The headers of all LSAs, with their current ages. */
 export function headersAt(database: Database, now: Nanoseconds): Header[] {
   const headers: Header[] = [];
   eachRecord(database, (copy, learnt) => headers.push(headerOf(olderBy(copy, wholeSeconds(now - learnt)))));
@@ -120,19 +120,22 @@ function merge(
   return part({ copies, learnt }, 0, copies.length);
 }
 
-/** The usual case, in which the engine copies the lists at once. */
+/** Inserts or replaces a single copy: the usual case, in which the engine can copy the arrays natively. */
 function withOne({ copies, learnt }: DatabaseChunk, copy: Copy, time: Nanoseconds): DatabaseChunk {
   const at = lowerBound(copies, copy.lsa.origin);
   const replaced = copies[at]?.lsa.origin === copy.lsa.origin ? 1 : 0;
   return { copies: copies.toSpliced(at, replaced, copy), learnt: learnt.toSpliced(at, replaced, time) };
 }
 
-/** A list that has grown keeps room for more; its copy does not, and there are hundreds of thousands of them. */
+/**
+ * A slice of a chunk. Unlike a grown array, a slice has no spare capacity, which matters with hundreds of thousands of
+ * them.
+ */
 function part({ copies, learnt }: DatabaseChunk, start: number, end: number): DatabaseChunk {
   return { copies: copies.slice(start, end), learnt: learnt.slice(start, end) };
 }
 
-/** A chunk that has grown too long, as parts that leave room to grow. */
+/** Splits a chunk that has grown too long into parts with room to grow. */
 function divide(chunk: DatabaseChunk): DatabaseChunk[] {
   const length = CHUNK_MAX * 0.75;
   return Array.from({ length: Math.ceil(chunk.copies.length / length) }, (_item, index) =>

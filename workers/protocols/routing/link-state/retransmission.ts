@@ -4,8 +4,8 @@ import { sharedList } from './lsa.ts';
 import type { Batch, Copy, Neighbour, Sent } from './state.ts';
 
 /**
- * Lists of what a neighbour has still to get or to acknowledge. They are kept in batches, as LSAs were flooded and
- * sent, because the batches are shared: in a large network hundreds of LSAs are on every list of every router.
+ * Adds LSAs to a retransmission list. The list keeps them in the batches in which they were sent, because batches are
+ * shared: in a large network hundreds of LSAs are on every list of every router.
  */
 
 export function addSent({ times, lists }: Sent, time: Nanoseconds, copies: readonly Copy[]): Sent {
@@ -32,8 +32,9 @@ export function listedCount(neighbour: Neighbour): number {
 }
 
 /**
- * @param isDone asked once for each LSA on the lists, and told on which it is
- * @returns the neighbour without those that are done; the same neighbour when none is
+ * Removes LSAs from a neighbour's lists.
+ * @param isDone called once for each listed LSA, with the name of its list
+ * @returns the same neighbour if nothing is removed
  */
 export function withoutListed(
   neighbour: Neighbour,
@@ -71,6 +72,6 @@ function without(copies: readonly Copy[], isDone: (copy: Copy) => boolean): read
   if (first < 0) return copies;
   const left = copies.slice(0, first);
   for (let at = first + 1; at < copies.length; at++) if (!isDone(copies[at]!)) left.push(copies[at]!);
-  // A list that has grown keeps room for more; its copy does not.
+  // A slice drops the spare capacity of a grown array.
   return sharedList(left.slice());
 }

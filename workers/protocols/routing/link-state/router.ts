@@ -6,7 +6,7 @@ import { holddownExpired, learnExpired } from './routes/backoff.ts';
 import { databaseExpired, receiveDatabase, receiveDatabaseAck } from './adjacency/brief-exchange.ts';
 import { CHECK_AGE, LS_REFRESH_TIME, MAX_LINK_METRIC } from './constants.ts';
 import { ageExpired, corruptedSince } from './database.ts';
-import { beginAnew, descriptionExpired, receiveDescription } from './adjacency/exchange.ts';
+import { restartExchange, descriptionExpired, receiveDescription } from './adjacency/exchange.ts';
 import { ackExpired, gatherExpired, receiveAck, resendExpired } from './flood.ts';
 import { deadExpired, helloExpired, receiveHello } from './adjacency/hello.ts';
 import { interfacesChanged } from './adjacency/interfaces.ts';
@@ -14,7 +14,7 @@ import { secondsOf } from './lsa.ts';
 import { answerRequest, requestExpired } from './adjacency/loading.ts';
 import { exchanges, neighbourOn, segmentOf, senderOver, silent, type Process } from './neighbours.ts';
 import { originate, restartSequence, scheduleOrigination } from './origination/router-lsa.ts';
-import { copyToAll, isShared, raise, receiveCandidacy, segmentsOf, waitExpired } from './adjacency/segments.ts';
+import { copyToAll, isShared, interfaceUp, receiveCandidacy, segmentsOf, waitExpired } from './adjacency/segments.ts';
 import { runSpf } from './routes/spf.ts';
 import type { Message, Request, Segment, State, Timer } from './state.ts';
 import { receiveUpdate } from './update.ts';
@@ -44,7 +44,7 @@ export function start(self: Process, area: number | undefined): State {
   self.installRoutes(begun.routes);
   let state = begun;
   for (const segment of segments) {
-    if (self.links.some((face) => face.link === segment.link && face.up)) state = raise(self, state, segment);
+    if (self.links.some((face) => face.link === segment.link && face.up)) state = interfaceUp(self, state, segment);
   }
   return helloExpired(self, state);
 }
@@ -81,8 +81,8 @@ export function receive(self: Process, state: State, from: NodeId, message: Mess
     case 'LinkStateRequest':
       return !exchanges(neighbour) || answerRequest(self, state, neighbour, message.origins)
         ? state
-        : beginAnew(self, state, neighbour);
-    // Before the exchange has begun there is nothing to compare with: it is sent again (section 13).
+        : restartExchange(self, state, neighbour);
+    // An LS Update before the exchange has begun is dropped, and the sender repeats it (section 13).
     case 'LinkStateUpdate':
       return exchanges(neighbour) ? receiveUpdate(self, state, neighbour, message.lsas) : state;
     case 'LinkStateAck':

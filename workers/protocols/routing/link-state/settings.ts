@@ -6,17 +6,14 @@ export const linkStateSettings = {
   helloInterval: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /** Silence after which a neighbour counts as gone. */
   deadInterval: { type: 'duration', default: 40 * SECOND, minimum: MILLISECOND, maximum: DAY },
-  /**
-   * How neighbours tell each other what they have: as RFC 2328 says it, or with whole lists of headers in one packet
-   * each way.
-   */
+  /** The database exchange: `full` as in RFC 2328, or `brief` with all headers in one packet each way. */
   databaseExchange: { type: 'text', default: 'brief', choices: ['brief', 'full'], fixed: true },
-  /** Nodes that are no routers but shared segments: switches that copy to all what is meant for all. */
+  /** The nodes that are shared segments instead of routers: switches that copy each multicast to all. */
   segments: { type: 'node', list: true, default: [], fixed: true },
-  /** How much it wants to be designated on a shared segment (C.3); 0: never. */
+  /** The router's priority in the election of a designated router (C.3); 0: never elected. */
   priority: { type: 'integer', default: 1, minimum: 0, maximum: 255, fixed: true },
   /**
-   * The routers of each area, that of area 0 first; who stands in several is a border router. Empty: there is one area.
+   * The routers of each area, from area 0 on. A router in several areas is a border router. Empty: there is one area.
    */
   areas: { type: 'text', between: ' ', list: true, default: [], fixed: true },
   retransmitInterval: { type: 'duration', default: 5 * SECOND, minimum: MILLISECOND, maximum: DAY },
@@ -31,19 +28,19 @@ export const linkStateSettings = {
   spfLong: { type: 'duration', default: 5 * SECOND, maximum: DAY },
   spfLearn: { type: 'duration', default: 500 * MILLISECOND, maximum: DAY },
   spfHolddown: { type: 'duration', default: 10 * SECOND, maximum: DAY },
-  /** One router that takes longer to compute, and by how much: what a slow machine does to the others. Empty: none. */
+  /** One router whose SPF runs are late, and by how much, to show the effect of a slow machine. Empty: none. */
   lateRouter: { type: 'node', default: '' },
   lateBy: { type: 'duration', default: 500 * MILLISECOND, minimum: 0, maximum: DAY },
 } as const satisfies Settings;
 
-/** What may be asked of a router: before maintenance it asks others to route around it, and after it to come back. */
+/** The requests of a router: `withdraw` steers traffic around it before maintenance, and `return` undoes that. */
 export const linkStateRequests = { withdraw: {}, return: {} } as const satisfies Requests;
 
 export const linkStateDefaults = defaultsOf(linkStateSettings);
 
 type Timers = { readonly helloInterval: number; readonly deadInterval: number };
 
-/** Only then two routers become neighbours (10.5). */
+/** Whether the hello and dead intervals match, which two routers need to become neighbours (10.5). */
 export function haveSameTimers(a: Timers, b: Timers): boolean {
   return a.helloInterval === b.helloInterval && a.deadInterval === b.deadInterval;
 }

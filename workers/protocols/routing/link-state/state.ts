@@ -8,8 +8,8 @@ export type Config = ConfigOf<typeof linkStateSettings>;
 export type Request = RequestOf<typeof linkStateRequests>;
 
 /**
- * A link as its owner describes it. The link's id keeps parallel links apart. One that leads to a shared segment names
- * that, and the router that is designated there: its network-LSA says who else is on it.
+ * A link in a router-LSA. The link's id keeps parallel links apart. A link to a shared segment names the segment and
+ * its designated router, whose network-LSA lists the other routers there.
  */
 export type LinkDescription = {
   readonly neighbour: NodeId;
@@ -20,11 +20,11 @@ export type LinkDescription = {
 
 /** An LSA, mostly a router-LSA. One object serves all routers that have it: it never changes. */
 export type Lsa = {
-  /** What names it among the others: of a router-LSA, its router. */
+  /** The LSA's key in the database; for a router-LSA, its router. */
   readonly origin: NodeId;
-  /** Where it is told; without it, in area 0. */
+  /** The LSA's area; default: area 0. */
   readonly area?: number;
-  /** What it is where it is no router-LSA, of which node it tells, and who says so. */
+  /** For a network-LSA or summary-LSA: its type, the node that it describes, and the advertising router. */
   readonly other?: { readonly type: OtherType; readonly about: NodeId; readonly by: NodeId };
   /** Signed 32 bits (RFC 2328 12.1.6). */
   readonly sequence: number;
@@ -45,13 +45,14 @@ export type Copy = { readonly lsa: Lsa; readonly age: number };
 export type Header = Pick<Lsa, 'origin' | 'sequence' | 'checksum' | 'other'> & { readonly age: number };
 
 /**
- * LSAs, ascending by origin, as old as they were when they came, and when that was: they do not tick. Lists side by
- * side, for in a large network every router holds every LSA, and an object for each would take most of the memory.
+ * The link-state database: LSAs ascending by origin, each with its age on arrival and its arrival time, so that ageing
+ * changes nothing. Parallel arrays save memory: in a large network every router holds every LSA, and an object for each
+ * would take most of it.
  */
 export type Database = { readonly size: number; readonly chunks: readonly DatabaseChunk[] };
 export type DatabaseChunk = { readonly copies: readonly Copy[]; readonly learnt: readonly Nanoseconds[] };
 
-/** LSAs that were learnt at one moment, as old as they were then. */
+/** LSAs that were learnt at one moment, with their ages at that moment. */
 export type Batch = { readonly learnt: Nanoseconds; readonly copies: readonly Copy[] };
 
 /** LSAs that were sent to a neighbour, in the lists in which they were sent, and when; the oldest first. */
@@ -60,23 +61,25 @@ export type Sent = { readonly times: readonly Nanoseconds[]; readonly lists: rea
 /** The two groups of routers on a shared segment: all, or the designated one and its backup (A.1). */
 export type Group = 'AllSPFRouters' | 'AllDRouters';
 
-/** `group` and `by`: on a shared segment, to whom it is addressed, and who sent it. Its switch copies it to all. */
+/**
+ * On a shared segment, `group` is the multicast destination and `by` the sender. The segment's switch copies the packet
+ * to all.
+ */
 export type Message = Packet & { readonly group?: Group; readonly by?: NodeId };
 
 export type Packet =
   | ({ readonly kind: 'Hello'; readonly neighbours: readonly NodeId[] } & Partial<Candidacy>)
-  /** What the sender's database holds. `heard`: it has had the receiver's. */
+  /** The sender's LSA headers. `heard`: the sender has received the receiver's list. */
   | { readonly kind: 'Database'; readonly headers: readonly Header[]; readonly heard: boolean }
   | { readonly kind: 'DatabaseAck' }
   | ({ readonly kind: 'DatabaseDescription' } & Description)
-  /** By the routers whose LSAs are wanted: each has one. */
+  /** A request names each LSA by its origin. */
   | { readonly kind: 'LinkStateRequest'; readonly origins: readonly NodeId[] }
   | { readonly kind: 'LinkStateUpdate'; readonly lsas: readonly Copy[] }
   | { readonly kind: 'LinkStateAck'; readonly headers: readonly Header[] };
 
 /**
- * What a router says of itself on a shared segment: how much it wants to be designated, and whom it takes for
- * designated and for the backup.
+ * A router's part of a Hello on a shared segment: its priority, and its view of the designated router and the backup.
  */
 export type Candidacy = {
   readonly priority: number;
@@ -98,22 +101,22 @@ export type Description = {
 
 /** How far the exchange with a neighbour has come (10). */
 export type Exchange = {
-  /** What we sent last, to be repeated where it is lost. */
+  /** The last description sent, kept for retransmission. */
   readonly sent: Description;
   /** Headers of which the neighbour has still to be told. */
   readonly summary: readonly Header[];
-  /** What came last, to know it when it comes again. */
+  /** The last description received, kept to detect duplicates. */
   readonly received: { readonly sequence: number; readonly initial: boolean } | null;
   /** The link state request list: what the neighbour has, and we do not, or only as an older instance. */
   readonly requests: readonly Header[];
-  /** How many of them, from the first on, it has been asked for. */
+  /** How many entries of the request list, from the first on, have been requested. */
   readonly asked: number;
 };
 
 /** Neighbour states (10.1). On a point-to-point link every neighbour becomes adjacent, so 2-Way is left at once. */
 export type NeighbourPhase = 'Down' | 'Init' | '2-Way' | 'ExStart' | 'Exchange' | 'Loading' | 'Full';
 
-/** Our interface to a shared segment, and what we are on it (9.1). */
+/** Our interface to a shared segment, and our role on it (9.1). */
 export type Segment = {
   readonly link: LinkId;
   /** The node that stands for the segment. */
@@ -126,20 +129,22 @@ export type Segment = {
 
 /** The router at the other end of one interface, or one of several on a shared segment. */
 export type Neighbour = {
-  /** Names the adjacency. On a shared segment there are several over one link, so there its router stands behind it. */
+  /** The adjacency's key: the link's id, followed on a shared segment by the neighbour's id. */
   readonly link: LinkId;
   readonly node: NodeId;
-  /** On a shared segment: the link that leads there, and what the neighbour said of itself last. */
+  /** On a shared segment: the link to the segment, and the candidacy in the neighbour's last Hello. */
   readonly shared?: Candidacy & { readonly over: LinkId };
   readonly cost: number;
   readonly carrier: boolean;
   readonly phase: NeighbourPhase;
   /** When its last Hello came. */
   readonly heard: Nanoseconds | null;
-  /** In a brief exchange: it has acknowledged our Database, and its own has come. */
+  /**
+   * In a brief exchange: whether the neighbour has acknowledged our Database packet, and whether its own has arrived.
+   */
   readonly acknowledged: boolean;
   readonly received: boolean;
-  /** In a full one: how far it has come. */
+  /** The progress of a full exchange. */
   readonly exchange: Exchange | null;
   /** LSAs that are being gathered for the next LS Update, as they came. */
   readonly waiting: readonly Batch[];
@@ -148,13 +153,13 @@ export type Neighbour = {
    * database's instance that counts: a newer one takes the older one's place on every list.
    */
   readonly sent: Sent;
-  /** When the oldest of them is sent again. */
+  /** When the oldest LSA on the retransmission list is sent again. */
   readonly resendAt: Nanoseconds | null;
-  /** What waits to be acknowledged, as it came. */
+  /** The LSAs that wait for a delayed acknowledgement, in the lists in which they came. */
   readonly acks: readonly (readonly Copy[])[];
 };
 
-/** The state of RFC 8405: how eager a router is to compute. */
+/** The SPF back-off state of RFC 8405. */
 export type Backoff = 'quiet' | 'short' | 'long';
 
 export type Spf = {
@@ -162,13 +167,13 @@ export type Spf = {
   /** When the next run is due. */
   readonly due: Nanoseconds | null;
   readonly runs: number;
-  /** The LSAs that the last run was about: one list for all routers that know the same. */
+  /** The LSAs of the last SPF run. Routers with the same database share one list. */
   readonly lsas: readonly Lsa[];
 };
 
 /**
- * The LSA learnt last, for the reader. `replaced`: all that gave way to others at that moment; `stood`: how long the
- * one was there that stood shortest, of those that had come by flooding.
+ * The LSA learnt last, for panels and checks. `replaced`: all instances replaced at that moment; `stood`: the shortest
+ * time that one of them had been installed, among those that came by flooding.
  */
 export type Learnt = {
   readonly from: NodeId;
@@ -180,27 +185,33 @@ export type Learnt = {
 
 export type State = {
   readonly id: NodeId;
-  /** One an interface, in the order of the interfaces; then those on shared segments, as they were heard first. */
+  /**
+   * The neighbours: one for each interface, in order, and then those on shared segments in the order of their first
+   * Hello.
+   */
   readonly neighbours: readonly Neighbour[];
   /** Our interfaces to shared segments, if there are any. */
   readonly segments?: readonly Segment[];
-  /** The area of which all this is, where there are several. */
+  /** The area to which this state belongs, if there are several. */
   readonly area?: number;
   /**
-   * Of a border router: it is in other areas, too. The first one's state has that of the others, and the table of all
-   * together.
+   * Set at an area border router. Its first area's state holds the states of the other areas, and the combined
+   * forwarding table.
    */
   readonly isBorder?: true;
   readonly beyond?: readonly State[];
   readonly together?: Routes;
-  /** What it tells this area of the others. */
+  /** The routes of other areas that the router advertises into this area. */
   readonly summaries?: readonly LinkDescription[];
-  /** Where there are several areas: the ways within this one. */
+  /** The intra-area routes, if there are several areas. */
   readonly within?: Routes;
   /** The node is the switch of a shared segment, not a router. */
   readonly passive?: true;
   readonly database: Database;
-  /** Whose LSAs came last because we had requested them, and when: a newer one may follow at once (13 (5)(a)). */
+  /**
+   * The origins of the LSAs that last arrived on request, and when. A newer instance of them may follow at once (13
+   * (5)(a)).
+   */
   readonly fetched: { readonly at: Nanoseconds; readonly origins: readonly NodeId[] };
   /** Origins of LSAs of age MaxAge that wait to be forgotten. */
   readonly flushed: readonly NodeId[];
@@ -215,7 +226,7 @@ export type State = {
   readonly agesAt: Nanoseconds | null;
   readonly spf: Spf;
   readonly routes: Routes;
-  /** The LSAs from which the table before that one followed: in a large network they take less room than the table. */
+  /** The LSAs behind the previous forwarding table, which in a large network take less memory than that table. */
   readonly previous: readonly Lsa[];
   /** Origins of the LSAs learnt last, newest last, at most 64. */
   readonly recent: readonly NodeId[];

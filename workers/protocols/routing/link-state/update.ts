@@ -3,8 +3,8 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { sumOf } from './checksum.ts';
 import { MAX_AGE, MAX_SEQUENCE, MIN_LS_ARRIVAL, TRANSMIT_DELAY } from './constants.ts';
 import { floodInstalled, installLsas, originsOf } from './database.ts';
-import { acknowledgeLater, floodWidth, forgetFlushed, unlisted } from './flood.ts';
-import { beginAnew } from './adjacency/exchange.ts';
+import { acknowledgeLater, floodWidth, forgetFlushed, updateListTimers } from './flood.ts';
+import { restartExchange } from './adjacency/exchange.ts';
 import { continueLoading } from './adjacency/loading.ts';
 import {
   advertiserOf,
@@ -36,17 +36,17 @@ type Verdict =
    * (5)(a).
    */
   | 'early'
-  /** Ours, from before we were restarted (5)(f). */
+  /** Our own LSA from before a restart (5)(f). */
   | 'own'
-  /** What we sent it and wait for: as good as an acknowledgement (7)(a). */
+  /** An instance on the neighbour's retransmission list: an implied acknowledgement (7)(a). */
   | 'implied'
-  /** What we were about to send it: that is saved, and its copy acknowledged. */
+  /** An instance that we were about to send to the neighbour: ours is not sent, and the neighbour's is acknowledged. */
   | 'crossed'
   | 'same'
   | 'older'
   /** Older than the last instance of a sequence that is being flushed: dropped (8). */
   | 'exhausted'
-  /** Says that an LSA is gone that we do not have (4). */
+  /** A MaxAge instance of an LSA that we do not have (4). */
   | 'unknown-flushed';
 
 const KNOWN_TYPES: ReadonlySet<OtherType> = new Set<OtherType>(['network', 'summary']);
@@ -58,7 +58,7 @@ const acknowledged: { readonly [which in ReturnType<typeof acknowledges>]: reado
   none: [],
 };
 
-/** What may become of an LSA that we have asked for: it is newer than ours, or comes once more. */
+/** The verdicts that a requested LSA may get without a BadLSReq. */
 const REQUESTED: ReadonlySet<Verdict> = new Set<Verdict>(['newer', 'early', 'own', 'damaged', 'unknown-type']);
 
 function judge(self: Process, state: State, copy: Copy): Verdict {
@@ -89,8 +89,8 @@ function judge(self: Process, state: State, copy: Copy): Verdict {
 }
 
 /**
- * What we have too may be on the neighbour's lists: it comes off them.
- * @param verdicts what is on a list gets another one
+ * Takes duplicates of received LSAs off the neighbour's lists.
+ * @param verdicts changed in place for the LSAs that were on a list
  */
 function crossOff(neighbour: Neighbour, copies: readonly Copy[], verdicts: Verdict[]): Neighbour {
   const places = new Map<NodeId, number>();
@@ -110,15 +110,15 @@ function crossOff(neighbour: Neighbour, copies: readonly Copy[], verdicts: Verdi
 /** An LS Update (section 13): what is newer is installed, flooded on in one packet an interface, and acknowledged. */
 export function receiveUpdate(self: Process, state: State, neighbour: Neighbour, copies: readonly Copy[]): State {
   const verdicts = copies.map((copy) => judge(self, state, copy));
-  // What we ask for is newer than what we have: anything else means that the exchange has gone wrong (6).
+  // A requested LSA must be newer than our copy; anything else is a BadLSReq (6).
   if (copies.some(({ lsa }, index) => isRequested(neighbour, lsa.origin) && !REQUESTED.has(verdicts[index]!))) {
-    return beginAnew(self, state, neighbour);
+    return restartExchange(self, state, neighbour);
   }
   const crossed = crossOff(neighbour, copies, verdicts);
   const found = new Set(verdicts);
   const those = (...wanted: readonly Verdict[]): readonly Copy[] => {
     if (!wanted.some((verdict) => found.has(verdict))) return [];
-    // Mostly all: then the list of what to acknowledge is the update itself, and takes no room.
+    // Usually all LSAs have one verdict, so the update's own list is reused.
     return found.size === 1 ? copies : copies.filter((_copy, index) => wanted.includes(verdicts[index]!)).slice();
   };
   const newer = those('newer');
@@ -132,7 +132,11 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
   const left = replaced.size === 0 ? answered : withoutListed(answered, ({ lsa }) => replaced.has(lsa.origin));
   let after = withNeighbour(
     installed.state,
-    acknowledgeLater(self, unlisted(self, neighbour, left), those(...acknowledged[acknowledges(state, neighbour)])),
+    acknowledgeLater(
+      self,
+      updateListTimers(self, neighbour, left),
+      those(...acknowledged[acknowledges(state, neighbour)]),
+    ),
   );
   if (neighbour.exchange) after = { ...after, fetched: fetchedAfter(self, state, neighbour, newer) };
   if (newer[0]) {
@@ -159,7 +163,7 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
   return restartSequence(self, forgetFlushed(continueLoading(self, after)));
 }
 
-/** How long the instance was there that gave way soonest; null where none did that had come by flooding. */
+/** The shortest time for which a replaced instance had been installed; null if none of them had come by flooding. */
 function shortestStand(self: Process, { database, fetched }: State, replaced: readonly Lsa[]): Nanoseconds | null {
   const flooded = replaced.filter(({ origin }) => !fetched.origins.includes(origin));
   return flooded.length === 0
@@ -167,7 +171,7 @@ function shortestStand(self: Process, { database, fetched }: State, replaced: re
     : self.monotonic - flooded.reduce((latest, { origin }) => Math.max(latest, recordOf(database, origin)!.learnt), 0);
 }
 
-/** MinLSArrival is about what was flooded: what was requested may be followed by a newer instance sooner. */
+/** Records the LSAs that arrived on request. MinLSArrival applies only to flooded ones. */
 function fetchedAfter(
   self: Process,
   { fetched }: State,
@@ -233,7 +237,7 @@ function noteLearnt(
     interfaces: floodWidth(state, neighbour.link),
     count: newer.length,
   };
-  // Only with the rule turned off.
+  // An older instance is installed only with a bug switch on.
   if (before && newer[0]!.age < MAX_AGE && first.sequence <= before.sequence) {
     return self.note('link-state.learn-old', { ...args, was: sequenceText(before.sequence) });
   }

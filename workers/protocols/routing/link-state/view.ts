@@ -3,15 +3,18 @@ import type { Version } from '../../../core/model/presentation/view.ts';
 import { nodes } from '../nodes.ts';
 import type { Lsa, Message } from './state.ts';
 
-/** What spreads when an LSA does. A border router tells each area something else by the same name. */
+/**
+ * An LSA's name and version, by which the page shows its spread. The name includes the area, because a border router's
+ * LSA differs in each.
+ */
 export function versionOfLsa({ origin, sequence, area }: Lsa): Version {
   return [area === undefined ? origin : `${area} ${origin}`, sequence];
 }
 
-/** What stands beside a router that asks others to route around it. */
+/** The badge of a router that advertises the maximum cost, so that others route around it. */
 export const WITHDRAWN = 'max';
 
-/** How it looks and how heavy its notes are. */
+/** How the page draws Link-State routing, and the weight of each note. */
 export const linkStateAppearance: ProtocolAppearance<Message> = {
   spelling: 'Link-State',
   title: { en: 'Link-State', zh: '链路状态' },

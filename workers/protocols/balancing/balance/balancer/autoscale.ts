@@ -1,7 +1,7 @@
 /**
- * Autoscaling by rule, as the Kubernetes Horizontal Pod Autoscaler does it with the requests a second of its servers:
- * wanted = ⌈requests a second / target⌉. The servers are taken in their order; those beyond the count stand by.
- * Each balancer does it for itself, by the requests that it sees: it is meant for one.
+ * Autoscaling by request rate, like the Kubernetes Horizontal Pod Autoscaler: wanted = ⌈requests a second / target⌉.
+ * Servers are used in their order, and those beyond the count stand by. Each balancer scales by the requests that it
+ * sees itself, so the rule is meant for a single balancer.
  */
 import {
   countReplicas,
@@ -16,7 +16,7 @@ import type { BalancerState, BalancerConfig, Message, Scale, Timer } from '../st
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** All servers where there is no autoscaling; otherwise the fewest. */
+/** The initial replica count: `scaleMin` with autoscaling, otherwise all servers. */
 export function startScale(self: Process): Scale {
   const { scaleTarget, scaleMin, servers } = self.config;
   return begun(self, scaleTarget === 0 ? servers.length : Math.min(servers.length, scaleMin));

@@ -1,4 +1,7 @@
-/** Whom a balancer may choose now: weight, health, ejection, draining, circuit breaker, slow start, panic. */
+/**
+ * Which servers a balancer may choose now, by weight, health, ejection, draining, circuit breaker, slow start and panic
+ * mode.
+ */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { LaneChoice } from '../../../../core/model/presentation/view.ts';
@@ -27,14 +30,14 @@ export function slowStartFactor(age: Nanoseconds, window: Nanoseconds, aggressio
   return Math.max(0.1, aggression === 1 ? part : exp(ln(part) / aggression));
 }
 
-/** Outside until a sweep finds that its time is over. */
+/** A server stays ejected until a sweep finds that its ejection time is over. */
 export function isEjected({ ejectedUntil }: Known): boolean {
   return ejectedUntil > 0;
 }
 
 /**
- * Who may get something now; who gets nothing, and why. In a panic those that are down or ejected get their requests
- * all the same.
+ * The servers that may get requests now, and the reason for each that may not. In panic mode, servers that are down or
+ * ejected get requests too.
  */
 export function availability(
   { config }: Pick<Process, 'config'>,
@@ -45,14 +48,13 @@ export function availability(
   const needsBackups = backups.length > 0 && all.every(({ known, why }) => known.isBackup || why !== null);
   const spare = backups.slice(needsBackups ? (config.allBackups ? backups.length : 1) : 0);
   const lanes = all.map((lane) => (spare.includes(lane.known.index) ? { ...lane, why: 'standby' as const } : lane));
-  const members = lanes.filter(({ known, why }) => !known.isBackup && (why === null || isForgivable(why))).length;
+  const members = lanes.filter(({ known, why }) => !known.isBackup && (why === null || isIgnoredInPanic(why))).length;
   const well = lanes.filter(({ why }) => why === null).length;
-  // Envoy takes a set for whole while 1.4 times those that are well would be everybody: then there is no panic,
-  // whatever the threshold.
+  // Envoy does not panic while 1.4 times the healthy servers make up the whole set, whatever the threshold.
   const isWhole = Math.floor((OVERPROVISIONING * well) / Math.max(1, members)) >= 100;
   const panic = !needsBackups && !isWhole && well * 100 < members * config.panicThreshold;
   const isOpen = (known: Known, why: Why | null): boolean =>
-    why === null || (panic && !known.isBackup && isForgivable(why));
+    why === null || (panic && !known.isBackup && isIgnoredInPanic(why));
   return {
     open: lanes.flatMap(({ known, why }) => (isOpen(known, why) ? [known.index] : [])),
     spare,
@@ -61,10 +63,7 @@ export function availability(
   };
 }
 
-/**
- * With whom may be chosen now. Where they are others than before, or weigh otherwise, some policies begin their round
- * anew.
- */
+/** Updates the available servers. If the servers or their weights have changed, some policies restart their round. */
 export function reopened(self: Pick<Process, 'config'>, before: BalancerState, after: BalancerState): BalancerState {
   const now = availability(self, after);
   const weights = ({ servers }: BalancerState): readonly number[] => now.open.map((index) => servers[index]!.weight);
@@ -84,8 +83,8 @@ export function syncPolicyMembers(state: BalancerState): BalancerState {
 
 type Why = LaneChoice['out'][number]['why'];
 
-/** Whether it is overlooked in a panic. */
-function isForgivable(why: Why): boolean {
+/** Whether panic mode ignores this reason to exclude a server. */
+function isIgnoredInPanic(why: Why): boolean {
   return why === 'down' || why === 'ejected';
 }
 
@@ -99,8 +98,8 @@ function whyOut({ draining }: BalancerConfig, { ready, starting }: BalancerState
 }
 
 /**
- * The servers at these places, with the weights of their slow start. Mostly that is everybody as the balancer knows
- * them: then nothing is copied, be there a thousand.
+ * The servers at these indices, with their slow-start weights. In the usual case of all servers at full weight, the
+ * list is returned without a copy.
  */
 export function serversAt(
   { config, now }: Process,
@@ -109,7 +108,9 @@ export function serversAt(
 ): readonly Known[] {
   const some = places.length === servers.length ? servers : places.map((index) => servers[index]!);
   const { slowStart, policy } = config;
-  return slowStart === 0 || withoutSlowStart.includes(policy) ? some : some.map((known) => eased(config, now, known));
+  return slowStart === 0 || withoutSlowStart.includes(policy)
+    ? some
+    : some.map((known) => withSlowStartWeight(config, now, known));
 }
 
 export function hasLimits({ requestsMax, serverLimits }: BalancerConfig): boolean {
@@ -131,8 +132,8 @@ export function isPolicyAlone(config: BalancerConfig): boolean {
   return !sticky && !hasLimits(config) && retryAt === 'any' && backups.length === 0 && maxFails.every((n) => n === 0);
 }
 
-/** As it is in its slow start. */
-function eased({ slowStart, aggression }: BalancerConfig, now: Nanoseconds, known: Known): Known {
+/** The server with its weight reduced by slow start. */
+function withSlowStartWeight({ slowStart, aggression }: BalancerConfig, now: Nanoseconds, known: Known): Known {
   const { since, weight } = known;
   return since < 0 || now - since >= slowStart
     ? known

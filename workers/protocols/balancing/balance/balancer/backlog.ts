@@ -42,7 +42,7 @@ export function takeFromBacklog(state: BalancerState, server: number): { asked: 
 
 const firstPlace = (backlog: Backlog): number => numberMapFirst(backlog)?.place ?? Infinity;
 
-/** A backup that takes over looks at the common queue only when it ends a request or comes up. */
+/** A backup server that takes over reads the common queue only when it finishes a request or comes up. */
 function hasLookedAt({ isBackup, latencyAt, since }: Known, backlog: Backlog): boolean {
   return !isBackup || Math.max(latencyAt, since) >= numberMapFirst(backlog)!.at;
 }

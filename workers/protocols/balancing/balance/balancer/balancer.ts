@@ -64,7 +64,7 @@ export function startBalancer(self: Process, config: BalancerConfig): BalancerSt
   });
 }
 
-/** After a change of settings, timers are set anew. Everything else is read with the next request. */
+/** Resets the timers after a change of settings. The other settings take effect with the next request. */
 export function reconfigureBalancer(self: Process, state: BalancerState): BalancerState {
   planChecks(self, state.checkedAt, state.servers);
   planSweep(self, state.sweptAt, state.servers);
@@ -131,7 +131,7 @@ export function expireAtBalancer(self: Process, state: BalancerState, timer: Tim
     case 'retry':
       return sendAgain(self, state);
     case 'health':
-      return admitWaiting(self, closed(self, state, checkAll(self, state)));
+      return admitWaiting(self, closeDownConnections(self, state, checkAll(self, state)));
     case 'sweep':
       return sweepOutliers(self, state);
     case 'scale':
@@ -145,10 +145,10 @@ export function expireAtBalancer(self: Process, state: BalancerState, timer: Tim
   }
 }
 
-/** The timers of single servers and streams. */
+/** Handles a timer that belongs to one server or one stream. */
 function expireNumbered(self: Process, state: BalancerState, timer: Timer): BalancerState {
   const [name, number] = timer.split(':');
-  if (name === 'check') return closed(self, state, checkOne(self, state, Number(number)));
+  if (name === 'check') return closeDownConnections(self, state, checkOne(self, state, Number(number)));
   if (name === 'resume') return reviewFails(self, state, Number(number));
   return name === 'connect' ? connectAgain(self, state, numberMapGet(state.connecting, Number(number))!) : state;
 }
@@ -159,7 +159,7 @@ export function disconnectBalancer(self: Process, state: BalancerState, peer: No
   return index < 0 ? state : admitWaiting(self, checkFailed(self, failAllAt(self, state, index), index));
 }
 
-/** A handshake that had no answer is repeated, or given up. */
+/** Repeats an unanswered handshake, or gives it up. */
 function connectAgain(self: Process, state: BalancerState, asked: ForwardedRequest): BalancerState {
   if (self.now - asked.at >= connectLimit(self.config)) return endedBadly(self, state, asked, 'connect-timeout');
   const handshake = handshakeWith(self, asked.server);
@@ -167,7 +167,7 @@ function connectAgain(self: Process, state: BalancerState, asked: ForwardedReque
     planHandshake(self, asked);
     return state;
   }
-  // A new stream keeps the requests under way in the order of their deadlines.
+  // A new stream number keeps the requests in flight in the order of their deadlines.
   const stream = state.streams + 1;
   const history = asked.history ?? { tried: [], since: asked.at };
   const sent = { ...asked, stream, at: self.now, history, isRefused: handshake === 'refused' };
@@ -202,14 +202,14 @@ function overdue(self: Process, state: BalancerState): BalancerState {
 }
 
 /** Closes the connections to servers that have just been marked down: their requests fail. */
-function closed(self: Process, before: BalancerState, after: BalancerState): BalancerState {
+function closeDownConnections(self: Process, before: BalancerState, after: BalancerState): BalancerState {
   const gone = self.config.closeOnDown
     ? after.servers.filter(({ index, healthy }) => !healthy && before.servers[index]!.healthy)
     : [];
   return gone.reduce((state, { index }) => failAllAt(self, state, index), after);
 }
 
-/** The connection to a server has ended: the requests under way there fail. */
+/** Fails all requests in flight at a server whose connection has ended. */
 function failAllAt(self: Process, after: BalancerState, index: number): BalancerState {
   const lost = numberMapValues(after.underway).filter(({ server }) => server === index);
   const rest = lost.reduce(
@@ -245,7 +245,7 @@ function failedWithoutResponse(
 
 /**
  * Removes a forwarded request. Its duration is a latency sample whatever its outcome (Finagle).
- * @param known what is known of its server now
+ * @param known the balancer's current record of the request's server
  */
 function settled(
   { now, config }: Process,
@@ -278,7 +278,7 @@ function answered(
     self.note('balance.late', { node: self.id, client, request });
     return state;
   }
-  // A service that is stopping stands for a closed port with its 503.
+  // A 503 from a service that is stopping counts as a refused connection.
   if (status === 503 && handshakeWith(self, underway.server) === 'refused') {
     const refused = endedBadly(self, state, underway, 'refused');
     armTimeout(self, refused);

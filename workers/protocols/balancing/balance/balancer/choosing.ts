@@ -1,4 +1,4 @@
-/** Which server a request goes to: the one that its key is held to, or the one that the policy chooses. */
+/** Chooses a request's server: by its sticky session, or else by the policy. */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import { findCandidate, type Choice, type PolicyId, type Pool } from '../../policies/policy.ts';
@@ -9,10 +9,10 @@ import type { PendingRetry, BalancerState, BalancerConfig, Known, Message, Timer
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** `how`: what has decided in the place of the policy. */
+/** `how` names the rule that chose the server instead of the policy. */
 export type Chosen = Choice<BalancerState['memory']> & { readonly how?: 'sticky' | 'same' | 'queued' };
 
-/** The policy that chooses: the one that is set, unless a rule is turned off. */
+/** The policy in effect: the configured one, unless the bug switch `hash-modulo-n` replaces consistent hashing. */
 export function policyIn(self: Process): PolicyId {
   const { policy } = self.config;
   return self.bug('hash-modulo-n') && (policy === 'ring-hash' || policy === 'maglev') ? 'source-hash' : policy;
@@ -42,21 +42,22 @@ export function offerFor(self: Process, state: BalancerState, { history }: Pendi
     const backups = serversAt(self, all, spare);
     return { candidates: backups.filter(takes), pool: { all, open: backups, avoided: -1 } };
   }
-  // HAProxy's table of hashes has no second choice.
+  // HAProxy's source hash offers no second choice of server.
   const avoids = config.retryAt === 'other' && policy !== 'source-hash' && findCandidate(free, last) !== undefined;
   const candidates = avoids && free.length > 1 ? free.filter(({ index }) => index !== last) : free;
   return { candidates, pool: { all, open, avoided: avoids ? last : -1 } };
 }
 
-/** @returns null where nobody can be chosen */
+/** @returns null if no server can be chosen */
 export function chosenFrom(self: Process, state: BalancerState, asked: PendingRetry, offer: Offer): Chosen | null {
   return (
-    heldTo(self, state, asked, offer) ?? (offer.candidates.length > 0 ? chosenBy(self, state, asked, offer) : null)
+    stickyChoice(self, state, asked, offer) ??
+    (offer.candidates.length > 0 ? chosenBy(self, state, asked, offer) : null)
   );
 }
 
-/** A sticky session: the server that the key was given before, while that may be chosen. */
-function heldTo(
+/** A sticky session: the server that the key was given before, while that server is available. */
+function stickyChoice(
   { config }: Process,
   state: BalancerState,
   { key, history }: PendingRetry,

@@ -5,7 +5,7 @@ import type { BalancerConfig, ForwardedRequest, Message, Timer } from '../state.
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** When Linux sends a SYN again, and gives up (`tcp_syn_linear_timeouts`, `tcp_syn_retries`). */
+/** The times at which Linux retransmits a SYN (`tcp_syn_linear_timeouts`, `tcp_syn_retries`). */
 const SYN_TIMES = [1, 2, 3, 4, 5, 7, 11, 19, 35, 67].map((seconds) => seconds * SECOND);
 const GIVEN_UP = 131 * SECOND;
 

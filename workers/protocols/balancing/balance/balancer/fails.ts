@@ -22,7 +22,7 @@ export const noFails: Fails = {
 const secondAt = ({ now }: Process): number => Math.floor(now / SECOND);
 const valueFor = (values: readonly number[], index: number): number => values[index] ?? values.at(-1)!;
 
-/** 0: failures are not counted. A server that is the only one is never suspended. */
+/** A server's `max_fails`; 0: failures are not counted. A sole server is never suspended. */
 function failsAllowed({ maxFails, servers }: BalancerConfig, index: number): number {
   return servers.length === 1 ? 0 : valueFor(maxFails, index);
 }
@@ -32,7 +32,7 @@ function endOfWait({ failTimeout }: BalancerConfig, { checkedAt }: Fails, index:
   return checkedAt + Math.floor(valueFor(failTimeout, index) / SECOND) + 1;
 }
 
-/** Suspends the server or takes it back, as its failures and the time say. */
+/** Updates a server's failure record, and suspends or readmits the server accordingly. */
 function withFails(self: Process, state: BalancerState, index: number, changes: Partial<Fails>): BalancerState {
   const known = state.servers[index]!;
   const fails = { ...known.fails, ...changes };
@@ -54,12 +54,15 @@ function withFails(self: Process, state: BalancerState, index: number, changes: 
   return reopened(self, state, balancerWith(state, { servers }));
 }
 
-/** After the time or the settings have changed. */
+/** Checks a server's suspension again after time has passed or the settings have changed. */
 export function reviewFails(self: Process, state: BalancerState, index: number): BalancerState {
   return state.servers[index]!.fails.count === 0 ? state : withFails(self, state, index, {});
 }
 
-/** A choice gives back some of the weight that failures have taken, and may be the request that tries a server. */
+/**
+ * Records a choice: it restores some of the weight that failures took, and may be the trial request of a suspended
+ * server.
+ */
 export function countChoice(self: Process, state: BalancerState, { server, weighed = [] }: Chosen): BalancerState {
   const { config } = self;
   if (config.maxFails.length === 1 && config.maxFails[0] === 0) return state;

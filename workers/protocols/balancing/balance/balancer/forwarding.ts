@@ -5,7 +5,7 @@ import { numberMapSet } from '../../../../core/util/number-map.ts';
 import { tableSet } from '../../../../core/util/table.ts';
 import type { Self } from '../../../../core/model/protocol.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { lookedAt } from '../../policies/peak-ewma.ts';
+import { withDecayedLatency } from '../../policies/peak-ewma.ts';
 import { policyOf } from '../../policies/policies.ts';
 import { ownStatuses } from '../programs.ts';
 import { hasRoom } from './available.ts';
@@ -40,7 +40,7 @@ export function admitByTokenBucket(self: Process, state: BalancerState, asked: P
   return replyToClient(self, after, asked, 429, '', 0);
 }
 
-/** How many requests may be under way at once. */
+/** The most requests that may be in flight at once. */
 function roomOf({ config: { connectionsMax } }: Process): number {
   return connectionsMax === 0 ? Infinity : connectionsMax;
 }
@@ -73,7 +73,7 @@ export function admitWaiting(self: Process, state: BalancerState): BalancerState
   return after;
 }
 
-/** A choice that the policy has no part in. */
+/** A choice of a given server that bypasses the policy. */
 function choiceOfServer({ memory }: BalancerState, server: number, how: 'same' | 'queued'): Chosen {
   return { server, state: memory, why: { steps: [`i = ${server}`] }, how };
 }
@@ -106,7 +106,7 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
   if (!choice) {
     const isFull = config.queueWhenFull && pool.open.some((one) => !hasRoom(config, state.servers[one.index]!));
     if (!isFull) return refuseForNoServer(self, state, asked, candidates.length);
-    // Behind other requests HAProxy does not search.
+    // HAProxy does not search for a server while other requests are queued.
     const passed = state.backlog.size > 0 ? undefined : policyOf(state.policy).passOver?.(state.memory, pool);
     return addToBacklog(self, balancerWith(state, { memory: passed ?? state.memory }), asked, ANY_SERVER);
   }
@@ -240,7 +240,10 @@ function withDecayedLatencies(
   servers: BalancerState['servers'],
   drawn: readonly number[],
 ): BalancerState['servers'] {
-  return drawn.reduce((after, index) => after.with(index, lookedAt(after[index]!, now, config.decay)), servers);
+  return drawn.reduce(
+    (after, index) => after.with(index, withDecayedLatency(after[index]!, now, config.decay)),
+    servers,
+  );
 }
 
 export function armTimeout(self: Process, { underway }: BalancerState): void {

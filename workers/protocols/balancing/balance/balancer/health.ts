@@ -1,6 +1,6 @@
 /**
- * Active health checks: who answers them is healthy. A generic balancer checks all servers at once. With `like`, each
- * server has a schedule of its own, on which the interval counts from the end of its last check.
+ * Active health checks: a server that answers them is healthy. A generic balancer checks all servers at once. With
+ * `like`, each server has a schedule of its own, on which the interval counts from the end of its last check.
  */
 import type { Self } from '../../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
@@ -13,7 +13,7 @@ import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../st
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** What a balancer knows of a server before it has heard of it. */
+/** A balancer's initial record of a server. */
 export function knowsNothing(config: BalancerConfig, index: number, now: Nanoseconds): Known {
   const { like, healthInterval, servers } = config;
   // HAProxy spreads the first checks over one interval, and Envoy makes them at once.
@@ -45,7 +45,10 @@ export function knowsNothing(config: BalancerConfig, index: number, now: Nanosec
   };
 }
 
-/** @param last when the last ones went out */
+/**
+ * Schedules the next health checks.
+ * @param last when the last checks were sent
+ */
 export function planChecks(self: Process, last: Nanoseconds, servers: readonly Known[]): void {
   const { healthInterval, like } = self.config;
   if (like !== 'generic') for (const known of servers) planCheck(self, known);
@@ -53,7 +56,7 @@ export function planChecks(self: Process, last: Nanoseconds, servers: readonly K
   else self.clearTimer('health');
 }
 
-/** A check that is not answered by the next one has failed. */
+/** Sends a health check to every server. A check that is still unanswered at the next round has failed. */
 export function checkAll(self: Process, state: BalancerState): BalancerState {
   const number = state.checks + 1;
   const { ready } = state.scale;
@@ -90,7 +93,7 @@ export function checkOne(self: Process, state: BalancerState, index: number): Ba
   return isPassed ? checkAnswered(self, after, index, number, known.queue) : after;
 }
 
-/** Ends the open check of a server that has a schedule of its own. */
+/** Records a failed check of a server that has a schedule of its own. */
 export function checkFailed(self: Process, state: BalancerState, index: number): BalancerState {
   const known = state.servers[index]!;
   if (known.checked === 0 || self.config.like === 'generic') return state;
@@ -103,7 +106,7 @@ export function checkFailed(self: Process, state: BalancerState, index: number):
 function failed(self: Process, known: Known, index: number): Known {
   const { like, unhealthyAfter } = self.config;
   const streak = known.healthy ? known.streak + 1 : 0;
-  // HAProxy and Envoy do not wait for more failures of a server that has never passed a check.
+  // HAProxy and Envoy mark a server down at its first failure if it has never passed a check.
   const isUnproven = like !== 'generic' && !known.check.hasPassed;
   if (!known.healthy || (streak < unhealthyAfter && !isUnproven)) return { ...known, streak };
   const args = { node: self.id, server: index, target: known.server, failures: streak };
@@ -134,7 +137,8 @@ export function checkAnswered(
     ...(isBack && { healthy: true, since: self.now, changed: state.changes + 1 }),
   };
   if (self.config.like !== 'generic') planCheck(self, after);
-  // A passed check ends an ejection (Envoy, successful_active_health_check_uneject_host), whatever requests meet there.
+  // A passed check ends an ejection (Envoy, successful_active_health_check_uneject_host), even if requests still fail
+  // there.
   const isPardoned = after.healthy && isEjected(after);
   const heard: BalancerState = {
     ...state,

@@ -1,6 +1,5 @@
 /**
- * Where keys lie, for a balancer that chooses by a hash: who could be chosen at its last choice, and before that set
- * changed last.
+ * For the picture of a hashing policy: the candidate servers at the last choice, and those before the set last changed.
  */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { areMembers, membersOf, nobody } from '../../policies/members.ts';
@@ -10,7 +9,7 @@ import type { BalancerConfig, Message, KeyAssignment, Timer } from '../state.ts'
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** Keys that are followed: as many as a person can look over. */
+/** The most keys that the picture shows. */
 const KEYS_MAX = 40;
 
 /** The keys of the clients' requests; where each client's only key is its name, the clients. */
@@ -34,8 +33,8 @@ export function isHashing(policy: PolicyId): boolean {
 }
 
 /**
- * After a choice among these: another set than at the last one is what it was before from now on. Another policy sees
- * the same change.
+ * Records the candidates of a choice. If they have changed, the previous set is kept for comparison, also across a
+ * change of policy.
  */
 export function keyAssignmentAfter(
   assignment: KeyAssignment,

@@ -1,6 +1,6 @@
 /**
- * Outlier ejection by what the requests themselves met (Envoy, source/common/upstream/outlier_detection_impl.cc): who
- * only fails gets nothing for a while.
+ * Outlier ejection (Envoy, source/common/upstream/outlier_detection_impl.cc): a server whose requests keep failing gets
+ * none for a while.
  */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
@@ -9,14 +9,17 @@ import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../st
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** No ejection is longer, unless the base time is (`max_ejection_time`). */
-const LONGEST = 300 * SECOND;
+/** The longest ejection, unless the base time is longer (`max_ejection_time`). */
+const EJECTION_TIME_MAX = 300 * SECOND;
 
 function timeFor({ ejectTime }: BalancerConfig, ejections: number): Nanoseconds {
-  return Math.min(ejectTime * ejections, Math.max(LONGEST, ejectTime));
+  return Math.min(ejectTime * ejections, Math.max(EJECTION_TIME_MAX, ejectTime));
 }
 
-/** @param last when the last sweep was */
+/**
+ * Schedules the next outlier sweep.
+ * @param last the time of the last sweep
+ */
 export function planSweep(self: Process, last: Nanoseconds, servers: readonly Known[]): void {
   const { ejectAfter, sweepInterval } = self.config;
   if (ejectAfter > 0 || servers.some(isEjected)) {
@@ -41,8 +44,8 @@ export function recordServerResult(
 }
 
 /**
- * Ejects it, unless more than a part of the servers would be out then: of four none, with the 10 % that are the
- * default.
+ * Ejects a server, unless the ejected share would exceed `ejectMost`: at the default of 10%, none of four servers can
+ * be ejected.
  */
 function eject(self: Process, state: BalancerState, index: number, errors: number): BalancerState {
   const { config, now } = self;
@@ -57,7 +60,7 @@ function eject(self: Process, state: BalancerState, index: number, errors: numbe
   // The ejection time grows with each ejection until it has passed the maximum.
   const ejections =
     known.ejections +
-    (config.ejectTime * known.ejections < Math.max(LONGEST, config.ejectTime) + config.ejectTime ? 1 : 0);
+    (config.ejectTime * known.ejections < Math.max(EJECTION_TIME_MAX, config.ejectTime) + config.ejectTime ? 1 : 0);
   const time = timeFor(config, ejections);
   self.note('balance.eject', { ...said, seconds: time / SECOND, times: ejections });
   return reopened(self, state, {
@@ -79,7 +82,8 @@ export function readmitServer(self: Process, known: Known, note: 'balance.return
 }
 
 /**
- * Every so often those come back whose time has run out, and who has been back for that long is forgiven one ejection.
+ * The periodic sweep: readmits servers whose ejection is over, and lowers the ejection count of those that have been
+ * back for an interval.
  */
 export function sweepOutliers(self: Process, state: BalancerState): BalancerState {
   const { now, config } = self;

@@ -23,7 +23,10 @@ type Process = Self<BalancerConfig, Message, Timer>;
 /** How an attempt has failed, and what the client is told if it was the last one. */
 export type Failed = { readonly failure: Failure; readonly status: Status; readonly queue: number };
 
-/** With `retryAt: untried` no more than there are servers, those that are down included. */
+/**
+ * The most attempts of a request. With `retryAt: untried` the number of servers is the limit, including those that are
+ * down.
+ */
 function attemptsAllowed({ attempts, retryAt, draining }: BalancerConfig, { servers }: BalancerState): number {
   if (retryAt !== 'untried') return attempts;
   return Math.min(attempts, servers.filter(({ server, weight }) => weight > 0 && !draining.includes(server)).length);
@@ -90,7 +93,7 @@ function primariesUp({ open, servers }: BalancerState): number {
   return open.filter((index) => !servers[index]!.isBackup).length;
 }
 
-/** HAProxy waits only where a refusal is likely to repeat, and then for the same time always. */
+/** HAProxy's delay before a retry: constant, and only after a refusal that is likely to repeat. */
 function haproxyDelay({ backOff, connectTimeout }: BalancerConfig, failure: Failure, mayRepeat: boolean): Nanoseconds {
   return failure === 'refused' && mayRepeat ? Math.min(backOff, connectTimeout || Infinity) : 0;
 }

@@ -1,4 +1,4 @@
-/** Charts of the whole: requests that come and are answered a second, and how many are under way. */
+/** Charts of the whole system: requests offered and answered a second, and requests in flight. */
 import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.ts';
@@ -6,7 +6,7 @@ import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { LATELY } from './latency.ts';
 import { latest, slicesAt, slicesOf, type Slices } from './slices.ts';
 
-/** `inFlight`: at most at once. */
+/** The request counts of one time slice; `inFlight` is the peak. */
 type Slice = { readonly arrived: number; readonly done: number; readonly dropped: number; readonly inFlight: number };
 type Flow = { readonly inFlight: number; readonly slices: Slices<Slice> };
 
@@ -66,9 +66,11 @@ function counted(flow: Flow, time: Nanoseconds, arrived: number, done: number, d
 
 type Point = readonly [Nanoseconds, number];
 
-/** Counts per second, averaged over groups of slices; a group covers about a 32nd of the run. */
+const POINTS_MAX = 32;
+
+/** Counts per second, averaged over groups of slices so that a line has about `POINTS_MAX` points at most. */
 function rates({ step, past }: Slices<Slice>, count: (slice: Slice) => number): readonly Point[] {
-  const group = Math.max(1, Math.ceil(past.length / 32));
+  const group = Math.max(1, Math.ceil(past.length / POINTS_MAX));
   const points: Point[] = [];
   for (let first = 0; first + group <= past.length; first += group) {
     const sum = past.slice(first, first + group).reduce((total, slice) => total + count(slice), 0);

@@ -1,4 +1,4 @@
-/** Charts of how long requests took: their percentiles in all and lately, and how they went over time. */
+/** Latency charts: percentiles of the whole run and of the last seconds, and latency over time. */
 import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Metric, Fold } from '../../../../core/model/invariant.ts';
@@ -15,11 +15,14 @@ import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.
 type Latencies = Slices<Histogram>;
 
 const SLICES = 64;
-/** How far "lately" reaches back: enough for a meaningful 99th percentile, yet a changed setting soon shows. */
+/**
+ * The window of the recent percentiles: long enough for a meaningful p99, and short enough that a changed setting soon
+ * shows.
+ */
 export const LATELY = 3 * SECOND;
 /** The name of the metric of the requests that failed in the same period. */
 export const FAILED_LATELY = 'failedLatelyPercent';
-/** Answers that a point over time is made of, at least. */
+/** The fewest responses behind one point of the chart over time. */
 const GROUP_MIN = 30;
 const percents = [50, 55, 60, 65, 70, 75, 80, 85, 90, 92.5, 95, 97.5, 99, 99.5, 99.9];
 const nothing: Latencies = slicesOf(emptyHistogram);
@@ -91,7 +94,7 @@ function overTime(slices: Slices<Histogram>): Chart {
   };
 }
 
-/** Since the start. */
+/** The chart of the latency percentiles since the start of the run. */
 export const latencyChart: ChartFold<Latencies> = {
   name: 'balance.latency',
   tab: { chart: 'latency', name: 'balance.tab.latency', place: 1 },

@@ -7,7 +7,7 @@ import { slicesAt, slicesOf, type Slices } from './slices.ts';
 
 /** The numbers of servers at the end of a slice. */
 type Pool = { readonly wanted: number; readonly ready: number };
-/** Null until the count changes for the first time. */
+/** The pool's size over time; null until the size first changes. */
 type Seen = { readonly slices: Slices<Pool> } | null;
 
 const SLICES = 256;

@@ -1,4 +1,4 @@
-/** Charts of the servers: who waits where, who gets how much, and who gets more than it can serve. */
+/** Charts by server: queue length, share of the requests, and overload. */
 import type { Chart, ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView, Fold } from '../../../../core/model/invariant.ts';
@@ -10,7 +10,7 @@ import { commonConfig, stateAt } from '../world-view.ts';
 import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
 import type { ServerState } from '../state.ts';
 
-/** By index of the server: how many waited at most at once, and requests sent there. */
+/** One time slice, by server index: the peak queue length, and the requests sent there. */
 type Slice = { readonly waiting: Counts; readonly picks: Counts };
 
 type Seen = {
@@ -130,7 +130,7 @@ function serverAt(worldView: WorldView, node: NodeId): ServerState | null {
   return state?.role === 'server' ? state : null;
 }
 
-/** The at most `most` indices with the greatest numbers, in ascending order. */
+/** The indices of the `most` greatest values, in ascending order of index. */
 function topOf(indices: readonly number[], most: number, numberOf: (index: number) => number): readonly number[] {
   const ordered = indices.toSorted((a, b) => numberOf(b) - numberOf(a) || a - b);
   return ordered.slice(0, most).sort((a, b) => a - b);
@@ -176,7 +176,7 @@ function sharesOf({ picks }: Seen, worldView: WorldView): Chart {
 
 type Overload = { readonly node: NodeId; readonly gets: number; readonly serves: number };
 
-/** Servers that get more than they serve: more by twice what chance alone may do. */
+/** The servers whose arrivals exceed their capacity by more than twice the random variation. */
 function overloadedIn(
   window: Nanoseconds,
   { names, waiting, slices: all }: Seen,
@@ -212,7 +212,7 @@ const record: Fold<Seen> = {
   step: see,
 };
 
-/** What was seen, up to now. */
+/** The record with its slices advanced to `time`. */
 function seenUntil(past: Seen, time: Nanoseconds): Seen {
   const { names, waiting, picks } = past;
   return { names, waiting, picks, slices: slicesNow(past, time) };

@@ -1,27 +1,27 @@
 /**
- * Virtual time in slices of the same length, at most so many however long a run is: when they are used up, each becomes
- * twice as long.
+ * Virtual time in a bounded number of equal slices. When the slices are used up, neighbours merge and each slice
+ * becomes twice as long.
  */
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 
-/** What happened in each slice from time 0 on, and in the one that is not over. */
+/** The finished slices from time 0 on, and the current one. */
 export type Slices<Slice> = { readonly step: Nanoseconds; readonly past: readonly Slice[]; readonly current: Slice };
 
 export function slicesOf<Slice>(current: Slice): Slices<Slice> {
   return { step: MILLISECOND, past: [], current };
 }
 
-/** How slices follow each other and become one. */
+/** How to begin a slice, and how to merge two. */
 export type Slicing<Slice> = {
   /** What a slice holds when it begins. */
   readonly fresh: () => Slice;
-  /** Two that follow each other as one. */
+  /** Merges two adjacent slices. */
   readonly merged: (first: Slice, second: Slice) => Slice;
 };
 
 /**
- * The slices at a later time, with the one that holds it as the current one.
- * @param most how many there are at most; an even number
+ * Advances the slices until the current one contains `time`.
+ * @param most the most slices to keep; an even number
  */
 export function slicesAt<Slice>(
   slices: Slices<Slice>,

@@ -1,4 +1,4 @@
-/** What holds of requests on their way through any system: none is lost from the count, and Little's law. */
+/** Invariants of any queueing system: flow conservation and Little's law. */
 import { numberMapValues } from '../../../../core/util/number-map.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
@@ -6,7 +6,7 @@ import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { configAt, stateAt } from '../world-view.ts';
 
-/** `waiting`: how many answers each client waits for; one that is down, as it was when it went down. */
+/** `waiting`: how many answers each client waits for. A client that is down keeps its last count. */
 type Flow = {
   readonly arrived: number;
   readonly done: number;
@@ -53,11 +53,11 @@ type FlowNotes = {
   readonly done: number;
   readonly failed: number;
   readonly forgotten: number;
-  /** Times that the requests took that ended. */
+  /** The total latency of the requests that ended. */
   readonly took: Nanoseconds;
 };
 
-/** What an event says of requests. */
+/** Counts the requests that arrived, finished, failed or were forgotten in an event. */
 function countsOf({ effects }: TapeEvent): FlowNotes {
   let [arrived, done, failed, forgotten, took] = [0, 0, 0, 0, 0];
   for (const effect of effects) {
@@ -73,8 +73,8 @@ function countsOf({ effects }: TapeEvent): FlowNotes {
 }
 
 /**
- * Since when a window is open, how many requests were in the system then and how old they were together; what has ended
- * since and how long it took; and the area below the number of requests in the system.
+ * One observation window of Little's law: its start, the number and total age of the requests in the system then, the
+ * number and total latency of those that have ended since, and the integral of the number in the system.
  */
 type Window = {
   readonly since: Nanoseconds;
@@ -85,8 +85,8 @@ type Window = {
   readonly at: Nanoseconds;
   readonly inSystem: number;
   /**
-   * `waits`: a client was down, so the next window opens when nothing is in the system. `over`: a clock is off, and it
-   * is clients' clocks that measure.
+   * `waits`: a client was down, so the next window opens when the system is empty. `over`: the check has stopped
+   * because a clock is skewed, and clients measure latency by their own clocks.
    */
   readonly phase: 'open' | 'waits' | 'over';
 };
@@ -98,8 +98,8 @@ const WINDOW_REQUESTS = 1000;
 const TOLERANCE = 1e-6;
 
 /**
- * L = λW on every window. Where requests are under way at its ends, what they had spent before it does not count, and
- * what they have spent in it by then does: so the law is exact, for windows of any length.
+ * Little's law, L = λW, on every window. A request that spans an end of the window counts only with its time inside the
+ * window, so the law is exact for windows of any length.
  */
 export const littlesLaw: Invariant<Window> = {
   name: 'balance.littles-law',
@@ -153,7 +153,7 @@ function isClient(worldView: WorldView, node: string): boolean {
   return config === undefined || !(config.servers.includes(node) || config.balancers.includes(node));
 }
 
-/** How old all requests together are that wait for their answer. */
+/** The total age of all requests that wait for an answer. */
 function ageOf(worldView: WorldView, now: Nanoseconds): Nanoseconds {
   let age = 0;
   for (const node of worldView.nodes) {

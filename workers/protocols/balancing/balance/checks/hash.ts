@@ -1,4 +1,4 @@
-/** A hash policy moves only what it must: keys leave servers that go, or come to servers that come. */
+/** Checks of consistent hashing: a key moves only from a server that leaves, or to a server that joins. */
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
@@ -10,23 +10,23 @@ import type { BalancerState, Config } from '../state.ts';
 /** A key's server, and the set (by its number) and the event in which it was sent there. */
 type Place = { readonly server: number; readonly set: number; readonly event: number };
 
-/** What a balancer has sent where. */
+/** The server to which a balancer has sent each key. */
 type Placed = {
   readonly open: readonly number[];
   readonly weights: readonly number[];
   /** How many sets of servers and weights there were before this one. */
   readonly set: number;
-  /** By index: the last event at which it was seen to have more weight than before, or less. */
+  /** By server index: the last event at which the server's weight had risen (`gained`) or fallen. */
   readonly gained: Counts;
   readonly lost: Counts;
   readonly places: Table<Place>;
   /**
-   * Of the keys whose server in the set before has no less weight now: how many stayed, and how many moved to one that
-   * has no more.
+   * Among the keys whose previous server has lost no weight: how many stayed, and how many moved to a server that has
+   * gained none.
    */
   readonly stayed: number;
   readonly moved: number;
-  /** What else decides where a key lies. */
+  /** The setting that also decides a key's server, such as the number of virtual nodes. */
   readonly layout: number;
 };
 
@@ -40,7 +40,10 @@ const ENTRIES_EACH = 100;
 const PART_MAX = 0.05;
 const CHANCE = 3;
 
-/** How a policy is followed: what else decides where a key lies, or null where more than the key decides. */
+/**
+ * Reads the setting that also decides a key's server; null if the check does not apply because more than the key
+ * decides.
+ */
 type Follow = (config: Config) => number | null;
 
 function follower(
@@ -73,7 +76,7 @@ function follower(
   };
 }
 
-/** A key that moved from a server that did not go to one that did not come. */
+/** A needless move of a key: its old server did not leave, and its new server did not join. */
 type Move = { readonly key: string; readonly was: number; readonly server: number };
 
 function moved(
@@ -133,13 +136,13 @@ export const ringMonotone: Invariant<Table<Placed>> = {
   sense: 'always',
   ...follower(
     'ring-hash',
-    // With bounded loads it is also the load that decides.
+    // With bounded loads, a key's server also depends on the load.
     ({ loadBound, virtualNodes }) => (loadBound > 0 ? null : virtualNodes),
     (_placed, { key, was, server }) => ({ key, was, server }),
   ),
 };
 
-/** Maglev moves what it must, and little besides. */
+/** Maglev's minimal disruption: few keys move beyond those that must. */
 export const maglevSteady: Invariant<Table<Placed>> = {
   name: 'balance.maglev-steady',
   source:

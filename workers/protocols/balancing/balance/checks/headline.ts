@@ -1,4 +1,4 @@
-/** From a request's arrival at its client to the answer, with all queues and retries. */
+/** The live metrics time a request from its arrival at the client to the answer, including all queues and retries. */
 import type { Observed } from '../../../../core/model/headline.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
@@ -20,7 +20,9 @@ function longestWork(scenario: Scenario): Nanoseconds {
   return traced.reduce((most, work) => Math.max(most, work), config.serviceMean) / Math.min(1, ...speeds);
 }
 
-/** Nothing is sent again here, so a dropped request or answer is the end unless a timeout comes. */
+/**
+ * Counts a request as lost when its message is dropped and no timeout applies, because nothing is retransmitted here.
+ */
 function loseDropped(work: AccountDraft, { worldView, dropped }: Observed): void {
   if (dropped?.process !== 'balance') return;
   const message = dropped.message as Message;

@@ -1,4 +1,4 @@
-/** Numbers of a run: how much was served, how fast, by whom. */
+/** The metrics of a run: throughput, latency, and the servers' shares. */
 import { numberMapGet, numberMapValues } from '../../../../core/util/number-map.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
@@ -12,7 +12,7 @@ import { waitingMetrics } from './waiting.ts';
 import { countAt, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
 
-/** By reason: time ran out, error, no room, rate limit, forgotten by a client that crashed. */
+/** Failed requests by reason: timeout, error, full queue, rate limit, or forgotten by a client that crashed. */
 type Drops = {
   readonly timeouts: number;
   readonly errors: number;
@@ -94,13 +94,13 @@ function failed(drops: Drops, reason: NoteArgs[string] | undefined): Drops {
 
 /** What the servers did. */
 type Work = {
-  /** Requests sent to each, by its index. */
+  /** The requests sent to each server, by its index. */
   readonly picks: Counts;
   readonly served: number;
   readonly waitSum: Nanoseconds;
   /** How long all workers together were busy. */
   readonly busySum: Nanoseconds;
-  /** Where each key was sent last; how often one was sent elsewhere than before. */
+  /** The last server of each key, and how often a key changed its server. */
   readonly places: Table<number>;
   readonly moved: number;
   readonly firstAt: Nanoseconds | null;
@@ -156,9 +156,9 @@ function utilisation({ busySum, firstAt, lastAt }: Work, worldView: WorldView): 
 }
 
 /**
- * Requests that their clients still wait for though nobody works at them any more: they were at a server, or on their
- * way to it, when it was down. Read off the states as they are.
- * @param since only those that were sent there then or later
+ * Visits the requests whose clients still wait although the request was lost with a crashed server, or on its way to
+ * one.
+ * @param since only requests sent to the server at this time or later
  */
 export function forEachLostWithServer(
   worldView: WorldView,

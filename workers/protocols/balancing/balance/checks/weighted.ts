@@ -10,8 +10,8 @@ import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
 
 /**
- * What a balancer has chosen in the cycle that it is in; `cycle` 0: it cannot be said where one begins, until another
- * policy begins.
+ * A balancer's choices in its current round-robin cycle. `cycle` is 0 while the cycle's start is unknown, until the
+ * policy changes.
  */
 type Cycle = {
   readonly policy: string;
@@ -31,7 +31,7 @@ export const weightedCounts: Invariant<Table<Cycle>> = {
   source:
     'Linux IPVS, nginx and Envoy, weighted round-robin: in a cycle each server is chosen as often as its weight says',
   sense: 'always',
-  // Servers may go and come back between two choices, and the policy begins anew all the same.
+  // Servers may leave and return between two choices, which also restarts the policy's cycle.
   on: ['start', 'balance.pick', 'balance.down', 'balance.up', 'balance.eject', 'balance.readmit', 'balance.return'],
   initial: emptyTable<Cycle>(),
   step(cycles, event, worldView, broken) {
@@ -106,8 +106,8 @@ function sumOf(cycle: Pick<Cycle, 'open' | 'weights'>): number {
 }
 
 /**
- * Choices in a cycle: the sum of the weights, by their greatest common divisor unless it goes round by round; 0 where
- * there is none.
+ * The choices in one cycle: the sum of the weights, divided by their greatest common divisor unless the policy
+ * interleaves by rounds; 0 if the policy has no cycle.
  */
 function lengthOf({ policy, open, weights }: Cycle): number {
   const each = open.map((index) => weightOf({ weights }, index));

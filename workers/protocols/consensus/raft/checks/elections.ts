@@ -1,4 +1,4 @@
-/** What must hold of terms, votes and leaders. */
+/** The invariants of terms, votes and leaders. */
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -33,8 +33,8 @@ const electionSafety: Invariant<Table<NodeId>> = {
 };
 
 /**
- * A server gives its vote to one candidate a term, and remembers it when it comes back from a crash. It has given it
- * when it is on the disk.
+ * A server votes for at most one candidate in a term, also across a crash. A vote counts as given once it is on the
+ * disk.
  */
 const oneVoteATerm: Invariant<Votes> = {
   name: 'raft.one-vote-a-term',
@@ -58,7 +58,10 @@ const oneVoteATerm: Invariant<Votes> = {
   },
 };
 
-/** Each server's newest vote, and all votes by server and term: who forgets a term may vote in it again. */
+/**
+ * Each server's newest vote, and all votes by server and term, because a server that forgets a term may vote in it
+ * again.
+ */
 type Votes = {
   readonly newest: ByServer<{ readonly term: number; readonly votedFor: NodeId }>;
   readonly all: Table<NodeId>;
@@ -76,7 +79,7 @@ const termMonotonic: Invariant<ByServer<number>> = {
     const emptied = diskLostBy(event);
     if (emptied !== null && configOf(raft, worldView, emptied)?.stateMachine) return withServer(terms, emptied, 0);
     const state = changedServer(event, worldView);
-    // A term that the disk does not have yet has been told to nobody.
+    // A term that is not on the disk yet has not been sent to any server.
     if (!state || state.syncing) return terms;
     const was = isNew(event) ? undefined : ofServer(terms, event.node!);
     if (was !== undefined && state.currentTerm < was) broken({ node: event.node, was, term: state.currentTerm });
@@ -85,8 +88,8 @@ const termMonotonic: Invariant<ByServer<number>> = {
 };
 
 /**
- * "Index of highest log entry known to be committed (initialized to 0, increases monotonically)": it begins again with
- * every start.
+ * "Index of highest log entry known to be committed (initialized to 0, increases monotonically)". The index starts from
+ * 0 again after a restart.
  */
 const commitMonotonic: Invariant<ByServer<number>> = {
   name: 'raft.commit-monotonic',

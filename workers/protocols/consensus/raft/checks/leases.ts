@@ -1,4 +1,4 @@
-/** What must hold of leases. */
+/** The invariant of leader leases. */
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { stateOf } from '../../../shared/folds/access.ts';
@@ -8,8 +8,8 @@ import { raft } from '../protocol.ts';
 type Elected = { readonly node: NodeId; readonly term: number };
 
 /**
- * A leader may answer reads by itself as long as nobody else can have been elected. A client sees a wrong answer only
- * where somebody has written meanwhile; the rule is broken before that. The value holds the newest leader.
+ * A leader may serve reads from its lease only while no other leader can have been elected. The check fails before a
+ * client sees a stale read, which also takes a write. The value holds the newest leader.
  */
 const leaseHolds: Invariant<Elected | null> = {
   name: 'raft.lease-holds',

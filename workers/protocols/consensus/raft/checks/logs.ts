@@ -1,4 +1,4 @@
-/** What must hold of logs and of what is committed. */
+/** The invariants of logs and committed entries. */
 import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { stateOf } from '../../../shared/folds/access.ts';
@@ -96,7 +96,7 @@ const leaderCompleteness: Invariant<Completeness> = {
       }
     };
     const elected = event.effects.some((effect) => effect.kind === 'note' && effect.key === 'raft.leader');
-    // A leader may commit at once what it appends when it is elected: that is no part of what it was elected with.
+    // A new leader may commit its no-op at once, but that entry is not part of the log with which it was elected.
     if (elected && (leader === null || state.currentTerm > leader.term)) {
       leader = { node: event.node!, term: state.currentTerm, log: state.log };
       if (highest > 0 && termAt(state.log, highest) !== valueAt(committed, highest)) missing(leader, 1, highest);

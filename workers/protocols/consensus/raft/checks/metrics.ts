@@ -1,4 +1,4 @@
-/** Numbers of a run of Raft. */
+/** The metrics of a Raft run. */
 import type { Metric, Fold } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -8,7 +8,7 @@ import { raft } from '../protocol.ts';
 import { nobody, ofServer, withServer, type ByServer } from './seen.ts';
 import type { Message } from '../state.ts';
 
-/** Packets by what they are for, as they are sent. */
+/** The packets sent, counted by purpose. */
 type Sent = {
   readonly votes: number;
   readonly entries: number;
@@ -39,7 +39,7 @@ function purposeOf(message: Message): keyof Sent | null {
 
 type Count = { -readonly [Name in keyof Sent]: Sent[Name] };
 
-/** Written out, because a spread costs as much as all the rest, and this is done at almost every event. */
+/** Copies the counters key by key: this runs at almost every event, and a spread would double its cost. */
 function copyOf({ votes, entries, heartbeats, snapshots, replies, bytes }: Sent): Count {
   return { votes, entries, heartbeats, snapshots, replies, bytes };
 }
@@ -85,7 +85,7 @@ function elect({ since, won, total }: Elections, server: NodeId, note: string, n
     case 'raft.pre-election':
       return { since: withServer(since, server, now), won, total };
     case 'raft.election':
-      // After a Pre-Vote the election goes on; standing again in the next term has a note of its own.
+      // The election continues after a Pre-Vote; a new candidacy in the next term has a note of its own.
       return { since: withServer(since, server, before ?? now), won, total };
     case 'raft.concede':
     case 'raft.give-up':
@@ -97,7 +97,7 @@ function elect({ since, won, total }: Elections, server: NodeId, note: string, n
   }
 }
 
-/** How far the cluster's commit index has come. */
+/** The highest commit index of any server. */
 const commits: Fold<number> = {
   on: ['raft.commit'],
   initial: 0,

@@ -1,4 +1,4 @@
-/** What must come of followers in the end. */
+/** Liveness: followers eventually catch up with their leader. */
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { stateOf } from '../../../shared/folds/access.ts';
 import { raft } from '../protocol.ts';
@@ -22,9 +22,9 @@ type Watched = Pick<Progress, 'server' | 'matchIndex' | 'nextIndex'> & {
 type Watch = { readonly term: number; readonly snapshotIndex: number; readonly followers: readonly Watched[] };
 
 /**
- * "The leader retries AppendEntries RPCs indefinitely … until all followers eventually store all log entries." Who
- * answers its leader can be reached, so it gets further: it has more entries, more of a snapshot, or the leader has
- * gone back in its log for it. That is judged by answers, not by time, so that a slow network is no violation.
+ * "The leader retries AppendEntries RPCs indefinitely … until all followers eventually store all log entries." A
+ * follower that answers is reachable, so it must make progress: more entries, more of a snapshot, or a lower nextIndex.
+ * The check counts answers, not time, so that a slow network is no violation.
  */
 const followersCatchUp: Invariant<ByServer<Watch>> = {
   name: 'raft.followers-catch-up',
@@ -33,7 +33,7 @@ const followersCatchUp: Invariant<ByServer<Watch>> = {
   on: ['raft.heartbeat-sent', 'intervention'],
   initial: nobody,
   step(value, event, worldView, broken) {
-    // A server that was restarted may begin again.
+    // A restarted server may lose its progress, so the count starts again.
     if (event.input.kind === 'intervention') return nobody;
     const leader = event.node!;
     const state = stateOf(raft, worldView, leader);

@@ -1,6 +1,6 @@
 /**
- * What the checks of Raft share: which events can matter to them, and what they remember by server and by log index.
- * They run in every run, so what has not changed must cost next to nothing.
+ * Helpers of Raft's checks: the events that matter to them, and their records by server and by log index. The checks
+ * run in every run, so an unchanged state must cost next to nothing.
  */
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
@@ -10,10 +10,10 @@ import { stateOf } from '../../../shared/folds/access.ts';
 import { raft } from '../protocol.ts';
 import type { State } from '../state.ts';
 
-/** Where term, vote or log may have changed, or have become durable. */
+/** The events at which term, vote or log may have changed, or have become durable. */
 export const DISK_CHANGES = ['start', 'persist', 'raft.synced'] as const;
 
-/** All checks look at one event, one after the other, and nothing happens meanwhile. */
+/** Caches the last event's server, because all checks look at the same event in turn. */
 let lookedAt: TapeEvent | null = null;
 let found: State | null = null;
 
@@ -33,12 +33,12 @@ export function serversIn(worldView: WorldView): readonly { readonly node: NodeI
   });
 }
 
-/** Whether a node begins with nothing: another of the same name may have been there. */
+/** Whether a node boots with an empty state. An earlier node may have had the same name. */
 export function isNew(event: TapeEvent): boolean {
   return event.input.kind === 'start' && event.input.reason === 'boot';
 }
 
-/** Something of each server, in the order in which they were first seen. */
+/** One value for each server, in the order in which the servers were first seen. */
 export type ByServer<Value extends Json> = { readonly servers: readonly NodeId[]; readonly values: readonly Value[] };
 
 export const nobody: ByServer<never> = { servers: [], values: [] };
@@ -48,7 +48,10 @@ export function ofServer<Value extends Json>({ servers, values }: ByServer<Value
   return at < 0 ? undefined : values[at];
 }
 
-/** @returns the same where the server has this value already. */
+/**
+ * Sets a server's value.
+ * @returns `known` itself if the value is unchanged
+ */
 export function withServer<Value extends Json>(known: ByServer<Value>, server: NodeId, value: Value): ByServer<Value> {
   const at = known.servers.indexOf(server);
   if (at < 0) return { servers: known.servers.concat(server), values: known.values.concat([value]) };

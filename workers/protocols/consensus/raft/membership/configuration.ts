@@ -17,7 +17,7 @@ export type Change = Extract<
   { kind: 'add-server' | 'add-learner' | 'remove-server' | 'change-configuration' }
 >;
 
-/** What a leader does when it is asked for a change: says no, catches new voters up, or begins at once. */
+/** Handles a membership change at the leader: refuses it, first catches up the new voters, or begins it at once. */
 export function changeMembers(self: Process, state: State, change: Change): State {
   const goal = goalOf(state.configuration, change);
   const refusal = whyNot(self, state, goal);
@@ -74,7 +74,8 @@ function whyNot(self: Process, state: State, goal: Configuration): string | null
     return 'raft.change-refused-busy';
   }
   if (state.transferTo !== null) return 'raft.change-refused-transfer';
-  // The correction of 2015: only then can no older leader's change be committed any more.
+  // The correction of 2015: a change may begin only after the leader has committed an entry of its own term, so that no
+  // older leader's change can still commit.
   if (termAt(log, commitIndex) !== currentTerm && !self.bug('change-before-own-commit')) {
     return 'raft.change-refused-term';
   }
@@ -91,13 +92,13 @@ function differences(before: Configuration, after: Configuration): number {
 }
 
 /**
- * Section 4.2.1: a new server is sent the log before it has a vote, in rounds; each replicates what was there when it
- * began. It is up to date when a round took less than an election timeout: what is missing then cannot keep the cluster
- * waiting for longer.
+ * Section 4.2.1: a new server receives the log in rounds before it gets a vote, and each round replicates the entries
+ * that existed at its start. The server has caught up when a round takes less than an election timeout, because the
+ * rest cannot stall the cluster for longer.
  */
 function catchUpNext(self: Process, state: State, waiting: readonly NodeId[], goal: Configuration): State {
   const [server, ...others] = waiting;
-  if (server === undefined) return begin(self, changed(state, { catchingUp: null }), goal);
+  if (server === undefined) return beginChange(self, changed(state, { catchingUp: null }), goal);
   const catchingUp = {
     server,
     round: 1,
@@ -134,7 +135,7 @@ export function continueCatchUp(self: Process, state: State): State {
     took: millisecondsOf(took),
     limit: millisecondsOf(electionTimeoutMin),
   };
-  const isOver = matchIndex >= target && answered(state, server, startedAt);
+  const isOver = matchIndex >= target && hasAnsweredSince(state, server, startedAt);
   if (isOver && took < electionTimeoutMin) {
     self.note('raft.caught-up', { ...args, matchIndex, lastIndex: state.log.lastIndex });
     return catchUpNext(self, state, waiting, goal);
@@ -157,13 +158,13 @@ export function continueCatchUp(self: Process, state: State): State {
   return changed(next, { progress: progressOf(self, next, progress) });
 }
 
-/** Whether the server has said anything since: one that is down has not caught up with an empty log. */
-function answered({ progress }: State, server: NodeId, since: number): boolean {
+/** Whether the server has answered since that time. A server that is down has not caught up, even with an empty log. */
+function hasAnsweredSince({ progress }: State, server: NodeId, since: number): boolean {
   return progress.some((follower) => follower.server === server && !follower.probing && follower.heardAt >= since);
 }
 
 /** Appends C_new; by joint consensus first C_old,new, where the voters change. */
-function begin(self: Process, state: State, goal: Configuration): State {
+function beginChange(self: Process, state: State, goal: Configuration): State {
   const { configuration } = state;
   const isJoint = self.config.membership === 'joint' && differences(configuration, goal) > 0;
   return appendConfiguration(self, state, isJoint ? { ...goal, votersOld: configuration.voters } : goal);
@@ -198,14 +199,15 @@ function appendConfiguration(self: Process, state: State, configuration: Configu
 }
 
 /**
- * What a committed configuration is followed by: C_old,new by C_new (paper, section 6), and C_new by the end of a
- * leader that is no part of it (dissertation, section 4.2.2).
+ * The step after a configuration commits: C_old,new is followed by C_new (paper, section 6), and a leader that is not
+ * in C_new steps down (dissertation, section 4.2.2).
  */
 export function followConfiguration(self: Process, state: State): State {
   const { configuration, configurationIndex, commitIndex, log, snapshot } = state;
   if (state.role !== 'leader' || configurationIndex > commitIndex) return state;
   if (configuration.votersOld.length > 0) {
-    // C_new may be in the log and not yet in use, where that rule is turned off: it follows once.
+    // With the bug switch `configuration-at-commit`, C_new may be in the log but not yet in use; it must be appended
+    // only once.
     const hasFollowed = configurationAt(self, log, snapshot, log.lastIndex).configurationIndex > configurationIndex;
     return hasFollowed
       ? state

@@ -19,7 +19,7 @@ export function firstConfiguration(self: Pick<Process, 'peers'>, { voters, learn
 
 type Standing = Pick<State, 'configuration' | 'configurationIndex'>;
 
-/** The newest configuration at or before `index`, and where it stands. */
+/** The newest configuration at or before `index`, and its index in the log. */
 export function configurationAt(self: Process, log: Log, snapshot: Snapshot | null, index: number): Standing {
   for (let at = index; at > log.snapshotIndex; at--) {
     const entry = entryAt(log, at);
@@ -29,7 +29,7 @@ export function configurationAt(self: Process, log: Log, snapshot: Snapshot | nu
   return { configuration: firstConfiguration(self, self.config), configurationIndex: 0 };
 }
 
-/** The state with the configuration that its log holds now that everything from `firstNew` on is new. */
+/** Updates the configuration after the log has changed from `firstNew` on. */
 export function withConfigurationFrom(self: Process, state: Draft, firstNew: number): Draft {
   if (self.bug('configuration-at-commit')) return state;
   const { log, configurationIndex } = state;
@@ -76,7 +76,7 @@ export function isVoter({ voters, votersOld }: Configuration, server: NodeId): b
 }
 
 /**
- * Whether a server may stand for election. One that has been removed still may while that is not known to be committed,
+ * Whether a server may stand for election. A removed server still may until its removal is known to be committed,
  * because its vote can be needed until then (dissertation, section 4.2.2).
  */
 export function mayCampaign({ configuration, configurationIndex, commitIndex }: State, server: NodeId): boolean {

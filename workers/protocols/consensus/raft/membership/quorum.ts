@@ -15,7 +15,7 @@ export function quorumGroups({ voters, votersOld }: Configuration): readonly (re
   return votersOld.length === 0 ? [voters] : [voters, votersOld];
 }
 
-/** Whether those that have it are a majority (of each half of a joint configuration). */
+/** Whether the servers for which `has` is true form a majority (of each half of a joint configuration). */
 export function isQuorum(
   self: Pick<Process, 'bug'>,
   configuration: Configuration,
@@ -55,7 +55,7 @@ function descending(voters: readonly NodeId[], numberOf: (server: NodeId) => num
   return numbers;
 }
 
-/** How many voters have it and how many are needed, as notes say it; of a joint configuration for both halves. */
+/** A note's count of the voters that agree and of those that are needed; for both halves in a joint configuration. */
 export type Tally = {
   readonly count: number;
   readonly majority: number;
@@ -83,8 +83,7 @@ export function tallyOf(
 }
 
 /**
- * The arguments of a note with a tally after them. It changes them, because spreading is slow and this is done for
- * every entry and every read.
+ * Adds a tally to a note's arguments in place, because a spread is slow and this runs for every entry and every read.
  */
 export function withTally(args: { [slot: string]: NoteArgs[string] }, tally: Tally): NoteArgs {
   if (tally.form) return { ...args, ...tally };
@@ -94,7 +93,7 @@ export function withTally(args: { [slot: string]: NoteArgs[string] }, tally: Tal
   return args;
 }
 
-/** What is needed where only this server has it yet. */
+/** The tally while only this server counts, for a note that says how many voters are needed. */
 export function neededOf(self: Pick<Process, 'bug' | 'id'>, configuration: Configuration): Tally {
   return tallyOf(self, configuration, (server) => server === self.id);
 }

@@ -24,7 +24,8 @@ export function compactIfDue(self: Process, state: State): State {
 }
 
 /**
- * A snapshot that somebody is receiving is not replaced under its hands, or a slow server would never have a whole one.
+ * Whether a follower is receiving the snapshot. It is not replaced meanwhile, or a slow follower would never get a
+ * whole one.
  */
 function isSendingSnapshot(self: Process, { progress }: State): boolean {
   return progress.some(
@@ -33,7 +34,7 @@ function isSendingSnapshot(self: Process, { progress }: State): boolean {
   );
 }
 
-/** Replaces the log up to `index`, all of which must be applied, by what the state machine made of it. */
+/** Replaces the log up to `index`, which must be applied, by the state machine's snapshot. */
 export function takeSnapshot(self: Process, state: State, index: number, data: Json): State {
   const { log } = state;
   const term = termAt(log, index);

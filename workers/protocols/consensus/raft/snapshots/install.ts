@@ -57,8 +57,8 @@ function receiveChunk(
       round,
     });
   }
-  // 2., 3. The first chunk creates the file, the others are written where the last one ended. What is missing is asked
-  // for.
+  // 2., 3. The first chunk creates the file, and each other chunk is written where the last one ended. The reply asks
+  // for the missing offset.
   const expected = arriving?.lastIncludedIndex === lastIncludedIndex ? arriving.offset : 0;
   if (offset !== expected) {
     self.note(offset < expected ? 'raft.snapshot-repeated' : 'raft.snapshot-gap', {
@@ -81,8 +81,8 @@ function receiveChunk(
 }
 
 /**
- * What is there of a snapshot of this term's leader. Within its term a leader only goes on to newer ones, so an older
- * chunk is a late one. Of other leaders nothing is kept: theirs may be newer than all that is left, or differ in their
+ * The partial snapshot from this term's leader. Within a term, snapshots only get newer, so a chunk of an older one is
+ * late. Chunks from other leaders are discarded: their snapshot may be newer than any that is left, or differ in its
  * bytes.
  */
 function arrivingFrom(self: Process, { arriving }: State, term: number): State['arriving'] {

@@ -19,7 +19,7 @@ export function receiveInstallSnapshotReply(self: Process, state: State, from: N
     return isMine && known ? withProgress(state, heard(self, known, reply)) : state;
   }
   const follower = heard(self, known, reply);
-  if (reply.done) return finished(self, state, follower, reply.lastIncludedIndex);
+  if (reply.done) return finishSnapshotTransfer(self, state, follower, reply.lastIncludedIndex);
   const was = known.snapshotOffset ?? 0;
   self.note(reply.offset > was ? 'raft.snapshot-next' : 'raft.snapshot-resume', {
     node: self.id,
@@ -33,8 +33,8 @@ export function receiveInstallSnapshotReply(self: Process, state: State, from: N
 }
 
 /**
- * Whether it says something new of the snapshot that is being sent. That less of it is there than was known is true
- * only in a newer round: otherwise the answer is old.
+ * Whether a reply reports new progress of the snapshot being sent. A lower offset counts only in a newer round;
+ * otherwise the reply is stale.
  */
 function isNews({ lastIncludedIndex }: Snapshot, { snapshotOffset, round }: Progress, reply: Reply): boolean {
   if (snapshotOffset === null || reply.lastIncludedIndex !== lastIncludedIndex) return false;
@@ -45,8 +45,8 @@ function heard(self: Process, known: Progress, { round }: Reply): Progress {
   return { ...known, heardAt: self.monotonic, round: Math.max(known.round, round) };
 }
 
-/** The follower has the whole snapshot: what comes after it is sent as entries again. */
-function finished(self: Process, state: State, follower: Progress, index: number): State {
+/** Resumes sending entries once the follower has the whole snapshot. */
+function finishSnapshotTransfer(self: Process, state: State, follower: Progress, index: number): State {
   const matchIndex = Math.max(follower.matchIndex, index);
   self.note('raft.snapshot-sent', {
     node: self.id,

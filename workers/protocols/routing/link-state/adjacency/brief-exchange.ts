@@ -1,6 +1,6 @@
 /**
- * The databases in one packet each way: whole lists of headers, and each end sends what the other lacks. It needs fewer
- * steps than RFC 2328's own exchange (exchange.ts), which real routers speak.
+ * A shortened database exchange: each end sends all its LSA headers in one packet, and then the LSAs that the other
+ * lacks. It needs fewer steps than the exchange of RFC 2328 (exchange.ts), which real routers use.
  */
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { becomeFull, breakOff } from './adjacency.ts';
@@ -12,8 +12,8 @@ import { listedOrigins } from '../retransmission.ts';
 import type { Batch, Copy, Header, Neighbour, State } from '../state.ts';
 
 /**
- * Both ends hear each other (2-Way): they tell each other what they have.
- * @param received whether the neighbour's list is here already
+ * Sends the neighbour our LSA headers once both ends hear each other (2-Way).
+ * @param received whether the neighbour's list has already arrived
  */
 export function beginBriefExchange(self: Process, state: State, neighbour: Neighbour, received = false): State {
   self.note('link-state.two-way', { node: self.id, neighbour: neighbour.node, entries: state.database.size });
@@ -41,10 +41,7 @@ export function databaseExpired(self: Process, state: State, neighbour: Neighbou
   return state;
 }
 
-/**
- * The neighbour says what it has: it is acknowledged, and gets what it lacks. It does the same with ours, so both end
- * with all.
- */
+/** Acknowledges a neighbour's list of headers, and sends the LSAs that the neighbour lacks. */
 export function receiveDatabase(
   self: Process,
   state: State,
@@ -55,8 +52,8 @@ export function receiveDatabase(
   if (isWaiting(neighbour)) return state;
   let before = state;
   let current = neighbour;
-  // It begins anew while we think that we are through: then so do we (SeqNumberMismatch in 10.6). Our list says that it
-  // is an answer; otherwise an old copy would make the two ends restart each other for ever.
+  // If the neighbour restarts an exchange that we consider complete, we restart too (SeqNumberMismatch in 10.6). Our
+  // list is marked as an answer; otherwise an old copy would make the two ends restart each other for ever.
   const beginsAnew = current.phase === 'Full' && !heard;
   if (beginsAnew) {
     before = breakOff(self, state, current, 'Init');

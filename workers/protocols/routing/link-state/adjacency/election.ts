@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Candidacy } from '../state.ts';
 
-/** A router that may be chosen: its place in the order of router IDs decides among equal priorities. */
+/** A candidate for designated router. `rank`, the order of its router ID, breaks ties between equal priorities. */
 export type Candidate = Candidacy & { readonly node: NodeId; readonly rank: number };
 export type Elected = Pick<Candidacy, 'designated' | 'backup'>;
 
@@ -25,13 +25,14 @@ function choose(candidates: readonly Candidate[]): Elected {
 }
 
 /**
- * @param own the router that computes this
- * @param others its neighbours that it hears both ways
+ * Elects the designated router and its backup.
+ * @param own the router that runs the election
+ * @param others its neighbours in state 2-Way or beyond
  */
 export function electDesignatedRouter(own: Candidate, others: readonly Candidate[]): Elected {
   const among = (self: Candidate): readonly Candidate[] => [self, ...others].filter(({ priority }) => priority > 0);
   const first = choose(among(own));
   const changes = ({ designated, backup }: Elected): string => `${designated === own.node} ${backup === own.node}`;
-  // Step 4: whoever gets or loses a part computes again with that, so that nobody has both.
+  // Step 4: a router that gains or loses a role repeats the election, so that no router has both roles.
   return changes(first) === changes(own) ? first : choose(among({ ...own, ...first }));
 }

@@ -1,6 +1,6 @@
 /**
- * The database exchange of RFC 2328 (10.3, 10.6, 10.8): one end leads, and each tells the other the headers of its
- * LSAs.
+ * The database exchange of RFC 2328 (10.3, 10.6, 10.8): one end is the master, and each sends the other its LSA
+ * headers.
  */
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -17,13 +17,13 @@ import type { Copy, Description, Exchange, Header, Neighbour, State } from '../s
 const HEADERS_MAX = Math.floor((PACKET_USUAL - DESCRIPTION_EMPTY) / LSA_HEADER);
 
 /**
- * Sequence numbers begin with the time of day, so that a router that was restarted takes others (10.3, 2-WayReceived).
+ * The first DD sequence number comes from the clock, so that a restarted router uses new numbers (10.3, 2-WayReceived).
  */
 function firstSequence(self: Process): number {
   return Math.floor(self.monotonic / MILLISECOND) % 0x100000000;
 }
 
-/** ExStart: we offer to lead, until we know better (10.8). */
+/** ExStart: each router claims to be master until the negotiation decides (10.8). */
 export function beginExchange(
   self: Process,
   state: State,
@@ -82,7 +82,9 @@ export function receiveDescription(self: Process, state: State, neighbour: Neigh
     !description.initial &&
     description.master !== sent.master &&
     description.sequence === expected;
-  return fits ? accept(self, state, neighbour, exchange, description) : beginAnew(self, state, neighbour);
+  return fits
+    ? acceptDescription(self, state, neighbour, exchange, description)
+    : restartExchange(self, state, neighbour);
 }
 
 /** The router with the higher ID becomes the master (10.6, ExStart). */
@@ -109,7 +111,7 @@ function negotiate(
   });
   const begun: Exchange = { ...exchange, sent: { ...exchange.sent, master: leads }, summary };
   const next: Neighbour = { ...neighbour, phase: 'Exchange', exchange: begun };
-  return accept(
+  return acceptDescription(
     self,
     summary.length < all.length ? pushFlushed(self, state, next) : withNeighbour(state, next),
     next,
@@ -118,7 +120,7 @@ function negotiate(
   );
 }
 
-/** LSAs that are being flushed stand in no list: they are sent as they are (10.3, NegotiationDone). */
+/** Puts MaxAge LSAs on the retransmission list instead of the summary list (10.3, NegotiationDone). */
 function pushFlushed(self: Process, state: State, neighbour: Neighbour): State {
   const copies: Copy[] = [];
   eachRecord(state.database, (copy) => {
@@ -127,8 +129,11 @@ function pushFlushed(self: Process, state: State, neighbour: Neighbour): State {
   return pushTo(self, state, neighbour, [{ learnt: self.monotonic, copies }]);
 }
 
-/** The next packet: what we lack is noted, and answered with our own next headers, until both have told all. */
-function accept(
+/**
+ * Accepts the next Database Description: notes the LSAs that we lack, and replies with our next headers until both ends
+ * are done.
+ */
+function acceptDescription(
   self: Process,
   state: State,
   { link }: Neighbour,
@@ -171,14 +176,14 @@ function isNewer(self: Process, state: State, header: Header): boolean {
   return !held || compareInstances(header, headerOf(held)) > 0;
 }
 
-/** ExchangeDone (10.3): what was found to be lacking is asked for. */
+/** ExchangeDone (10.3): requests the LSAs that we lack. */
 function endExchange(self: Process, state: State, neighbour: Neighbour): State {
   self.clearTimer(`database:${neighbour.link}`);
   return continueLoading(self, withNeighbour(state, { ...neighbour, phase: 'Loading' }));
 }
 
-/** Something came that does not fit (10.3, SeqNumberMismatch and BadLSReq): both begin anew. */
-export function beginAnew(self: Process, state: State, neighbour: Neighbour): State {
+/** Restarts the exchange after an unexpected packet (10.3, SeqNumberMismatch and BadLSReq). */
+export function restartExchange(self: Process, state: State, neighbour: Neighbour): State {
   self.note('link-state.exchange-anew', { node: self.id, neighbour: neighbour.node });
   const after = breakOff(self, state, neighbour, 'Init');
   return beginExchange(self, after, neighbourOn(after, neighbour.link)!, neighbour.exchange!.sent.sequence + 1);

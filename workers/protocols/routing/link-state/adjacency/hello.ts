@@ -1,7 +1,14 @@
 import { breakOff } from './adjacency.ts';
 import { secondsOf } from '../lsa.ts';
 import { tellShared } from './multicast.ts';
-import { overShared, segmentOf, sendToNeighbour, watch, withNeighbour, type Process } from '../neighbours.ts';
+import {
+  overShared,
+  segmentOf,
+  sendToNeighbour,
+  resetInactivityTimer,
+  withNeighbour,
+  type Process,
+} from '../neighbours.ts';
 import { electOn } from './segments.ts';
 import { synchronize } from './synchronize.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -15,7 +22,7 @@ export function sendHello(self: Process, neighbour: Neighbour): void {
   sendToNeighbour(self, neighbour, { kind: 'Hello', neighbours }, true);
 }
 
-/** The same to all on a shared segment: whom we hear there, and whom we take for designated. */
+/** Multicasts a Hello on a shared segment, with the neighbours heard there and our view of the designated router. */
 export function sendHelloToAll(self: Process, state: State, { link, designated, backup, ...segment }: Segment): void {
   const neighbours = overShared(state, link)
     .filter(({ phase }) => phase !== 'Down')
@@ -77,7 +84,7 @@ export function shutDown(self: Process, state: State): State {
  */
 export function receiveHello(self: Process, state: State, neighbour: Neighbour, heardUs: boolean): State {
   const heard: Neighbour = { ...neighbour, heard: self.monotonic };
-  watch(self, heard);
+  resetInactivityTimer(self, heard);
   const down = neighbour.phase === 'Down';
   if (!heardUs) {
     sendHello(self, heard);

@@ -2,10 +2,10 @@ import { breakOff } from './adjacency.ts';
 import { sendHello, sendHelloToAll } from './hello.ts';
 import { neighbourOn, segmentOf, silent, withNeighbour, type Process } from '../neighbours.ts';
 import { scheduleOrigination } from '../origination/router-lsa.ts';
-import { isShared, lower, raise, segmentsOf, withSegment } from './segments.ts';
+import { isShared, interfaceDown, interfaceUp, segmentsOf, withSegment } from './segments.ts';
 import type { Neighbour, State } from '../state.ts';
 
-/** An interface came, went, lost or got carrier, or costs something else. */
+/** Handles interfaces that were added or removed, lost or regained carrier, or changed their cost. */
 export function interfacesChanged(self: Process, state: State): State {
   const faces = self.links.filter((face) => !isShared(self, face));
   const gone = state.neighbours.filter(
@@ -45,12 +45,15 @@ export function interfacesChanged(self: Process, state: State): State {
   return segmentsChanged(self, after);
 }
 
-/** The same for shared segments: their light comes from the switch, so it says nothing of those behind it. */
+/**
+ * Handles changed interfaces to shared segments. Their carrier comes from the switch, so it says nothing about the
+ * routers behind it.
+ */
 function segmentsChanged(self: Process, state: State): State {
   let after = state;
   const faces = segmentsOf(self);
   for (const segment of state.segments ?? []) {
-    if (!faces.some(({ link }) => link === segment.link)) after = lower(self, after, segment);
+    if (!faces.some(({ link }) => link === segment.link)) after = interfaceDown(self, after, segment);
   }
   if (faces.length === 0 && !state.segments) return after;
   after = { ...after, segments: faces.map((face) => segmentOf(after, face.link) ?? face) };
@@ -59,10 +62,10 @@ function segmentsChanged(self: Process, state: State): State {
     const isUp = self.links.some((face) => face.link === link && face.up);
     if (segment.part !== 'Down' && !isUp) {
       self.note('link-state.carrier-lost', { node: self.id, neighbour: segment.network });
-      after = lower(self, after, segment);
+      after = interfaceDown(self, after, segment);
     } else if (segment.part === 'Down' && isUp) {
       self.note('link-state.carrier-back', { node: self.id, neighbour: segment.network });
-      after = raise(self, after, segment);
+      after = interfaceUp(self, after, segment);
       sendHelloToAll(self, after, segmentOf(after, link)!);
     } else if (segment.cost !== cost) {
       self.note('link-state.cost-changed', { node: self.id, neighbour: segment.network, was: segment.cost, cost });

@@ -1,4 +1,4 @@
-/** What a neighbour has and we lack is asked for, until we have it (RFC 2328, 10.7 and 10.9). */
+/** The state Loading: a router requests the LSAs that it lacks until it has them all (RFC 2328, 10.7 and 10.9). */
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { becomeFull } from './adjacency.ts';
 import { PACKET_USUAL, TRANSMIT_DELAY } from '../constants.ts';
@@ -11,10 +11,7 @@ import type { Neighbour, State } from '../state.ts';
 /** Requests that fit into one packet. */
 const REQUESTS_MAX = Math.floor((PACKET_USUAL - REQUESTS_EMPTY) / REQUEST);
 
-/**
- * Asks for the next LSAs where the last ones have come; a neighbour from which nothing more is wanted is fully
- * adjacent.
- */
+/** Requests the next LSAs once the last ones have arrived. A neighbour with an empty request list becomes Full. */
 export function continueLoading(self: Process, state: State): State {
   let after = state;
   for (const { link, phase } of state.neighbours) {
@@ -43,7 +40,7 @@ function ask(self: Process, state: State, neighbour: Neighbour): State {
   return withNeighbour(state, { ...neighbour, exchange: { ...exchange, asked: origins.length } });
 }
 
-/** No answer has come, or only a part of it: what is still wanted is asked for again. */
+/** Repeats the request for the LSAs that have not arrived in time. */
 export function requestExpired(self: Process, state: State, neighbour: Neighbour): State {
   return continueLoading(self, withNeighbour(state, { ...neighbour, exchange: { ...neighbour.exchange!, asked: 0 } }));
 }

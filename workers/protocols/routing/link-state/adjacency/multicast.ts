@@ -1,8 +1,11 @@
-/** What is said once on a shared segment, and heard by several (RFC 2328, sections 13.3 and 13.5). */
+/** Multicast on a shared segment: one packet reaches several routers (RFC 2328, sections 13.3 and 13.5). */
 import { exchanges, overShared, segmentOf, type Process } from '../neighbours.ts';
 import type { Neighbour, Packet, Segment, State } from '../state.ts';
 
-/** The designated router and its backup speak to all, everybody else to those two. Hellos are for all. */
+/**
+ * The designated router and its backup send to AllSPFRouters, and the other routers to AllDRouters. Hellos always go to
+ * all.
+ */
 export function tellShared(self: Process, { link, network, part }: Segment, packet: Packet): void {
   const isHello = packet.kind === 'Hello';
   const group = isHello || part === 'DR' || part === 'Backup' ? 'AllSPFRouters' : 'AllDRouters';
@@ -10,17 +13,17 @@ export function tellShared(self: Process, { link, network, part }: Segment, pack
 }
 
 /**
- * Whether an LSA that came over this segment goes back onto it (13.3 (3) and (4)). The designated router sees to that,
- * unless the sender takes itself for the backup: then it has told all.
+ * Whether an LSA is flooded back onto the segment from which it came (13.3 (3) and (4)). The designated router does
+ * that, unless the sender considers itself the backup and so has already sent it to all.
  */
 export function goesBack({ part }: Segment, { node, shared }: Neighbour): boolean {
   return part === 'DR' && node !== shared?.backup;
 }
 
 /**
- * Which LSAs from a neighbour are acknowledged with a delay (13.5, table 19): not those that go back onto the segment,
- * for that says enough. The backup acknowledges only what the designated router sends, and that even where it was an
- * acknowledgement itself.
+ * Which LSAs from a neighbour get a delayed acknowledgement (13.5, table 19). Flooding an LSA back onto the segment
+ * acknowledges it implicitly. The backup acknowledges only LSAs from the designated router, including those that were
+ * implied acknowledgements.
  */
 export function acknowledges(state: State, neighbour: Neighbour): 'newer' | 'all' | 'none' {
   const segment = segmentOf(state, neighbour.shared?.over);

@@ -3,8 +3,7 @@ import { compareInstances, headerOf } from '../lsa.ts';
 import type { Copy, Neighbour } from '../state.ts';
 
 /**
- * An LSA that has come may be what a neighbour was to be asked for: then it is wanted no longer (RFC 2328, 13.3
- * (1)(b)).
+ * Removes received LSAs from a neighbour's request list (RFC 2328, 13.3 (1)(b)).
  * @returns the neighbour, and those of the LSAs that it may lack
  */
 export function withoutAnswered(

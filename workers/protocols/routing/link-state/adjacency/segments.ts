@@ -6,7 +6,15 @@ import type { Interface } from '../../../../core/model/protocol.ts';
 import type { LinkId, NodeId } from '../../../../core/model/topology.ts';
 import { breakOff } from './adjacency.ts';
 import { electDesignatedRouter, type Candidate } from './election.ts';
-import { neighbourOn, overShared, segmentOf, silent, watch, withNeighbour, type Process } from '../neighbours.ts';
+import {
+  neighbourOn,
+  overShared,
+  segmentOf,
+  silent,
+  resetInactivityTimer,
+  withNeighbour,
+  type Process,
+} from '../neighbours.ts';
 import { scheduleOrigination } from '../origination/router-lsa.ts';
 import { synchronize } from './synchronize.ts';
 import type { Group, Neighbour, Packet, Segment, State } from '../state.ts';
@@ -24,7 +32,7 @@ export function isShared(self: Process, { neighbour }: Interface): boolean {
   return self.config.segments.includes(neighbour);
 }
 
-/** Our interfaces to shared segments; those without light are down. */
+/** Our interfaces to shared segments; those without carrier are down. */
 export function segmentsOf(self: Process): Segment[] {
   return self.links
     .filter((face) => isShared(self, face))
@@ -43,7 +51,7 @@ export function withSegment(state: State, segment: Segment): State {
 }
 
 /** InterfaceUp (9.3): the router listens for a dead interval, in case the segment has a designated router. */
-export function raise(self: Process, state: State, segment: Segment): State {
+export function interfaceUp(self: Process, state: State, segment: Segment): State {
   const isCandidate = self.config.priority > 0;
   if (isCandidate) self.setTimer(`wait:${segment.link}`, self.config.deadInterval);
   return withSegment(state, { ...segment, part: isCandidate ? 'Waiting' : 'DROther' });
@@ -55,8 +63,8 @@ export function waitExpired(self: Process, state: State, link: LinkId): State {
   return electOn(self, state, segment);
 }
 
-/** An interface to a segment has lost its light, or is gone: so are all neighbours over it. */
-export function lower(self: Process, state: State, segment: Segment): State {
+/** InterfaceDown: an interface to a segment has lost its carrier or was removed, so all its neighbours go down. */
+export function interfaceDown(self: Process, state: State, segment: Segment): State {
   self.clearTimer(`wait:${segment.link}`);
   let after = withSegment(state, { ...segment, part: 'Down', designated: null, backup: null });
   for (const neighbour of overShared(state, segment.link)) {
@@ -65,7 +73,7 @@ export function lower(self: Process, state: State, segment: Segment): State {
   return scheduleOrigination(self, after, 0);
 }
 
-/** A Hello on a shared segment (10.5): it says whom its sender takes for designated. */
+/** Handles a Hello on a shared segment (10.5), which names the sender's designated router and backup. */
 export function receiveCandidacy(
   self: Process,
   state: State,
@@ -83,12 +91,12 @@ export function receiveCandidacy(
     shared: { over: segment.link, priority, designated, backup },
   };
   const listed = known ? withNeighbour(state, heard) : { ...state, neighbours: [...state.neighbours, heard] };
-  watch(self, heard);
+  resetInactivityTimer(self, heard);
   const after = hear(self, listed, heard, neighbours.includes(self.id));
   const [was, is] = [neighbourOn(state, link), neighbourOn(after, link)!];
   const hasPart = (one: Neighbour | undefined): string =>
     `${one?.shared?.designated === from} ${one?.shared?.backup === from} ${one?.shared?.priority}`;
-  // BackupSeen: somebody has been chosen before we came, so there is nothing to wait for.
+  // BackupSeen: the segment had its election before we joined, so the wait ends.
   if (segment.part === 'Waiting') {
     return isHeardBothWays(is) && (backup === from || (designated === from && backup === null))
       ? electOn(self, after, segment)
@@ -114,7 +122,7 @@ function hear(self: Process, state: State, neighbour: Neighbour, heardUs: boolea
     return state;
   }
   const next: Neighbour = { ...neighbour, phase: '2-Way' };
-  return approach(self, withNeighbour(state, next), next);
+  return reviewAdjacency(self, withNeighbour(state, next), next);
 }
 
 function isHeardBothWays(neighbour: Neighbour | undefined): boolean {
@@ -127,7 +135,7 @@ function isAdjacent(self: Process, { designated, backup }: Segment, { node }: Ne
 }
 
 /** AdjOK? (10.3): an adjacency begins where there should be one, and ends where there should be none. */
-function approach(self: Process, state: State, neighbour: Neighbour): State {
+function reviewAdjacency(self: Process, state: State, neighbour: Neighbour): State {
   const should = isAdjacent(self, segmentOf(state, neighbour.shared!.over)!, neighbour);
   if (neighbour.phase === '2-Way') return should ? synchronize(self, state, neighbour) : state;
   return should || !isHeardBothWays(neighbour) ? state : breakOff(self, state, neighbour, '2-Way');
@@ -141,7 +149,7 @@ function noteElection(self: Process, { network, designated, backup, part }: Segm
   else self.note('link-state.elected', { ...args, designated, backup, form: designated === backup ? 'interim' : null });
 }
 
-/** Chooses anew (9.4), and lets adjacencies and LSAs follow. */
+/** Repeats a segment's election (9.4), and updates the adjacencies and LSAs. */
 export function electOn(self: Process, state: State, segment: Segment): State {
   const rankOf = (node: NodeId): number => self.peers.indexOf(node);
   const { designated, backup } = segment;
@@ -156,6 +164,8 @@ export function electOn(self: Process, state: State, segment: Segment): State {
   if (next.part === segment.part && next.designated === designated && next.backup === backup) return state;
   noteElection(self, next, others.length + 1);
   let after = withSegment(state, next);
-  for (const { link } of overShared(state, segment.link)) after = approach(self, after, neighbourOn(after, link)!);
+  for (const { link } of overShared(state, segment.link)) {
+    after = reviewAdjacency(self, after, neighbourOn(after, link)!);
+  }
   return next.designated === designated ? after : scheduleOrigination(self, after, 0);
 }

@@ -3,7 +3,7 @@ import { beginExchange } from './exchange.ts';
 import type { Process } from '../neighbours.ts';
 import type { Neighbour, State } from '../state.ts';
 
-/** The two become adjacent: they tell each other what they have, in the way that is set. */
+/** Begins the database exchange with a neighbour: the full or the brief one, as configured. */
 export function synchronize(self: Process, state: State, neighbour: Neighbour): State {
   return self.config.databaseExchange === 'full'
     ? beginExchange(self, state, neighbour)

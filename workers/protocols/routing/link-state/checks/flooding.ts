@@ -1,4 +1,4 @@
-/** What holds for every LSA that a router takes from another one. */
+/** The invariants of flooding, checked for every LSA that a router receives. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import { millisecondsOf } from '../../../../core/model/time.ts';
@@ -32,9 +32,7 @@ function installedAt(
     : null;
 }
 
-/**
- * An instance that is not newer must neither be installed nor, as a consequence, flooded on: or it goes round for ever.
- */
+/** An instance that is not newer must be neither installed nor flooded on, or it would circulate for ever. */
 const floodedOnce: Invariant = {
   name: 'link-state.only-newer-installed',
   source: 'RFC 2328, sections 13 (5) and 13.1',
@@ -47,7 +45,7 @@ const floodedOnce: Invariant = {
     const { node, state, last } = installed;
     for (const before of last.replaced) {
       const now = recordOf(state.database, before.origin)?.copy;
-      // Of equal sequence numbers the higher checksum is newer, or the one that says that the LSA is gone (13.1).
+      // With equal sequence numbers, the higher checksum is newer, and then the instance of age MaxAge (13.1).
       if (!now || now.lsa.sequence > before.sequence) continue;
       if (now.lsa.sequence === before.sequence && (now.lsa.checksum > before.checksum || now.age === MAX_AGE)) continue;
       broken({ node, origin: before.origin, sequence: now.lsa.sequence, was: before.sequence });
@@ -109,7 +107,7 @@ const awaitsAcknowledgement: Invariant = {
       const neighbours = state && areaStatesOf(state).flatMap((area) => area.neighbours);
       const neighbour = neighbours?.find(({ link }) => link === effect.link);
       const [first] = message.lsas;
-      // An adjacency that ends at the same moment waits for nothing any more.
+      // An adjacency that ends in the same event awaits no acknowledgement.
       if (!first || !neighbour || !exchanges(neighbour)) continue;
       if (neighbour.sent.lists.findLast((copies) => copies.some(({ lsa }) => lsa === first.lsa))) continue;
       broken({ node, neighbour: neighbour.node, origin: subjectOf(first.lsa) });

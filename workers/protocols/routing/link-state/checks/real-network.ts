@@ -1,4 +1,4 @@
-/** The network as it really is, for those who judge what the routers have found. */
+/** The true topology, against which the checks compare the routers' routes. */
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import { splitNames } from '../../../../core/util/names.ts';
@@ -12,7 +12,7 @@ import { linkState } from '../protocol.ts';
 import { haveSameTimers } from '../settings.ts';
 import type { State } from '../state.ts';
 
-/** What a router knows in one of its areas. */
+/** A router's state in one of its areas. */
 export function stateIn(worldView: WorldView, node: NodeId, area: number): State {
   const state = stateOf(linkState, worldView, node)!;
   return state.beyond?.find((part) => part.area === area) ?? state;

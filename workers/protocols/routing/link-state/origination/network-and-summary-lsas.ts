@@ -1,6 +1,6 @@
 /**
- * LSAs of ours besides the router-LSA: who is on a segment (RFC 2328, section 12.4.2), and what lies in another area
- * (12.4.3).
+ * Originates network-LSAs, which list a segment's routers (RFC 2328, section 12.4.2), and summary-LSAs, which advertise
+ * routes of other areas (12.4.3).
  */
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { sumOf } from '../checksum.ts';
@@ -12,7 +12,7 @@ import { overShared, type Process } from '../neighbours.ts';
 import { eachRecord, recordOf } from '../records.ts';
 import type { Copy, LinkDescription, Lsa, OtherType, Segment, State } from '../state.ts';
 
-/** What is to be said of a node. */
+/** The content of a network-LSA or summary-LSA about one node. */
 type Statement = { readonly type: OtherType; readonly links: readonly LinkDescription[] };
 
 /** The designated router names those who are fully adjacent to it, and itself. */
@@ -45,7 +45,7 @@ function ownIn({ database, id }: State): ReadonlyMap<NodeId, Copy> {
   return found;
 }
 
-/** Whether the database has what we would say. */
+/** Whether our network and summary LSAs in the database are up to date. */
 export function othersAreSaid(state: State): boolean {
   const [statements, own] = [statementsOf(state), ownIn(state)];
   return (
@@ -55,8 +55,8 @@ export function othersAreSaid(state: State): boolean {
 }
 
 /**
- * Makes them say what holds now, and takes back what holds no longer.
- * @param again one that is said anew in any case: older news of ours has come back (13.4)
+ * Brings our network and summary LSAs up to date, and flushes those that no longer hold.
+ * @param again an LSA to originate in any case, because an instance from before our restart has come back (13.4)
  */
 export function originateOthers(self: Process, state: State, again?: Lsa): State {
   if (!state.segments && !state.summaries && !again) return state;
@@ -85,7 +85,8 @@ function originOf(self: Process, about: NodeId): string {
 }
 
 /**
- * A new instance where it says something new or the last one is old; null: nothing is said, or not yet (MinLSInterval).
+ * A new instance if the content has changed or the last one needs a refresh; null if none is needed, or MinLSInterval
+ * delays it.
  */
 function restate(self: Process, state: State, about: NodeId, { type, links }: Statement, again: boolean): Copy | null {
   const origin = originOf(self, about);

@@ -1,4 +1,4 @@
-/** Our own LSAs: when they are said, and when they are withdrawn (RFC 2328, sections 12.4 and 13.4). */
+/** Originates and flushes our own LSAs (RFC 2328, sections 12.4 and 13.4). */
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { sumOf } from '../checksum.ts';
 import { INITIAL_SEQUENCE, LS_REFRESH_TIME, MAX_AGE, MAX_SEQUENCE, MIN_LS_INTERVAL } from '../constants.ts';
@@ -10,13 +10,10 @@ import { originateOthers, othersAreSaid } from './network-and-summary-lsas.ts';
 import { recordOf } from '../records.ts';
 import type { Copy, State } from '../state.ts';
 
-/**
- * What our LSA says has changed, or must be said again: it is originated after `delay`, or later where MinLSInterval
- * wants it.
- */
+/** Schedules a new instance of our LSA after `delay`, or later if MinLSInterval requires it. */
 export function scheduleOrigination(self: Process, state: State, delay: number): State {
-  // On a shared segment most of what happens between two others is in no LSA.
-  if (state.segments && !state.stale && isSaid(state)) return state;
+  // On a shared segment, most changes of a neighbour change none of our LSAs.
+  if (state.segments && !state.stale && areOwnLsasCurrent(state)) return state;
   const earliest = state.originatedAt === null ? 0 : state.originatedAt + MIN_LS_INTERVAL - self.monotonic;
   if (delay <= 0 && earliest <= 0) {
     self.clearTimer('originate');
@@ -27,8 +24,8 @@ export function scheduleOrigination(self: Process, state: State, delay: number):
   return state;
 }
 
-/** Whether our LSAs say what holds now. */
-function isSaid(state: State): boolean {
+/** Whether our LSAs in the database are up to date. */
+function areOwnLsasCurrent(state: State): boolean {
   return (
     sameLinks(recordOf(state.database, state.id)?.copy.lsa.links ?? [], describeLinks(state)) && othersAreSaid(state)
   );

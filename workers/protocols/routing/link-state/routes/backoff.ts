@@ -2,13 +2,12 @@ import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { Process } from '../neighbours.ts';
 import type { Backoff, State } from '../state.ts';
 
-/** As RFC 8405 calls the states. */
+/** The names of the states in RFC 8405. */
 const names: { readonly [backoff in Backoff]: string } = { quiet: 'QUIET', short: 'SHORT_WAIT', long: 'LONG_WAIT' };
 
 /**
- * The database changed: a run is due after a delay that depends on how much has been going on (RFC 8405 section 5.1,
- * transitions 1, 2 and 4). Its learn and hold-down timers compute nothing, so they do not keep a run from being
- * quiescent.
+ * Schedules an SPF run after a change of the database, with the back-off delay of RFC 8405 (section 5.1, transitions 1,
+ * 2 and 4). The learn and hold-down timers compute nothing, so they do not keep a run from being quiescent.
  */
 export function scheduleSpf(self: Process, state: State): State {
   const { backoff, due } = state.spf;
@@ -26,7 +25,7 @@ export function scheduleSpf(self: Process, state: State): State {
   return { ...state, spf: { ...state.spf, backoff: after, due: self.monotonic + delay } };
 }
 
-/** The time to learn is over: what still changes is no single failure (transition 3). */
+/** TIME_TO_LEARN has passed, so further changes are no single failure and get the long delay (transition 3). */
 export function learnExpired(state: State): State {
   return { ...state, spf: { ...state.spf, backoff: 'long' } };
 }

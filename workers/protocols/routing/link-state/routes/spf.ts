@@ -25,8 +25,8 @@ export type LsaGraph = {
 };
 
 /**
- * The graph made last: after a flood all routers compute on the same LSAs, one after the other. Only saves time and
- * room; the result follows from the LSAs alone.
+ * Caches the last graph, because after a flood all routers compute on the same LSAs in turn. The result depends on the
+ * LSAs alone.
  */
 let lastMade: LsaGraph | null = null;
 
@@ -39,19 +39,19 @@ function isSameList(a: readonly Lsa[], b: readonly Lsa[]): boolean {
   return a === b || (a.length === b.length && a.every((lsa, index) => lsa === b[index]));
 }
 
-/** The LSAs that count. */
+/** The LSAs that SPF uses: all except those of age MaxAge. */
 function lsasOf(database: Database): readonly Lsa[] {
   const lsas: Lsa[] = [];
   eachRecord(database, ({ lsa, age }) => {
     if (age !== MAX_AGE) lsas.push(lsa);
   });
-  // A list that has grown keeps room for more; its copy does not.
+  // A slice drops the spare capacity of a grown array.
   return lsas.slice();
 }
 
 /**
- * A link counts only where both ends describe it (RFC 2328 16.1 (2)(b)). A shared segment joins each of its routers to
- * each: from there on a way costs nothing.
+ * A link counts only if both ends describe it (RFC 2328 16.1 (2)(b)). A shared segment joins all its routers, and the
+ * hop from the segment to a router costs nothing.
  */
 function makeGraph(lsas: readonly Lsa[]): LsaGraph {
   const networks = new Map(
@@ -151,7 +151,7 @@ export function previousRoutes(state: State): Routes {
   return routesOn(state, previous, shortestPathTree(previous, id), routes).routes;
 }
 
-/** The ways within the area, and the forwarding table. */
+/** The intra-area routes, and the forwarding table. */
 function routesOn(
   state: State,
   lsas: readonly Lsa[],
@@ -179,12 +179,12 @@ export function runSpf(self: Process, state: State): State {
   return { ...state, ...found, spf, previous: state.spf.lsas };
 }
 
-/** More than any way costs. */
+/** The weight of a new destination: more than any path costs. */
 const GAINED = 1e15;
 
 /**
- * A destination lost weighs more than one gained, and that more than one that costs more or less; of several gained,
- * the farthest.
+ * Ranks a route change for the note: a lost destination first, then a new one (the farthest first), then a changed
+ * cost.
  */
 function weightOf(before: Route | undefined, after: Route | undefined): number {
   if (!after) return Infinity;

@@ -1,5 +1,5 @@
 /**
- * Ways into other areas: border routers tell what lies there and how far it is from them (RFC 2328, sections 12.4.3 and
+ * Inter-area routes, from the destinations and costs that border routers advertise (RFC 2328, sections 12.4.3 and
  * 16.2).
  */
 import type { Route, Routes } from '../../../../core/model/protocol.ts';
@@ -33,9 +33,9 @@ function sameRoute(a: Route | undefined, b: Route): boolean {
 }
 
 /**
- * The forwarding table: ways within the area, and then those that border routers tell of. A border router itself
- * believes only what the backbone says, so that nothing goes round.
- * @param like the table before, with which it shares what is the same
+ * The forwarding table: intra-area routes, and then those from summary-LSAs. A border router uses only the backbone's
+ * summaries, which prevents loops.
+ * @param like the previous table, whose unchanged parts are shared
  */
 export function withSummaries(state: State, lsas: readonly Lsa[], within: Routes, like: Routes): Routes {
   if (state.isBorder && state.area !== 0) return within;
@@ -53,7 +53,7 @@ export function withSummaries(state: State, lsas: readonly Lsa[], within: Routes
   return buildRoutingTable(found, like);
 }
 
-/** A table of these routes that shares with another one what is the same. */
+/** Builds a table of these routes, sharing the unchanged parts of the table `like`. */
 export function buildRoutingTable(routes: ReadonlyMap<NodeId, Route>, like: Routes): Routes {
   const keys = [...routes.keys()].sort((a, b) => (a < b ? -1 : 1));
   const values = keys.map((key) => {
@@ -63,7 +63,7 @@ export function buildRoutingTable(routes: ReadonlyMap<NodeId, Route>, like: Rout
   return tableFrom(keys, values, like);
 }
 
-/** A summary has changed: only the ways to what it tells of do, so no shortest paths are computed for it (16.5). */
+/** Updates only the inter-area routes after a summary-LSA has changed, without an SPF run (16.5). */
 export function summariesChanged(self: Process, state: State): State {
   if (!state.within) return state;
   const lsas = state.spf.lsas.filter((lsa) => !isSummary(lsa));
