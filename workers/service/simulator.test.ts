@@ -6,6 +6,7 @@ import { MILLISECOND, SECOND } from '../core/model/time.ts';
 import { createSimulator } from './simulator.ts';
 import { chatterRegistry, chatterScenario } from '../dev/testing/chatter.ts';
 import { lineOf } from '../dev/testing/small.ts';
+import { catalog } from '../protocols/registry.ts';
 import { catalogOf } from '../dev/testing/catalog.ts';
 
 const scenario = chatterScenario(lineOf(['a', 'b', 'c']), {}, { id: 'message-chatter', horizon: 200 * MILLISECOND });
@@ -70,6 +71,18 @@ describe('measuring', () => {
     expect(late!.time).toBeGreaterThan(early!.time);
     expect(await simulator.measure(run, 0, 10)).toEqual(early);
     expect(await simulator.measure(run, 0, -1)).toMatchObject({ event: -1, time: 0, drops: {} });
+  });
+
+  test('long after the last event finds nothing in the trailing window', async () => {
+    const simulator = createSimulator(catalog);
+    const { run } = valueOf(await simulator.open({ scenario: 'paxos-round' }));
+    const last = (await simulator.chunk({ run, branch: 0, first: 0, length: 100, watch: null }, 'current'))!.events.at(
+      -1,
+    )!;
+    const recentAt = async (time: number) =>
+      (await simulator.measure(run, 0, last.event, 'playhead', [], time))!.work.headline.recent;
+    expect((await recentAt(last.time + 10 * SECOND)).done).toBe(0);
+    expect((await recentAt(last.time)).done).toBe(1);
   });
 
   test('is called off by a newer question for the same run', async () => {

@@ -29,6 +29,15 @@ test('a moment within an outage is not healthy, although nothing is overdue yet'
   expect(verdictAt('broker-consumer-protocol', 19.3, 24)).toMatch(/^In trouble since 1.67 s/);
 });
 
+test('a moment before the crash is not in trouble, although the only transaction will hang', () => {
+  expect(verdictAt('commit-blocked', 0.048, 2)).toMatch(/^In progress/);
+});
+
+test('a moment after an outage is not failing, although too little has been done since to prove it', () => {
+  expect(verdictAt('coordination-old-leader', 13.3, 16)).toBe('Recovering: outage from 6.04 s to 13.2 s');
+  expect(verdictAt('raft-lease', 8, 9)).not.toMatch(/^Recovering/);
+});
+
 test('a run that loses confirmed writes is not healthy', () => {
   expect(verdictAt('application-two-primaries', 6)).toMatch(/^Up, with errors/);
 });
@@ -39,6 +48,7 @@ test.each([
   ['balance-slow-start', 2.5, /^Healthy: \d+ still unanswered · outage from 1 s/],
   ['routing-flapping-link', 30, /^Healthy: 4 outages, the last from 25 s/],
   ['commit-three-phase', 2, /1 failed · decided at .*abort/],
+  ['paxos-gap', 0.27, /^Healthy: outage from 0.065 s to 0.258 s/],
   ['raft-lease', 8, /1 failed · nothing offered since$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {
   expect(verdictAt(id, seconds)).toMatch(verdict);

@@ -105,7 +105,8 @@ type Verdict = { readonly look: WorkState; readonly title: string; readonly deta
 
 /**
  * A report knows of an outage only once work has failed or is overdue, and wrong answers come in time too. Neither is
- * called healthy, since the rail and the stage already show it.
+ * called healthy, since the rail and the stage already show it. Nor does a report know at once that an outage
+ * is over, while the rail's band has ended.
  */
 export function verdictOf(
   report: WorkReport,
@@ -116,8 +117,14 @@ export function verdictOf(
   const { state, time } = report.headline;
   const [title, detail] = [stateTitle(report, subject, text), stateDetail(report, subject, text)];
   if (subject.unit === 'packets') return { look: 'idle', title, detail };
-  if (!isWell(state)) return { look: state, title, detail };
   const begun = outages.find(({ from, to }) => from < time && time < (to ?? Infinity));
+  const lasting = report.outages.find(({ to }) => to === null);
+  const ended = lasting && !begun && outages.findLast(({ to }) => to !== null && lasting.from < to && to <= time);
+  if (ended && state !== 'stalled') {
+    const span = { from: shortInstant(ended.from), to: shortInstant(ended.to!) };
+    return { look: 'falling-behind', title: text('headline.state.ended'), detail: text('headline.recovered', span) };
+  }
+  if (!isWell(state)) return { look: state, title, detail };
   if (begun) {
     const since = text('headline.state.since', { state: text('headline.state.begun'), time: shortInstant(begun.from) });
     return { look: 'falling-behind', title: since, detail: text('headline.begun') };

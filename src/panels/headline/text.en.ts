@@ -8,7 +8,7 @@ export const texts = {
   'headline.now': 'now',
   'headline.delay': 'Delay',
   'headline.no-answer': 'no answer for {silence}',
-  'headline.no-delivery': 'nothing done for {silence}',
+  'headline.no-delivery': 'none done for {silence}',
   'headline.delay.so-far': 'so far p50 {p50}, p99 {p99}',
   'headline.delay.plain': 'From {span}: {mean} on average so far.',
   'headline.delay.formula':
@@ -32,6 +32,7 @@ export const texts = {
   'headline.state.idle': 'Idle',
   'headline.state.begun': 'In trouble',
   'headline.begun': 'the figures will show it later',
+  'headline.state.ended': 'Recovering',
   'headline.state.begins': 'In progress',
   'headline.state.errors': 'Up, with errors',
   'headline.state.since': '{state} since {time}',

@@ -30,6 +30,7 @@ export const texts = {
   'headline.state.idle': '空闲',
   'headline.state.begun': '已有问题',
   'headline.begun': '稍后才会反映在数字上',
+  'headline.state.ended': '正在恢复',
   'headline.state.begins': '进行中',
   'headline.state.errors': '可用，但出了错',
   'headline.state.since': '{time} 起{state}',

@@ -88,7 +88,9 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
       const { world, folds, worldView } = kernel;
       tape.leave(world);
       const readAt = kernel.readingTime(playhead);
-      const work = folds.report(world, readAt)!;
+      // The trailing window moves on after a run's last event, as beside a longer run.
+      const hasEnded = kernel.nextTime === null && !kernel.halt;
+      const work = folds.report(world, hasEnded ? Math.max(readAt, playhead ?? 0) : readAt)!;
       const system = folds.system(world, 'recent', work);
       const charts = folds.chartReading(world, worldView);
       return {

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../time.ts';
 import { AccountDraft, emptyAccount, type AccountRules } from './account.ts';
 import { countByWindow, mergeOutages, overallState, readAccount, summariseWork, sumOutcomes } from './reading.ts';
+import { causeOfTrouble } from './trouble.ts';
 
 /** A request: when it is offered, and how and when it ends; never without `end`. */
 type Request = {
@@ -245,4 +246,11 @@ test('an outage lasts while its late requests drain, although new ones are in ti
     state: 'healthy',
     outages: [{ late: 100, to: 6960 * MILLISECOND }],
   });
+});
+
+test('of a cut and a repair at one instant, the cut is the cause of an outage', () => {
+  const cut = { id: 'cut', time: SECOND, isRepair: false };
+  const repair = { id: 'repair', time: SECOND, isRepair: true };
+  expect(causeOfTrouble([cut, repair], 2 * SECOND, 3 * SECOND)).toBe(cut);
+  expect(causeOfTrouble([{ ...cut, time: 0 }, repair], 2 * SECOND, 3 * SECOND)).toBe(repair);
 });

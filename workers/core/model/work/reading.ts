@@ -73,11 +73,13 @@ export function readAccount(account: Account, rules: AccountRules, time: Nanosec
   const groups = draft.allGroups();
   const open = new Map<string, Units[]>(groups.map(({ group }) => [group, []]));
   for (const units of tableValues(draft.finish().open)) open.get(units.group)!.push(units);
+  const { agreement } = account;
+  if (agreement && agreement.value !== null) for (const group of groups) group.draft.assumeRecovery(agreement.since);
   const lasting = outageOfAgreement(account, time);
   return {
     time,
     groups: groups.map(({ group, draft: tally }) => readGroup(group, tally, open.get(group)!, rules.window, time)),
-    agreement: account.agreement,
+    agreement,
     outages: lasting ? [...account.outages, lasting] : account.outages,
   };
 }

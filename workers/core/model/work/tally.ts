@@ -260,6 +260,16 @@ export class TallyDraft {
     else trouble.good = 0;
   }
 
+  /**
+   * For a reading only: a new leader or a decision ends an unbroken run of bad units, once a unit is done and none is
+   * open. A run with little work may never have enough good ones to prove it.
+   */
+  assumeRecovery(agreedAt: Nanoseconds): void {
+    const { trouble, pending, servedAt } = this.tally;
+    if (!trouble || trouble.from >= agreedAt || (servedAt ?? 0) < agreedAt) return;
+    if (trouble.good + trouble.unanswered + trouble.waiting + pending.size === 0) this.#endTrouble(trouble);
+  }
+
   #beginSlot(): void {
     const { slots, offered, done, failed, delays } = this.tally;
     const slot = Math.floor((this.#moment.now * SLOTS) / this.#moment.window);

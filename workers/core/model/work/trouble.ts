@@ -54,9 +54,13 @@ export const GOOD_TO_FORGET = 50;
 /** A run of ten times the usual length comes by chance once in 22,000 times. */
 const TIMES_USUAL_RUN = 10;
 
-/** The first fault while a unit was at work, from `since` to `until`, or else the last intervention before that. */
+/**
+ * The first fault while a unit was at work, from `since` to `until`, or else the last intervention before that.
+ * Of a fault and a repair at one instant, the fault is the cause.
+ */
 export function causeOfTrouble(faults: readonly Fault[], since: Nanoseconds, until: Nanoseconds): Fault | null {
-  const earlier = faults.findLast(({ time }) => time < since);
+  const last = faults.findLast(({ time }) => time < since);
+  const earlier = faults.findLast(({ time, isRepair }) => time === last?.time && !isRepair) ?? last;
   return faults.find(({ time, isRepair }) => time >= since && time <= until && !isRepair) ?? earlier ?? null;
 }
 

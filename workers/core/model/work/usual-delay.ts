@@ -39,6 +39,8 @@ const STARTING_UNITS = 20;
 const SILENT_OFFERS = 16;
 const SILENT_OFFERS_AFTER_FAULT = 5;
 const SILENT_TIMES_NEEDED = 4;
+/** An exchange such as three-phase commit takes three round trips, and some work. */
+const FIRST_TIMES_NEEDED = 4;
 
 /** What a group's limit depends on. `offersUnserved`: the instants of offers since a unit was last served. */
 type Service = {
@@ -80,9 +82,9 @@ function limitByDelays({ allowance, usual }: Service, isStarting: boolean): Nano
   return Math.max(needed, Math.min(learned, TIMES_NEEDED_MAX * Math.max(allowance.needs, usual.fastest)));
 }
 
-/** The longest that a unit takes while its group is well. */
+/** The longest that a unit takes while its group is well. The first unit may take several round trips. */
 export function slowestUsual({ needs }: Allowance, usual: UsualDelay | null): Nanoseconds {
-  return Math.max(needs, usual?.slowest ?? 0, usual?.slowestBefore ?? 0);
+  return usual ? Math.max(needs, usual.slowest, usual.slowestBefore) : FIRST_TIMES_NEEDED * needs;
 }
 
 /** Learns the delay of a unit that was offered at `since`, and is done at `now`. */
