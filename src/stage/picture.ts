@@ -335,9 +335,10 @@ export class StagePicture {
     });
     if (!isApart) return;
     const onCrack = this.over.drawPills(pills, lettering.obstacles);
+    const words = [...this.labels.values()].flatMap(({ box }) => box ?? []);
     cuts?.drawIslands(
       this.over.islands,
-      cuts.notesOf(appearance.islands, splits, scene, size, onCrack, this.key),
+      cuts.notesOf(appearance.islands, frame, splits, scene, size, onCrack, this.key, words),
       scene.detail !== 'full',
     );
   }

@@ -40,11 +40,12 @@ export class AccessibleNames {
     return search?.costSize ? onFace(id, search) : this.plain(node, detail);
   }
 
-  /** Its name, and how far it is or what it says of itself. */
+  /** Its name, and how far it is, what it says of itself, or a role that stands out. */
   private plain(node: NodeMark, detail: Detail): NodeWords | null {
     const { id, label, name } = node.spec;
     const distance = this.appearance.search?.distance(id) ?? this.appearance.distanceTo(id);
-    const badge = node.outline === 'disc' ? undefined : this.appearance.badgeOf(id);
+    const badge =
+      node.outline === 'disc' ? undefined : (this.appearance.badgeOf(id) ?? strikingRole(this.appearance.nodeAt(id)));
     const value = String(distance ?? badge ?? '');
     const alone = (this.appearance.attention.prefersNames && name) || label;
     const text = node.inside ? (name === undefined || name === label ? '' : name) : alone;
@@ -110,6 +111,12 @@ export class AccessibleNames {
     this.blocks.set(id, { at, key, block });
     return block;
   }
+}
+
+/** The name of a role that is drawn differently from the others. */
+function strikingRole(at: NodeAt | undefined): string | undefined {
+  const role = roleOf(at);
+  return role && role.appearance.look !== 'open' ? roleText(role.name) : undefined;
 }
 
 /** A node that has its distance written in it. */

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { loadProtocols } from '../../base/i18n/text.ts';
+import { AccessibleNames } from './accessible-names.ts';
 import { Appearance } from './appearance.ts';
 import { VersionSpread } from './version-spread.ts';
 import { NodeAppearances } from './node-appearance.ts';
@@ -33,4 +35,16 @@ test('a node is named by its new distance, also after a jump between two steps a
   };
   expect(nameAt(5)).toContain('distance 5');
   expect(nameAt(4)).toContain('distance 4');
+});
+
+test('a member that has left says so beside its circle, and the others say nothing', async () => {
+  await loadProtocols(['gossip']);
+  const [mark] = new Scene([node('m')], [], new Map()).nodes;
+  const wordsOf = (role: { readonly role?: string }): string => {
+    const processes = [{ process: 'gossip', view: { glyph: 'member', numbers: {}, ...role } }];
+    const appearance = new Appearance();
+    appearance.update(frameOf([{ spec: node('m'), up: true, processes }], []), appearance.attention);
+    return new AccessibleNames(appearance).of(mark!, 'full')?.value ?? '';
+  };
+  expect([wordsOf({ role: 'left' }), wordsOf({})]).toEqual(['Has left', '']);
 });

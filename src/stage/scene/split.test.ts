@@ -2,22 +2,27 @@ import { describe, expect, test } from 'vitest';
 import type { BranchInfo } from '../../../workers/service/contract.ts';
 import { raftAppearance } from '../../../workers/protocols/consensus/raft/view.ts';
 import { meshLayout } from '../layout/mesh.ts';
-import { overlap } from '../layout/geometry.ts';
+import { overlap, type Box } from '../layout/geometry.ts';
 import { cornerOf } from '../paint/layers.ts';
 import { Appearance } from './appearance.ts';
+import { islandsOf } from './islands.ts';
 import { Scene } from './scene.ts';
-import { islandNotes, pillOn, splitter, type Splits } from './split.ts';
+import { countIslands, islandNotes, pillOn, splitter, type Splits } from './split.ts';
 import { frameOf, linkAt, mesh, node, server } from '../testing/network.ts';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const links = mesh(five);
 const size = { width: 1076, height: 456 };
+const noKey = { width: 0, height: 0 };
 const cut = links
   .filter(({ ends: [a, b] }) => ['S1', 'S2'].includes(a) !== ['S1', 'S2'].includes(b))
   .map(({ id }) => id);
 
 /** The five servers of mock a-raft, these links cut in their middles. */
-function drawn(ids: readonly string[]): { readonly splits: Splits; readonly notes: ReturnType<typeof islandNotes> } {
+function drawn(
+  ids: readonly string[],
+  labels: readonly Box[] = [],
+): { readonly splits: Splits; readonly notes: ReturnType<typeof islandNotes> } {
   const scene = new Scene(
     five.map((id) => node(id)),
     links,
@@ -64,10 +69,16 @@ function drawn(ids: readonly string[]): { readonly splits: Splits; readonly note
   const crack = splits.list[0]?.crack;
   return {
     splits,
-    notes: islandNotes(appearance.islands, splits, scene, size, crack ? pillOn(crack, size) : null, {
-      width: 0,
-      height: 0,
-    }),
+    notes: islandNotes(
+      appearance.islands,
+      frame,
+      splits,
+      scene,
+      size,
+      crack ? pillOn(crack, size) : null,
+      noKey,
+      labels,
+    ),
   };
 }
 
@@ -88,6 +99,28 @@ describe('a partition of five servers', () => {
     ]);
     expect(notes[0]?.x).toBeLessThan((label?.x ?? NaN) - 75);
     expect(notes[1]?.x).toBeGreaterThan((label?.x ?? NaN) + 75);
+  });
+
+  test('is told of beside the words of nodes, not on them', () => {
+    const { x, y } = drawn(cut).notes[0]!;
+    const words = { x: x - 40, y, halfWidth: 30, halfHeight: 20 };
+    expect(Math.abs(drawn(cut, [words]).notes[0]!.y - y)).toBeGreaterThan(words.halfHeight);
+  });
+
+  test('has two majorities where the leaders of its sides know different voters', () => {
+    const nodes = five.map((id) => {
+      if (id === 'S1') return server(id, ['S1', 'S2', 'S3'], { role: 'leader', numbers: { currentTerm: 5 } });
+      return server(id, five, id === 'S3' ? { role: 'leader' } : {});
+    });
+    const frame = frameOf(
+      nodes,
+      links.map((spec) => linkAt(spec, cut.includes(spec.id) ? [0.5, 0.5] : [null, null])),
+      10,
+    );
+    expect(countIslands(islandsOf(nodes, frame.links)!, frame)).toMatchObject([
+      { island: { up: 2, majority: true }, of: 3 },
+      { island: { up: 3, majority: true }, of: 5 },
+    ]);
   });
 
   test('has its label farther up the crack where the key is in the way', () => {

@@ -12,7 +12,7 @@ import {
   type Point,
   type Size,
 } from '../layout/geometry.ts';
-import type { Island, Islands } from './islands.ts';
+import { islandsOf, votersKnownTo, type Island, type Islands } from './islands.ts';
 import type { Appearance } from './appearance.ts';
 import { betweenRows } from './row-crack.ts';
 import type { LinkMark, NodeMark, Scene } from './scene.ts';
@@ -207,14 +207,29 @@ function along(a: Point, b: Point, share: number): Point {
 }
 
 /** How an island stands, and where that is written. */
-export type IslandNote = {
-  readonly island: Island;
-  readonly of: number;
-  readonly majority: number;
+export type IslandNote = IslandCount & {
   readonly x: number;
   readonly y: number;
   readonly anchor: 'start' | 'end' | 'middle';
 };
+
+/** An island, the number of all voters, and how many of them make a majority. */
+type IslandCount = { readonly island: Island; readonly of: number; readonly majority: number };
+
+/** An island with a leader counts the voters that this leader knows: while members change, the sides differ in them. */
+export function countIslands(islands: Islands, { nodes, links }: Frame): readonly IslandCount[] {
+  const countOf = (island: Island, { voters, majority }: Islands): IslandCount => ({ island, of: voters, majority });
+  const led = nodes.flatMap((node) => {
+    const voters = node.up ? votersKnownTo(node) : null;
+    const own = voters && islandsOf(nodes, links, voters);
+    const island = own?.of.get(node.spec.id);
+    return own && island ? [countOf(island, own)] : [];
+  });
+  return islands.list.map((island) => {
+    const [only, second] = led.filter((each) => each.island.voters.some((voter) => island.voters.includes(voter)));
+    return only && !second ? only : countOf(island, islands);
+  });
+}
 
 /** Room that an island's note takes (px). */
 const NOTE_WIDTH = 196;
@@ -231,49 +246,50 @@ function areTold({ list }: Islands, { nodes }: Scene): boolean {
   return list.length > 1 && nodes.every(({ outline }) => outline !== 'frame');
 }
 
-/** Where islands are told of: two on both sides of the crack between them, more of them below their nodes. */
+/**
+ * Where islands are told of: two on both sides of the crack between them, more of them below their nodes.
+ * @param labels the words beside the nodes
+ */
 export function islandNotes(
   islands: Islands | null,
+  frame: Frame,
   splits: Splits,
   scene: Scene,
   { width, height }: Size,
   pill: Box | null,
   key: Size,
+  labels: readonly Box[],
 ): readonly IslandNote[] {
   if (!islands || !areTold(islands, scene)) return [];
+  const counts = countIslands(islands, frame);
+  const taken = [...scene.nodes.map(({ box }) => box), ...labels];
   const short = scene.detail !== 'full';
-  const roomOf = ({ majority }: Island): number =>
-    short ? NOTE_WIDTH_SHORT[majority ? 'majority' : 'none'] : NOTE_WIDTH;
-  const note = (island: Island, x: number, y: number, anchor: IslandNote['anchor']): IslandNote => {
-    const room = roomOf(island);
+  const roomOf = ({ island }: IslandCount): number =>
+    short ? NOTE_WIDTH_SHORT[island.majority ? 'majority' : 'none'] : NOTE_WIDTH;
+  const note = (count: IslandCount, x: number, y: number, anchor: IslandNote['anchor']): IslandNote => {
+    const room = roomOf(count);
     const [left, right] = anchor === 'start' ? [4, room] : anchor === 'end' ? [room, 4] : [room / 2, room / 2];
     const place = { x: Math.min(width - right - 6, Math.max(left + 6, x)), y: Math.min(height - 14, Math.max(14, y)) };
     return {
-      island,
-      of: islands.voters,
-      majority: islands.majority,
+      ...count,
       anchor,
       x: place.x,
-      y: clearOfNodes(
-        { x: place.x + (right - left) / 2, y: place.y, halfWidth: room / 2, halfHeight: 9 },
-        scene,
-        height,
-      ),
+      y: clearOf({ x: place.x + (right - left) / 2, y: place.y, halfWidth: room / 2, halfHeight: 9 }, taken, height),
     };
   };
   const cracks = splits.list.flatMap(({ crack }) => (crack?.through ? [crack] : []));
   const [crack] = cracks;
-  const [one, other] = islands.list;
-  if (!crack || cracks.length > 1 || islands.list.length > 2 || !one || !other) {
-    const below = islands.list.map((island) => {
-      const foot = footOf(island, scene);
-      return note(island, foot.x, foot.y + 22, 'middle');
+  const [one, other] = counts;
+  if (!crack || cracks.length > 1 || counts.length > 2 || !one || !other) {
+    const below = counts.map((count) => {
+      const foot = footOf(count.island, scene);
+      return note(count, foot.x, foot.y + 22, 'middle');
     });
     return sideBySide(below, roomOf, width);
   }
   const upright = isUpright(crack);
   const [before, after] =
-    middleOf(one, scene, upright) <= middleOf(other, scene, upright) ? [one, other] : [other, one];
+    middleOf(one.island, scene, upright) <= middleOf(other.island, scene, upright) ? [one, other] : [other, one];
   const place = pill ?? pillOn(crack, { width, height });
   const gap = short ? NARROW : (pill ? PILL.halfWidth : 14) + 14;
   if (!upright) return [note(before, place.x, place.y - 34, 'middle'), note(after, place.x, place.y + 34, 'middle')];
@@ -297,20 +313,20 @@ export function islandNotes(
 /** On a low stage all notes are pushed to its foot: where they meet there, they share its width. */
 function sideBySide(
   notes: readonly IslandNote[],
-  roomOf: (island: Island) => number,
+  roomOf: (count: IslandCount) => number,
   width: number,
 ): readonly IslandNote[] {
-  if (!anyOverlap(notes.map(({ island, x, y }) => ({ x, y, halfWidth: roomOf(island) / 2, halfHeight: 7 })))) {
+  if (!anyOverlap(notes.map((note) => ({ x: note.x, y: note.y, halfWidth: roomOf(note) / 2, halfHeight: 7 })))) {
     return notes;
   }
   return notes.toSorted((a, b) => a.x - b.x).map((note, at) => ({ ...note, x: (width * (at + 0.5)) / notes.length }));
 }
 
-/** A note keeps clear of nodes: a little higher or lower than it would stand, if that helps. */
-function clearOfNodes(box: Box, scene: Scene, height: number): number {
+/** A note keeps clear of nodes and their words: a little higher or lower than it would stand, if that helps. */
+function clearOf(box: Box, taken: readonly Box[], height: number): number {
   const free = (y: number): boolean =>
-    y > 14 && y < height - 12 && scene.nodes.every((node) => overlap({ ...box, y }, node.box) === 0);
-  return [0, -34, 34, -68, 68].map((shift) => box.y + shift).find(free) ?? box.y;
+    y > 14 && y < height - 12 && taken.every((other) => overlap({ ...box, y }, other) === 0);
+  return [0, -34, 34, -68, 68, -102, 102].map((shift) => box.y + shift).find(free) ?? box.y;
 }
 
 function isUpright({ line }: SheetCrack): boolean {

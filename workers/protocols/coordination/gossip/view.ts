@@ -27,7 +27,7 @@ export const gossipAppearance: ProtocolAppearance<Message, Request> = {
     if (!('rumours' in message) || message.kind === 'Gossip') return {};
     return message.rumours.length > 0 ? { entries: message.rumours.length } : { small: true };
   },
-  roles: { leaving: { look: 'dashed', hue: 'slate' }, left: { look: 'open', hue: 'slate' } },
+  roles: { leaving: { look: 'dashed', hue: 'slate' }, left: { look: 'dashed', hue: 'slate' } },
   asks: [
     {
       id: 'gossip.event',
