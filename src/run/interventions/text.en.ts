@@ -83,7 +83,7 @@ export const texts = {
   'action.restart': 'Restart {node}',
   'action.set-clock': 'Clock of {node}: {set}',
   'action.stop-clock': 'Pause the clock of {node}',
-  'action.run-clock': 'Resume the clock of {node}',
+  'action.run-clock': 'Let the clock of {node} run normally',
   'action.drop': 'Drop {packet}',
   'action.delay': 'Delay {packet} by {by}',
   'action.hold': 'Hold {packet}',

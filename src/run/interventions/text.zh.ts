@@ -64,7 +64,7 @@ export const texts = {
   'action.restart': '重启 {node}',
   'action.set-clock': '{node} 的时钟：{set}',
   'action.stop-clock': '停住 {node} 的时钟',
-  'action.run-clock': '恢复 {node} 的时钟',
+  'action.run-clock': '让 {node} 的时钟恢复正常',
   'action.drop': '丢弃 {packet}',
   'action.delay': '把 {packet} 延迟 {by}',
   'action.hold': '按住 {packet}',

@@ -118,6 +118,7 @@ export const texts = {
   'http.activity.held': 'arrived, behind a gap',
   'http.activity.stalled': 'gap {held} ms',
   'http.activity.failed': 'failed',
+  'http.activity.refused': 'refused: {refusal}',
   'http.activity.asked': 'requested',
   'http.activity.read': '{read} {read:byte|bytes}',
   'http.activity.done': 'done in {took} ms',

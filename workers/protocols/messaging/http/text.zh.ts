@@ -95,6 +95,7 @@ export const texts = {
   'http.activity.held': '已到达，前面有缺口',
   'http.activity.stalled': '缺口 {held} ms',
   'http.activity.failed': '失败',
+  'http.activity.refused': '被拒绝：{refusal}',
   'http.activity.asked': '已请求',
   'http.activity.read': '{read} 字节',
   'http.activity.done': '用时 {took} ms',

@@ -11,6 +11,7 @@ import { eavesdropper } from '../scenarios/web/eavesdropper.ts';
 import { overUdp } from '../scenarios/web/over-udp.ts';
 import { pageLoad } from '../scenarios/web/page-load.ts';
 import { phases as withLookup } from '../scenarios/web/phases.ts';
+import { post } from '../scenarios/web/post.ts';
 import { waterfall } from './waterfall.ts';
 
 function rowsOf(scenario: Scenario, set: JsonObject = {}): readonly ActivityRow[] {
@@ -65,4 +66,11 @@ test('behind a lost segment wait the bytes of one file over HTTP/1.1, and of nea
 test('over QUIC only the file with the gap waits, after the same loss', () => {
   expect(heldUp(rowsOf(overUdp)).length).toBeGreaterThanOrEqual(4);
   expect(heldUp(rowsOf(overUdp, { transport: 'quic' }))).toHaveLength(1);
+});
+
+test('an order that the server refuses shows the status, and is not called done', () => {
+  expect(rowsOf(post).at(-1)!.says).toMatchObject([{ key: 'http.activity.done' }]);
+  expect(rowsOf(post, post.opening.beside).at(-1)!.says).toEqual([
+    { key: 'http.activity.refused', args: { refusal: '400 Bad Request' } },
+  ]);
 });

@@ -25,6 +25,8 @@ type Row = {
   readonly took: number | null;
   readonly stops: number | null;
   readonly failed?: boolean;
+  /** The status and phrase of an answer that refuses the request. */
+  readonly refusal?: string;
   readonly at: Nanoseconds;
 };
 /** A connection that is being made, by its port, and whether keys have to be agreed on after that. */
@@ -131,7 +133,12 @@ function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
     case 'http.broken':
       return { ...row, spans: ended(row, time), failed: true };
     case 'http.done':
-      return { ...row, spans: ended({ ...turned(row, 'works', time), at: time }, time), took: Number(args['took']) };
+      return {
+        ...row,
+        spans: ended({ ...turned(row, 'works', time), at: time }, time),
+        took: Number(args['took']),
+        ...(args['form'] === 'refused' && { refusal: `${Number(args['status'])} ${args['phrase'] as string}` }),
+      };
     default: {
       const read = Number(args['read']);
       const going = turned(row, 'works', time);
@@ -145,8 +152,9 @@ function heldUp({ spans }: Row, now: Nanoseconds): Nanoseconds {
   return spans.reduce((sum, { kind, from, until }) => sum + (kind === 'held' ? (until ?? now) - from : 0), 0);
 }
 
-function progressOf({ read, took, failed }: Row): TextRef {
+function progressOf({ read, took, failed, refusal }: Row): TextRef {
   if (failed) return { key: 'http.activity.failed' };
+  if (refusal !== undefined) return { key: 'http.activity.refused', args: { refusal } };
   if (took !== null) return { key: 'http.activity.done', args: { took } };
   return read === 0 ? { key: 'http.activity.asked' } : { key: 'http.activity.read', args: { read } };
 }

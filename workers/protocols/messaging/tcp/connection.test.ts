@@ -72,3 +72,17 @@ test.each([
   expect(violations(runWith(set))).toEqual([]);
   expect(violations(runWith(set, [bug]))[0]).toContain(invariant);
 });
+
+test.each([
+  [{ bytes: 2_000_000, receiveBuffer: 8000 }, 'persist'],
+  [{ bytes: 2_000_000, receiveBuffer: 2_000_000 }, 'retransmit'],
+  [{ bytes: 5000 }, 'tail'],
+])('with %j the inspector names what holds the sender back', (set, wait) => {
+  const scenario = applySettings(socket, { set: { ...set, lose: [], sack: true } }, registry);
+  const { kernel } = run(scenario, dataOf(run(scenario, SECOND))[0]!.at * MILLISECOND + MILLISECOND);
+  const [panel] = tcpView.panels(kernel.worldView.state('C', 'tcp') as State);
+  expect(panel).toHaveProperty(
+    'fields',
+    expect.arrayContaining([{ name: 'tcp.field.waits-for', value: { key: `tcp.patience.${wait}` } }]),
+  );
+});

@@ -4,7 +4,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Stream, View } from '../../../core/model/presentation/view.ts';
 import { flyingOf, windowOf } from './congestion/congestion.ts';
-import type { Connection, Segment, State } from './state.ts';
+import type { Connection, Segment, SenderTimer, Sending, State } from './state.ts';
 import { tcpAppearance } from './view.ts';
 
 const milliseconds = (time: Nanoseconds): string => `${Math.round(time / (MILLISECOND / 10)) / 10} ms`;
@@ -22,9 +22,16 @@ function rateOf({ sending, congestion }: Connection, roundTrip: Nanoseconds): st
 /** Names of states as the RFC writes them; they are the same in every language. */
 const stateName = ({ phase }: Connection): string => phase.toUpperCase();
 
+/** What a sender waits for. The timer of the tail also runs while bytes are unsent, and no ACK is the last then. */
+function waitOf({ waitsFor, written, next, edge, segmentBytes }: Sending): SenderTimer | null {
+  if (waitsFor !== 'tail' || next >= written) return waitsFor;
+  return edge - next < Math.min(segmentBytes, written - next) ? 'persist' : 'retransmit';
+}
+
 function connectionPanel(connection: Connection): Panel {
   const { peer, port, peerPort, sending, receiving, congestion, timing } = connection;
   const beyond = receiving.beyond.reduce((sum, [from, to]) => sum + to - from, 0);
+  const wait = waitOf(sending);
   return {
     kind: 'fields',
     id: `connection-${port}-${peer}-${peerPort}`,
@@ -44,7 +51,7 @@ function connectionPanel(connection: Connection): Panel {
       { name: 'tcp.field.beyond', value: String(beyond) },
       { name: 'tcp.field.round-trip', value: timing.smoothed === null ? '–' : milliseconds(timing.smoothed) },
       { name: 'tcp.field.rate', value: timing.smoothed === null ? '–' : rateOf(connection, timing.smoothed) },
-      { name: 'tcp.field.waits-for', value: sending.waitsFor ? { key: `tcp.patience.${sending.waitsFor}` } : '–' },
+      { name: 'tcp.field.waits-for', value: wait ? { key: `tcp.patience.${wait}` } : '–' },
     ],
   };
 }

@@ -49,8 +49,8 @@ export const whichWay: CourseLesson = {
         facts: [{ kind: 'underway', message: 'LinkStateUpdate', link: 'A-D' }],
       },
       says: {
-        en: 'The link from A to C is cut, and A floods the news: each router passes it on to its neighbours. Where does A send its very next message?',
-        zh: 'A 到 C 的链路断了。A 把这个消息“泛洪”出去：每台路由器收到后都转告自己的邻居。紧接着的下一条消息，A 会发往哪里？',
+        en: 'The link from A to C is cut, and A floods the news: each router passes it on to its neighbours. Where does A send its very next message for B?',
+        zh: 'A 到 C 的链路断了。A 把这个消息“泛洪”出去：每台路由器收到后都转告自己的邻居。紧接着给 B 的下一条消息，A 会发往哪里？',
       },
       question: {
         choices: [
