@@ -80,7 +80,7 @@ describe('measuring', () => {
       -1,
     )!;
     const recentAt = async (time: number) =>
-      (await simulator.measure(run, 0, last.event, 'playhead', [], time))!.work.headline.recent;
+      (await simulator.measure(run, 0, last.event, 'playhead', [], time))!.work!.headline.recent;
     expect((await recentAt(last.time + 10 * SECOND)).done).toBe(0);
     expect((await recentAt(last.time)).done).toBe(1);
   });
