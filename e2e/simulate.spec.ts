@@ -44,3 +44,17 @@ test('a trace gives a prediction, which asks for the number that it rests on', a
   await expect(dialog).toContainText('set by you');
   await expect(dialog).not.toContainText('This rests on assumed');
 });
+
+test('workers that a trace cannot tell from blocking ones are freed by a switch', async ({ page }) => {
+  await openGallery(page);
+  const chooser = page.waitForEvent('filechooser');
+  await button(page, 'Open a file').click();
+  await (await chooser).setFiles('workers/io/fixtures/models/trace-two-routes.json');
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await button(page, 'Simulate this setting').click();
+  await button(page, 'Compare and predict').click(WORK);
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('switch', { name: /^shop blocks in calls/ }).click();
+  await expect(dialog.getByRole('switch', { name: /^shop blocks in calls/ })).not.toBeChecked(WORK);
+  await expect(dialog.getByRole('switch', { name: /blocks in calls/ })).toHaveCount(1);
+});

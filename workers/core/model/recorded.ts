@@ -13,7 +13,8 @@ export type PoolSize = {
   readonly origin: 'inferred' | 'assumed' | 'given';
   /** The fewest that the recording allows, if a worker is held during its calls. */
   readonly atLeast: number | null;
-  readonly isBlocking: boolean;
+  /** Null for a pool of connections, and for the workers of a part that does not say. */
+  readonly isBlocking: boolean | null;
 };
 
 export const objectIn = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
@@ -75,23 +76,26 @@ export function listPoolSizes(document: JsonObject): readonly PoolSize[] {
     if (typeof value !== 'number') return [];
     const least = typeof atLeast === 'number' ? atLeast : null;
     const origin = given === true || value !== fitted ? 'given' : least === null ? 'inferred' : 'assumed';
-    return { name, value, origin, atLeast: least, isBlocking: part['blocking'] === true };
+    const isBlocking = setting === 'workers' && typeof part['blocking'] === 'boolean' ? part['blocking'] : null;
+    return { name, value, origin, atLeast: least, isBlocking };
   });
+}
+
+export function withPartSettings(document: JsonObject, partName: string, settings: JsonObject): JsonObject {
+  const parts = objectIn(document['parts']);
+  return { ...document, parts: { ...parts, [partName]: { ...objectIn(parts[partName]), ...settings } } };
 }
 
 /** The document with the real size of a pool. Workers too few to hold the recorded requests are free during calls. */
 export function withPoolSize(document: JsonObject, name: string, value: number): JsonObject {
   const [partName, setting] = splitSettingName(name);
-  const parts = objectIn(document['parts']);
-  const { atLeast = null, isBlocking = false } = listPoolSizes(document).find((size) => size.name === name) ?? {};
-  const isFree = isBlocking && atLeast !== null && value < atLeast;
-  const part = { ...objectIn(parts[partName]), [setting]: value, ...(isFree && { blocking: false }) };
+  const { atLeast = null, isBlocking } = listPoolSizes(document).find((size) => size.name === name) ?? {};
+  const isFree = isBlocking === true && atLeast !== null && value < atLeast;
   const workers = listRecorded(document, 'workers').map((size) =>
     size['name'] === name ? { ...size, given: true } : size,
   );
   return {
-    ...document,
-    parts: { ...parts, [partName]: part },
+    ...withPartSettings(document, partName, { [setting]: value, ...(isFree && { blocking: false }) }),
     recorded: { ...objectIn(document['recorded']), workers },
   };
 }

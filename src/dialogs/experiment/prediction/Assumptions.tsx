@@ -1,8 +1,9 @@
-import { useState, type ReactNode } from 'react';
+import { Fragment, useState, type ReactNode } from 'react';
 import { listPoolSizes, splitSettingName, type PoolSize } from '../../../../workers/core/model/recorded.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import type { Limit } from '../../../../workers/service/contract.ts';
 import { useText } from '../../../base/i18n/text.ts';
+import { Switch } from '../../../base/ui/Switch.tsx';
 
 /** The limit of p99 in ms, and the sizes of pools that were typed. */
 export type Answers = { readonly p99: number; readonly sizes: ReadonlyMap<string, number> };
@@ -12,11 +13,12 @@ type Props = {
   readonly p99: number;
   readonly limit: Limit | undefined;
   readonly submit: (answers: Answers) => void;
+  readonly setBlocking: (part: string, blocking: boolean) => void;
   readonly children: ReactNode;
 };
 
 /** Where the model's values come from, with a field for each number of workers. */
-export function Assumptions({ document, p99, limit, submit, children }: Props): ReactNode {
+export function Assumptions({ document, p99, limit, submit, setBlocking, children }: Props): ReactNode {
   const text = useText();
   const [typedP99, setTypedP99] = useState(String(p99));
   const [typed, setTyped] = useState<ReadonlyMap<string, string>>(new Map());
@@ -42,13 +44,15 @@ export function Assumptions({ document, p99, limit, submit, children }: Props): 
       <fieldset>
         <legend>{text('prediction.pools')}</legend>
         {listPoolSizes(document).map((size) => (
-          <PoolSizeField
-            key={size.name}
-            size={size}
-            matters={size.origin === 'assumed' && givingWay.includes(splitSettingName(size.name)[0])}
-            typed={typed.get(size.name) ?? ''}
-            type={(value) => setTyped(new Map(typed).set(size.name, value))}
-          />
+          <Fragment key={size.name}>
+            <PoolSizeField
+              size={size}
+              matters={size.origin === 'assumed' && givingWay.includes(splitSettingName(size.name)[0])}
+              typed={typed.get(size.name) ?? ''}
+              type={(value) => setTyped(new Map(typed).set(size.name, value))}
+            />
+            <BlockingField size={size} setBlocking={setBlocking} />
+          </Fragment>
         ))}
       </fieldset>
       <dl className="predictionorigins">
@@ -94,6 +98,17 @@ function PoolSizeField({ size: { name, value, origin, atLeast }, matters, typed,
       </span>
       {atLeast !== null && value < atLeast ? <span>{text('prediction.too-few', { atLeast })}</span> : null}
       {matters ? <span>{text('prediction.matters')}</span> : null}
+    </label>
+  );
+}
+
+function BlockingField({ size, setBlocking }: Pick<FieldProps, 'size'> & Pick<Props, 'setBlocking'>): ReactNode {
+  const text = useText();
+  const [part] = splitSettingName(size.name);
+  return size.isBlocking === null ? null : (
+    <label className="predictionblocking">
+      {text('prediction.blocking', { part })}
+      <Switch isOn={size.isBlocking} change={(isOn) => setBlocking(part, isOn)} />
     </label>
   );
 }

@@ -1,9 +1,10 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { findSlowestP99 } from '../../../../workers/analysis/sweep/report/prediction.ts';
-import { withPoolSize } from '../../../../workers/core/model/recorded.ts';
+import { withPartSettings, withPoolSize } from '../../../../workers/core/model/recorded.ts';
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
 import { MILLISECOND } from '../../../../workers/core/model/time.ts';
+import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import type { OpenRequest, Problem } from '../../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
 import { Dialog } from '../../../base/ui/Dialog.tsx';
@@ -63,11 +64,12 @@ export function PredictionDialog({ session, open, close }: Props): ReactNode {
     };
   }, [session, scenario, limit]);
   const source = scenario.source!;
+  const edit = (document: JsonObject): void =>
+    void session.edit({ kind: 'draw', do: { kind: 'source', source: { ...source, document } } });
   const predictAgain = ({ p99, sizes }: Answers): void => {
     setLimit({ p99 });
     if (sizes.size === 0) return;
-    const document = [...sizes].reduce((before, [name, size]) => withPoolSize(before, name, size), source.document);
-    void session.edit({ kind: 'draw', do: { kind: 'source', source: { ...source, document } } });
+    edit([...sizes].reduce((before, [name, size]) => withPoolSize(before, name, size), source.document));
   };
   const problem = refused ?? experiment?.problem;
   return (
@@ -79,7 +81,13 @@ export function PredictionDialog({ session, open, close }: Props): ReactNode {
       <div className="predictionparts">
         <RecordedBesideSimulated document={source.document} />
         {experiment ? <Results experiment={experiment} open={(request) => (close(), open(request))} /> : <div />}
-        <Assumptions document={source.document} p99={limit.p99} limit={experiment?.limit} submit={predictAgain}>
+        <Assumptions
+          document={source.document}
+          p99={limit.p99}
+          limit={experiment?.limit}
+          submit={predictAgain}
+          setBlocking={(part, blocking) => edit(withPartSettings(source.document, part, { blocking }))}
+        >
           {problem ? <ProblemLine problem={problem} /> : null}
           {experiment ? (
             <progress max={experiment.total} value={experiment.runs.length} aria-label={text('experiment.progress')} />

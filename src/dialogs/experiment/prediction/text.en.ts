@@ -18,7 +18,8 @@ export const texts = {
   'prediction.pools': 'Workers and connections per instance',
   'prediction.at-least': 'assumed; at least {atLeast}',
   'prediction.too-few':
-    'The recording shows {atLeast} requests at once. With fewer workers, the model frees them while they wait for calls.',
+    'The recording shows {atLeast} requests at once. Fewer workers can serve them only if they do not block in calls.',
+  'prediction.blocking': '{part} blocks in calls (off for Node.js or Go)',
   'prediction.matters': 'The limit depends on this. What is the real number?',
   'prediction.origin.measured': 'measured',
   'prediction.origin.inferred': 'inferred',
