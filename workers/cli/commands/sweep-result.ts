@@ -145,11 +145,15 @@ function limitLines(
 function expectationLines(result: SweepResult): readonly string[] {
   if (result.limit) return limitLines(result.limit, result.expect ?? []);
   const [{ name: along, values }, across] = [result.axes[0]!, result.axes[1]];
+  // An interruption may have come before a curve's first run.
+  const begun = new Set(
+    pointsOf(result.axes, result.runs).flatMap(({ labels, runs }) => (runs.length > 0 ? [labels[1]] : [])),
+  );
   return expectationsOf(result).map(({ text, curve, met, metAt, lastMet }) => {
     const isBeginning = metAt.every((label, at) => label === values[at]!.label);
     const some = isBeginning ? `met up to ${along}=${lastMet}` : `met at ${along}=${metAt.join(', ')}`;
     const where = met ? 'met at every value' : lastMet === null ? 'missed at every value' : some;
-    return `${text}${across ? ` with ${across.name}=${curve}` : ''}: ${where}`;
+    return `${text}${across ? ` with ${across.name}=${curve}` : ''}: ${begun.has(curve) ? where : 'not run'}`;
   });
 }
 

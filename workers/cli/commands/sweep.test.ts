@@ -46,17 +46,25 @@ test('writes a table, a row for each run, and a curve for each compared value', 
   expect(drawing.match(/<polyline/g)).toHaveLength(2);
 });
 
-test('Ctrl+C keeps the runs that are done', async () => {
+async function interruptAfter(runs: number, ...options: string[]) {
   const controller = new AbortController();
   let out = '';
   const terminal = {
     write: (text: string) => void (out += text),
     fail: () => undefined,
-    progress: (text: string) => (text.startsWith('3 of') ? controller.abort(130) : undefined),
+    progress: (text: string) => (text.startsWith(`${runs} of`) ? controller.abort(130) : undefined),
     catchInterrupt: () => controller.signal,
   };
-  expect(await netsplit(['sweep', ...curves, '--json'], terminal, catalog)).toBe(130);
-  expect(JSON.parse(out)).toMatchObject({ interrupted: true, runs: { length: 3 } });
+  expect(await netsplit(['sweep', ...curves, ...options], terminal, catalog)).toBe(130);
+  return out;
+}
+
+test('Ctrl+C keeps the runs that are done', async () => {
+  expect(JSON.parse(await interruptAfter(3, '--json'))).toMatchObject({ interrupted: true, runs: { length: 3 } });
+});
+
+test('a curve that Ctrl+C has come before has missed nothing', async () => {
+  expect(await interruptAfter(1, '--expect', 'delayP99Ms<100000')).toContain('policy=least-connections: not run');
 });
 
 test.each([

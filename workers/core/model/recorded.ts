@@ -20,7 +20,7 @@ export type PoolSize = {
 export const objectIn = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 
 /** A list under `recorded`. */
-function listRecorded(document: JsonObject, key: 'endpoints' | 'workers'): readonly JsonObject[] {
+function listRecorded(document: JsonObject, key: 'endpoints' | 'workers' | 'unanswered'): readonly JsonObject[] {
   const list = objectIn(document['recorded'])[key];
   return Array.isArray(list) ? list.filter(isObject) : [];
 }
@@ -57,6 +57,15 @@ export function listEndpoints(document: JsonObject = {}) {
     recorded: readFigures(recorded),
     simulated: readFigures(simulated),
     misses: misses === true,
+  }));
+}
+
+/** The parts that were down or out of reach for `count` `of` their recorded calls. */
+export function listUnansweredParts(document: JsonObject) {
+  return listRecorded(document, 'unanswered').map(({ name, count, of }) => ({
+    name: textIn(name),
+    count: Number(count),
+    of: Number(of),
   }));
 }
 

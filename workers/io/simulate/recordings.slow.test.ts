@@ -25,6 +25,7 @@ test('a proxy and its application on one machine are one chain', async () => {
     '192.0.2.2': { endpoints: { 'GET /a': [{ work: { max: '470us' } }, { call: '127.0.0.1:5000/GET /a' }] } },
   });
   expect(model.topology.nodes).toHaveLength(3);
+  expect(documentOf(model)).not.toHaveProperty('recorded.leftOut');
   expect(warningsOf(model, registry).map(({ key }) => key)).toContain('warning.guessed-proxy');
 });
 

@@ -42,9 +42,11 @@ function partNames(hosts: readonly NodeSpec[]): (host: NodeId) => string {
 function leftOutOf(hosts: readonly NodeSpec[], { calls, ignored = [] }: Traffic, setting: Setting): readonly string[] {
   const has = (host: NodeId): boolean => setting.hosts.includes(host);
   const kept = flowsOf(setting.calls);
+  // The calls of the loopback address may have gone to the program that made them.
+  const parts = new Set(setting.calls.flatMap(({ from, to }) => [from, to]));
   const dropped = [...flowsOf(calls)].flatMap(([key, [call]]) => {
     const { from, arrow, to } = call!;
-    return arrow === 'calls' && !kept.has(key) && has(from) && has(to)
+    return arrow === 'calls' && !kept.has(key) && parts.has(from) && has(to)
       ? [`${setting.nodeOf(from)} → ${setting.nodeOf(to)}`]
       : [];
   });
@@ -84,6 +86,7 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
   const { traced } = setting;
   const recorded = {
     ...(traced && { endpoints: compareEndpoints(traced.listSamples(), scenario, registry), workers: traced.workers }),
+    ...(traced?.unanswered.length && { unanswered: traced.unanswered }),
     compared: compared(setting, scenario, registry),
     ...(setting.guessed.length > 0 && { guessed: setting.guessed }),
     ...(leftOut.length > 0 && { leftOut }),

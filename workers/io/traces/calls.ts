@@ -97,13 +97,21 @@ const isCheckout = ({ span }: Placed): boolean =>
   span.kind === 'client' &&
   /^(pg(-pool)?\.connect|sql\.connector\.connect|pool\.acquire)$|getConnection$/.test(span.name);
 
-function findCheckout({ parent, start }: Placed): Placed | undefined {
-  const earlier = (parent?.children ?? []).filter((other) => other.span.kind === 'client' && other.start < start);
-  const [last] = earlier.toSorted((a, b) => b.start - a.start);
-  return last && isCheckout(last) ? last : undefined;
+/** For a client's span, the checkout that its parent has begun just before it. */
+function findCheckouts(spans: readonly Placed[]): ReadonlyMap<Placed, Placed> {
+  const checkouts = new Map<Placed, Placed>();
+  for (const { children } of spans.filter((parent) => parent.children.some(isCheckout))) {
+    const clients = children.filter(({ span }) => span.kind === 'client').sort((a, b) => a.start - b.start);
+    let [earlier, latest]: (Placed | undefined)[] = [];
+    for (const client of clients) {
+      if (client.start !== latest?.start) [earlier, latest] = [latest, client];
+      if (earlier && isCheckout(earlier)) checkouts.set(client, earlier);
+    }
+  }
+  return checkouts;
 }
 
-function callOf(at: Placed): SpanCall | null {
+function callOf(at: Placed, checkouts: ReadonlyMap<Placed, Placed>): SpanCall | null {
   const { span, parent, children } = at;
   const own = {
     arrow: 'calls',
@@ -135,12 +143,13 @@ function callOf(at: Placed): SpanCall | null {
   if (span.kind !== 'client') return parent ? null : { ...own, from: CLIENTS, to: span.service };
   const isInnermost = children.every((child) => child.span.service === span.service && child.span.kind === 'internal');
   const peer = isInnermost && !isCheckout(at) ? peerOf(span) : null;
-  const checkout = peer?.kind === 'database' ? findCheckout(at) : undefined;
+  const checkout = peer?.kind === 'database' ? checkouts.get(at) : undefined;
   return peer && { ...own, from: span.service, served: null, ...peer, ...(checkout && { checkout }) };
 }
 
 export function callsOf(spans: readonly Placed[]): readonly SpanCall[] {
-  return spans.flatMap((span) => callOf(span) ?? []).filter(({ from, to }) => from !== to);
+  const checkouts = findCheckouts(spans);
+  return spans.flatMap((span) => callOf(span, checkouts) ?? []).filter(({ from, to }) => from !== to);
 }
 
 /** The route, or else the span's name without the ids in its path. */

@@ -132,3 +132,24 @@ test('the services become parts, each with its own time of work', async () => {
 test('a file without spans is refused by the name of its format', async () => {
   await expect(opened('{"resourceSpans": []}')).rejects.toThrow('This OpenTelemetry file has no span');
 });
+
+test('a query has waited for the connection that its caller asked for just before it', async () => {
+  const calls = ['pg-pool.connect', 'SELECT', 'UPDATE'].map((name, at) => ({
+    id: name,
+    parentId: 'a',
+    name,
+    kind: 'CLIENT',
+    timestamp: 1e9 + 5000 * at,
+    duration: 4000,
+    tags: { 'db.system': 'postgresql' },
+  }));
+  const trace = [{ id: 'a', name: 'GET /', kind: 'SERVER', timestamp: 1e9, duration: 20_000 }, ...calls].map(
+    (span) => ({ ...span, traceId: '1', localEndpoint: { serviceName: 'shop' } }),
+  );
+  const { requests } = asScenario(await loaded('trace.json', JSON.stringify(trace))).processes[0]!.config as Config;
+  expect(requests.flatMap(({ call }) => (call ? [call.span?.waited] : []))).toEqual([
+    undefined,
+    5 * MILLISECOND,
+    undefined,
+  ]);
+});

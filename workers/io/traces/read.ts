@@ -60,7 +60,9 @@ function requestsOf({ spans }: Forest, calls: readonly SpanCall[]): Config['requ
   });
   const causes = findCauses(calls);
   // Only numbers are kept: the names of instances are those of machines.
-  const instances = [...new Set(calls.map(({ served }) => served?.span.instance))];
+  const instances = new Map(
+    [...new Set(calls.map(({ served }) => served?.span.instance))].map((name, at) => [name, at]),
+  );
   const called = new Set(calls.map(({ at }) => at));
   return [
     ...calls.map((whole, id) => {
@@ -70,7 +72,7 @@ function requestsOf({ spans }: Forest, calls: readonly SpanCall[]): Config['requ
         id,
         endpoint: nameEndpoint(whole),
         ...(cause !== null && { cause }),
-        ...(served && { instance: instances.indexOf(served.span.instance), start: served.start }),
+        ...(served && { instance: instances.get(served.span.instance)!, start: served.start }),
         ...(served && call.arrow === 'calls' && { duration: Math.round(served.span.duration) }),
         ...(checkout && { waited: at.start - checkout.start }),
       };

@@ -1,6 +1,11 @@
 import { useState, type ReactNode } from 'react';
 import { pointsOf } from '../../../../workers/analysis/sweep/report/points.ts';
-import { CURVE_PERCENTS, listEndpoints, type EndpointFigures } from '../../../../workers/core/model/recorded.ts';
+import {
+  CURVE_PERCENTS,
+  listEndpoints,
+  listUnansweredParts,
+  type EndpointFigures,
+} from '../../../../workers/core/model/recorded.ts';
 import { MILLISECOND } from '../../../../workers/core/model/time.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import { formatCount, formatDuration } from '../../../base/i18n/format.ts';
@@ -43,6 +48,7 @@ export function RecordedBesideSimulated({ document }: { readonly document: JsonO
   const text = useText();
   const endpoints = listEndpoints(document);
   const missed = endpoints.flatMap(({ name, misses }) => (misses ? name : []));
+  const unanswered = listUnansweredParts(document).map((part) => part.name);
   const [chosen, choose] = useState(missed[0]);
   const [log, setLog] = useState<boolean | null>(null);
   const { name, recorded, simulated } = endpoints.find((endpoint) => endpoint.name === chosen) ?? endpoints[0]!;
@@ -60,6 +66,9 @@ export function RecordedBesideSimulated({ document }: { readonly document: JsonO
           ? text('prediction.misses', { names: missed })
           : text(isJudged ? 'prediction.matches' : 'prediction.short')}
       </p>
+      {unanswered.length > 0 ? (
+        <p className="experimentfinding experimentcaution">{text('prediction.unanswered', { names: unanswered })}</p>
+      ) : null}
       <div className="experimenttools">
         <label className="pick">
           {text('prediction.endpoint')}

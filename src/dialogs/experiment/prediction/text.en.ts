@@ -5,6 +5,8 @@ export const texts = {
   'prediction.matches': 'As it was fitted, the model matches its recording within 20%.',
   'prediction.short': 'The recording has fewer than 100 requests for each endpoint: too few to check the model’s p99.',
   'prediction.misses': 'The model misses its recording by more than 20% at {names}. Do not rely on it there.',
+  'prediction.unanswered':
+    'Some calls to {names} failed with no sign of being handled. The model has these failures at every load: to predict a healthy system, record a healthy period.',
   'prediction.endpoint': 'Endpoint',
   'prediction.recorded': 'recorded',
   'prediction.simulated': 'simulated',

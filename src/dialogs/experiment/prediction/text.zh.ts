@@ -4,6 +4,8 @@ export const texts = {
   'prediction.matches': '拟合出的模型与记录相差不超过 20%。',
   'prediction.short': '记录中每个接口的请求都不到 100 个，不足以检验模型的 p99。',
   'prediction.misses': '模型在 {names} 上与记录相差超过 20%，这些接口的预测不可靠。',
+  'prediction.unanswered':
+    '对 {names} 的部分调用失败，且没有被处理的迹象。模型在任何负载下都会有这些失败；要预测系统正常时的表现，请改用正常时段的记录。',
   'prediction.endpoint': '接口',
   'prediction.recorded': '记录',
   'prediction.simulated': '模拟',

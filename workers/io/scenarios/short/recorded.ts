@@ -1,6 +1,6 @@
 /** The key `recorded`: how a scenario that was made of a capture or a trace compares with it. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
-import { listPoolSizes, type PoolSize } from '../../../core/model/recorded.ts';
+import { listPoolSizes, listUnansweredParts, type PoolSize } from '../../../core/model/recorded.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { itemsOf, objectOf } from './reader.ts';
 
@@ -43,11 +43,15 @@ const workers = {
   given: { type: 'boolean', optional: true },
 } as const;
 
+/** So many `of` the calls to a part have failed without a sign of it. */
+const unanswered = { name: { type: 'text' }, count: { type: 'integer' }, of: { type: 'integer' } } as const;
+
 export const recordedKey = {
   type: 'object',
   fields: {
     endpoints: { type: 'object', list: true, fields: endpoint, optional: true },
     workers: { type: 'object', list: true, fields: workers, optional: true },
+    unanswered: { type: 'object', list: true, fields: unanswered, optional: true },
     compared: { type: 'object', list: true, fields: flow, optional: true },
     guessed: { type: 'text', list: true, choices: GUESSES, optional: true },
     /** The services whose instances are those of manifests, and those that the manifests lack. */
@@ -114,6 +118,7 @@ export function recordedWarnings(document: JsonObject): readonly ProtocolWarning
   const naming = (key: ProtocolWarning['key'], list: Json | undefined): readonly ProtocolWarning[] =>
     listOf(list).length > 0 ? [{ key, args: { names: listOf(list).map(textOf) } }] : [];
   return [
+    ...listUnansweredParts(document).map((args) => ({ key: 'warning.unanswered', args }) as const),
     ...endpointWarnings(listOf(endpoints).map(objectOf)),
     ...poolWarnings(listPoolSizes(document)),
     ...listOf(compared).map(comparisonOf),

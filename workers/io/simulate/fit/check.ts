@@ -74,10 +74,13 @@ export function compareEndpoints(
   });
   const rows = busiest.map(([name, own]) => {
     const [there, here] = [summarise(own, 1), summarise(simulated.get(name) ?? [], runs)];
-    const misses = (['p50', 'p99'] as const).some(
+    const missesDelay = (['p50', 'p99'] as const).some(
       (key) =>
         there.count >= REQUESTS_FOR[key] && Math.abs(here[key] - there[key]) > Math.max(NOTICEABLE, MISS * there[key]),
     );
+    // Counts vary by chance with their root.
+    const chance = 3 * Math.sqrt(Math.max(here.failed, there.failed));
+    const misses = missesDelay || Math.abs(here.failed - there.failed) > Math.max(chance, MISS * there.failed);
     return { name, recorded: written(there), simulated: written(here), ...(misses && { misses }) };
   });
   return rows.filter(({ misses }, at) => at < COMPARED_MAX || misses).slice(0, 2 * COMPARED_MAX);

@@ -14,7 +14,13 @@ const WAYS_MAX = 3;
 const MESSAGES = 'messages';
 
 /** The callees that a request has asked, each once. */
-const wayOf = ({ made }: Visit): string => JSON.stringify([...new Set(made.map(({ to }) => to))].sort());
+const wayOf = ({ made }: Visit): readonly string[] => [...new Set(made.map(({ to }) => to))].sort();
+
+/** The place of the failed call that has ended a request; Infinity for a request that has gone its whole way. */
+function findBreak({ call, made }: Visit): number {
+  const at = call.failed ? made.findLastIndex(({ failed }) => failed) : -1;
+  return at < 0 ? Infinity : at;
+}
 
 /**
  * The endpoint of each request. Shares of single calls cannot say that calls come together or not at all, so an
@@ -32,13 +38,21 @@ export function assignEndpoints(visits: readonly Visit[]): ReadonlyMap<Call, str
   );
   return new Map(
     [...byName].flatMap(([name, own]) => {
-      const ways = [...new Set(own.map(wayOf))];
+      const whole = own.filter((visit) => findBreak(visit) === Infinity).map(wayOf);
+      const ways = [...new Map(whole.map((way) => [JSON.stringify(way), way])).values()];
+      // A request that a failure has ended was on a way that holds its calls.
+      const findWay = (visit: Visit): number => {
+        const [taken, isWhole] = [wayOf(visit), findBreak(visit) === Infinity];
+        return ways.findIndex(
+          (way) => taken.every((to) => way.includes(to)) && (!isWhole || way.length === taken.length),
+        );
+      };
       const isDivided =
         name !== MESSAGES &&
         ways.length > 1 &&
         ways.length <= WAYS_MAX &&
         own.every(({ call }) => call.span!.cause === undefined);
-      const nameFor = (visit: Visit): string => (isDivided ? `${name} (${ways.indexOf(wayOf(visit)) + 1})` : name);
+      const nameFor = (visit: Visit): string => (isDivided ? `${name} (${Math.max(0, findWay(visit)) + 1})` : name);
       return own.map(
         (visit) => [visit.call, busiest.has(name) || name === MESSAGES ? nameFor(visit) : 'other'] as const,
       );
@@ -48,6 +62,8 @@ export function assignEndpoints(visits: readonly Visit[]): ReadonlyMap<Call, str
 
 /** The n-th call of a request to one endpoint, in all requests that make it. */
 type Slot = { readonly to: string; readonly calls: Map<Visit, Call> };
+
+const placeOf = ({ calls }: Slot): number => mean([...calls].map(([{ made }, call]) => made.indexOf(call)))!;
 
 function listSlots(visits: readonly Visit[], nameCall: (call: Call) => string): readonly Slot[] {
   const slots = new Map<string, Slot>();
@@ -62,10 +78,9 @@ function listSlots(visits: readonly Visit[], nameCall: (call: Call) => string): 
       }
     }
   }
-  const place = ({ calls }: Slot): number => mean([...calls].map(([{ made }, call]) => made.indexOf(call)))!;
   const usual = [...slots.values()].sort((a, b) => b.calls.size - a.calls.size).slice(0, CALLS_MAX);
   return usual
-    .map((slot) => [slot, place(slot)] as const)
+    .map((slot) => [slot, placeOf(slot)] as const)
     .sort(([, a], [, b]) => a - b)
     .map(([slot]) => slot);
 }
@@ -86,7 +101,11 @@ function overlap(one: Slot, other: Slot): boolean {
 const hasTimedOut = ({ failed, latency, span }: Call): boolean =>
   failed === true && (span?.duration ?? 0) > (latency ?? Infinity);
 
-function writeCall({ to, calls }: Slot, requests: number): JsonObject {
+function writeCall(slot: Slot, visits: readonly Visit[]): JsonObject {
+  const { to, calls } = slot;
+  const place = Math.round(placeOf(slot));
+  // A failure ends a request in the model too, so the share is of those that got so far.
+  const requests = visits.filter((visit) => calls.has(visit) || findBreak(visit) >= place).length;
   const failed = [...calls].filter(([, call]) => call.failed);
   const timeout = median([...calls.values()].filter(hasTimedOut).map(({ latency }) => latency!));
   return {
@@ -120,7 +139,7 @@ export function fitEndpoints(
       if (groups.at(-1)?.some((other) => overlap(slot, other))) groups.at(-1)!.push(slot);
       else groups.push([slot]);
     }
-    const calls = groups.map((group) => group.map((slot) => writeCall(slot, own.length)));
+    const calls = groups.map((group) => group.map((slot) => writeCall(slot, own)));
     const tailOf = (visit: Visit): Nanoseconds => tails?.get(visit) ?? 0;
     return [
       fitWork(own, (visit) => waitOf(visit) + tailOf(visit)),

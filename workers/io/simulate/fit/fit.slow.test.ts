@@ -3,8 +3,10 @@ import { say, temporaryFile } from '../../../cli/testing/terminal.ts';
 import { registry } from '../../../protocols/registry.ts';
 import { runOf } from '../../../protocols/systems/testing/system.ts';
 import { applySettings } from '../../scenarios/settings.ts';
+import { warningsOf } from '../../scenarios/warnings.ts';
 import { readTraces } from '../../traces/read.ts';
 import { simulated } from '../simulate.ts';
+import { compareEndpoints } from './check.ts';
 
 /** A front end that calls a back end with a few workers for a third of its requests. It shares nothing with the simulator. */
 function record(rate: number, requests: number, workers: number, seed = 1) {
@@ -83,6 +85,67 @@ test('of two requests that come together, the one that waits for a worker may en
     }),
   ).flat();
   expect(modelOf({ spans }).source!.document).toMatchObject({ parts: { front: { workers: 2, blocking: true } } });
+});
+
+type Outcome = { readonly waited: number; readonly failed?: true; readonly instance?: string; readonly work?: number };
+
+/** Three requests a second, each of which asks `pay`, and then `mail` unless that has failed. Times in ms. */
+function fitOutcomes(outcomeOf: (request: number) => Outcome) {
+  const spans = Array.from({ length: 120 }, (_, request) => {
+    const { waited, failed, instance, work = waited } = outcomeOf(request);
+    const span = (id: string, parentId: string, serviceName: string, from: number, length: number, rest: object) => ({
+      traceId: String(request),
+      id,
+      parentId,
+      name: 'post',
+      kind: 'SERVER',
+      localEndpoint: { serviceName },
+      timestamp: 1e15 + 1000 * (333 * request + from),
+      duration: 1000 * length,
+      ...rest,
+    });
+    const tags = failed ? { error: '' } : {};
+    return [
+      span('a', '', 'front', 0, waited + (failed ? 5 : 15), { tags }),
+      span('b', 'a', 'front', 5, waited, { kind: 'CLIENT', remoteEndpoint: { serviceName: 'pay' }, tags }),
+      ...(instance ? [span('c', 'b', 'pay', 5, work, { tags: { 'host.name': instance } })] : []),
+      ...(failed ? [] : [span('d', 'a', 'mail', 5 + waited, 10, {})]),
+    ];
+  }).flat();
+  const model = modelOf({ spans });
+  return { ...model.source!.document, warnings: warningsOf(model, registry) };
+}
+
+test('the timeouts of calls to a dead service are no queue at one worker, and are named', () => {
+  expect(fitOutcomes(() => ({ waited: 2000, failed: true }))).toMatchObject({
+    recorded: { workers: expect.arrayContaining([{ name: 'pay.workers', value: 14, atLeast: 1 }]) },
+    warnings: expect.arrayContaining([{ key: 'warning.unanswered', args: { name: 'pay', count: 120, of: 120 } }]),
+  });
+});
+
+test('refused calls are no further instance', () => {
+  const refuseSome = (request: number): Outcome =>
+    request % 5 === 2 ? { waited: 1, failed: true } : { waited: 50, instance: `pay-${request % 2}` };
+  expect(fitOutcomes(refuseSome)).toMatchObject({
+    parts: { pay: { count: 2 } },
+    recorded: { unanswered: [{ name: 'pay', count: 24 }] },
+  });
+});
+
+test('requests that a timeout has ended are no endpoint of their own, and the model fails as often', () => {
+  const model = fitOutcomes((request) =>
+    request % 4 === 0 ? { waited: 100, failed: true, instance: 'a', work: 250 } : { waited: 50, instance: 'a' },
+  );
+  expect(model).toHaveProperty('parts.front.endpoints', {
+    post: [expect.anything(), { call: 'pay/post', timeout: '100ms' }, { call: 'mail/post' }],
+  });
+  expect(model.warnings.filter(({ key }) => /unanswered|misses/.test(key))).toEqual([]);
+});
+
+test('a model that fails less often than its recording says that it misses it', () => {
+  const model = modelOf(record(36, 200, 1000));
+  const failing = Array.from({ length: 40 }, () => ({ endpoint: 'back/pay', latency: 100e6, failed: true }));
+  expect(compareEndpoints(failing, model, registry)).toMatchObject([{ misses: true }]);
 });
 
 test.each([1, 2])('where nothing waits, no limit is inferred (seed %i)', (seed) => {

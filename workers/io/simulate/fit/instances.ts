@@ -18,7 +18,7 @@ export function countInstances(visits: readonly Visit[]): number {
   const lives = [...grouped(visits, ({ instance }) => instance).values()];
   const countAlive = (time: number): number =>
     lives.filter((own) => own[0]!.start <= time && time <= own.at(-1)!.end).length;
-  const count = areEnough(visits) ? Math.max(...lives.map(([first]) => countAlive(first!.start))) : lives.length;
+  const count = areEnough(visits) ? Math.max(1, ...lives.map(([first]) => countAlive(first!.start))) : lives.length;
   return Math.min(INSTANCES_MAX, count);
 }
 

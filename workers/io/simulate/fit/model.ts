@@ -7,7 +7,7 @@ import { grouped, sum, type LatencyOf } from '../messages.ts';
 import type { Sample } from './check.ts';
 import { assignEndpoints, fitEndpoints, fitWork } from './endpoints.ts';
 import { countInstances, inferBalancer } from './instances.ts';
-import { listVisits, type Visit } from './visits.ts';
+import { listUnanswered, listVisits, type Visit } from './visits.ts';
 import { inferPool, inferWorkers, type Waits, type Workers } from './workers.ts';
 
 /** Hosts and balancers together; a system may have a few more parts. */
@@ -17,6 +17,8 @@ const WORKERS_MAX = 100_000;
 /** A consumer that takes one message after the other. */
 const SERIAL: Workers = { count: 1, isInferred: true, isBlocking: true, waits: new Map(), waitsBefore: new Map() };
 
+const UNKNOWN: Workers = { ...SERIAL, isInferred: false, isBlocking: false };
+
 export const balancerBefore = (host: NodeId): NodeId => `${host}-lb`;
 
 export class TraceModel {
@@ -24,6 +26,10 @@ export class TraceModel {
   readonly workers: JsonObject[] = [];
   /** By the host whose requests they spread. */
   readonly balancers = new Map<NodeId, JsonObject>();
+  /** The calls that the callee has not answered, by the part. */
+  readonly unanswered: JsonObject[] = [];
+  /** The visits without those. */
+  readonly #answered = new Map<NodeId, readonly Visit[]>();
   readonly #visits: ReadonlyMap<NodeId, readonly Visit[]>;
   readonly #endpoints: ReadonlyMap<Call, string>;
   readonly #nameOf: (host: NodeId) => string;
@@ -39,12 +45,17 @@ export class TraceModel {
     this.#endpoints = new Map(withEndpoints.flatMap((visits) => [...assignEndpoints(visits)]));
     this.#nameOf = nameOf;
     const hosts = new Set(calls.flatMap(({ from, to }) => [from, to]));
-    for (const [host, visits] of this.#visits) {
-      const workers = visits.every(({ call }) => call.isSerial) ? SERIAL : inferWorkers(visits);
+    for (const [host, all] of this.#visits) {
+      const unanswered = new Set(listUnanswered(all));
+      const visits = all.filter((visit) => !unanswered.has(visit));
+      if (unanswered.size > 0) this.unanswered.push({ name: nameOf(host), count: unanswered.size, of: all.length });
+      this.#answered.set(host, visits);
+      const isSerial = visits.every(({ call }) => call.isSerial);
+      const workers = visits.length === 0 ? UNKNOWN : isSerial ? SERIAL : inferWorkers(visits);
       this.#workers.set(host, workers);
       this.#noteQueued(workers.waitsBefore);
       this.#inferPools(host, visits);
-      const balancer = findKind(visits) === 'service' && inferBalancer(visits);
+      const balancer = findKind(all) === 'service' && inferBalancer(visits);
       if (balancer && hosts.size + this.balancers.size < PARTS_MAX && !hosts.has(balancerBefore(host))) {
         this.balancers.set(host, { ...balancer, calls: nameOf(host) });
       }
@@ -58,7 +69,7 @@ export class TraceModel {
   /** Each instance of a caller has a pool of its own. */
   #inferPools(caller: NodeId, visits: readonly Visit[]): void {
     const instanceOf = new Map(visits.flatMap(({ made, instance }) => made.map((call) => [call, instance] as const)));
-    for (const [database, all] of this.#visits) {
+    for (const [database, all] of this.#answered) {
       const queries = all.filter(({ call }) => instanceOf.has(call));
       if (queries.length === 0 || findKind(all) !== 'database') continue;
       const pool = inferPool([...grouped(queries, ({ call }) => instanceOf.get(call)).values()]);
@@ -92,12 +103,13 @@ export class TraceModel {
   #fitWorkers(host: NodeId, is: Call['kind']): JsonObject {
     const { count, isBlocking, ...known } = this.#workers.get(host)!;
     const pooled = [...this.#pools].flatMap(([caller, { size, database }]) =>
-      database === host ? size * countInstances(this.#visits.get(caller)!) : [],
+      database === host ? size * countInstances(this.#answered.get(caller)!) : [],
     );
     // The limit that shows at a database is that of its callers' pools.
     const isInferred = known.isInferred && pooled.length === 0;
     const setting = is === 'database' ? 'connections' : 'workers';
-    const value = Math.max(sum(pooled), isInferred ? count : Math.min(WORKERS_MAX, Math.max(4, 2 * count)));
+    const needed = count + countHeld(listUnanswered(this.#visits.get(host)!));
+    const value = Math.max(sum(pooled), isInferred ? count : Math.min(WORKERS_MAX, Math.max(4, 2 * needed)));
     const atLeast = !isInferred && { atLeast: Math.max(count, sum(pooled)) };
     this.workers.push({ name: `${this.#nameOf(host)}.${setting}`, value, ...atLeast });
     const pool = this.#pools.get(host)?.size;
@@ -113,7 +125,7 @@ export class TraceModel {
     const { waits, tails } = this.#workers.get(host)!;
     const waitOf = (visit: Visit): Nanoseconds =>
       (waits.get(visit) ?? 0) + sum(visit.made.map((call) => this.#queued.get(call) ?? 0));
-    const count = countInstances(visits);
+    const count = countInstances(this.#answered.get(host)!);
     const last = publishes.map((publish) => ({ publish }));
     return {
       is,
@@ -124,6 +136,12 @@ export class TraceModel {
         : { endpoints: fitEndpoints(visits, { waitOf, tails }, this.#endpoints, this.nameCall, last) }),
     };
   }
+}
+
+/** In the model an unanswered call holds a worker until it fails: so many on average, by Little's law. */
+function countHeld(visits: readonly Visit[]): number {
+  if (visits.length === 0) return 0;
+  return Math.round(sum(visits.map(({ own }) => own)) / Math.max(1, visits.at(-1)!.end - visits[0]!.start));
 }
 
 /** A store calls nobody. */

@@ -26,6 +26,16 @@ export const endOfCall = ({ time, latency }: Call): Nanoseconds => time + (laten
 export const isAwaited = (call: Call, { start, end }: Pick<Visit, 'start' | 'end'>): boolean =>
   endOfCall(call) <= end + 0.02 * (end - start);
 
+/**
+ * The failed calls of which a callee has no span, although it writes spans or answers nothing at all. It was down or
+ * out of reach, so they say nothing about its instances and workers.
+ */
+export function listUnanswered(visits: readonly Visit[]): readonly Visit[] {
+  const unseen = visits.filter(({ call }) => call.span!.instance === undefined);
+  const failed = unseen.filter(({ call }) => call.failed);
+  return unseen.length < visits.length || failed.length === visits.length ? failed : [];
+}
+
 /** The time that a call takes in the model: that of its callee, and the link's round trip. */
 function modelledTime({ from, to, latency, span }: Call, latencyOf: LatencyOf): Nanoseconds {
   return Math.min(latency ?? 0, (span?.duration ?? Infinity) + 2 * latencyOf(from, to));
