@@ -179,7 +179,7 @@ export function sweepChart(request: ChartRequest): Chart {
     ...limits.map(
       ({ text, bound }) =>
         `<path d="M${pair(left, yOf(bound))}H${right}" stroke="${palette.ink}" stroke-dasharray="6 4"/>` +
-        label(text, left + 6, yOf(bound) - 5, palette.ink),
+        label(text, left + 6, yOf(bound) + (yOf(bound) < top + LINE_HEIGHT ? 14 : -5), palette.ink),
     ),
     ...(axes[1]?.values[0]?.set ? [shadeBand(curves, palette)] : []),
     ...curves.map((marks, series) => curve(marks, series, isNumeric, palette)),
