@@ -4,9 +4,11 @@ import { Kernel } from '../../core/kernel/kernel.ts';
 import { faultKinds, survivableFaults, type FaultKind } from '../../core/model/fault.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import { fragileRegistry as registry, fragileScenario } from '../../dev/testing/fragile.ts';
+import { recorded } from './counterexample.ts';
 import { drawFaults } from './faults.ts';
 import { huntSeed, runOn, type Hunt, type Trial } from './hunt.ts';
 import { fewest, shrink } from './shrink.ts';
+import { tellStory } from './story.ts';
 
 const scenario = fragileScenario();
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
@@ -227,5 +229,28 @@ describe('shrink', () => {
     [[1, 2, 3], []],
   ])('of %j, %j fails: the smallest part that holds it', (list, needed) => {
     expect(fewest(list, (part) => needed.every((item) => part.includes(item)))).toEqual(needed);
+  });
+});
+
+describe('a story', () => {
+  /** The faults of a story in which the first twelve packets are delayed, and any further faults lose some of them. */
+  function faultsTold(count: number): readonly string[] {
+    const interventions = seeds(count).map((order): AddressedIntervention => {
+      const packet = `${'abcd'[order % 4]}.${1 + (order % 3)}`;
+      const action = order <= 12 ? ({ kind: 'delay', packet, by: 1 } as const) : ({ kind: 'drop', packet } as const);
+      return { id: `fault-${order}`, at: { time: 11_000_000, done: 0, order }, do: action };
+    });
+    const recording = recorded(huntWith(), 1, interventions, { invariant: 'none', event: 40, time: 0 });
+    return tellStory(recording, registry).flatMap(({ kind, text }) => (kind === 'fault' ? text : []));
+  }
+
+  test('names each of a few faults', () => {
+    expect(faultsTold(12)).toEqual(seeds(12).map(() => expect.stringMatching(/^delayed by .*: Number/)));
+  });
+
+  test('of many faults names those whose messages it shows, and counts the others', () => {
+    const told = faultsTold(14);
+    expect(told).toContainEqual(expect.stringMatching(/^messages: \d delayed, 2 lost$/));
+    expect(told).toContainEqual(expect.stringMatching(/^delayed by .*: Number/));
   });
 });

@@ -17,8 +17,10 @@ export type StoryLine = {
   readonly text: string;
 };
 
-/** Besides the faults, which are all told. */
+/** Besides the faults. */
 const STEPS_MAX = 16;
+/** More faults than these would hide the steps. */
+const FAULTS_MAX = 12;
 const CAUSES_MAX = 5;
 const TEXT_MAX = 100;
 const CHANGES_MAX = 6;
@@ -89,6 +91,18 @@ function stepText(event: Told): string {
   ].join('; ');
 }
 
+const packetWords = { delay: 'delayed', drop: 'lost', duplicate: 'duplicated', hold: 'held back', release: 'let go' };
+
+type PacketFault = Extract<Intervention, { readonly kind: keyof typeof packetWords }>;
+
+const isPacketFault = (action: Intervention | null): action is PacketFault =>
+  action !== null && action.kind in packetWords;
+const faultOf = ({ input }: TapeEvent): Intervention | null =>
+  input.kind === 'intervention' && input.applied ? input.intervention.do : null;
+/** Whether a step receives this packet, or a copy of it. */
+const receives = ({ input }: TapeEvent, packet: PacketId): boolean =>
+  input.kind === 'receive' && `${input.packet}.`.startsWith(`${packet}.`);
+
 /** @param named says which message a packet is */
 function faultText(action: Intervention, named: (packet: PacketId) => string): string {
   switch (action.kind) {
@@ -112,10 +126,8 @@ function faultText(action: Intervention, named: (packet: PacketId) => string): s
     case 'drop':
     case 'duplicate':
     case 'hold':
-    case 'release': {
-      const words = { drop: 'lost', duplicate: 'duplicated', hold: 'held back', release: 'let go' };
-      return `${words[action.kind]}: ${named(action.packet)}`;
-    }
+    case 'release':
+      return `${packetWords[action.kind]}: ${named(action.packet)}`;
     case 'set-link': {
       const { latency, ...others } = action.set;
       return `${action.link} gets ${latency === undefined ? messageText(others) : `a latency of ${milliseconds(latency)}`}`;
@@ -156,9 +168,7 @@ function rankSteps(events: readonly Told[], key: Json | undefined): readonly num
       );
     }
     if (!action || !('packet' in action)) return [];
-    return steps.filter(
-      (step) => step.input.kind === 'receive' && `${step.input.packet}.`.startsWith(`${action.packet}.`),
-    );
+    return steps.filter((step) => receives(step, action.packet));
   });
   const operations = steps.filter((step) => isAnswer(step) && notesOf(step).some(({ args }) => args['key'] === key));
   const newRoles = steps.filter(({ becomes }) => becomes);
@@ -208,6 +218,34 @@ function packetText(events: readonly Told[], id: PacketId): string {
   return `the packet ${id}`;
 }
 
+/** `messages: 5 delayed, 2 lost` */
+function countsText(faults: readonly PacketFault[]): string {
+  const words = faults.map(({ kind }) => packetWords[kind]);
+  const counts = [...new Set(words)].map((word) => `${words.filter((other) => other === word).length} ${word}`);
+  return `messages: ${counts.join(', ')}`;
+}
+
+/** Where faults are many, those on packets that no told step receives share one line between two steps. */
+function faultLines(events: readonly Told[], steps: readonly Told[]): readonly StoryLine[] {
+  const faults = events.filter((event) => faultOf(event));
+  const lines = new Map<Told | number, Told[]>();
+  for (const fault of faults) {
+    const action = faultOf(fault);
+    const isCounted =
+      faults.length > FAULTS_MAX && isPacketFault(action) && !steps.some((step) => receives(step, action.packet));
+    const line = isCounted ? steps.findIndex(({ event }) => event > fault.event) : fault;
+    lines.set(line, [...(lines.get(line) ?? []), fault]);
+  }
+  return [...lines.values()].map((line) => {
+    const first = line[0]!;
+    const text =
+      line.length > 1
+        ? countsText(line.map(faultOf).filter(isPacketFault))
+        : faultText(faultOf(first)!, (packet) => packetText(events, packet));
+    return { event: first.event, time: first.time, kind: 'fault', text };
+  });
+}
+
 /** @param recording ends at its violation */
 export function tellStory(recording: Recording, registry: Registry): StoryLine[] {
   const { scenario, seed, interventions } = recording;
@@ -215,14 +253,11 @@ export function tellStory(recording: Recording, registry: Registry): StoryLine[]
   const events = replayEvents(kernel, recording.events);
   const [violation] = kernel.world.violations;
   const chosen = new Set(rankSteps(events, violation?.args['key']).slice(0, STEPS_MAX));
-  const lines = events.flatMap((told): StoryLine[] => {
-    const { event, time, input } = told;
-    if (input.kind !== 'intervention') {
-      return chosen.has(event) ? [{ event, time, kind: 'step', text: stepText(told) }] : [];
-    }
-    const text = faultText(input.intervention.do, (packet) => packetText(events, packet));
-    return input.applied ? [{ event, time, kind: 'fault', text }] : [];
-  });
+  const steps = events.filter(({ event }) => chosen.has(event));
+  const lines = [
+    ...steps.map((step): StoryLine => ({ event: step.event, time: step.time, kind: 'step', text: stepText(step) })),
+    ...faultLines(events, steps),
+  ].sort((a, b) => a.event - b.event);
   if (!violation) return lines;
   const { event, time, invariant } = violation;
   const sentence = explainViolation(violation, registry);

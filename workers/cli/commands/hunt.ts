@@ -137,7 +137,7 @@ async function hunted(name: string, options: HuntOptions, catalog: Catalog, cont
   };
 }
 
-function resultTable(result: HuntResult): string {
+function resultTable(result: HuntResult, isShrunk: boolean): string {
   const { seeds, shards, shardCount, violations, unknown, halted, recording } = result;
   const invariants = [...new Set(violations.map(({ invariant }) => invariant))];
   const rows: readonly (readonly [string, string])[] = [
@@ -172,7 +172,7 @@ function resultTable(result: HuntResult): string {
         ]
       : []),
   ];
-  return table(['scenario', result.scenario], rows) + storyText(result);
+  return table(['scenario', result.scenario], rows) + storyText(result, isShrunk);
 }
 
 function unknownText([first, ...others]: HuntResult['unknown']): string {
@@ -183,14 +183,15 @@ function unknownText([first, ...others]: HuntResult['unknown']): string {
 /** The story of a failure that was not shrunk may have hundreds of faults. */
 const STORY_LINES_MAX = 60;
 
-function storyText({ story = [], recording }: HuntResult): string {
+function storyText({ story = [], recording }: HuntResult, isShrunk: boolean): string {
   if (!recording || story.length === 0) return '';
   const left = story.length - STORY_LINES_MAX;
   const marks = { fault: 'fault', step: '', violation: 'violated' };
   const [first, ...rows] = story
     .slice(-STORY_LINES_MAX)
     .map(({ time, kind, text }) => [`${(time / SECOND).toFixed(4)} s`, marks[kind], text]);
-  const omitted = left > 0 ? `, without its first ${left} lines (--shrink makes it short)` : '';
+  const advice = isShrunk ? '--json has all' : '--shrink makes it short';
+  const omitted = left > 0 ? `, without its first ${left} lines (${advice})` : '';
   return `\nSeed ${recording.seed}${omitted}:\n${table(first!, rows)}`;
 }
 
@@ -225,7 +226,7 @@ export async function hunt(
     }
   } finally {
     // Hours of work are printed even where the disk is full.
-    await terminal.write(options.json ? jsonText(result) : resultTable(result));
+    await terminal.write(options.json ? jsonText(result) : resultTable(result, options.shrink === true));
   }
   if (result.interrupted) terminal.fail(`netsplit: interrupted after ${result.tried} seeds: the result is partial`);
   if (result.violations.length > 0 || result.halted.length > 0) return 1;
