@@ -11,7 +11,7 @@ import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isWell } from '../../core/model/work/state.ts';
 import { table } from '../system/terminal.ts';
 
-type Summary = ReturnType<typeof summaryOf>;
+type Summary = ReturnType<typeof summaryOf> & { readonly halted?: boolean };
 
 /** What the text says besides the fields of `--json`. */
 export type RunStory = {
@@ -126,14 +126,14 @@ function expectationLine({ text, value, met }: JudgedExpectation, groups: readon
   return `${met ? 'Met' : 'Missed'}: ${text} (${value === null ? missing : rounded(value)}).`;
 }
 
-function answerLines({ violations, unknown, expectations }: Summary, story: RunStory): readonly string[] {
+function answerLines({ violations, unknown, expectations, halted, time }: Summary, story: RunStory): readonly string[] {
   const { report, unit, bottleneck } = story;
   const { headline, groups, outages } = report;
   return [
     ...(violations.length > 0 ? [`Violated: ${violationsText(violations)}.`] : []),
     ...explanations(violations, story.registry),
     ...(unknown.length > 0 ? [`Not judged: ${unknown.map(({ invariant }) => invariant).join(', ')}.`] : []),
-    stateLine(report, unit),
+    halted ? `Halted by an error at ${seconds(time)}: the figures are of the run until then.` : stateLine(report, unit),
     ...(headline.offered > 0 ? [`${unit[0]!.toUpperCase()}${unit.slice(1)}: ${workLine(headline)}`] : []),
     ...(groups.length > 1 ? groups.map((group) => `${group.name}: ${group.state}. ${workLine(group)}`) : []),
     ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, story)),
@@ -173,7 +173,7 @@ export function summaryText(summary: Summary, story: RunStory): string {
     ['events', String(summary.events)],
     ['time', `${summary.time / SECOND} s`],
     ...(summary.digest === null ? [] : [['digest', summary.digest] as const]),
-    ['violations', violationsText(summary.violations)],
+    ['violations', summary.halted && summary.violations.length === 0 ? 'unknown' : violationsText(summary.violations)],
     ...(summary.losses.length === 0 ? [] : [['losses', violationsText(summary.losses)] as const]),
     ...Object.entries(summary.sometimes).map(
       ([name, time]) => ['sometimes', `${name}: ${time === null ? 'not reached' : `at ${seconds(time)}`}`] as const,

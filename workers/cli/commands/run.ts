@@ -139,7 +139,8 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   const unjudged = undecidedWarnings(kernel);
   for (const { text } of unjudged) terminal.fail(`netsplit: ${text}`);
   warnings.push(...unjudged);
-  const summary = { ...summaryOf(scenario, kernel, digest, end), warnings, ...(interrupted && { interrupted }) };
+  const partial = { ...(interrupted && { interrupted }), ...(kernel.halt && { halted: true }) };
+  const summary = { ...summaryOf(scenario, kernel, digest, end), warnings, ...partial };
   await terminal.write(options.json ? jsonText(summary) : summaryText(summary, storyOf(kernel, end)));
   if (stopped) throw stopped;
   if (interrupted) terminal.fail(interruptedText(summary.events, options));

@@ -134,3 +134,12 @@ describe('many events at one instant', () => {
     expect(await run(`${start}, expire: (self, state) => state`, 3)).toMatchObject({ status: 0 });
   });
 });
+
+test('a run that an error has halted does not say that nothing is violated', async () => {
+  const file = ways['as a module'](ring.replace('start(self) {', "start(self) {\n    self.bug('misspelt');"));
+  const { status, out } = await say(['run', file]);
+  expect(status).toBe(2);
+  expect(out).toMatch(/^Halted by an error at 0 s/);
+  expect(out).toMatch(/^violations +unknown$/m);
+  expect(await summaryOf(file)).toMatchObject({ halted: true });
+});
