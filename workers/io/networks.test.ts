@@ -60,7 +60,7 @@ test.each([
   ['x', 'hello', 'This file format is not supported. Graphs: draw.io, GEXF, GraphML, '],
   ['x.csv', 'name,price\ntea,3', 'Line 1: the columns are "name,price"'],
   ['x.csv', 'source,target\na,b\nc,', 'Line 3: the edge'],
-  ['recorded/access.log', undefined, 'This is an access log'],
+  ['recorded/access.log', undefined, 'This access log does not say how long requests took'],
   ['recorded/maelstrom-console.log', undefined, 'netsplit check'],
 ])('%s: %j is refused with its cause', async (name, text, cause) => {
   await expect(loaded(name, text)).rejects.toThrow(cause);

@@ -50,12 +50,15 @@ export class TraceModel {
       const visits = all.filter((visit) => !unanswered.has(visit));
       if (unanswered.size > 0) this.unanswered.push({ name: nameOf(host), count: unanswered.size, of: all.length });
       this.#answered.set(host, visits);
+    }
+    // A caller's pools show in the visits of its databases, which may come after it.
+    for (const [host, visits] of this.#answered) {
       const isSerial = visits.every(({ call }) => call.isSerial);
       const workers = visits.length === 0 ? UNKNOWN : isSerial ? SERIAL : inferWorkers(visits);
       this.#workers.set(host, workers);
       this.#noteQueued(workers.waitsBefore);
       this.#inferPools(host, visits);
-      const balancer = findKind(all) === 'service' && inferBalancer(visits);
+      const balancer = findKind(this.#visits.get(host)!) === 'service' && inferBalancer(visits);
       if (balancer && hosts.size + this.balancers.size < PARTS_MAX && !hosts.has(balancerBefore(host))) {
         this.balancers.set(host, { ...balancer, calls: nameOf(host) });
       }
