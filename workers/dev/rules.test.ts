@@ -253,7 +253,8 @@ describe('the repository', () => {
       usersOf(file).some((user) => wordsOf.get(user)!.has(name)) || text.split(new RegExp(`\\b${name}\\b`)).length > 2;
     const exported = /^export (?:declare |abstract |async )*(?:const|function\*?|class|type|interface) (\w+)/gm;
     // The page, the sandbox and the package's users find these files by their names.
-    const isEntry = /\/(view|controls|pseudocode|scenarios|(eager-)?text\.\w+|guest\/main)\.ts$|^workers\/library\//;
+    const isEntry =
+      /\/(view|controls|pseudocode|scenarios|(eager-)?text\.\w+|guest\/main)\.ts$|\.page\.tsx?$|^workers\/library\//;
     const dead = program
       .filter((file) => !isTest(file.path) && !isEntry.test(file.path))
       .flatMap((file) =>

@@ -68,7 +68,7 @@ function viewsOf({ actions: { session }, text }: Room): readonly PaletteEntry[] 
   const pages = ['metrics', 'charts', 'spacetime', 'events', 'packets', 'checks', 'branches'] as const;
   return pages.map((drawer) => ({
     id: `view ${drawer}`,
-    name: text('palette.show', { view: text(`drawer.${drawer}`) }),
+    name: text('palette.show', { view: text(`drawer.name.${drawer}`) }),
     icon: 'up',
     words: synonyms[drawer] ?? '',
     onSelect: () => session.store.setState({ drawer }),

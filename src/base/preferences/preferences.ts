@@ -6,9 +6,10 @@ import { embedding } from './embedding.ts';
 export type Theme = 'light' | 'dark' | 'system';
 export type Language = 'en' | 'zh';
 
-/** The drawer's pages by id. `src/panels/drawer/pages.ts` adds its table by declaration merging. */
+/** The drawer's pages and tabs by id. `src/panels/shared/drawer-pages.ts` adds them by declaration merging. */
 export interface DrawerPages {}
-export type DrawerPage = 'closed' | keyof DrawerPages;
+export type DrawerPageId = keyof DrawerPages;
+export type DrawerPage = 'closed' | DrawerPageId;
 
 /** What a person has chosen for every run: kept on this machine, never part of a run. */
 export type Preferences = {

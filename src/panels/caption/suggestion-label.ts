@@ -51,7 +51,7 @@ function changeLabels(suggestion: Suggestion, scenario: Scenario, names: Display
 
 function viewLabel({ open, select, at }: Suggestion, names: DisplayNames): string {
   if (open === 'hunt' || open === 'explore') return translate(`app.${open}`);
-  if (open) return translate('caption.try.open', { page: translate(`drawer.${open}`) });
+  if (open) return translate('caption.try.open', { page: translate(`drawer.name.${open}`) });
   if (select !== undefined) return translate('caption.try.select', { node: select }, names);
   return typeof at === 'number'
     ? translate('caption.try.time', { time: formatDuration(at) })

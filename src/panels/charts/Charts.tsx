@@ -65,7 +65,7 @@ export function Charts({
       ref={page}
       className="drawerpage scrolls charts"
       data-charts={groups.length}
-      aria-label={text(runs.length > 1 ? 'drawer.compare' : 'drawer.charts')}
+      aria-label={text(runs.length > 1 ? 'drawer.compare' : 'drawer.name.charts')}
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
       tabIndex={0}
     >

@@ -33,7 +33,7 @@ export function DrawerOpener({ session }: { readonly session: Session }): ReactN
   const calm = useStore(session.store, (state) => state.calm);
   if (!closed) return null;
   const page = firstPage(session);
-  const name = text(calm ? 'drawer.details' : page === 'charts' ? 'drawer.metrics' : 'drawer.timeline');
+  const name = text(calm ? 'drawer.details' : page === 'charts' ? 'drawer.name.metrics' : 'drawer.name.timeline');
   return (
     <button
       type="button"

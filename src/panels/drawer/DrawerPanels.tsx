@@ -11,9 +11,9 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import type { ChartFilter } from '../charts/chart-filter.ts';
+import { Charts } from '../charts/Charts.page.ts';
 import { InspectorBody } from '../inspector/Inspector.tsx';
-import { firstPage } from '../shared/drawer-pages.ts';
-import { Charts, drawerPages, type Page } from './pages.ts';
+import { firstPage, type DrawerPageEntry } from '../shared/drawer-pages.ts';
 import { ResizeHandle } from './ResizeHandle.tsx';
 import { useDrawer } from './useDrawer.ts';
 import { Views } from './Views.tsx';
@@ -27,26 +27,29 @@ const RunName = lazyComponent(
 type Props = { readonly session: Session };
 
 /** With two runs side by side: the name of the run that the page shows. */
-function ShownRunName({ session, page }: Props & { readonly page: Page }): ReactNode {
-  const isOfOne = useRuns(session).length > 1 && !drawerPages[page].showsBothRuns;
+function ShownRunName({ session, page }: Props & { readonly page: DrawerPageEntry }): ReactNode {
+  const isOfOne = useRuns(session).length > 1 && !page.showsBothRuns;
   return isOfOne ? <RunName session={session} /> : null;
 }
 
-function Body({ session, page, chart }: Props & { readonly page: Page; readonly chart?: ChartFilter }): ReactNode {
-  const Shown = drawerPages[page].Body;
-  return page === 'charts' && chart ? <Charts session={session} shown={chart} /> : <Shown session={session} />;
+function Body({
+  session,
+  page,
+  chart,
+}: Props & { readonly page: DrawerPageEntry; readonly chart?: ChartFilter }): ReactNode {
+  return page.id === 'charts' && chart ? <Charts session={session} shown={chart} /> : <page.Body session={session} />;
 }
 
 /** The drawer below the stage, open at one of its pages. */
 export function DesktopDrawer({ session }: Props): ReactNode {
   const text = useText();
   const { tabs, tab, views, page, openTab, openPage } = useDrawer(session);
-  const { Legend } = drawerPages[page];
+  const { Legend } = page;
   const aside = (
     <>
       {Legend ? <Legend session={session} /> : null}
       <ShownRunName session={session} page={page} />
-      <Views views={views} selected={page} select={openPage} />
+      <Views views={views} selected={page.id} select={openPage} />
       <IconButton
         icon="down"
         name={text('drawer.close')}
@@ -82,7 +85,7 @@ type ChartView = Tab<`chart ${string}`> & { readonly shown: ChartFilter };
 function useChartViews(session: Session): readonly ChartView[] {
   const text = useText();
   const { chartTabs = [] } = session.store.getState().info;
-  const whole = useRuns(session).length > 1 ? 'drawer.compare' : 'drawer.charts';
+  const whole = useRuns(session).length > 1 ? 'drawer.compare' : 'drawer.name.charts';
   return [
     ...chartTabs.map(({ chart, name }): ChartView => ({
       id: `chart ${chart}`,
@@ -106,7 +109,7 @@ function PhonePage({ session }: Props): ReactNode {
   const all = views.flatMap((view): readonly Tab<string>[] => (view.id === 'charts' ? charts : [view]));
   return (
     <>
-      <Views views={all} selected={page === 'charts' ? chart.id : page} select={select} />
+      <Views views={all} selected={page.id === 'charts' ? chart.id : page.id} select={select} />
       <ShownRunName session={session} page={page} />
       <Body session={session} page={page} chart={chart.shown} />
     </>

@@ -65,7 +65,7 @@ export function Inspector({ session }: { readonly session: Session }): ReactNode
   }
   if (!selected) {
     return isPseudocodeOpen ? (
-      <section className="inspector" aria-label={text('drawer.pseudocode')}>
+      <section className="inspector" aria-label={text('drawer.name.pseudocode')}>
         <PseudocodePanel session={session} />
       </section>
     ) : null;

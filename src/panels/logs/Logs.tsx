@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { LogCell, LogRow } from '../../../workers/core/model/presentation/chart.ts';
 import { useMeasures } from '../../run/state/measures.ts';
-import { Moments } from '../moments/Moments.tsx';
+import { Moments } from '../moments/Moments.page.tsx';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -16,9 +16,9 @@ export function Logs({ session }: { readonly session: Session }): ReactNode {
   const rows = useMeasures(session)?.logs ?? [];
   return (
     <div className="logspage">
-      <LogsTable session={session} rows={rows} name={text('drawer.logs')} />
+      <LogsTable session={session} rows={rows} name={text('drawer.name.logs')} />
       <aside className="only-desk">
-        <h2>{text('drawer.moments')}</h2>
+        <h2>{text('drawer.name.moments')}</h2>
         <Moments session={session} />
       </aside>
     </div>

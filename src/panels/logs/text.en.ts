@@ -1,6 +1,6 @@
 /** Logs side by side. */
 export const texts = {
-  'drawer.logs': 'Logs',
+  'drawer.name.logs': 'Logs',
   'logs.server': 'Server',
   'logs.match': 'match',
   'logs.next': 'next',

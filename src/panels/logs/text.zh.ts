@@ -1,6 +1,6 @@
 /** 并排的日志。 */
 export const texts = {
-  'drawer.logs': '日志',
+  'drawer.name.logs': '日志',
   'logs.server': '服务器',
   'logs.match': '已匹配',
   'logs.next': '下一条',

@@ -45,7 +45,7 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
     void session.waitFor('export', saving).finally(() => setBusy(false));
   };
   return (
-    <section className="drawerpage traffic" aria-label={text('drawer.packets')}>
+    <section className="drawerpage traffic" aria-label={text('drawer.name.packets')}>
       <div className="trafficbar">
         <FilterField session={session} list={list} problem={problem} typed={typed} />
         <button

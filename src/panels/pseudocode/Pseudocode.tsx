@@ -23,7 +23,7 @@ export function PseudocodePanel({ session }: Props): ReactNode {
   return (
     <>
       <div className="sec ihead">
-        <h2>{text('drawer.pseudocode')}</h2>
+        <h2>{text('drawer.name.pseudocode')}</h2>
         <IconButton
           icon="close"
           name={text('pseudocode.hide')}
@@ -47,7 +47,7 @@ export function PseudocodePanel({ session }: Props): ReactNode {
 export function PseudocodePage({ session }: Props): ReactNode {
   const text = useText();
   return (
-    <Page name={text('drawer.pseudocode')} className="pseudocode">
+    <Page name={text('drawer.name.pseudocode')} className="pseudocode">
       <WithCode session={session}>{(run) => <Listings run={run} isCompared={false} />}</WithCode>
     </Page>
   );
@@ -93,7 +93,7 @@ function LineButton({ run }: { readonly run: RunWithCode }): ReactNode {
       onClick={() => showPseudocode(session)}
     >
       <span>
-        {text('drawer.pseudocode')}
+        {text('drawer.name.pseudocode')}
         {position?.event.node ? ` · ${sessionNames(session).node(position.event.node)}` : null}
       </span>
       {position ? <Code line={position.line} /> : null}

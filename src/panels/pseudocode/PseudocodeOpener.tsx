@@ -17,13 +17,13 @@ export function PseudocodeOpener({ session }: { readonly session: Session }): Re
       type="button"
       className="chip only-desk"
       title={`${text('command.pseudocode')} (A)`}
-      aria-label={text('drawer.pseudocode')}
+      aria-label={text('drawer.name.pseudocode')}
       aria-expanded={isOpen}
       onClick={() => togglePseudocode(session)}
     >
       <Icon name="code" size={13} />
       {/* Beside the name of a compared run there is room for the icon only. */}
-      {runs.length > 1 ? null : <span>{text('drawer.pseudocode')}</span>}
+      {runs.length > 1 ? null : <span>{text('drawer.name.pseudocode')}</span>}
     </button>
   );
 }

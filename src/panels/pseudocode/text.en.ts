@@ -1,5 +1,5 @@
 export const texts = {
-  'drawer.pseudocode': 'Pseudocode',
+  'drawer.name.pseudocode': 'Pseudocode',
   'pseudocode.show': 'Show all of the pseudocode',
   'pseudocode.hide': 'Hide the pseudocode',
 } as const;

@@ -1,5 +1,5 @@
 export const texts = {
-  'drawer.pseudocode': '伪代码',
+  'drawer.name.pseudocode': '伪代码',
   'pseudocode.show': '查看完整的伪代码',
   'pseudocode.hide': '隐藏伪代码',
 } as const;

@@ -1,5 +1,49 @@
+import type { ComponentType } from 'react';
+import type { RunInfo } from '../../../workers/service/contract.ts';
+import type { IdsUnder } from '../../base/i18n/keys.ts';
+import type { DrawerPageId } from '../../base/preferences/preferences.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
+
+// The text `drawer.name.ID` names a page or a tab, and makes its id known to the compiler.
+declare module '../../base/preferences/preferences.ts' {
+  interface DrawerPages extends Readonly<Record<IdsUnder<'drawer.name.'>, true>> {}
+}
+
+/** What decides whether a run has a page. */
+type Circumstances = {
+  readonly session: Session;
+  readonly info: RunInfo;
+  readonly isPhone: boolean;
+  readonly shownLayers: readonly string[];
+  /** A node is searching for shortest paths at the playhead. */
+  readonly isSearching: boolean;
+};
+
+type Panel = ComponentType<{ readonly session: Session }>;
+
+/** What a file `NAME.page.tsx` or `NAME.page.ts` under `src/panels/` exports as `drawerPage`. */
+export type DrawerPageEntry = {
+  readonly id: DrawerPageId;
+  /** The tab in which the page is one of several views. Default: the page is a tab of its own. */
+  readonly tab?: DrawerPageId;
+  /** Tabs and views appear in ascending order. A tab opens at its first offered page. */
+  readonly order: number;
+  readonly Body: Panel;
+  /** Shown in the row of tabs. */
+  readonly Legend?: Panel;
+  /** With two runs side by side, the page shows both. */
+  readonly showsBothRuns?: true;
+  /** Default: every run has the page. */
+  readonly isOffered?: (circumstances: Circumstances) => boolean;
+};
+
+/** The component `name` of a module that is loaded when the component is first shown. */
+export const lazyPanel = <Name extends string>(
+  name: Name,
+  load: () => Promise<{ readonly [key in NoInfer<Name>]: Panel }>,
+): Panel => lazyComponent(load, (module): Panel => module[name]);
 
 /** Whether the run is about a connection, whose bytes can be followed. */
 export function hasStreams({ store }: Session): boolean {
@@ -7,7 +51,7 @@ export function hasStreams({ store }: Session): boolean {
   return topology.nodes.length === 2 && processes.every(({ protocol }) => appearanceOf(protocol)?.streams === true);
 }
 
-/** Whether so many protocols stand on each other that there is something to sort out. */
+/** Whether the run has three or more protocols, so that a view by layers is worth having. */
 export function isStacked({ store }: Session): boolean {
   return new Set(store.getState().info.scenario.processes.map(({ protocol }) => protocol)).size > 2;
 }

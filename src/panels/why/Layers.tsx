@@ -49,7 +49,7 @@ export function Layers({ session }: { readonly session: Session }): ReactNode {
   const steps = answer ? wayIn(answer) : [];
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
-    <section className="drawerpage scrolls layers" aria-label={text('drawer.layers')} tabIndex={0}>
+    <section className="drawerpage scrolls layers" aria-label={text('drawer.name.layers')} tabIndex={0}>
       <div ref={box} className="layerlanes" style={{ height: (shown.length + 1) * PITCH + AXIS }}>
         {shown.map((layer, lane) => (
           <Layer key={layer} session={session} layer={layer} style={{ top: lane * PITCH }} />

@@ -17,7 +17,7 @@ export const texts = {
   'search.key.shortest': 'shortest path',
   'search.key.best': 'best path so far',
   'search.key.trying': 'being tried',
-  'drawer.search': 'Queue',
+  'drawer.name.search': 'Queue',
 } as const;
 
 declare module '../../../base/i18n/keys.ts' {

@@ -17,5 +17,5 @@ export const texts = {
   'search.key.shortest': '最短路径',
   'search.key.best': '目前最短的路径',
   'search.key.trying': '正在尝试',
-  'drawer.search': '队列',
+  'drawer.name.search': '队列',
 } as const;

@@ -12,6 +12,7 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 
 /** Something to come back to: a note that matters, what somebody did, or what broke. */
 type Item = {
@@ -85,3 +86,5 @@ function itemsOf(
   }));
   return [...notes, ...actions, ...broken].toSorted((a, b) => a.event - b.event);
 }
+
+export const drawerPage: DrawerPageEntry = { id: 'moments', tab: 'timeline', order: 100, Body: Moments };

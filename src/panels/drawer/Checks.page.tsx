@@ -10,11 +10,12 @@ import { Icon, type IconName } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
 import { OpenMenuContext } from '../../base/ui/open-menu.ts';
+import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 
 /**
  * What must hold in this run, where that is written, and whether it has held so far. A click goes to where it did not.
  */
-export function Checks({ session }: { readonly session: Session }): ReactNode {
+function Checks({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const index = useStore(session.store, (state) => state.index);
   // Whoever comes by a red chip looks for what is broken, and a drawer shows few lines.
@@ -22,7 +23,7 @@ export function Checks({ session }: { readonly session: Session }): ReactNode {
   const models = modelsOf(session.store.getState().info.scenario);
   const rested = index?.marks.some(({ kind }) => kind === 'settled') ?? false;
   return (
-    <Page name={text('drawer.checks')}>
+    <Page name={text('drawer.name.checks')}>
       {invariants.length === 0 ? <p className="empty">{text('drawer.checks.none')}</p> : null}
       {models.length > 0 ? <p className="muted">{text('drawer.checks.models', { models })}</p> : null}
       <FindBug />
@@ -116,3 +117,5 @@ function FindBug(): ReactNode {
 
 /** The first violations of an invariant say enough. */
 const SHOWN = 5;
+
+export const drawerPage: DrawerPageEntry = { id: 'checks', order: 150, Body: Checks };

@@ -9,6 +9,7 @@ import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
 import { listedBranches } from '../../run/state/branches.ts';
+import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 
 const BranchDifference = lazyComponent(
   () => import('../compare/BranchDifference.tsx'),
@@ -33,7 +34,7 @@ type Digests = { readonly [branch: BranchId]: string };
  * The tree of branches. A click goes on in that branch; any other can be compared with the one that is looked at. The
  * digests of whole runs tell whether two end alike.
  */
-export function Branches({ session }: { readonly session: Session }): ReactNode {
+function Branches({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const all = useStore(session.store, (state) => state.branches);
   const current = useStore(session.store, (state) => state.branch);
@@ -56,7 +57,7 @@ export function Branches({ session }: { readonly session: Session }): ReactNode 
     branchName(branches.find(({ branch }) => branch === id) ?? branches[0]!, branches, session);
   const root = branches.filter(({ parent }) => parent === null);
   return (
-    <Page name={text('drawer.branches')}>
+    <Page name={text('drawer.name.branches')}>
       <Level
         session={session}
         level={root}
@@ -149,3 +150,5 @@ function Level({ session, level, branches, current, compared, compare, digests }
     </ul>
   );
 }
+
+export const drawerPage: DrawerPageEntry = { id: 'branches', tab: 'timeline', order: 110, Body: Branches };

@@ -5,13 +5,15 @@ import { IconButton } from '../../base/ui/IconButton.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { useWhy, wayIn } from '../why/reasons.ts';
 import { mountSpacetime, type MountedSpacetime } from './mount.ts';
+import { Legend } from './Legend.tsx';
+import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 import './spacetime.css';
 
 /** How much nearer or further one press of a button goes. */
 const STEP = 1.6;
 
 /** The space–time diagram: a lifeline a node, an arrow a packet, time from left to right (on a phone downwards). */
-export function Spacetime({ session }: { readonly session: Session }): ReactNode {
+function Spacetime({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const root = useRef<HTMLDivElement>(null);
   const mounted = useRef<MountedSpacetime>(null);
@@ -52,3 +54,5 @@ export function Spacetime({ session }: { readonly session: Session }): ReactNode
     </section>
   );
 }
+
+export const drawerPage: DrawerPageEntry = { id: 'spacetime', tab: 'timeline', order: 60, Body: Spacetime, Legend };

@@ -10,6 +10,7 @@ import { HeadlineCharts } from '../headline/HeadlineCharts.tsx';
 import { Page } from '../shared/Page.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
+import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 
 /** A run and its numbers. */
 type Measured = RunOnPage & { readonly measures: Measures };
@@ -24,7 +25,7 @@ const COLUMN = 340;
  * Numbers of the run up to the playhead, with their units, and what was lost for which reason; of both runs where two
  * stand side by side.
  */
-export function Metrics({ session }: { readonly session: Session }): ReactNode {
+function Metrics({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const box = useRef<HTMLDivElement>(null);
   const columns = Math.max(1, Math.floor(useWidth(box) / COLUMN));
@@ -38,7 +39,7 @@ export function Metrics({ session }: { readonly session: Session }): ReactNode {
   const drops = dropsOf(measured, text);
   const high = Math.ceil(numbers.length / columns);
   return (
-    <Page name={text('drawer.metrics')} className="metrics">
+    <Page name={text('drawer.name.metrics')} className="metrics">
       <HeadlineCharts session={session} />
       <h2>{text('drawer.metrics.numbers')}</h2>
       <div ref={box} className="numbers">
@@ -106,7 +107,7 @@ function Numbers({
         <thead>
           <tr>
             <th scope="col">
-              <span className="unseen">{text('drawer.metrics')}</span>
+              <span className="unseen">{text('drawer.name.metrics')}</span>
             </th>
             {measured.map((run) => (
               <th key={run.letter} scope="col" className="n">
@@ -131,3 +132,5 @@ function Numbers({
     </table>
   );
 }
+
+export const drawerPage: DrawerPageEntry = { id: 'metrics', order: 10, Body: Metrics, showsBothRuns: true };

@@ -17,6 +17,8 @@ import { OperationBar } from './OperationBar.tsx';
 import { OperationDetail } from './OperationDetail.tsx';
 import { brokenSince, faultsOf, firstView, pointsOf, rowsOf, type FaultSpan } from './rows.ts';
 import { useOperations } from './useOperations.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
+import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 import './operations.css';
 
 const ZOOM_STEP = 1.6;
@@ -29,7 +31,7 @@ const TICKS_APART = 90;
  * What clients asked and were answered, on one axis with what was done to the network: whether one store explains it,
  * and why not.
  */
-export function Operations({ session }: { readonly session: Session }): ReactNode {
+function Operations({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const history = useOperations(session);
   const isComputing = useStore(session.store, ({ index }) => index?.computing ?? true);
@@ -332,3 +334,17 @@ function Now({
   useEffect(() => place());
   return <div ref={line} className="opnow" aria-hidden="true" />;
 }
+
+/** Whether a protocol of the run has clients whose operations can be looked at. */
+function hasClients(session: Session): boolean {
+  const { processes } = session.store.getState().info.scenario;
+  return processes.some(({ protocol }) => appearanceOf(protocol)?.notes?.['client.invoke'] !== undefined);
+}
+
+export const drawerPage: DrawerPageEntry = {
+  id: 'operations',
+  tab: 'timeline',
+  order: 90,
+  Body: Operations,
+  isOffered: ({ session }) => hasClients(session),
+};

@@ -14,12 +14,13 @@ import { useRowWindow } from '../../base/ui/useRowWindow.ts';
 import type { Session } from '../../run/state/types.ts';
 import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 import { isStep } from '../../run/frames/hidden.ts';
+import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 
 /** Height of a row (px), as in drawer.css; rows outside the window are not drawn. */
 const ROW = 26;
 
 /** The steps of the piece of tape that is loaded, in sentences. A click goes there; the list follows the playhead. */
-export function Events({ session }: { readonly session: Session }): ReactNode {
+function Events({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const frame = useFrame(session);
   const chunk = session.player.chunk();
@@ -37,9 +38,9 @@ export function Events({ session }: { readonly session: Session }): ReactNode {
   // Hundreds of nodes, and a new picture ten times a second: the choices change with the network only.
   const topology = frame?.topology;
   const options = useMemo(() => nodeOptions(session, topology), [session, topology]);
-  if (!chunk || !frame) return <section className="drawerpage" aria-label={text('drawer.events')} />;
+  if (!chunk || !frame) return <section className="drawerpage" aria-label={text('drawer.name.events')} />;
   return (
-    <section className="drawerpage" aria-label={text('drawer.events')}>
+    <section className="drawerpage" aria-label={text('drawer.name.events')}>
       <div className="eventbar">
         <label>
           {text('drawer.events.of')}
@@ -200,3 +201,5 @@ function EventRow({ event, scene, position, size, now, reachable, node, go, onKe
     </li>
   );
 }
+
+export const drawerPage: DrawerPageEntry = { id: 'events', order: 120, Body: Events };

@@ -1,0 +1,16 @@
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
+import { lazyPanel, type DrawerPageEntry } from '../shared/drawer-pages.ts';
+
+export const Charts = lazyComponent(
+  () => import('./Charts.tsx'),
+  (module) => module.Charts,
+);
+
+export const drawerPage: DrawerPageEntry = {
+  id: 'charts',
+  tab: 'metrics',
+  order: 20,
+  Body: Charts,
+  Legend: lazyPanel('ChartLegend', () => import('./ChartLegend.tsx')),
+  showsBothRuns: true,
+};

@@ -1,0 +1,7 @@
+import { lazyPanel, type DrawerPageEntry } from '../shared/drawer-pages.ts';
+
+export const drawerPage: DrawerPageEntry = {
+  id: 'packets',
+  order: 140,
+  Body: lazyPanel('Traffic', () => import('./Traffic.tsx')),
+};
