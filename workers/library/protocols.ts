@@ -1,4 +1,4 @@
-/** `netsplit/protocols`: built-in protocols, to run in the place of one's own. */
+/** `netsplit/protocols`: the built-in protocols, which the library's functions accept like a user's own protocol. */
 import type { BuiltinProtocol } from './types.ts';
 
 export const dijkstra: BuiltinProtocol = { builtin: 'dijkstra' };

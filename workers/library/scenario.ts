@@ -1,4 +1,4 @@
-/** From a protocol and options to a scenario, as the short form makes it. */
+/** Builds the scenario for a protocol and options, by expanding a short form. */
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { ownProtocolOf } from '../io/code/load.ts';

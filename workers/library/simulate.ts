@@ -15,7 +15,7 @@ class SteppedRun<State> implements Simulation<State> {
   readonly #digest = new Digest();
   /** The kernel reads its next intervention from this list. */
   readonly #interventions: AddressedIntervention[];
-  /** What was injected, as events of the short form. */
+  /** The injected faults and requests, as `events` entries of the short form. */
   readonly #injected: object[] = [];
   #now: Nanoseconds = 0;
 

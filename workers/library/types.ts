@@ -1,4 +1,4 @@
-/** What the library takes and gives. Results have the fields that the commands print with `--json`. */
+/** The types of the library's arguments and results. Results have the fields that the commands print with `--json`. */
 import type { JudgedExpectation } from '../core/model/expectation.ts';
 import type { WorkSummary } from '../core/model/headline.ts';
 import type { TapeEvent } from '../core/model/event.ts';
@@ -31,7 +31,7 @@ export type RunResult<State> = {
   readonly scenario: string;
   readonly seed: number;
   readonly events: number;
-  /** Nanoseconds. */
+  /** The virtual time in nanoseconds. */
   readonly time: number;
   readonly digest: string;
   readonly violations: readonly Violation[];
@@ -41,7 +41,9 @@ export type RunResult<State> = {
   /** For each `sometimes`, the time at which it was first reached, or null. */
   readonly sometimes: { readonly [name: string]: number | null };
   readonly headline: WorkSummary;
-  /** `to` is null if the outage lasts. `after`: the id of the intervention before it. */
+  /**
+   * The outages. `to` is null while an outage continues, and `after` is the id of the intervention before the outage.
+   */
   readonly outages: readonly {
     readonly from: number;
     readonly to: number | null;
@@ -61,7 +63,7 @@ export type RunResult<State> = {
 
 /** A run under a test's control. A mistake in the algorithm throws one sentence. */
 export interface Simulation<State> {
-  /** Nanoseconds. */
+  /** The virtual time in nanoseconds. */
   readonly now: number;
   /** The state of each node that is up. */
   readonly states: RunResult<State>['states'];
@@ -72,20 +74,23 @@ export interface Simulation<State> {
   runFor(duration: string): void;
   /** @returns false where the condition has not come true within the scenario's length */
   runUntil(isReached: (states: RunResult<State>['states']) => unknown): boolean;
-  /** Does now what an event of a short scenario says: `{ crash: 'n1' }`, `{ partition: ['n1', 'n2'] }`. */
+  /**
+   * Applies an intervention now, written like an entry of a short scenario's `events`: `{ crash: 'n1' }`, `{ partition:
+   * ['n1', 'n2'] }`.
+   */
   inject(event: object): void;
   /** Runs to the end. After an injection, the scenario's length counts from now. */
   finish(): RunResult<State>;
 }
 
-/** A count from 1 on, or a range: `'101..200'`. */
+/** The seeds to run: a count (seeds 1 to that number), or a range such as `'101..200'`. */
 export type Seeds = number | `${number}..${number}`;
 
 export type HuntOptions = Options & {
   readonly seeds?: Seeds;
   readonly faults?: readonly string[];
   readonly shrink?: boolean;
-  /** The thousands of events that a seed may spend on runs with aimed faults. Default: 10. */
+  /** The budget of one seed for runs with targeted faults, in thousands of events. Default: 10. */
   readonly effort?: number;
 };
 
@@ -99,13 +104,13 @@ export type HuntResult = {
     readonly invariant: string;
     readonly event: number;
     readonly time: number;
-    /** The check's own sentence. */
+    /** The message that the failed check returned. */
     readonly reason?: string;
   }[];
   readonly unknown: readonly ({ readonly seed: number } & Undecided)[];
   /** For each `sometimes`, the number of seeds that have reached it. */
   readonly sometimes?: { readonly [name: string]: number };
-  /** The faults and steps of `recording` that matter. */
+  /** The faults and steps of `recording` that lead to the failure. */
   readonly story: readonly {
     readonly event: number;
     readonly time: number;

@@ -56,8 +56,8 @@ export type Alive = { readonly lock: string };
 export type MayRun = (code: string) => Promise<CodePermission>;
 
 /**
- * The worker's message that code in the sandbox keeps it from answering; null when it answers again. After `isStopped`
- * the worker is of no more use.
+ * The worker's message that code in the sandbox is blocking the worker; null when the worker answers again. After
+ * `isStopped` the worker must be replaced.
  */
 export type Blocked = { readonly blockedBy: RunningCode | null; readonly isStopped: boolean };
 
@@ -73,7 +73,7 @@ export interface Simulator {
   offers(): Promise<readonly Offer[]>;
   /** A branch's scenario in the short form. */
   shortForm(run: RunId, branch: BranchId): Promise<ShortForm>;
-  /** Reads the text of a short form. The problem has each error with its place. */
+  /** Parses the text of a short form. On failure, the problem lists each error with its position. */
   readShort(text: string): Promise<Answer<Scenario>>;
   /** Expands a document in the short form. */
   expand(document: JsonObject): Promise<Answer<Scenario>>;

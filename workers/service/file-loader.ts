@@ -44,7 +44,7 @@ async function bytesOf(file: Uint8Array | PickedFile): Promise<FileBytes> {
 export class FileLoader {
   readonly #jobs: Jobs;
   readonly #tasks: Tasks;
-  /** The capture that was read last: the page tries a file before it opens the file. */
+  /** The capture that was read last, cached because the page reads a file for a preview before opening it. */
   #last: { readonly key: string; readonly scenario: Scenario } | null = null;
 
   constructor(jobs: Jobs, tasks: Tasks) {
@@ -79,7 +79,7 @@ export class FileLoader {
   async #load({ name, bytes: file, capture }: OpenFileRequest, catalog: Catalog): Promise<Opened> {
     const readPackets: CaptureReader = (title, bytes, options) => {
       if (file instanceof Uint8Array) return this.#perform(readingCapture(title, bytes, options));
-      // An attachment is the end of its file.
+      // An attachment is stored at the end of its file, after the JSON.
       const blob = (file.blob as Blob).slice(file.blob.size - bytes.length);
       return this.#read(title, bytes, options, { id: file.id, blob });
     };
@@ -97,7 +97,10 @@ export class FileLoader {
     return scenario;
   }
 
-  /** @throws InputError where it was stopped */
+  /**
+   * Runs the reading as a task that the user can stop.
+   * @throws InputError where it was stopped
+   */
   async #perform<Result>(reading: Reading<Result>): Promise<Result> {
     let fraction = 0;
     function* steps(): Steps<{ readonly result: Result }> {
@@ -107,7 +110,8 @@ export class FileLoader {
         yield;
       }
     }
-    // The dialog that opens a file shows and stops the task `read`; a screen that waits for its run, the task `run`.
+    // The reading is tracked under two tasks: the file dialog shows and stops `read`, and a screen that waits for its
+    // run does so with `run`.
     const [read, run] = [this.#tasks.stoppable('read'), this.#tasks.stoppable('run')];
     const progress = (): Progress => ({ fraction });
     const done = await this.#jobs.run(Urgency.answer, run(read(steps(), progress), progress)).done;

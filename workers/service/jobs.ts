@@ -23,8 +23,8 @@ export class Jobs {
   #running = false;
 
   /**
-   * Does the work as its turn comes.
-   * @returns its result, and a function that cancels it; the result is null then.
+   * Queues the work as a job.
+   * @returns the result, and a function that cancels the job; the result is then null
    */
   run<Result>(
     urgency: number,
@@ -67,7 +67,11 @@ export class Jobs {
     return job.done;
   }
 
-  /** Does work that `callOff` cancels by this prefix, and no newer work does. @returns null if it is cancelled */
+  /**
+   * Queues a job that `callOff` can cancel by its name. Unlike with `newest`, a later job of that name does not cancel
+   * it.
+   * @returns null if the job is cancelled
+   */
   async named<Result>(prefix: string, urgency: number, work: Iterator<void, Result, void>): Promise<Result | null> {
     const name = `${prefix}${this.#count}`;
     return this.newest(name, urgency, work).finally(() => this.#named.delete(name));

@@ -31,7 +31,7 @@ export function* recordRun(
   });
 }
 
-/** The scenario of a branch as a recording in which nothing has happened yet. */
+/** A recording with the scenario of a branch and no events. */
 export function recordScenario({ tape }: Branch): Recording {
   const { scenario, seed, registry } = tape.setup;
   return assembleRecording({

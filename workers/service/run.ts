@@ -17,7 +17,11 @@ import type { Nanoseconds } from '../core/model/time.ts';
 import { progressUntil, untracked } from './tasks.ts';
 import { layersBelowSubject } from '../core/model/presentation/layers.ts';
 
-export type Branch = { info: BranchInfo; readonly tape: Tape; /** How far to compute ahead. */ wanted: Nanoseconds };
+export type Branch = {
+  info: BranchInfo;
+  readonly tape: Tape;
+  /** The virtual time up to which the branch is computed ahead. */ wanted: Nanoseconds;
+};
 
 export class Run {
   readonly id: RunId;
@@ -216,7 +220,7 @@ export class Run {
     return violationFindings(this.#recorded.violations, tape.head.world.violations, isSameTape);
   }
 
-  /** Computes a branch ahead, as far as it is wanted. */
+  /** Computes a branch ahead, up to the branch's time `wanted`. */
   *ahead(branch: Branch): Steps<null> {
     for (let count = 1; branch.tape.events < EVENTS_AHEAD_MAX; count++) {
       if (!branch.tape.advance(branch.wanted)) return null;

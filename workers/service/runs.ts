@@ -81,7 +81,10 @@ export class Runs {
     return this.#ahead.has(branch);
   }
 
-  /** @returns its tapes, which nobody reads any more */
+  /**
+   * Closes a run.
+   * @returns the run's tapes, so that their readers can be released
+   */
   close(run: RunId): readonly Tape[] {
     const branches = this.#runs.get(run)?.branches ?? [];
     for (const branch of branches) branch.wanted = -1;

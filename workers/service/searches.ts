@@ -14,12 +14,12 @@ import type { Catalog } from '../protocols/catalog.ts';
 import { requestedScenario, type LoadedScenario } from './requested-scenario.ts';
 
 /**
- * The effort of a hunt. It is less than on the command line, because the page has one thread and runs own code in the
- * sandbox.
+ * The budget of one seed of a hunt, in thousands of events. It is less than on the command line, because the page has
+ * one thread and runs a user's code in the sandbox.
  */
 const EFFORT = 3;
 
-/** Methods throw an InputError where the request is wrong. */
+/** Runs hunts and explorations. The methods throw an `InputError` for an invalid request. */
 export class Searches {
   readonly #catalog: Catalog;
   #exploring: (LoadedScenario & { readonly explorer: Explorer; found: Exploration | null }) | null = null;

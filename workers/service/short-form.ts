@@ -1,6 +1,7 @@
 /**
- * Stands for `io/scenarios/short/source.ts` in the built worker (vite.config.ts), so that the first picture does without
- * the short form. A scenario with a source needs all protocols, and the short form is loaded with them.
+ * Replaces `io/scenarios/short/source.ts` in the built worker (vite.config.ts), so that the first screen does not load
+ * the code of the short form. That code is loaded together with all protocols, which a scenario with a source needs
+ * anyway.
  */
 import type * as Source from '../io/scenarios/short/source.ts';
 import type { Catalog } from '../protocols/catalog.ts';

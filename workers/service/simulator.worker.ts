@@ -34,7 +34,10 @@ function holdLock(): void {
 /** Code that runs for longer without a pause (ms) is reported to the page. */
 const BLOCKED_AFTER = 250;
 
-/** A worker that runs code cannot hear Stop. The page then ends it, and has to know which code not to start again. */
+/**
+ * Tells the page which code is blocking the worker. A blocked worker cannot receive Stop, so the page terminates the
+ * worker and must not start that code again.
+ */
 function reportBlocking(): void {
   const tell = (blocked: Blocked): void => postMessage(blocked);
   let blocking: { readonly since: number; told?: RunningCode } | null = null;

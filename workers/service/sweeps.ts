@@ -1,4 +1,4 @@
-/** The worker's part of an experiment, which is loaded with the first one. Throws an InputError for a wrong request. */
+/** The worker's methods for sweeps, loaded with the first sweep. They throw an `InputError` for an invalid request. */
 import { measure } from '../analysis/sweep/measure.ts';
 import { planSweep, variablesOf } from '../analysis/sweep/plan.ts';
 import { checkMemory } from '../io/scenarios/size.ts';

@@ -14,7 +14,7 @@ export class Tasks {
   /** How often each task was stopped: work ends when the count differs from the one at its start. */
   readonly #stops = new Map<Task, number>();
 
-  /** Null while no such work is being done. */
+  /** The progress of a task; null if the task is not running. */
   progress(task: Task): Progress | null {
     return this.#progress.get(task) ?? null;
   }

@@ -59,7 +59,7 @@ export function actionsOnNode(
   ];
 }
 
-/** Another node with the same links. */
+/** A new node with the same links as the given node. */
 function copyOf({ id, label }: NodeSpec, { nodes, links }: Frame): Intervention {
   const fresh = newNode((taken) => nodes.some(({ spec }) => spec.id === taken));
   const node =

@@ -3,13 +3,13 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { hasText, type Translate } from '../../base/i18n/text.ts';
 import type { Sentence } from '../interventions/sentences.ts';
 
-/** The name of an invariant in words, where its protocol has written one. */
+/** An invariant's name as a text key with arguments, if the invariant's protocol has a text for it. */
 export function invariantLine(name: string): Sentence {
   const key = `invariant.${name}`;
   return hasText(key) ? { key, args: {} } : { key: 'invariant.unnamed', args: { name } };
 }
 
-/** What is wrong, in a sentence. A check with several sentences names one in the argument `sentence`. */
+/** A violation as a sentence. If a check has several sentences, the violation's argument `sentence` selects one. */
 export function brokenLine({ invariant, args }: Violation): Sentence {
   const { sentence } = args;
   const key = typeof sentence === 'string' ? sentence : `invariant.${invariant}.broken`;

@@ -1,4 +1,4 @@
-/** The code with which an algorithm can begin. */
+/** The example and starter code for a new algorithm. */
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import emptyCode from './starters/empty.txt?raw';
 import starterCode from './starters/ping-pong.txt?raw';

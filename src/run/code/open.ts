@@ -1,4 +1,4 @@
-/** The first run at the address of a new algorithm or node, or of a served file. */
+/** Opens the first run for the URL of a new algorithm, a new Maelstrom node, or a file of `netsplit serve`. */
 import type { Answer, RunInfo, Simulator } from '../../../workers/service/contract.ts';
 import type { Source } from '../../../workers/core/model/scenario.ts';
 import { challengeOf, exampleOf, isServed } from './addresses.ts';

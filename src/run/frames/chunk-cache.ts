@@ -14,7 +14,9 @@ type Slot = 'current' | 'ahead';
 export type ChunkCacheOptions = {
   readonly run: RunId;
   readonly ask: Simulator['chunk'];
-  /** The events in a chunk. All chunks begin at multiples of it, so that a playhead needs one chunk only. */
+  /**
+   * The number of events in a chunk. Chunks begin at multiples of this number, so that a playhead needs one chunk only.
+   */
   readonly length: number;
   /** The number of chunks to keep; the least recently used is evicted first. */
   readonly keep: number;
@@ -53,7 +55,10 @@ export class ChunkCache {
     this.asked.ahead = null;
   }
 
-  /** Stops waiting for the chunk under the playhead, so that the worker's null is not taken for the end of the tape. */
+  /**
+   * Stops waiting for the chunk under the playhead. The worker answers a cancelled request with null, which must not be
+   * taken for the end of the tape.
+   */
   giveUp(): void {
     this.asked.current = null;
     for (const { resolve } of this.waiting.splice(0)) resolve();
@@ -74,7 +79,7 @@ export class ChunkCache {
     this.watch = node;
   }
 
-  /** The chunk that holds this event (−1: the one that opens before the first), if it is there. */
+  /** The loaded chunk that holds this event, if any. For event −1, the first chunk. */
   get(branch: BranchId, event: number): EventChunk | null {
     const key = this.key(branch, this.number(event));
     const chunk = this.loaded.get(key);
@@ -84,13 +89,13 @@ export class ChunkCache {
     return chunk;
   }
 
-  /** When an event happens (the beginning is event −1, at 0); null where it is not loaded, or where there is none. */
+  /** The time of an event (0 for event −1, the start); null if the event is not loaded or does not exist. */
   timeOf(branch: BranchId, event: number): Nanoseconds | null {
     const chunk = this.get(branch, event);
     return chunk && (eventAt(chunk, event)?.time ?? chunk.opening.time);
   }
 
-  /** When the one after this event happens; null where that is unknown, or where there is none. */
+  /** The time of the event after this one; null if that event is not loaded or does not exist. */
   timeAfter(branch: BranchId, event: number): Nanoseconds | null {
     const chunk = this.get(branch, event);
     return chunk && (eventAt(chunk, event + 1)?.time ?? chunk.nextTime);
@@ -174,14 +179,14 @@ export class ChunkCache {
   }
 
   private request(slot: Slot, branch: BranchId, number: number): void {
-    // A chunk that either slot has already requested is not requested again.
+    // A chunk that has already been requested, for the playhead or as a prefetch, is not requested again.
     if (this.isAsked('current', branch, number) || this.isAsked('ahead', branch, number)) return;
     const { length, ask } = this.options;
     const request: ChunkRequest = { run: this.run, branch, first: number * length, length, watch: this.watch };
     this.asked[slot] = request;
     ask(request, slot).then(
       (chunk) => this.receive(slot, request, chunk),
-      // A worker that dies is reported by its client; the picture stays as it is.
+      // The worker's client reports a dead worker, so the error is ignored here and the last frame stays.
       (reason: unknown) => {
         for (const { reject } of this.waiting.splice(0)) reject(reason);
       },

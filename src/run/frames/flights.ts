@@ -15,7 +15,7 @@ export const TORN_FOR: Nanoseconds = 40_000_000;
 /** Events between two stored sets of flights. Any event's set is a short walk from a stored one. */
 const CHECKPOINT_EVERY = 64;
 
-/** One packet on one hop, from the event that put it there up to the one that takes it off. */
+/** One packet on one hop, from the event that puts the packet on the link to the event that takes the packet off. */
 type Span = { readonly packet: PacketInFlight; readonly start: number; end: number };
 
 type Loss = Omit<TornPacket, 'age'> & { readonly event: number; readonly time: Nanoseconds };
@@ -26,7 +26,7 @@ export type FlightIndex = {
   readonly spans: readonly Span[];
   /** For each event from `first` on, the number of spans that start before it. */
   readonly startsBefore: readonly number[];
-  /** Spans that fly after each `CHECKPOINT_EVERY`-th event, counted from the opening. */
+  /** The spans that are in flight after every `CHECKPOINT_EVERY`-th event, counted from the chunk's start. */
   readonly checkpoints: readonly (readonly Span[])[];
   readonly losses: readonly Loss[];
 };
@@ -80,7 +80,10 @@ class FlightRecorder {
     }
   }
 
-  /** A packet is put on a link by the process that made it, or by a node on its way (then it keeps its process). */
+  /**
+   * Records a packet that its sender, or a forwarding node, puts on a link. A forwarded packet keeps its sender's
+   * process.
+   */
   private send(
     { packet, to, bytes, message }: Extract<Effect, { kind: 'send' }>,
     flight: Flight,

@@ -1,4 +1,4 @@
-/** The picture at a playhead: a pure function of (chunk, playhead), fast enough for every animation frame. */
+/** The frame to draw at a playhead: a pure function of (chunk, playhead), fast enough for every animation frame. */
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import { indexFlights, packetsAfter, tornAt, type FlightIndex } from './flights.ts';
@@ -62,8 +62,8 @@ export function eventAt(chunk: EventChunk, event: number): TapeEvent | null {
 }
 
 /**
- * The picture after `playhead.event` at `playhead.time`. The event must be the chunk's opening one or one of its own,
- * the time at or after it and not after the next one's.
+ * The frame after `playhead.event` at `playhead.time`. The event must lie in the chunk or directly before it, and the
+ * time between that event's time and the next event's.
  */
 export function frameAt(chunk: EventChunk, playhead: Playhead): Frame {
   const index = indexOf(chunk);

@@ -5,21 +5,24 @@ import type { Frame, SessionState } from '../state/types.ts';
 
 type Packet = Pick<Frame['flights'][number], 'message' | 'process'>;
 
-/** A packet is shown with its own layer, and with that of the message inside. */
+/** A packet is shown if its own protocol is shown, or the protocol of the message that the packet carries. */
 export function isPacketShown({ message, process }: Packet, hidden: readonly string[] = []): boolean {
   if (!hidden.includes(process)) return true;
   const held = appearanceOf(process)?.holds?.(message);
   return held !== undefined && isPacketShown(held, hidden);
 }
 
-/** The picture without the messages of these protocols. */
+/** The frame without the packets of the hidden protocols. */
 export function withoutHidden(frame: Frame, hidden: readonly string[] = []): Frame {
   if (hidden.length === 0) return frame;
   const isShown = (packet: Packet): boolean => isPacketShown(packet, hidden);
   return { ...frame, flights: frame.flights.filter(isShown), torn: frame.torn.filter(isShown) };
 }
 
-/** Whether an event of a chunk is a step of the layers that are shown. A violation or a loss is one in any layer. */
+/**
+ * Whether stepping stops at an event, given the protocols that are shown. Stepping always stops at a violation or a
+ * loss.
+ */
 export function isStep(
   { layers, opening }: EventChunk,
   event: number,

@@ -162,7 +162,7 @@ class NetworkRecorder {
   }
 }
 
-/** Events after which the watched node's processes are gone: it crashed, or was removed. */
+/** The events at which the watched node crashed or was removed, and so lost its processes. */
 function endsOfWatched({ watch, events }: EventChunk): readonly number[] {
   const ends = (effect: Effect): boolean =>
     effect.kind === 'node' && !effect.up

@@ -15,15 +15,15 @@ import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
 /** A text by its key, with what fills its slots. */
 export type Sentence = { readonly key: TextKey; readonly args: NoteArgs };
 
-/** Actions that have texts of their own besides those of their kind. */
+/** Special cases of actions, which have their own texts instead of those of their kind. */
 type Variant = 'cut-one-way' | 'crash-lost' | 'power-failure' | 'stop-clock' | 'run-clock' | 'pause-for';
 
 /** An intervention at the playhead, or an edit of the run's initial network. */
 type Action = Intervention | Drawing;
 
 /**
- * The kind of an action, for keys of texts: a one-way cut is told apart from a whole one, crashes by what they leave of
- * the disk, and a clock that is stopped or let run from one that is set.
+ * The part of a text key that names an action. One-way cuts, crashes that lose data, and stopping or resuming a clock
+ * have their own texts.
  */
 function kindOf<Done extends Action>(action: Done): Done['kind'] | Variant {
   if (action.kind === 'cut' && action.from !== undefined) return 'cut-one-way';
@@ -125,14 +125,14 @@ export function actionText(action: Action, names: DisplayNames): string {
   return translate(key, args, names);
 }
 
-/** The sentence that says who did it and that later steps are recalculated. */
+/** The caption of an intervention: who made the intervention, and that later steps are computed again. */
 export function actionSentence(action: Intervention, who: string): Sentence {
   const key: TextKey =
     action.kind === 'configure' ? runtimeKey(`caption.did.${settingKind(action)}`) : `caption.did.${kindOf(action)}`;
   return { key, args: { ...actionArgs(action), who } };
 }
 
-/** `offset = 200 ms, drift = 500 ppm`: as in code, so it is the same in both languages. */
+/** A clock's error as text: `offset = 200 ms, drift = 500 ppm`. The text is the same in both languages. */
 function clockText({ offset, drift }: Partial<ClockError>): string {
   const parts = [
     ...(offset === undefined ? [] : [`offset = ${formatDuration(offset)}`]),
@@ -169,7 +169,7 @@ const directionOrder = [
   'reordering',
 ] as const;
 
-/** `cost = 700, loss = 10%`: as in code, so it is the same in both languages. */
+/** A link direction's parameters as text: `cost = 700, loss = 10%`. The text is the same in both languages. */
 function directionText(set: Partial<LinkDirection>): string {
   return directionOrder
     .flatMap((name) => {
@@ -215,7 +215,7 @@ export function withoutRemark(name: string): string {
   return name.replace(/\s*[(（][^()（）]*0(?:[:：]| 为)[^()（）]*[)）]/, '');
 }
 
-/** A value in the words that a setting has for it. */
+/** A setting's value as text, with the value's own label if the setting has one. */
 export function valueText(process: string, name: string, value: Json): string {
   if (typeof value === 'boolean') return translate(value ? 'setting.on' : 'setting.off');
   if (typeof value === 'string') {

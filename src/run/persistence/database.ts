@@ -9,7 +9,7 @@ const running = new Set<IDBTransaction>();
 /** The pending open requests: creating a database is a transaction too, and only its request can abort it. */
 const opening = new Set<IDBOpenDBRequest>();
 
-/** Resolves when the page is shown again. A new one for each time that the page enters the cache. */
+/** Resolves when the page returns from the back-forward cache. Replaced each time that the page enters the cache. */
 let shown = Promise.resolve();
 
 function freeze({ persisted }: PageTransitionEvent): void {
@@ -19,7 +19,7 @@ function freeze({ persisted }: PageTransitionEvent): void {
     try {
       transaction?.abort();
     } catch {
-      // The transaction is being committed, which needs no page.
+      // The transaction is already being committed, and completes even while the page is frozen.
     }
   }
 }

@@ -8,7 +8,7 @@ export function noteFailedWrite(hash: string, at: number | null): void {
     if (at === null) localStorage.removeItem(keyOf(hash));
     else localStorage.setItem(keyOf(hash), String(at));
   } catch {
-    // This storage is refused too. The person has been told that the write failed.
+    // `localStorage` is refused too. The user has already been told that the write failed.
   }
 }
 

@@ -31,7 +31,7 @@ import type { KeptRun } from '../state/source.ts';
 /** The debounce delay for saving while the user drags or types (ms). */
 const DRAGGING = 300;
 
-/** Characters that browsers let a tab store. */
+/** The number of characters that browsers allow in `sessionStorage`. */
 const TAB_MAX = 5_000_000;
 
 const writer = randomId();
@@ -181,7 +181,7 @@ function isChosen({ source, store }: OpenSession): boolean {
   );
 }
 
-/** Whether a run holds something that a person drew, wrote or opened. */
+/** Whether a run holds something that the user drew, wrote or opened from a file. */
 function isWork(session: OpenSession, recording: Recording): boolean {
   const { source } = session;
   const isBrought =
@@ -228,7 +228,7 @@ function resume(session: OpenSession): boolean {
   return kept.touched === true;
 }
 
-/** Code that starts afresh, or with other settings, keeps its draft. */
+/** A run that restarts, with the same or other settings, keeps the unsaved draft of its code. */
 function inheritedDraft({ source, store }: OpenSession, hash: string): Omit<Draft, 'branch'> | undefined {
   const code = codeOf(store.getState().info.scenario);
   const text = embedding ? null : takeReleasedDraft(hash, code !== undefined);

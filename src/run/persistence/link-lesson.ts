@@ -2,8 +2,8 @@
 const LENGTH_MAX = 8_000;
 
 /**
- * Whether a link may hold a lesson, and so may have a learner's progress among the recent runs. Only a glance at the
- * JSON: the worker reads the link, and says what is wrong with it.
+ * Whether a link may hold a lesson, and so may have a learner's progress among the recent runs. This only searches the
+ * link's JSON for a key: the worker parses and validates the link.
  */
 export async function mayHoldLesson(link: string): Promise<boolean> {
   if (link.length > LENGTH_MAX) return true;

@@ -8,7 +8,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { KeptRun } from '../state/source.ts';
 
-/** Characters of JSON up to which scenarios stay in their record. */
+/** Scenarios with up to this many characters of JSON are stored inside their run's record. */
 const INLINE_MAX = 500_000;
 
 const sizes = new WeakMap<Scenario, number>();
@@ -38,7 +38,7 @@ function lengthOf(scenario: Scenario): number {
   }
 }
 
-/** Characters of the scenarios as JSON. */
+/** The length of a recording's scenarios as JSON, in characters. */
 export function scenarioJsonLength(recording: Recording): number {
   let size = 0;
   for (const scenario of scenariosOf(recording)) {

@@ -7,7 +7,7 @@ import type { OpenFileRequest } from '../../../workers/service/contract.ts';
 import { storeIn } from './database.ts';
 import { restoreFile, storeFile } from './stored-file.ts';
 
-/** A file at its address. */
+/** An opened file, and the URL hash under which its run is shown. */
 export type OpenedFile = { readonly hash: string; readonly request: OpenFileRequest };
 
 const store = storeIn('netsplit-pending', 'files');

@@ -15,7 +15,10 @@ function removeUnchanged(key: string, text: string): void {
   if (localStorage.getItem(key) === text) localStorage.removeItem(key);
 }
 
-/** @returns removes the record again */
+/**
+ * Stores a write-ahead copy of a record.
+ * @returns a function that removes the copy
+ */
 export function addPendingRun(pending: PendingRun): () => void {
   const key = `${PREFIX}${pending.run.writer} ${pending.run.id}`;
   try {
@@ -38,7 +41,7 @@ function parsePendingRun(text: string): PendingRun | null {
   }
 }
 
-/** The oldest first. */
+/** The records that wait to be written to IndexedDB, the oldest first. */
 export function listPendingRuns(): readonly (PendingRun & { readonly remove: () => void })[] {
   try {
     const keys = Array.from({ length: localStorage.length }, (_, at) => localStorage.key(at) ?? '');

@@ -66,7 +66,8 @@ export async function keepPending(except?: string): Promise<void> {
   for (const { run, from, remove } of pending) {
     if (run.writer === except) continue;
     try {
-      // A large scenario was in the closed tab's memory alone, unless that tab had stored it before.
+      // A large scenario was only in the closed tab's memory, and is lost unless that tab had stored the scenario
+      // earlier.
       const stored = await keys(scenarioStore);
       const isWhole = (run.scenarioKeys ?? []).every((key) => stored.includes(key));
       if (isWhole) await storeRecentRun(run, from);
@@ -121,7 +122,7 @@ async function evictViewed(): Promise<void> {
   for (const { id } of viewed.slice(VIEWED_MAX)) await deleteRun(id);
 }
 
-/** The records, the newest first. What an earlier version of the page has left is taken over. */
+/** The stored runs, the newest first. Records in the formats of earlier versions are migrated first. */
 export async function recentRuns(simulator: Simulator): Promise<readonly RecentRun[]> {
   // If the migration fails, the old record stays for the next visit, and the other runs are still listed.
   await takeLastRun(simulator, (run) => storeRecentRun(run, null)).catch(() => {});
@@ -138,12 +139,12 @@ async function all(): Promise<readonly RecentRun[]> {
   return runs.map((run) => (hasFailedSince(run.hash, run.at) && isNewestThere(run) ? { ...run, outdated: true } : run));
 }
 
-/** Earlier versions kept every file at one address, and a lesson at two. */
+/** Gives an old record its current URL: earlier versions stored all files under one URL, and a lesson under two. */
 function withOwnAddress(run: RecentRun): RecentRun {
   return { ...run, hash: run.hash === FILE_HASH ? fileHash(run.id) : normalizeHash(run.hash) };
 }
 
-/** The name that a run was given is the title of its scenario. */
+/** Uses the name that the user gave a run as the title of the run's scenario. */
 function titled<Run extends KeptRun & Pick<RecentRun, 'name'>>(run: Run): Run {
   const { name: title, recording } = run;
   if (title === undefined) return run;
@@ -159,7 +160,7 @@ export async function completed<Run extends KeptRun>(run: Run): Promise<Run | nu
   if (!run.scenarioKeys) return run;
   const stored = await getMany<Scenario | undefined>([...run.scenarioKeys], scenarioStore);
   if (!stored.every((scenario) => scenario !== undefined)) return null;
-  // An outline has the present title.
+  // The outline's title is used, because the user may have renamed the run since the scenario was stored.
   const scenarios = scenariosOf(run.recording).map(({ text }, at) => ({ ...restoreScenario(stored[at]!), text }));
   return { ...run, recording: withScenarios(run.recording, scenarios) };
 }

@@ -20,7 +20,7 @@ export const FIRST_SCENARIO = 'routing-abilene';
  */
 export const FILE_HASH = '#/file';
 
-/** The address of an opened file. It holds no file: it names what this browser keeps. */
+/** The URL hash of an opened file. The hash does not contain the file, but names a record in this browser's storage. */
 export function fileHash(id: string): string {
   return `${FILE_HASH}/${encodeURIComponent(id)}`;
 }
@@ -28,7 +28,7 @@ export function fileHash(id: string): string {
 /** The gallery, scrolled to the course. */
 export const COURSE_HASH = '#/course';
 
-/** `#/SCENARIO?lesson=ID`. */
+/** The URL hash of a lesson: `#/SCENARIO?lesson=ID`. */
 export function lessonHash({ id, scenario }: Pick<CourseLesson, 'id' | 'scenario'>): string {
   return `${scenarioHash(scenario)}?lesson=${encodeURIComponent(id)}`;
 }
@@ -85,7 +85,7 @@ function subscribe(changed: () => void): () => void {
   return () => window.removeEventListener('hashchange', changed);
 }
 
-/** A hash without `paused` and `at`: they say how a run is opened, not which. */
+/** A URL hash without the options `paused` and `at`, which affect how a run opens but do not identify the run. */
 export function withoutStartOptions(hash: string): string {
   return hash.replace(/\?(.*)/, (_, query: string) => {
     const others = query.split('&').filter((option) => !/^(paused|at)(=|$)/.test(option));

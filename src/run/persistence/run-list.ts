@@ -1,4 +1,4 @@
-/** The page's way to the recent runs: their code is loaded on first use, and requests are served in order. */
+/** Access to the recent runs: loads the storage code on first use, and runs the operations in order. */
 import type { Simulator } from '../../../workers/service/contract.ts';
 import { lazyImport } from '../../base/util/lazy-import.ts';
 import type * as RecentRuns from './recent-runs.ts';
@@ -14,7 +14,7 @@ export function withRecent<Value>(work: (recent: typeof RecentRuns) => Promise<V
   return done;
 }
 
-/** The newest first; none where the browser refuses to keep any. */
+/** The stored runs, the newest first; empty if the browser refuses storage. */
 export async function recentRuns(simulator: Simulator): Promise<readonly RecentRun[]> {
   try {
     return await withRecent((recent) => recent.recentRuns(simulator));

@@ -1,6 +1,6 @@
 /**
- * All kept runs as one file, in JSON Lines: a header, then a run a line. No line has to wait in memory for the others.
- * The attachment of a run follows its line, which says how many bytes that has.
+ * Exports and imports all stored runs as one file in JSON Lines: a header, then one run on each line, so that only one
+ * run is in memory at a time. A run's attachment follows the run's line, which states the attachment's length.
  */
 import type { Problem, Simulator } from '../../../workers/service/contract.ts';
 import { attachmentOf } from '../../../workers/core/model/attachment.ts';
@@ -15,7 +15,7 @@ import type { RecentRun } from './types.ts';
 
 const HEADER = '{"netsplitRuns":1,';
 
-/** Characters of a name that is given to a run. */
+/** The maximum length of a run's name, in characters. */
 export const NAME_MAX = 200;
 
 /** @throws where a run cannot be read from storage */
@@ -71,7 +71,10 @@ function tooLarge({ size: bytes }: Blob): Problem | null {
   return bytes > limits.savedBytes ? { key: 'file.too-large', args: { bytes, maximum: limits.savedBytes } } : null;
 }
 
-/** @returns null where they are damaged */
+/**
+ * Validates the drafts of an imported run.
+ * @returns null if the drafts are malformed
+ */
 function readDrafts(listed: Json): readonly Draft[] | null {
   if (!Array.isArray(listed)) return null;
   const drafts = listed.flatMap((draft: Json) => {

@@ -1,5 +1,6 @@
 /**
- * The run that a tab keeps for a reload. Reading it comes with the first picture; writing (`kept-run.ts`) comes after.
+ * Reads the run that a tab has stored for a reload. This file is in the first script; the writer, `kept-run.ts`, loads
+ * later.
  */
 import type { KeptRun } from '../state/source.ts';
 import { normalizeHash } from './route.ts';
@@ -24,7 +25,7 @@ export function keptRun(): KeptRun | null {
   }
 }
 
-/** The worker checks the recording itself, like one from outside. */
+/** Only a rough check of the record: the worker validates the recording like an imported one. */
 export function isKept(value: unknown): value is KeptRun {
   return (
     typeof value === 'object' &&

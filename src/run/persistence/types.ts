@@ -1,6 +1,6 @@
 import type { KeptRun } from '../state/source.ts';
 
-/** Which state of a record a page has read. */
+/** Identifies the version of a stored record that a page has read. */
 export type Version = Pick<KeptRun, 'writer' | 'at'>;
 
 export type RecentRun = KeptRun & {

@@ -4,7 +4,7 @@ export class ActionQueue {
   private last: Promise<void> = Promise.resolve();
   private waiting = 0;
 
-  /** @param arrived resolves when every run shows what it was told to show */
+  /** @param arrived resolves when every run has drawn the frame that was requested last */
   constructor(arrived: () => Promise<void>) {
     this.arrived = arrived;
   }

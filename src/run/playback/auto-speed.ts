@@ -21,14 +21,14 @@ const HURRY_SHORTEST = 1500;
 const LAG_MAX = 300;
 /** A tab that was hidden for longer than this (ms) resumes where it was left. */
 const ABSENCE = 2000;
-/** At the speed "even", a result this few events away is reached event by event. */
+/** At the speed "even", a fault's result that is at most this many events away is reached without skipping events. */
 const FEW_EVENTS = 200;
 
 type Ahead = { readonly run: Screen; readonly followed: FollowedFault };
 
 const pauses = ({ isOwn, isOvertaken }: FollowedFault): boolean => isOwn && !isOvertaken;
 
-/** Of the faults whose result is still to come, the one whose result comes last. */
+/** Among the faults whose result lies after the playhead, the fault with the latest result. */
 function findAhead(runs: readonly Screen[]): Ahead | undefined {
   return runs
     .flatMap((run): Ahead[] => {
@@ -40,7 +40,7 @@ function findAhead(runs: readonly Screen[]): Ahead | undefined {
     .toSorted((a, b) => b.followed.end.time - a.followed.end.time)[0];
 }
 
-/** The time between the shown steps before and after the playhead; null while a shown message is under way. */
+/** The time between the visible steps before and after the playhead; null while a visible message is in flight. */
 function findIdleTime(run: Screen): { readonly from: Nanoseconds; readonly to: Nanoseconds } | null {
   const { branch, chunks, playhead, store } = run;
   const state = store.getState();
@@ -127,7 +127,7 @@ function skipIdleTime(runs: readonly Screen[], own: PaceStep): PaceStep {
   const to = Math.min(...idle.map((each) => each.to));
   if (idle.length < runs.length || to === Infinity) return own;
   const quick = (to - Math.max(...idle.map(({ from }) => from))) / IDLE_LONGEST;
-  // The messages of the next step are not hurried.
+  // Fast-forwarding ends at the next step, so that the step's messages play at normal speed.
   const upToStep = (to - runs[0]!.playhead.time) / own.elapsed;
   return { ...own, speed: Math.max(own.speed, Math.min(quick, upToStep) / MILLISECOND) };
 }

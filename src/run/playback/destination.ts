@@ -1,6 +1,6 @@
 /**
- * The target of a seek, for the runs on one clock. Some runs have a stop of their own, and the others follow by time.
- * The last frame stays until all chunks have arrived.
+ * The target of a seek, for all runs on one clock. Some runs have their own target event, and the other runs move to
+ * the same time. The last frame stays until all chunks have arrived.
  */
 import type { BranchId } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -30,21 +30,21 @@ export class Destination {
     return this.stops.get(run)?.event ?? undefined;
   }
 
-  /** A run's own stop; undefined if the run only follows. */
+  /** A run's own target; undefined if the run only moves to the time of the other runs. */
   stopOf(run: Screen): Stop | undefined {
     return this.stops.get(run);
   }
 
   /**
-   * Removes a run's stop.
-   * @returns whether any run still has one
+   * Removes a run's target.
+   * @returns whether any run still has a target
    */
   leave(run: Screen): boolean {
     this.stops.delete(run);
     return this.stops.size > 0;
   }
 
-  /** Where each run arrives, if all their chunks are there; otherwise asks for them. */
+  /** The final playhead of each run, if all needed chunks are loaded; otherwise requests the missing chunks. */
   reached(runs: readonly Screen[], direction: 1 | -1): readonly Arrival[] | null {
     const times = [...this.stops].map(([run, stop]) => this.reach(run, stop, direction));
     if (times.includes(null)) return null;
@@ -56,7 +56,7 @@ export class Destination {
     }
     return [...this.stops].flatMap(([run, { branch, event }]) => {
       if (event === null) return [];
-      // After the tape's last event, time goes on and nothing changes.
+      // After the tape's last event, time still advances, though the frame stays the same.
       const until = run.chunks.timeAfter(branch, event) ?? Infinity;
       return [
         {
@@ -80,7 +80,7 @@ export class Destination {
     return null;
   }
 
-  /** Gives a following run the stop that matches the other runs' stops at `time`. */
+  /** Gives a run without its own target the position that matches the other runs' targets at `time`. */
   private goAlong(runs: readonly Screen[], run: Screen, time: Nanoseconds): void {
     const [lead, stop] = [...this.stops].find(([, { event }]) => event !== null) ?? [];
     const until =
@@ -90,7 +90,7 @@ export class Destination {
     this.locate(run, run.store.getState().branch, until, time);
   }
 
-  /** Makes the last event at or before `until` the stop of a run; it is to be shown at `time`. */
+  /** Makes the last event at or before `until` the target of a run, to be shown at `time`. */
   private locate(run: Screen, branch: BranchId, until: Nanoseconds, time: Nanoseconds): void {
     const event = until < 0 ? -1 : run.chunks.locate(branch, until);
     this.stops.set(run, { branch, event, time });

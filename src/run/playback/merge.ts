@@ -1,4 +1,7 @@
-/** Several tapes played as one: their events in the order of (time, tape). Pure, and for one tape the tape itself. */
+/**
+ * Merges several tapes for playing: their events in the order of (time, tape). Pure. Merging a single tape changes
+ * nothing.
+ */
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Road } from './travel.ts';
 
@@ -21,7 +24,7 @@ export function nextAfter(
   return next;
 }
 
-/** When the last event of a place happens (0 at the beginning); null where that is not loaded. */
+/** The time of the last event before a merged position (0 at the start); null if that event is not loaded. */
 export function timeOfPlace(roads: readonly Road[], place: MergedPosition): Nanoseconds | null {
   let last = 0;
   for (const [tape, road] of roads.entries()) {
@@ -72,7 +75,10 @@ export class MergedRoad implements Road {
     return place;
   }
 
-  /** Looks one event further. @returns whether it is there */
+  /**
+   * Merges one more event.
+   * @returns whether that event is loaded
+   */
   private look(): boolean {
     const next = nextAfter(this.roads, this.place);
     if (!next) return false;

@@ -1,4 +1,6 @@
-/** How a playhead moves between two events: pure, so that back is exactly forward reversed. */
+/**
+ * Animates a playhead between two events. The functions are pure, so that a step back exactly reverses a step forward.
+ */
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Playhead } from '../state/types.ts';
 
@@ -28,8 +30,8 @@ export type Tween = {
 };
 
 /**
- * Where the playhead of a tween is. `locate` gives the last event at or before a time; of events at one instant, those
- * outside the tween are not passed.
+ * The playhead at an instant of an animation. `locate` gives the last event at or before a time. Among events with the
+ * same time, the playhead passes only those that belong to the animation.
  */
 export function tweenAt(
   tween: Tween,

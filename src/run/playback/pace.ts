@@ -23,7 +23,7 @@ export function travelAtPace(road: Road, from: Playhead, played: Pace, way: Pace
 
 function travel(road: Road, from: Playhead, rest: number, { speed, still, elapsed }: PaceStep): Travelled {
   if (still) {
-    // One step each interval, and nothing moves in between.
+    // With reduced motion, the playhead takes one step in each interval and stands still in between.
     const steps = rest + elapsed / STILL_INTERVAL;
     return steps < 1
       ? { playhead: from, rest: steps, halt: null }

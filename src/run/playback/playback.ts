@@ -31,8 +31,8 @@ type Glide = {
 
 /**
  * Plays runs on one clock. All playheads stand at the same time, and pass events in the order of (time, run). While one
- * run stands on an event, the others have passed their events of that instant that precede its next one. An
- * intervention made at one instant in several runs shows in all of them at once.
+ * run stands on an event, the other runs have passed all events that precede that run's next event. An intervention
+ * that is made in several runs at one instant appears in all of them together.
  */
 export class Playback {
   readonly turns = new ActionQueue(() => this.arrived());
@@ -40,7 +40,7 @@ export class Playback {
   private arrivals: (() => void)[] = [];
   private readonly options: PlaybackOptions;
   private runs: readonly Screen[];
-  /** The pending seek, which completes when all its chunks have arrived. A run without a stop of its own follows. */
+  /** The pending seek, which completes when all its chunks have arrived. */
   private target: Destination | null = null;
   private readonly steps = new Steps({
     runs: () => this.runs,
@@ -74,7 +74,7 @@ export class Playback {
 
   leave(run: Screen): void {
     this.runs = this.runs.filter((other) => other !== run);
-    // If only the leaving run had a stop, the seek is cancelled.
+    // The seek is cancelled if only the leaving run had a target.
     if (!this.target?.leave(run)) this.target = null;
     this.glide = null;
     this.steps.leave(run);
@@ -101,14 +101,14 @@ export class Playback {
     this.tellIdle();
   }
 
-  /** One step of a run, forward or back; the others go along. */
+  /** Moves one run a step forward or back. The other runs move to the same time. */
   step(run: Screen, direction: 1 | -1): void {
     this.beginStep(direction);
     this.steps.step(run, direction);
     this.tellIdle();
   }
 
-  /** To a node's next event in one run; the others go along. */
+  /** Moves one run to a node's next event. The other runs move to the same time. */
   stepTo(run: Screen, node: NodeId, direction: 1 | -1): void {
     this.beginStep(direction);
     this.steps.stepTo(run, node, direction);
@@ -130,7 +130,10 @@ export class Playback {
     this.goTo(new Map(this.runs.map((run) => [run, { branch: run.store.getState().branch, event: null, time }])));
   }
 
-  /** To the next or previous mark of any run. Where several runs have one at that time, each goes to its own. */
+  /**
+   * Seeks to the next or previous timeline mark of any run. Runs that have a mark at the same time each go to their own
+   * mark.
+   */
   seekMark(direction: 1 | -1): void {
     const [first] = this.runs;
     const nearest = nearestMarks(this.runs, direction, (run) => this.target?.eventOf(run) ?? run.playhead.event);
@@ -209,7 +212,7 @@ export class Playback {
     }
   }
 
-  /** A chunk of one of the runs has come, or is known not to exist. */
+  /** Called when a chunk of any run has arrived, or is known not to exist. */
   chunksChanged(): void {
     this.steps.goOnSearching();
     if (this.target) return this.arrive();
@@ -234,7 +237,7 @@ export class Playback {
     for (const { store } of this.runs) store.setState(state);
   }
 
-  /** Shows the target if all its chunks are there; otherwise the last picture stays. */
+  /** Shows the seek's target if all its chunks are loaded; otherwise the last frame stays. */
   private arrive(): void {
     const arrivals = this.target?.reached(this.runs, this.direction);
     if (arrivals) {

@@ -1,4 +1,4 @@
-/** One run's controls: what a person does to its playhead goes to the playback, which moves all runs on its clock. */
+/** The playback controls of one run. They delegate to `Playback`, which moves all runs that share the clock. */
 import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
@@ -88,7 +88,7 @@ export class TapePlayer implements Player {
   }
 
   /**
-   * Goes to an event, or to the last one at or before a time, of a branch; without a tween, and at once where it is
+   * Jumps without animation to an event of a branch, or to the last event at or before a time; at once if the chunk is
    * loaded.
    */
   goTo(branch: BranchId, event: number | null, time: Nanoseconds | null): void {

@@ -1,4 +1,4 @@
-/** What is shown of one run: the chunk and the picture under its playhead. A playback moves it. */
+/** The loaded chunk and the current frame of one run. `Playback` moves the playhead. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -44,7 +44,10 @@ export class Screen {
     return this.shown?.playhead ?? { event: -1, time: 0 };
   }
 
-  /** The branch under the playhead: until its first chunk has come, still the one before. */
+  /**
+   * The branch that is drawn. After a switch of branches this is the old branch until the new one's first chunk has
+   * arrived.
+   */
   get branch(): BranchId | null {
     return this.shown?.branch ?? null;
   }
@@ -119,7 +122,7 @@ export class Screen {
     for (const draw of this.listeners) draw(frame);
   }
 
-  /** What is loaded of the tape under the playhead. */
+  /** The loaded part of the current branch's tape. */
   road(branch = this.branch ?? 0): Road {
     const { chunks } = this;
     return {

@@ -26,7 +26,7 @@ export function passedUntil(runs: readonly Screen[], run: Screen, { lead, branch
   return isBefore || lead.chunks.timeAfter(branch, event) !== time ? time : time - 1;
 }
 
-/** The place of all runs when one of them stands on an event; null where that is not loaded. */
+/** The positions of all runs when one run stands on an event; null if a needed chunk is not loaded. */
 export function placeWith(
   runs: readonly Screen[],
   lead: Screen,
@@ -46,9 +46,7 @@ export function placeWith(
   return place;
 }
 
-/**
- * The next or previous marks of the timeline, seen from where the runs stand: of each run that has one at that time.
- */
+/** The nearest timeline marks after or before the runs' playheads: one for each run that has a mark at that time. */
 export function nearestMarks(
   runs: readonly Screen[],
   direction: 1 | -1,

@@ -1,4 +1,4 @@
-/** Steps from event to event, also where they lead beyond what is loaded. */
+/** Steps from event to event, and waits for chunks where a step leaves the loaded events. */
 import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
@@ -32,7 +32,7 @@ export class Steps {
   private readonly mover: Mover;
   /** The steps that were requested while a seek or a search was pending. */
   private owed: { readonly run: Screen; readonly steps: number } | null = null;
-  /** A search that has left the loaded chunks. */
+  /** The search that is waiting for chunks, if any. */
   private search: Search | null = null;
 
   constructor(mover: Mover) {
@@ -108,7 +108,10 @@ export class Steps {
     if (branch !== null && event >= -1 && !chunks.isBeyondEnd(branch, event)) this.go(run, branch, event, atOnce);
   }
 
-  /** Goes to the wanted event, or asks for the next chunk. Heartbeats never end, so a search gives up after a horizon. */
+  /**
+   * Goes to the wanted event, or requests the next chunk. Heartbeats never end, so the search stops after the length of
+   * the scenario's horizon.
+   */
   private look(search: Search, atOnce: boolean): void {
     const { run, isWanted, direction, from, toEnd } = search;
     const { branch, chunks, playhead } = run;

@@ -4,9 +4,9 @@ import type { Playhead } from '../state/types.ts';
 
 /** The loaded part of a branch's tape, as playback needs it. */
 export interface Road {
-  /** When an event happens (the beginning is event −1, at 0); null where it is not loaded, or where there is none. */
+  /** The time of an event (0 for event −1, the start); null if the event is not loaded or does not exist. */
   timeOf(event: number): Nanoseconds | null;
-  /** When the one after this event happens; null where that is unknown, or where there is none. */
+  /** The time of the event after this one; null if that event is not loaded or does not exist. */
   timeAfter(event: number): Nanoseconds | null;
   /** Whether playing pauses at this event. */
   stopsAt(event: number): boolean;
@@ -60,7 +60,7 @@ export function travelEvents(road: Road, from: Playhead, events: number): Travel
   return { playhead: { event, time: Math.round(start + (until - start) * rest) }, rest, halt: null };
 }
 
-/** Which part of the way from its event to the next one a playhead has come. */
+/** The fraction (0 to 1) of the time between its event and the next event that a playhead has covered. */
 export function partOfWay(road: Road, { event, time }: Playhead): number {
   const start = road.timeOf(event) ?? time;
   const gap = (road.timeAfter(event) ?? start) - start;

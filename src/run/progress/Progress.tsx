@@ -10,7 +10,7 @@ const ProgressBar = lazyComponent(
 /** Work that takes longer than this (ms) is shown. */
 const SLOW = 500;
 
-/** Mounted for as long as some work takes. Short work shows nothing. */
+/** A progress bar that is mounted while long work runs. Work that ends quickly shows nothing. */
 export function Progress(props: ProgressProps): ReactNode {
   const [slow, setSlow] = useState(false);
   useEffect(() => {

@@ -12,7 +12,7 @@ export type ProgressProps = {
   readonly stop: () => void;
 };
 
-/** How far the worker has come, and a way to stop it. */
+/** Shows the progress of the worker's task, with a Stop button. */
 export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode {
   const text = useText();
   const [progress, setProgress] = useState<Progress | null>(null);
@@ -40,7 +40,7 @@ export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode
     setStopping(true);
     stop();
   };
-  // A run may begin with reading its capture.
+  // Opening a run may begin with reading the run's capture file.
   const doing = progress && progress.event === undefined ? 'read' : task;
   const name = text(stopping ? 'app.task.stopping' : `app.task.${doing}`);
   return (

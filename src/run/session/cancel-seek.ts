@@ -47,14 +47,14 @@ function isBeyond(sought: Stop | undefined, index: TapeIndex): boolean {
 }
 
 /**
- * The position at which one run stops; the other run follows. Null where no run is seeking, or the first picture is
- * about to come.
+ * The position at which one run stops after a cancelled seek; the other run moves to the same time. Null if no run is
+ * seeking, or the first frame has not arrived yet.
  */
 function fallbackOf(
   computed: readonly Computed[],
   isFar: boolean,
 ): { readonly run: OpenSession; readonly stop: Stop } | null {
-  // The run that is less far computed decides, or it would have to catch up with the other.
+  // The run with fewer computed events sets the position, so that neither run has to compute more.
   const [behind] = computed.toSorted((a, b) => a.index.time - b.index.time);
   if (!behind || computed.every(({ sought }) => !sought)) return null;
   const { run, index } = behind;

@@ -16,7 +16,10 @@ function findFaults(marks: readonly Mark[], event: number): readonly Mark[] {
   return faults.filter(({ time }) => time === faults.at(-1)!.time);
 }
 
-/** A lesson and a built-in scenario tell their faults at their own speed, until the user has added one. */
+/**
+ * Whether the faults so far are all scripted by a lesson or a built-in scenario. Such faults play at the scenario's own
+ * speed.
+ */
 function isOwnStory(state: SessionState, event: number): boolean {
   const { revision, interventions } = state.info.scenario;
   const isAdded = (mark: Mark): boolean => isFault(mark, event) && !interventions.some(({ id }) => id === mark.id);

@@ -39,7 +39,8 @@ function paceOf({ edit, facts }: BranchInfo, before: Scenario): Partial<SessionS
  * node.
  */
 function drawingOf(action: Intervention, { runs, parameters, source }: Scenario): Drawing | null {
-  // The nodes and links of a system follow from its parts, and a drawing over an algorithm would lose the code.
+  // Such a scenario is not edited by drawing: a system's topology is derived from its parts, and an algorithm would
+  // lose its code.
   if (source && ('parts' in source.document || 'code' in source.document)) return null;
   if (isDrawn(action)) return action;
   if (!runs || action.kind !== 'configure') return null;
@@ -93,7 +94,10 @@ export class RunHistory {
     return this.makeBranch(edit.kind === 'draw' && edit.do.kind === 'run' ? this.trunk(branch) : branch, edit);
   }
 
-  /** Turns to the parent branch. @returns the step that was undone */
+  /**
+   * Switches to the parent branch.
+   * @returns the step that was undone
+   */
   undo(): Stop | null {
     const { branches, branch, undone = [] } = this.state;
     const info = findBranch(branches, branch);
@@ -112,7 +116,10 @@ export class RunHistory {
     return this.stopAt(info);
   }
 
-  /** @returns the same moment in that branch */
+  /**
+   * Switches to a branch.
+   * @returns the playhead position in that branch that matches the current position
+   */
   switchTo(branch: BranchId): Stop | null {
     const { branches, branch: before } = this.state;
     if (branch === before || !findBranch(branches, branch)) return null;

@@ -110,7 +110,7 @@ export class Pair implements PairDelegate {
     this.join();
   }
 
-  /** Finds out which actions of the two runs are the same, and puts the two on one clock. */
+  /** Matches up the actions that were made in both runs, and puts the runs on one clock. */
   recognise(): void {
     const numbers = new Map<string, number>();
     for (const run of this.runs) {
@@ -161,13 +161,13 @@ export class Pair implements PairDelegate {
     );
   }
 
-  /** Takes back the latest action, in every run in which it was done. */
+  /** Undoes the latest action, in every run that has the action. */
   undo(): void {
     const undone = this.lastDone();
     this.go(this.runs.map((run) => [run, undone.includes(run) ? run.history.undo() : null]));
   }
 
-  /** Brings back what was undone last, in every run in which it was. */
+  /** Redoes the action that was undone last, in every run that had the action. */
   redo(): void {
     const done = this.lastUndone();
     this.go(this.runs.map((run) => [run, done.includes(run) ? run.history.redo() : null]));
@@ -213,7 +213,9 @@ export class Pair implements PairDelegate {
     this.go(turned.map((each) => (each[1] ? each : this.follow(lead))));
   }
 
-  /** Moves both runs to their new stops. A run without one stays where it is, if the times match. */
+  /**
+   * Moves both runs to their new targets. A run without a target stays where it is if its time matches the other run's.
+   */
   private go(turned: readonly Turned[]): void {
     const stops = new Map<Screen, Stop>();
     for (const [run, stop] of turned) if (stop) stops.set(run.player.screen, stop);
@@ -237,7 +239,7 @@ export class Pair implements PairDelegate {
     return [other, counterpart ? other.history.switchTo(counterpart.branch) : null];
   }
 
-  /** The actions in a branch that were also made in the other run, as a key. */
+  /** A key that identifies a branch's actions that were also made in the other run. */
   private common(run: OpenSession, branch: BranchId): string {
     const others = new Set(this.made.get(this.other(run))?.values());
     const line = lineage(run.store.getState().branches, branch).map((info) => this.numberOf(run, info.branch));
@@ -316,7 +318,9 @@ function isDrawnBefore({ branches, branch }: SessionState, made: ReadonlyMap<Bra
   return findBranch(branches, branch)?.edit?.kind === 'draw' && made?.get(branch) === undefined;
 }
 
-/** The packet that carries the same message in another picture: the one of the same number, where several do. */
+/**
+ * The packet that carries the same message in the other run's frame. Among several, the packet with the same number.
+ */
 function counterpartPacket(packet: PacketId, here: Frame | null, there: Frame | null): PacketId | null {
   const flight = here?.flights.find((each) => each.packet === packet);
   if (!flight) return null;

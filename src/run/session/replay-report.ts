@@ -2,8 +2,8 @@ import type { Recorded } from '../../../workers/service/contract.ts';
 import type { Session } from '../state/types.ts';
 
 /**
- * Reports that a recording replays differently, or may: at once what has changed, and after the run is computed,
- * whether its violations still happen.
+ * Warns that a recording may replay differently: at once about changed protocols, and after the run is computed about
+ * violations that no longer happen.
  */
 export async function reportChanges(
   { simulator, store }: Session,

@@ -1,4 +1,4 @@
-/** Everything of one run on the page: what is open, where the playhead is, what was done to it. */
+/** A session is one open run on the page: its scenario, playhead, branches and user actions. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type {
   Answer,
@@ -46,7 +46,7 @@ export type SessionOptions = {
   readonly drawer?: SessionState['drawer'];
   /** The caller positions the playhead, so the run does not play from its opening. */
   readonly waits?: boolean;
-  /** The run stands at its opening, and does not play. */
+  /** The run opens paused, at the scenario's opening time. */
   readonly paused?: boolean;
   /** Loads the texts and appearance of a scenario's protocols, before its run is shown. */
   readonly loadProtocolsOf?: (facts: RunFacts) => Promise<void>;
@@ -72,7 +72,7 @@ function prefersStill(): boolean {
   return still.matches;
 }
 
-/** Opens a run, goes to its opening and lets it play. */
+/** Opens a run, seeks to the scenario's opening time, and starts playing. */
 export async function createSession(
   client: SimulatorClient,
   source: Source,
@@ -219,7 +219,7 @@ export class OpenSession implements Session {
   }
 
   private playFromOpening({ runs, opening: { time, paused = false } }: Scenario): void {
-    // A paused sheet opens before its first event, so that drawing edits the initial network.
+    // A paused drawing opens before its first event, so that the user's edits change the initial network.
     if (runs && paused) return this.player.seekEvent(-1);
     // A run that opens at time 0 shows its first event: all of Dijkstra's events are at that instant.
     if (time === 0) this.player.seekEvent(0);
@@ -266,9 +266,9 @@ export class OpenSession implements Session {
   }
 
   /**
-   * Delays a fault before a sheet's first event until the routers have converged, so that their start-up does not count
-   * as loss.
-   * @returns 0 for "now"
+   * In a drawn network, delays a fault that is made before the first event until the routers have converged, so that
+   * their start-up does not count as loss.
+   * @returns the fault's time; 0 for no delay
    */
   private async postpone(action: Intervention): Promise<number> {
     const placed = this.runs.flatMap((run) => run.state.info.scenario.runs?.what ?? []);
@@ -278,7 +278,10 @@ export class OpenSession implements Session {
     return Math.max(0, ...offers.map(({ what, convergedBy }) => (placed.includes(what) ? (convergedBy ?? 0) : 0)));
   }
 
-  /** The edit that restarts a sheet's run with a new node, if one is needed. Its code is loaded only for sheets. */
+  /**
+   * The edit that restarts a drawn network's run with a new node, if a restart is needed. The code is loaded only for
+   * drawn networks.
+   */
   private async restartFor(intervention: Intervention): Promise<BranchEdit | null> {
     const { scenario } = this.store.getState().info;
     const frame = this.player.frame();
@@ -445,8 +448,8 @@ export class OpenSession implements Session {
   }
 
   /**
-   * The node whose panels are shown: the selected node, or the sender of a selected packet if it has a role. During a
-   * lesson no inspector opens, but the stage shows the view of the scenario's own node.
+   * The node whose panels are loaded: the selected node, or the sender of a selected packet if that sender has a role.
+   * During a lesson, the node that the scenario selects.
    */
   private watched(state: SessionState): NodeId | null {
     const { selection, info } = state;

@@ -49,8 +49,8 @@ export function controlsOf(scenario: Pick<Scenario, 'parameters'>, protocol: str
 }
 
 /**
- * The control whose value labels a run above its stage: the scenario's first eligible one. The settings that go to the
- * same nodes are the compared ones.
+ * The control whose value is shown as a run's name above the stage: the scenario's first eligible control. When two
+ * runs are compared, the settings that go to the same nodes as this control's may differ.
  */
 export function namingControl(
   scenario: Pick<Scenario, 'processes' | 'parameters'>,

@@ -10,7 +10,10 @@ function toldOf({ at, to }: Control): string | null {
   return to ?? at;
 }
 
-/** A protocol's settings that are compared between runs. A server's state is never among them. */
+/**
+ * The settings of a protocol that may differ between two compared runs. A server's state, such as failing or draining,
+ * applies to both runs.
+ */
 function comparedIn(scenario: Scenario, process: string): readonly string[] {
   const naming = namingControl(scenario);
   if (naming?.protocol !== process) return [];

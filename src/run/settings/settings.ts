@@ -11,7 +11,7 @@ import type { Playhead } from '../state/types.ts';
 export const OPEN_MAX = 9;
 
 /**
- * How many of a branch's interventions, in tape order, have happened at the playhead.
+ * How many of a branch's interventions, in tape order, have happened by the playhead.
  * @param chunk the chunk under the playhead, which tells the order of events within one instant
  */
 export function doneAt(
@@ -163,7 +163,7 @@ export function withOne(
   return Array.from({ length: count }, (_item, at) => (at === place ? value : (before[at] ?? usual)));
 }
 
-/** A list of nodes with this one, or without it. */
+/** A list of nodes with this node added or removed. */
 export function withMember(settings: JsonObject, setting: string, node: NodeId, holds: boolean): readonly NodeId[] {
   const others = nodesUnderKey(settings, setting).filter((other) => other !== node);
   return holds ? [...others, node] : others;

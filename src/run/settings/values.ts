@@ -3,7 +3,7 @@ import type { Parameter } from '../../../workers/core/model/scenario.ts';
 import { parseDuration, writeDuration } from '../../../workers/core/model/time.ts';
 import type { Traced } from '../../../workers/core/model/trace.ts';
 
-/** A value as it stands in its field: what is shown can be typed back. */
+/** Formats a value for its input field, so that `readValue` can parse the text again. */
 export function showValue(parameter: Parameter, value: Json): string {
   if (Array.isArray(value)) {
     return parameter.type === 'trace'

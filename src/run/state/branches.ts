@@ -10,10 +10,10 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Playhead } from './types.ts';
 
 /**
- * The place right after the playhead: at its time, after as many of that instant's events as lie before it, and after
- * the interventions among them.
+ * The address for an intervention directly after the playhead: the playhead's time, the number of events passed at that
+ * time, and the number of interventions among those events.
  * @param before gives the chunk that ends with an event: an instant can begin in an earlier chunk (754 routers boot at
- *   once).
+ * once).
  */
 export async function addressAt(
   chunk: EventChunk,
@@ -93,7 +93,8 @@ export function listedBranches(branches: readonly BranchInfo[], current: BranchI
 
 /**
  * The branch from which an action at this address forks: the nearest ancestor without a later intervention by the user.
- * Later interventions stay in their own branch, one undo away. The scenario's own interventions belong to every branch.
+ * Later interventions stay in their own branch, to which undo returns. The scenario's own interventions belong to every
+ * branch.
  */
 export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: Address): BranchId {
   const line = lineage(branches, branch);

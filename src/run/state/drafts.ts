@@ -3,7 +3,7 @@ import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts'
 import { lineage } from './branches.ts';
 
 export type Draft = {
-  /** The branch that begins the scenario over which the text was typed. Undo and redo find the draft there. */
+  /** The first branch of the scenario whose text was being edited. Undo and redo look the draft up by this branch. */
   readonly branch: BranchId;
   readonly text: string;
   /** The text came in a file of exported runs, so a stranger may have written it. */

@@ -24,7 +24,7 @@ export class IndexWatch {
     this.store = store;
   }
 
-  /** Asks at once. */
+  /** Fetches the index now. */
   poll(): void {
     this.interval = FIRST_INTERVAL;
     void trackWork('answers', this.ask());
@@ -54,7 +54,7 @@ export class IndexWatch {
     this.isComputing = isComputing;
   }
 
-  /** Asks again after a while, if the tape may have grown by then. */
+  /** Schedules the next poll, if the tape may still grow. */
   pollLater(): void {
     this.timer ??= setTimeout(() => {
       this.timer = undefined;

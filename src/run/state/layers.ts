@@ -5,7 +5,10 @@ export function haveSameLayers(one: SessionState, other: SessionState): boolean 
   return layersOf(one.info.scenario).join() === layersOf(other.info.scenario).join();
 }
 
-/** The hidden layers of a link or a file, which may name any. At least one layer stays. */
+/**
+ * Validates the hidden layers that a link or a file lists: unknown names are dropped, and at least one layer stays
+ * visible.
+ */
 export function hiddenAmong(
   { scenario }: Pick<SessionState['info'], 'scenario'>,
   named: readonly string[],

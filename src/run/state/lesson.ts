@@ -2,7 +2,7 @@ import type { BranchId, Recorded } from '../../../workers/service/contract.ts';
 import type { Lesson, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
 import type { Source } from './source.ts';
 
-/** The lesson on a run. */
+/** The state of the lesson that belongs to a run. */
 export type LessonState = {
   /** A lesson, or the id of one of the course. */
   readonly content: Lesson | string;

@@ -1,11 +1,14 @@
-/** Nodes that were moved by hand. A move makes no branch, so undo finds its place by the branch in which it was made. */
+/**
+ * Undo and redo for nodes that the user has dragged. Dragging makes no branch, so each move records the branch in which
+ * it was made.
+ */
 import type { BranchId } from '../../../workers/service/contract.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Session, SessionState } from './types.ts';
 
 type Point = { readonly x: number; readonly y: number };
 
-/** `other`: where undo puts the node, or where redo does if the move `isUndone`. */
+/** A drag of a node. `other` is the position that undo restores, or that redo restores if the move `isUndone`. */
 export type Move = {
   readonly node: NodeId;
   readonly branch: BranchId;
@@ -14,7 +17,7 @@ export type Move = {
   readonly isUndone: boolean;
 };
 
-/** The move that undo or redo would turn to, if that comes before any branch. */
+/** The drag that the next undo or redo applies to; none if a change of branch comes first. */
 export function nextMove({ moves = [], branch }: SessionState, way: 'undo' | 'redo'): Move | undefined {
   const move = way === 'undo' ? moves.findLast(({ isUndone }) => !isUndone) : moves.find(({ isUndone }) => isUndone);
   return move?.branch === branch ? move : undefined;

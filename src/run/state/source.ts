@@ -20,15 +20,15 @@ export type KeptRun = {
   readonly recording: Recording;
   /** The drafts, by their branch numbers in the recording. */
   readonly drafts?: readonly Draft[];
-  /** The run did not begin as another person's recording. */
+  /** The user created the run: it did not come from another person's recording. */
   readonly own: boolean;
-  /** A built-in scenario that was only looked at. No other run is ever evicted. */
+  /** The run is a built-in scenario that the user has not changed. Only such runs are ever evicted from storage. */
   readonly viewed?: boolean;
   /** The recording has only outlines of its scenarios, which are large: they are stored apart under these keys. */
   readonly scenarioKeys?: readonly string[];
   /** In a tab's own record: the run has changed, and its last write to IndexedDB may have been cut short. */
   readonly touched?: boolean;
-  /** Later changes could not be stored. */
+  /** The record is older than the run was, because later changes could not be stored. */
   readonly outdated?: boolean;
 };
 
@@ -36,7 +36,7 @@ export type KeptRun = {
 export type Source =
   /** `lesson`: the id of a lesson of the course. */
   | { readonly kind: 'scenario'; readonly request: OpenRequest; readonly lesson?: string }
-  /** A new algorithm, or a served file: see `isOwnCode`. */
+  /** A new algorithm, or the file that `netsplit serve` shows: see `isOwnCode`. */
   | { readonly kind: 'code'; readonly id: string }
   | { readonly kind: 'file'; readonly request: OpenFileRequest }
   /**

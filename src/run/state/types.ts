@@ -29,16 +29,21 @@ import type { Draft } from './drafts.ts';
 import type { LessonState } from './lesson.ts';
 import type { Move } from './moves.ts';
 
-/** Where the person is looking: after `event` (−1: before the first), at `time`, which is before the next event's. */
+/**
+ * The position that the page shows: after `event` (−1: before the first), at `time`, which is before the next event's
+ * time.
+ */
 export type Playhead = { readonly event: number; readonly time: Nanoseconds };
 
-/** A packet that was lost a moment ago, and tears in two where it was. `age` is virtual time since then (ns). */
+/**
+ * A packet that was just lost, drawn torn in two at its last position. `age` is the virtual time since the loss (ns).
+ */
 export type TornPacket = {
   readonly packet: PacketId;
   readonly process: string;
   readonly message: PacketInFlight['message'];
   readonly link: LinkId;
-  /** The hop's sender: the position counts from it. */
+  /** The node at the start of the hop, from which the position is measured. */
   readonly from: NodeId;
   readonly position: number;
   readonly reason: DropReason;
@@ -63,15 +68,15 @@ export type Frame = {
   readonly torn: readonly TornPacket[];
   /** The event under the playhead; null before the first. */
   readonly current: TapeEvent | null;
-  /** What the watched node shows, per process. */
+  /** The inspector panels of the watched node, by process. */
   readonly panels: readonly { readonly node: NodeId; readonly process: string; readonly panels: readonly Panel[] }[];
 };
 
 export type { Selection } from '../../../workers/service/contract.ts';
 
 /**
- * A line that is being drawn through the network: the links it crosses so far, and the nodes on both of its sides, as
- * far as that can be told.
+ * A cutting line that the user is dragging across the network: the links crossed so far, and the nodes on each side
+ * where they can be determined.
  */
 export type Stroke = {
   readonly links: readonly LinkId[];
@@ -92,7 +97,7 @@ export type FollowedFault = Consequence & {
   readonly action: Intervention;
   /** The user caused this fault or an earlier one, so "Auto" fast-forwards to its result, and pauses there. */
   readonly isOwn: boolean;
-  /** For how long the run has played while this was computed (ms). */
+  /** The wall-clock time that the run has played while the consequence was being computed (ms). */
   readonly delayedBy: number;
 };
 
@@ -109,7 +114,7 @@ export type SessionState = {
   readonly startsPaused?: boolean;
   /** The URL names a moment, so the caption describes that moment instead of the scenario. */
   readonly skipsOpening?: boolean;
-  /** The branch that the scenario's suggestion has made. */
+  /** The branch that was created by the button for the scenario's suggestion. */
   readonly suggestedIn?: BranchId;
   /** The first screen shows few controls until the user asks for details. */
   readonly calm?: boolean;
@@ -127,7 +132,7 @@ export type SessionState = {
   readonly comment?: string;
   /** The user's open question: why an event happened, or why something was lost. */
   readonly asked?: WhyQuestion | null;
-  /** The layers that are not shown: steps, captions and causes pass over them, and their messages are not drawn. */
+  /** The hidden protocol layers: stepping, captions and "Why?" skip their events, and their messages are not drawn. */
   readonly hidden?: readonly string[];
   /** What the pointer or the focus is on. */
   readonly hover: Selection | null;
@@ -143,7 +148,7 @@ export type SessionState = {
   readonly filter?: { readonly text: string; readonly packets: ReadonlySet<PacketId> | null } | null;
   /** The user has reopened the scenario's description. */
   readonly reading?: boolean;
-  /** A system is shown as its parts, not as its nodes. Absent: as `showsParts` decides. */
+  /** Whether the stage draws a system's parts instead of its nodes. If absent, the function `showsParts` decides. */
   readonly showsParts?: boolean;
   /** Whether the editor is open. Default: open for code, closed for a scenario's text. */
   readonly writing?: boolean;
@@ -152,11 +157,11 @@ export type SessionState = {
   readonly unstored?: boolean;
   /** On a phone: the stage is enlarged, and shows its legend. */
   readonly enlarged?: boolean;
-  /** Nothing is being loaded for the picture under the playhead. */
+  /** No chunk is being loaded for the frame under the playhead. */
   readonly idle: boolean;
   /** A long task that the user waits for, other than drawing, such as writing a file. */
   readonly awaited?: { readonly task: Task; readonly stop: () => void } | null;
-  /** Computing was stopped at this event, before the place that was sought; `resume` goes on to there. */
+  /** The user stopped a seek at this event; `resume` continues the seek to its target. */
   readonly interrupted?: { readonly event: number; readonly resume: () => void } | null;
   /** One sentence that the user should read; null when there is none. */
   readonly problem:
@@ -173,7 +178,7 @@ export type SessionState = {
 
 export type LoadedStep = { readonly event: TapeEvent; readonly chunk: EventChunk };
 
-/** The one clock of the page: moves playheads, and tells who draws. */
+/** Controls a run's playhead, and notifies listeners of each new frame. */
 export interface Player {
   readonly playhead: Playhead;
   /**
@@ -192,8 +197,8 @@ export interface Player {
   play(): void;
   pause(): void;
   /**
-   * To the next or previous event of the layers that are shown; immediate when it is in a loaded chunk. With `node`,
-   * to that node's next such event.
+   * Moves to the next or previous event of the visible layers; at once if that event is loaded. With `node`, only that
+   * node's events count.
    */
   step(direction: 1 | -1, node?: NodeId): void;
   /** Where a step from an event leads; null where the loaded chunks hold no such step. */
@@ -203,16 +208,16 @@ export interface Player {
   seekEvent(event: number, time?: Nanoseconds): void;
   /** Animates to a later event within `duration` (ms), or jumps if the events between are not loaded. */
   passTo(event: number, time: Nanoseconds, duration: number): void;
-  /** To the next or previous mark of the timeline. */
+  /** Seeks to the next or previous mark of the timeline. */
   seekMark(direction: 1 | -1): void;
 }
 
-/** Everything of one run on the page. Two can stand side by side. */
+/** One open run on the page, with its state and controls. Two sessions can be shown side by side. */
 export interface Session {
   readonly simulator: Simulator;
   readonly store: StoreApi<SessionState>;
   readonly player: Player;
-  /** Events a chunk: all chunks begin at multiples of it. */
+  /** The number of events in a chunk. Chunks begin at multiples of this number. */
   readonly chunkLength: number;
   /**
    * Reads the chunk of this number (from 0), for a search or for a drawing that spans more than the playhead. A newer
@@ -220,9 +225,12 @@ export interface Session {
    * @returns null if it was cancelled, or lies beyond the end
    */
   readChunk(branch: BranchId, number: number, slot?: ChunkSlot): Promise<EventChunk | null>;
-  /** Does something to the run at the playhead: makes a branch and goes on in it. */
+  /** Applies an intervention at the playhead: creates a branch, and switches to that branch. */
   act(intervention: Intervention): Promise<void>;
-  /** @param alone the run beside this one stays as it is */
+  /**
+   * Creates a branch with an edit.
+   * @param alone the run beside this one stays as it is
+   */
   edit(edit: BranchEdit, alone?: boolean): Promise<void>;
   /** Undo switches to the parent branch, and redo back. The playhead goes to the step concerned. */
   undo(): void;

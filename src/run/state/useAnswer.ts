@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import type { Session } from './types.ts';
 
 /**
- * The answer to the latest question; undefined until then. A failure is shown as the run's problem, and a worker that
- * was restarted is asked again.
+ * Calls the async function `ask`, and returns its latest result; undefined while waiting. A failure is shown as the
+ * run's problem, and the call is repeated after a restart of the worker.
  * @param ask is called again whenever it is another function, so it comes from `useCallback`
  */
 export function useAnswer<Value>({ store }: Session, ask: () => Promise<Value>): Value | undefined {

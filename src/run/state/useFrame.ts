@@ -1,15 +1,17 @@
 import { startTransition, useEffect, useState } from 'react';
 import type { Frame, Session } from './types.ts';
 
-/** While a run plays, React looks at it at most this often (ms): the stage alone follows every animation frame. */
+/**
+ * The least interval between React renders while a run plays (ms). Only the stage is drawn in every animation frame.
+ */
 const INTERVAL = 100;
 
 /** A network of more nodes than this is large. */
 const LARGE = 100;
 
 /**
- * The picture under the playhead, for words and panels: a new one when the event under the playhead, the chunk, or what
- * the watched node shows has changed; at most every 100 ms while playing.
+ * The frame under the playhead, for captions and panels. The frame is updated when the event, the chunk or the watched
+ * node's panels change; at most every 100 ms while playing.
  */
 export function useFrame(session: Session, interval = INTERVAL): Frame | null {
   const [frame, setFrame] = useState<Frame | null>(() => session.player.frame());
@@ -49,8 +51,8 @@ export function useFrame(session: Session, interval = INTERVAL): Frame | null {
 }
 
 /**
- * Calls `show` at once and after each move of the playhead; while the run plays, as often as words can be read.
- * @returns unsubscribes
+ * Calls `show` at once and after each move of the playhead; while the run plays, throttled so that text stays readable.
+ * @returns a function that unsubscribes
  */
 export function followSlowly({ player, store }: Session, show: () => void): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;

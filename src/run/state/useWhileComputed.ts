@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { BranchId, RunId } from '../../../workers/service/contract.ts';
 import type { Session } from './types.ts';
 
-/** While a run is still computed, it is asked again this often (ms). */
+/** The interval at which the query is repeated while the run is being computed (ms). */
 const INTERVAL = 1000;
 
 /**

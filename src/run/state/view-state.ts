@@ -36,12 +36,12 @@ export function isBeyondRecording(session: Session): boolean {
   return sharedEvent(session) < session.player.playhead.event;
 }
 
-/** A lesson that is being edited, with what its author has done in the current branch. */
+/** The lesson that is being edited, updated with the author's interventions in the current branch. */
 export function withAuthorsRun(lesson: Lesson, { branches, branch }: SessionState): Lesson {
   return { ...lesson, interventions: findBranch(branches, branch)?.interventions ?? [] };
 }
 
-/** An author shares the lesson from its beginning, without the branches and answers of the work on it. */
+/** A lesson as its author shares it: reset to the start, without the branches and answers from editing. */
 function authoredLesson(state: SessionState): RecordingExtras | null {
   const { content, progress, home = state.branch } = state.lesson ?? {};
   if (typeof content !== 'object' || !isAuthoring(state)) return null;

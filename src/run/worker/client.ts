@@ -38,7 +38,9 @@ import type { CodePermission, RunningCode } from '../../../workers/core/model/fa
 /** The error with which a call rejects when the worker has died. */
 export class WorkerDied extends Error {
   override readonly name = 'WorkerDied';
-  /** The code because of which the worker was ended. The next worker does not start that code. */
+  /**
+   * The user's code that blocked the worker until the worker was terminated. The next worker does not start that code.
+   */
   readonly stopped: RunningCode | null;
 
   constructor(message: string, stopped: RunningCode | null = null) {
@@ -55,7 +57,10 @@ const STOP_WAIT = 500;
 export interface SimulatorClient {
   /** The simulator's proxy, which stays the same object when the worker restarts. */
   readonly simulator: Simulator;
-  /** Told once for every worker that dies. @returns unsubscribes. */
+  /**
+   * Calls the listener once for every worker that dies.
+   * @returns a function that unsubscribes
+   */
   onDeath(listener: (reason: WorkerDied) => void): () => void;
   /** Starts a new worker if the old one is dead. @returns when it has answered the handshake. */
   restart(): Promise<void>;
@@ -151,7 +156,7 @@ class Connection {
   async greet(mayRun: MayRun): Promise<void> {
     const { version } = await this.call((remote) => remote.hello(CONTRACT_VERSION, proxy(mayRun)));
     if (version === CONTRACT_VERSION) return;
-    // A cached page has met a newer worker, or the other way round.
+    // The page and the worker come from different builds, because the browser has cached one of them.
     this.die(new WorkerDied(`Page and worker are of different versions (${CONTRACT_VERSION}, ${version})`));
     throw this.dead ?? new WorkerDied('');
   }
@@ -163,7 +168,7 @@ class Connection {
   }
 }
 
-/** A chunk, put together from the parts in which it comes. */
+/** Joins the parts in which the worker sends a chunk. */
 async function gather(remote: Remote<Simulator>, request: ChunkRequest, slot: ChunkSlot): Promise<EventChunk | null> {
   const { port1, port2 } = new MessageChannel();
   const parts = partsFrom(port1);
@@ -202,8 +207,9 @@ function joined(chunk: EventChunk, parts: readonly ChunkPart[]): EventChunk {
 }
 
 /**
- * Starts a worker with `start` and shakes hands with it.
- * @param tracked its answers count as pending work of the page; a search or a sweep shows its own progress
+ * Starts a worker with `start`, and performs the handshake.
+ * @param tracked whether the worker's calls count as pending work of the page; searches and sweeps show their own
+ * progress instead
  */
 export function connectToWorker(start: () => Worker, { tracked = false } = {}): SimulatorClient {
   const listeners = new Set<(reason: WorkerDied) => void>();

@@ -7,7 +7,10 @@ type Parts = Pick<Recording, 'scenario' | 'seed' | 'interventions' | 'behaviours
     readonly digest?: string | null;
   };
 
-/** A recording in the current version. By default it has one branch, and stands before the first event. */
+/**
+ * Builds a recording in the current format. By default the recording has one branch, and its playhead is before the
+ * first event.
+ */
 export function assembleRecording(parts: Parts): Recording {
   const { scenario, seed, interventions, branches = [], branch = 0, undone, playhead = -1 } = parts;
   const { behaviours, events = playhead + 1, digest, violations } = parts;

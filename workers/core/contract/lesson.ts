@@ -9,7 +9,7 @@ import type { Problem } from './run.ts';
 /** A position in a run: after `event` (−1: before the first), where an intervention would have the address `at`. */
 export type Place = { readonly event: number; readonly at: Address };
 
-/** The place of a moment, and the slots of its note. */
+/** The position at which a lesson's moment was found, and the arguments of the moment's note. */
 export type FoundMoment = Place & { readonly slots: NoteArgs };
 
 /** Where a task begins, and the interventions that its run has without the learner. */

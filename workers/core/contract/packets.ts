@@ -46,7 +46,7 @@ export type PacketList = {
   readonly first: number;
   readonly rows: readonly PacketRow[];
   readonly all: number;
-  /** The run goes on behind the last packet that is listed and filtered. */
+  /** The list is truncated: the run has more packets than were listed and filtered. */
   readonly isCut?: true;
   /** The run has messages without a wire format, which are neither listed nor captured. */
   readonly hasLeftOut?: true;

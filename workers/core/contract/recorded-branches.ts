@@ -14,8 +14,8 @@ function beginsRecording({ edit }: BranchInfo): boolean {
 }
 
 /**
- * The numbers that branches have in a recording. Where code was edited, the recording begins with the draft that
- * `current` runs, and the other drafts are left out.
+ * Maps a run's branch numbers to those in its recording. If code was edited, the recording begins with the version of
+ * the code that the branch `current` runs, and leaves the other versions out.
  */
 export function recordedNumbers(branches: readonly BranchInfo[], current: BranchId): ReadonlyMap<BranchId, BranchId> {
   const byNumber = new Map(branches.map((info) => [info.branch, info]));

@@ -18,7 +18,7 @@ export type RunId = string;
 export type Problem = {
   readonly key: string;
   readonly args: NoteArgs;
-  /** For a text with errors: each of them by itself. */
+  /** For a text with errors: each error with its position in the text. */
   readonly placed?: readonly PlacedProblem[];
 };
 
@@ -65,7 +65,7 @@ export type RunFacts = {
   readonly logs?: readonly string[];
   /** The run has an activity timeline. */
   readonly activity?: boolean;
-  /** The layers that are hidden at first. */
+  /** The protocols below the scenario's main protocol, which are hidden at first. */
   readonly belowSubject?: readonly string[];
   /** The load of each link is drawn as the link's width. */
   readonly loads?: boolean;
@@ -73,7 +73,7 @@ export type RunFacts = {
   readonly route?: boolean;
   /** The texts of a protocol that has no text files. */
   readonly texts?: NonNullable<ProtocolEntry['texts']>;
-  /** The roles of such a protocol, which the page cannot load from a file either. */
+  /** The node roles of a protocol that has no `view.ts`, such as a user's algorithm. */
   readonly roles?: NonNullable<ProtocolEntry['view']['roles']>;
   /** The first and last line of each handler and check in the scenario's code. */
   readonly codeLines?: NonNullable<ProtocolEntry['code']>['keys'];

@@ -11,7 +11,10 @@ import type { Problem } from './run.ts';
 /** The scenario of a hunt, and the kinds of fault to inject. */
 export type HuntRequest = Pick<OpenRequest, 'scenario' | 'set' | 'bugs'> & { readonly faults: readonly FaultKind[] };
 
-/** The result of one seed. `events` is the number of events of all its runs. `reached` names the cases of `sometimes`. */
+/**
+ * The result of one seed. `events` is the number of events of all the seed's runs. `reached` names the `sometimes`
+ * checks that were satisfied.
+ */
 export type HuntOutcome = { readonly seed: number; readonly events: number; readonly reached?: readonly string[] } & (
   | { readonly result: 'fine' }
   | {
@@ -38,7 +41,10 @@ export type Explored = {
   readonly transitions: number;
   readonly depth: number;
   readonly complete: boolean;
-  /** Why states may be missing: the search's `limit`, a wide `random` choice, or a reading of the `clock`. */
+  /**
+   * Why states may have been missed: the search reached its `limit`, a `random` draw had too many outcomes, or a
+   * process read the `clock`.
+   */
   readonly gaps: readonly ('limit' | 'random' | 'clock')[];
   /** For each case that should be reached: after how many steps at the earliest, or null. */
   readonly sometimes: { readonly [name: string]: number | null };

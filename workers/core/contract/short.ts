@@ -24,7 +24,7 @@ export type KindOfPart = {
 };
 
 export type ShortForm = Required<Source> & {
-  /** Why nothing runs: a system is kept while it is unfinished. */
+  /** The errors that keep the system from running. An unfinished system stays open for editing. */
   readonly problems: readonly PlacedProblem[];
   /** The nodes of each part, with their regions. Empty while there are problems. */
   readonly instances: readonly { readonly id: NodeId; readonly part: string; readonly region: string | null }[];

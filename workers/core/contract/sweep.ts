@@ -30,13 +30,13 @@ export type SweepRequest = Pick<OpenRequest, 'scenario'> & {
   readonly seeds: number;
   readonly until: string;
   readonly warmUp: string;
-  /** Expectations in the place of the scenario's own. */
+  /** Expectations that replace the scenario's own. */
   readonly expect?: readonly string[];
 };
 
 export type SweepPlan = SweepMethod & { readonly axes: readonly SweepAxis[] };
 
-/** A setting that can be varied, with values to begin with. */
+/** A setting that a sweep can vary, with suggested values. */
 export type Variable = { readonly parameter: Parameter; readonly suggested: string };
 
 export type Measurement = {
@@ -58,12 +58,12 @@ export type Measurement = {
 export type SweepRun = Measurement & { readonly point: number; readonly seed: number };
 
 /**
- * The last value of a setting at which the expectations hold, as `value`; null where they hold at none that was tried.
- * `beyond` is the nearest value at which they do not, with what is missed there and the part that gives way.
+ * The result of a search for a setting's limit. `value` is the last value at which the expectations hold; null if they
+ * hold at no value tried. `beyond` is the nearest failing value, with the missed expectations and the bottleneck there.
  */
 export type Limit = {
   readonly name: string;
-  /** Lower values are easier, as those of a rate. */
+  /** The limit is a maximum: lower values put less load on the system, as with a request rate. */
   readonly isHighest: boolean;
   readonly value: number | null;
   readonly label: string | null;
@@ -76,8 +76,8 @@ export type Limit = {
     readonly bottleneck: string | null;
   } | null;
   /**
-   * For a model with assumed numbers of workers: the limit with the fewest workers that its recording allows, and with
-   * twice the assumed number.
+   * For a model whose numbers of workers were guessed from a recording: the limit with the fewest possible workers, and
+   * with twice the guessed number.
    */
   readonly band?: { readonly fewest: BandEdge; readonly twice: BandEdge };
 };

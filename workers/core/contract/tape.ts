@@ -44,11 +44,14 @@ export type NodeFrame = {
 /** A link as it was added, and its state at one event. */
 export type LinkFrame = { readonly spec: LinkSpec; readonly state: LinkState };
 
-/** A snapshot of everything that the stage draws, after event `event` (−1: before the first). */
+/**
+ * A snapshot of everything that the stage draws, after event `event` (−1: before the first). Each chunk begins with
+ * one.
+ */
 export type Opening = {
   readonly event: number;
   readonly time: Nanoseconds;
-  /** The steps up to and including this event. */
+  /** For each protocol layer, the number of its events up to and including this event. */
   readonly steps?: StepCounts;
   readonly nodes: readonly NodeFrame[];
   readonly links: readonly LinkFrame[];
@@ -68,7 +71,7 @@ export type EventChunk = {
   readonly branch: BranchId;
   readonly opening: Opening;
   readonly events: readonly TapeEvent[];
-  /** The layer in which each of the events is a step. */
+  /** For each event, the protocol layer that the event belongs to (`StepLayer`). */
   readonly layers?: readonly StepLayer[];
   /** The watched node's panels after each of that node's events. */
   readonly panels: readonly { readonly event: number; readonly panels: ProcessPanels }[];
@@ -127,7 +130,7 @@ export type TapeIndex = {
   readonly events: number;
   readonly time: Nanoseconds;
   readonly steps?: StepCounts;
-  /** The time of the last note of at least `STORY_WEIGHT`. */
+  /** The time of the last important note: one with a weight of at least `STORY_WEIGHT`. */
   readonly storyEnd?: Nanoseconds;
   /** Whether the worker is still computing ahead; false at the horizon, or when the tape has ended. */
   readonly computing: boolean;
@@ -139,7 +142,7 @@ export type TapeIndex = {
   readonly dropped: readonly number[];
   /** Number of events before each bucket's start. */
   readonly eventsBefore: readonly number[];
-  /** The headline's readings over the computed part of the run. */
+  /** The live metrics over time, for the computed part of the run. */
   readonly headlines?: readonly HeadlineReading[];
   readonly outages?: readonly RunOutage[];
   readonly marks: readonly Mark[];
@@ -177,10 +180,13 @@ export type Check = {
 /** A process's whole state and panels after one event. */
 export type Inspection = { readonly event: number; readonly state: Json; readonly panels: readonly Panel[] };
 
-/** Whether a measurement is for the playhead, or for a later event whose data the charts draw pale. */
+/**
+ * Whether a measurement is for the playhead, or for a later event. Charts draw the data after the playhead in a pale
+ * colour.
+ */
 export type MeasuredAt = 'playhead' | 'ahead';
 
-/** The parts of `Measures` that hold thousands of points. Copying one to the page takes milliseconds of its thread. */
+/** The parts of `Measures` that hold thousands of points. Sending such a part blocks the page for milliseconds. */
 export type LargePart = 'charts' | 'tracks' | 'activity';
 
 /**

@@ -36,9 +36,9 @@ type Present = () => { readonly world: World; readonly worldView: WorldView };
 
 type Kept = { readonly account: Account; readonly memory: Json };
 
-/** The time that the first units may wait for elections, connections and subscriptions. */
+/** The grace period in which the first requests may wait for elections, connections and subscriptions. */
 const STARTUP = 5 * SECOND;
-/** The least time that a unit of work is assumed to need. */
+/** The least latency that is assumed for a unit of work, such as a request or a message. */
 const NEEDS_MIN = MILLISECOND;
 const WINDOWS_MIN = 5;
 const WINDOWS_USUAL = 100;
@@ -76,7 +76,7 @@ function longestRoundTrip({ topology }: Scenario): Nanoseconds {
   return topology.links.reduce((longest, link) => Math.max(longest, roundTrip(link)), 0);
 }
 
-/** One protocol's account as a fold. */
+/** The fold that counts one protocol's useful work. */
 export class AccountFold implements Fold<Kept> {
   readonly on: readonly string[];
   readonly initial: Kept;
@@ -98,8 +98,8 @@ export class AccountFold implements Fold<Kept> {
     this.headline = headline;
     this.#scenario = scenario;
     this.#present = present;
-    // A higher layer may need more time for a unit, as a service does for a broker's message, so the longest need
-    // counts.
+    // A higher layer may take longer for a unit of work, as a service does for a broker's message, so the longest
+    // expected latency is used.
     const needs = (group: string): Nanoseconds =>
       Math.max(0, ...entries.map((entry) => entry.headline?.needs?.(scenario, this.#nameOf(group)) ?? 0));
     this.#rules = {
@@ -137,7 +137,7 @@ export class AccountFold implements Fold<Kept> {
   }
 }
 
-/** The accounts of a scenario, the headline's first. */
+/** Creates the accounts of a scenario's protocols. The account that the live metrics show comes first. */
 export function createAccounts(
   scenario: Scenario,
   entries: readonly ProtocolEntry[],
@@ -162,7 +162,7 @@ function recentFigures(groups: readonly GroupReading[], span: Nanoseconds): Rece
 }
 
 type Circumstances = {
-  /** The groups of which the headline's figures are made. */
+  /** The groups of work that count towards the live metrics. */
   readonly counted: readonly GroupReading[];
   readonly time: Nanoseconds;
   readonly lastEventAt: Nanoseconds;

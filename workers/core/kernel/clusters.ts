@@ -69,7 +69,7 @@ class Cluster {
     };
   }
 
-  /** Folds that share a `step` share their value, and go on doing so within a cluster. */
+  /** Folds with the same `step` function share one value, so each `step` is wrapped only once for a cluster. */
   #stepOf(fold: Fold<Json>): Fold<Json>['step'] {
     const step = Reflect.get(fold, 'step');
     if (!this.#steps.has(step)) {

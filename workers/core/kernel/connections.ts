@@ -103,7 +103,10 @@ export function piggybackAck(socket: Socket, now: Nanoseconds): void {
   socket.unansweredSince = -1;
 }
 
-/** Whether a new message has to wait: behind others, for the handshake, or for a sign of life after a timeout. */
+/**
+ * Whether a new message has to wait: behind unsent messages, for the handshake, or for an acknowledgement after a
+ * timeout.
+ */
 export function isBlocked({ written, transmitted, tries, freeAt }: Socket, now: Nanoseconds): boolean {
   return transmitted < written || tries > 0 || freeAt > now;
 }
@@ -129,7 +132,7 @@ function sendingSocket(world: World, { sender, destination, place }: Packet): So
 export function noteLoss(world: World, packet: Packet): void {
   const socket = packet.place!.number > 0 && packet.copy === 0 && sendingSocket(world, packet);
   if (!socket) return;
-  // Each message that the window has let out has postponed the tail loss probe.
+  // As in Linux, each message that was sent within the window has restarted the timer of the tail loss probe.
   if (socket.tries === 0 && socket.unsent.size * SEGMENT < INITIAL_WINDOW && !isBlocked(socket, world.time)) {
     const first = numberMapFirst(socket.unsent);
     if (first && isSilent(socket, first.place!)) {
@@ -174,8 +177,9 @@ export function planSending(world: World, socket: Socket): void {
 }
 
 /**
- * Prepares a socket for a new connection. One socket stands for all connections between two processes, and a new one
- * inherits nothing: a connection that the peer has forgotten is closed, and each end that has timed out retries now.
+ * Prepares a socket for a new connection. One socket stands for all connections between two processes, so the old
+ * connection's state is cleared: a connection that the peer has forgotten is closed, and each end that has timed out
+ * retries now.
  */
 export function renewSocket(world: World, socket: Socket): void {
   const { node, name } = world.processes[socket.process]!;
@@ -215,7 +219,10 @@ export function openWindow(world: World, socket: Socket): { reason: SendingReaso
   return { reason: isGap ? 'gap' : 'waited', bytes };
 }
 
-/** What becomes of a packet at the receiving process. `stale`: the reset of a connection that has ended already. `replaces`: the peer has lost the earlier connection. */
+/**
+ * What happens to a packet at the receiving process. `stale`: the packet resets a connection that has already ended.
+ * `replaces`: the peer has lost the old connection, and opens a new one.
+ */
 export type Arrival = 'next' | 'early' | 'duplicate' | 'stale' | 'reset' | 'replaces' | 'refused';
 
 /**

@@ -20,7 +20,7 @@ function partWords({ nodes, nodeIndices }: World, part: number | string): DrawWo
   return node === undefined ? purposeWords(part) : nodes[node]!.words;
 }
 
-/** Hashes each part of the key `of` into the words `whose`. */
+/** Hashes each part of the key `of` into the 64-bit hash `whose`. */
 export function drawWords(world: World, key: DrawWords, whose: DrawWords, of: DrawKey): DrawWords {
   let words = whose;
   for (const part of of) {

@@ -98,7 +98,7 @@ export function drawBelow(key: DrawWords, whose: DrawWords, which: number, purpo
   return Math.floor(drawFraction(key, whose, which, purpose) * below);
 }
 
-/** Hashes `follows` into `whose`. The order of the arguments matters. */
+/** Mixes the hash `follows` into the hash `whose`. The order of the arguments matters. */
 export function mixDrawWords(key: DrawWords, whose: DrawWords, follows: DrawWords): DrawWords {
   const next = philox(key, follows[0], follows[1], whose);
   return [next[0]!, next[1]!];

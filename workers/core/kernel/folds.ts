@@ -92,7 +92,8 @@ export class KernelWorldView implements WorldView {
     const { eventQueue, processes, nodes } = this.#world;
     const queued = eventQueue.entries().flatMap(({ work }): readonly (Packet | CarriedMessage)[] => {
       if ('packet' in work) return [work.packet];
-      // A message that was just handed to its carrier, unless the carrier has crashed since.
+      // Whether a message was just passed to its transport process (such as TCP), and that process has not crashed
+      // since.
       const isHandedDown = work.kind === 'told' && isObject(work.data) && 'message' in work.data;
       return isHandedDown && processes[work.process]!.state !== undefined ? [work.data as CarriedMessage] : [];
     });
@@ -133,7 +134,7 @@ export function protocolsOf(scenario: Scenario, registry: Registry): readonly Pr
   return names.map((name) => findEntry(registry, name));
 }
 
-/** Whether a scenario repeats what real processes have done. */
+/** Whether a scenario replays a recording of real processes. */
 export function isOfRealProcesses(scenario: Scenario, registry: Registry): boolean {
   return protocolsOf(scenario, registry).some(({ isRecorded }) => isRecorded?.(scenario));
 }
@@ -181,7 +182,7 @@ export class Folds {
     const measures = wanted === 'all' || wanted === 'metrics';
     this.#accounts = measures ? createAccounts(scenario, entries, () => this.#now!) : [];
     this.subject = headlineSubject(scenario, entries);
-    // A fallback gives way to a lower protocol's metric of the same name.
+    // A metric with `isFallback` is left out if a lower protocol has a metric of the same name.
     const measured = entries
       .flatMap((owner) => owner.metrics.map((metric) => ({ metric, owner })))
       .filter(
@@ -355,7 +356,10 @@ export class Folds {
     return true;
   }
 
-  /** @param time the end of the run, where that is later than its last event */
+  /**
+   * The values of all metrics.
+   * @param time the end of the run, where that is later than its last event
+   */
   metricValues(world: World, time = world.time): { readonly [name: string]: number | null } {
     const read = this.#metricReader(world, time);
     return Object.fromEntries(this.metrics.map(({ name }, index) => [name, read(index)]));
@@ -393,7 +397,10 @@ export class Folds {
     );
   }
 
-  /** Whether time alone may change the report: work is open, an outage is not closed, or a cluster has no leader. */
+  /**
+   * Whether the report can change without any new event: work is pending, an outage continues, or a cluster has no
+   * leader.
+   */
   isWaiting(world: World): boolean {
     return this.#accounts.some((_account, index) => {
       const { open, agreement, groups } = this.#kept(world, index).account;
@@ -401,7 +408,7 @@ export class Folds {
     });
   }
 
-  /** The totals so far, of which the headline's figures are made. Only for a run that computes metrics. */
+  /** The totals from which the live metrics are computed. Only for a run that computes metrics. */
   outcomes(world: World, time = world.time): Outcomes {
     return sumOutcomes(this.#countedGroups(world, time).map(({ whole }) => whole));
   }

@@ -102,7 +102,7 @@ export class Handlers {
     return { node: world.nodes[node]!.spec.id, process: index, input, effects };
   }
 
-  /** Tells a process that its connection has ended, where no packet has said so. */
+  /** Tells a process that its connection has ended, in the cases in which no reset packet arrives. */
   #reset(index: number, peer: number): Handled {
     const from = this.#world.nodes[peer]!.spec.id;
     return this.#call(index, { kind: 'receive', packet: '', from, link: null, message: RESET, bytes: 0, ...atOnce });
@@ -238,7 +238,7 @@ export class Handlers {
       return this.#lose(transit, 'loss', null, transit.lossAt);
     }
     if (transit.stage === 'reach') {
-      // Moving or healing a cut replaces this entry, so the cut is still there.
+      // The cut is certainly still there: an intervention that moves or heals a cut replaces this queue entry.
       return this.#lose(transit, 'cut', null, link.cut[side]);
     }
     const receiver = link.ends[1 - side]!;

@@ -55,7 +55,7 @@ export class Kernel {
    * that point.
    */
   rest: { readonly event: number; readonly time: Nanoseconds } | null = null;
-  /** The layer in which the last computed event is a step. */
+  /** The protocol layer of the last computed event (`StepLayer`). */
   layer: StepLayer = null;
   readonly #handlers: Handlers;
   readonly #breakpoints = new Breakpoints();
@@ -387,7 +387,9 @@ function tellsStory({ entry: { view } }: ProcessRecord, { effects }: TapeEvent):
   return false;
 }
 
-/** The protocol whose foreground work an entry is; null for background work and the kernel's own. */
+/**
+ * The protocol for which a queue entry is foreground work; null for background work, and for the kernel's own entries.
+ */
 function busyProtocol(world: World, entry: QueueEntry | undefined): string | null {
   if (!entry || entry.background) return null;
   const { work } = entry;

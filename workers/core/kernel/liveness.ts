@@ -9,9 +9,9 @@ import { SECOND, type Nanoseconds } from '../model/time.ts';
 import { isAnyAwaitingRelease } from './packet-interventions.ts';
 import type { World } from './world.ts';
 
-/** The least time that a property without a stated one is given. */
+/** The minimum deadline for a liveness property that states no deadline of its own. */
 const WITHIN_MIN = 5 * SECOND;
-/** In a run that never rests, a property counts as fulfilled when it has stayed true for this long. */
+/** In a run that never becomes quiescent, a liveness property is fulfilled once it has stayed true for this long. */
 const STAYS = 2 * SECOND;
 
 /** Whether every node runs, every link carries packets, and no packet is held. */

@@ -78,7 +78,8 @@ function drawLateness(
 ): Nanoseconds {
   if (reordering === 0) return 0;
   const drawn = drawFraction(key, whose, number, purposeOf(Purpose.reordering, side, hops, copy));
-  // Below the probability the draw is uniform again, so one draw decides both whether and by how much.
+  // A draw that is below the probability is uniform within that range, so one draw decides both whether the packet is
+  // late and by how much.
   return drawn < reordering ? Math.ceil((latency * drawn) / reordering) : 0;
 }
 

@@ -11,7 +11,9 @@ import { processNamed, replaced, schedule, transitWith, type QueueEntry, type Wo
 
 /** The time of a waiting entry: never due. Infinity would mark a timer that is not in the event queue. */
 const WAITING = TIME_MAX + 1;
-/** Added to the sequence of a waiting entry, which thus comes before all else at the instant of the resumption. */
+/**
+ * An offset to the sequence number of a waiting entry, so that the entry runs before all others when the node resumes.
+ */
 const FIRST = -TIME_MAX;
 
 /** The pause is foreground work, so a run is not judged as quiescent while it lasts. */
@@ -21,7 +23,9 @@ export function beginPause(world: World, node: number, span: Nanoseconds, by: st
   schedule(world, world.time + span, { kind: 'resume', node }, world.event, false, by);
 }
 
-/** The process that takes some work as its input; undefined for the kernel's own work, such as forwarding. */
+/**
+ * The process that receives a queue entry's work as its input; undefined for the kernel's own work, such as forwarding.
+ */
 function findReceiver(world: World, work: Work): number | undefined {
   if ('process' in work) return work.process;
   if (work.kind === 'drop' || !('packet' in work)) return undefined;
@@ -32,7 +36,7 @@ function findReceiver(world: World, work: Work): number | undefined {
   return isOnItsWay ? undefined : processNamed(world, world.nodes[destination]!, process);
 }
 
-/** The paused node at which some work has to wait; −1 if the work can be done. */
+/** The index of the paused node for which a queue entry's work has to wait; −1 if the work can be done now. */
 export function findPausedNode(world: World, work: Work): number {
   const process = world.processes[findReceiver(world, work) ?? -1];
   if (!process || !world.nodes[process.node]!.isPaused || process.entry.protocol.isOperatingSystem) return -1;
@@ -60,7 +64,7 @@ function moved({ processes }: World, entry: QueueEntry, next: QueueEntry): Queue
   return next;
 }
 
-/** Ends a pause. What has waited is due now, in the order in which it came. */
+/** Ends a node's pause. The entries that have waited become due now, in their original order. */
 export function endPause(world: World, node: number, effects: Effect[]): void {
   const record = world.nodes[node]!;
   if (!record.isPaused) return;

@@ -55,7 +55,7 @@ import {
 
 /** One object serves all processes in turn: `attend` selects the process whose handler runs. */
 export class ProcessSelf implements Self<Json, Json, string> {
-  /** The initial state of a newly sent packet: full TTL, no hops, no delay. */
+  /** The initial routing state of a new packet: full TTL, no hops, no delay. */
   readonly #newWay: Way;
   readonly #key: DrawWords;
   readonly #bugs: ReadonlySet<string>;
@@ -239,7 +239,10 @@ export class ProcessSelf implements Self<Json, Json, string> {
     keepUnsent(this.#world, socket, this.#packet(socket.peer, message, size, background, place));
   }
 
-  /** @returns false where the node's own link is full: the message then waits, as in a socket's buffer */
+  /**
+   * Puts a reliable message on its first link.
+   * @returns false if that link's queue is full; the message then waits, as in a socket's buffer
+   */
   #transmit(socket: Socket, number: number, size: number, message: Json, background: boolean): boolean {
     const world = this.#world;
     const { entry, node: source } = this.#process;
@@ -261,7 +264,8 @@ export class ProcessSelf implements Self<Json, Json, string> {
   }
 
   /**
-   * A socket's timer sends what was lost or has had to wait: at least one message, and at most a window.
+   * Sends the messages that were lost or have waited, when a socket's timer expires: at least one message, and at most
+   * a window.
    * @returns false if the connection is given up instead
    */
   sendUnsent(socket: Socket): boolean {

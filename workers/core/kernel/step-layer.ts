@@ -1,10 +1,13 @@
-/** Decides in which layer an event is a step. */
+/** Decides to which protocol layer an event belongs, so that the page can skip the events of hidden layers. */
 import { EVERY_LAYER, type StepLayer } from '../model/presentation/layers.ts';
 import type { Registry } from '../model/protocol.ts';
 import type { Handled } from './handlers.ts';
 import type { QueueEntry, World } from './world.ts';
 
-/** A packet that is forwarded or dropped belongs to the protocol whose message the stage draws. */
+/**
+ * The protocol layer of an event. Forwarding or dropping a packet belongs to the protocol whose message the stage draws
+ * for the packet.
+ */
 export function stepLayerOf(world: World, registry: Registry, { work }: QueueEntry, handled: Handled): StepLayer {
   if (handled.process !== null) {
     const { name, entry } = world.processes[handled.process]!;

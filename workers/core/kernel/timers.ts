@@ -13,7 +13,7 @@ import {
 } from './world.ts';
 
 /**
- * The prefix of the names of socket timers. These timers also stand for packets and round trips, so a node's clock does
+ * The prefix of the names of socket timers. These timers model the network's round trips, so a node's clock skew does
  * not affect them.
  */
 export const SOCKET_TIMER = 'connection:';

@@ -293,7 +293,10 @@ export type World = {
   event: number;
   /** The number of events at the current instant so far, without interventions. */
   done: number;
-  /** The longest chain of causes at the current instant, and the first event of its last link. */
+  /**
+   * The length of the longest chain of causes at the current instant, and the first event at that depth. Detects loops
+   * without a delay.
+   */
   chain: number;
   chainFrom: number;
   sequence: number;
@@ -310,7 +313,7 @@ export type World = {
   linkIndices: ReadonlyMap<string, number>;
   /** Incremented whenever a node or link is added or removed; invalidates cached lists of peers. */
   membership: number;
-  /** The number of paused nodes: while it is 0, no entry is looked at for a pause. */
+  /** The number of paused nodes. While the number is 0, the kernel skips the check for pauses. */
   pausedNodes: number;
   eventQueue: EventQueue;
   /** The number of foreground entries in the event queue. The run is quiescent when this has been 0 for `settling`. */
@@ -332,9 +335,9 @@ export type World = {
   sent: number;
   dropped: number;
   readonly connectionCounts: { -readonly [Count in keyof ConnectionCounts]: ConnectionCounts[Count] };
-  /** The time of the last note of at least `STORY_WEIGHT`. */
+  /** The time of the last important note: one with a weight of at least `STORY_WEIGHT`. */
   storyEnd: Nanoseconds;
-  /** Steps so far, by layer. */
+  /** The number of events so far in each protocol layer. */
   readonly steps: { [layer: string]: number };
   drops: { readonly [reason: string]: number };
   /** The packet that was dropped last, and the number of that event: the event itself names only the packet's id. */

@@ -15,27 +15,33 @@ export type CaptureOptions = {
   readonly filter?: string;
 };
 
-/** What the model needs of a browser's `Blob`. Threads and IndexedDB pass one on without loading its bytes. */
+/**
+ * The part of the browser's `Blob` interface that the model uses. A `Blob` can be passed to a worker or to IndexedDB
+ * without being read.
+ */
 export type BlobHandle = { readonly size: number };
 
-/** A file that the page has picked. Messages between threads do not preserve identity, so `id` stands for it. */
+/**
+ * A file that the user has chosen in the browser. `postMessage` copies objects, so `id` identifies the file across
+ * threads.
+ */
 export type PickedFile = { readonly id: string; readonly blob: BlobHandle };
 
 export type Attachment = {
   readonly name: string;
-  /** Bytes. */
+  /** The file's length in bytes. */
   readonly size: number;
   readonly options: CaptureOptions;
-  /** The picked file, which exists only on the page. */
+  /** The file itself, if the user has opened it in the browser; absent on the command line. */
   readonly picked?: PickedFile;
 };
 
 export function attachmentOf({ processes }: Pick<Scenario, 'processes'>): Attachment | undefined {
-  // Validated with the settings of its protocol.
+  // The cast is safe: the attachment has been validated with the other settings of its protocol.
   return processes.map(({ config }) => config['attachment'] as Attachment | undefined).find(Boolean);
 }
 
-/** How a saved file with an attachment begins. */
+/** The first characters of a saved file that has an attachment. */
 export const ATTACHED_START = '{"netsplitAttached":1,';
 
 /** The first line of a file with an attachment. `jsonBytes` bytes of JSON follow, and then the attachment. */

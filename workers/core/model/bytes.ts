@@ -85,7 +85,10 @@ export interface StreamBytes<Message> {
   readonly parts: (message: Message) => readonly StreamPart[];
 }
 
-/** The facts about a packet that only the whole capture, or its user, can supply. */
+/**
+ * Facts for decoding a packet that the packet does not contain: they come from the rest of the capture, or from the
+ * user.
+ */
 export type Hints = {
   /** The number of bytes before this segment that the capture lacks. */
   readonly missed?: number;

@@ -1,4 +1,4 @@
-/** What follows from a cut, a crash or a repair, up to the event at which its result is known. */
+/** The consequence of a cut, a crash or a repair: what happens from the fault until the run has settled again. */
 import type { TapeEvent } from './event.ts';
 import type { RunOutage } from './headline.ts';
 import type { Intervention } from './intervention.ts';
@@ -28,7 +28,7 @@ export function hasConsequence({ kind }: Intervention): boolean {
 
 export type Place = { readonly event: number; readonly time: Nanoseconds };
 
-/** A time in which nothing new happens, and the event that ends it. */
+/** A period in which the run only waits, as for a timeout, and the event that ends the period. */
 export type Wait = { readonly from: Nanoseconds; readonly until: TapeEvent };
 
 /** The nodes from a source to its destination, and the links between them. */
@@ -68,7 +68,10 @@ export type Rerouting = {
 export type Consequence = {
   readonly fault: Place;
   readonly end: Place;
-  /** An outage that lasts at the end lasts at least until this time; null: for ever, since nothing more happens. */
+  /**
+   * If an outage continues at `end`: the time until which the outage is known to last; null if the run has no more
+   * events.
+   */
   readonly followedUntil: Nanoseconds | null;
   /** Another fault happens before this one's result is known. */
   readonly isOvertaken: boolean;
@@ -76,15 +79,18 @@ export type Consequence = {
   /** The outages between fault and end, merged into one. */
   readonly outage: RunOutage | null;
   readonly state: WorkState;
-  /** The units of useful work, or else the protocol's packets, since the fault. */
+  /** The counts of useful work since the fault, or of the protocol's packets if the protocol declares no work. */
   readonly done: number;
   readonly failed: number;
   /** The median delay of the trailing window (ms). */
   readonly delay: { readonly before: number | null; readonly after: number | null };
   readonly leader: { readonly before: NodeId | null; readonly after: NodeId | null } | null;
-  /** Null where nothing is routed. */
+  /** How routes have changed; null in a run without routing. */
   readonly rerouting: Rerouting | null;
-  /** The event with the weightiest new note, of the layers above routing and connections if there are any. */
+  /**
+   * The event with the most important note since the fault. Notes of applications are preferred to those of routing and
+   * transport.
+   */
   readonly keyEvent: TapeEvent | null;
   /** The first violation or allowed loss after the fault. */
   readonly violation: Violation | null;

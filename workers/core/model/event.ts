@@ -71,7 +71,7 @@ export type Effect<Message = Json> =
       readonly message: Message;
       /** Null if the packet was put on no link. If the packet was dropped, a drop event gives the reason. */
       readonly flight: Flight | null;
-      /** Of a reliable message that is sent again: the packet that was lost. */
+      /** For a retransmission of a reliable message: the packet that was lost. */
       readonly again?: PacketId;
     }
   | { readonly kind: 'note'; readonly key: string; readonly args: NoteArgs }

@@ -21,7 +21,7 @@ export type Expectation = {
   readonly bound: number | string;
 };
 
-/** A figure without a value misses every expectation. */
+/** An expectation with its result. An expectation on a figure that has no value fails. */
 export type JudgedExpectation = {
   readonly text: string;
   readonly value: number | string | null;

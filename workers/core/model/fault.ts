@@ -17,8 +17,8 @@ export const faultKinds = [
 export type FaultKind = (typeof faultKinds)[number];
 
 /**
- * The faults of a hunt by default. `disk-lost` is left out, because a lost disk breaks every promise that was stored on
- * the disk. `pause` is left out, because one more kind would give every seed other faults than earlier releases did.
+ * The faults that a hunt injects by default. `disk-lost` is left out, because no protocol can keep its promises without
+ * its disk. `pause` is left out so that each seed gives the same faults as in earlier releases.
  */
 export const survivableFaults: readonly FaultKind[] = faultKinds.filter(
   (kind) => kind !== 'disk-lost' && kind !== 'pause',
@@ -31,7 +31,7 @@ export function usualFaults(
   return survivableFaults.filter((kind) => !protocols.some(({ fatalFaults }) => fatalFaults?.includes(kind)));
 }
 
-/** The source that runs in the sandbox. `isLoading`: its top level does, and no function of its definition. */
+/** The code that is running in the sandbox. `isLoading`: the module's top level is running, not one of its handlers. */
 export type RunningCode = { readonly code: string; readonly isLoading: boolean };
 
 /**
@@ -40,7 +40,10 @@ export type RunningCode = { readonly code: string; readonly isLoading: boolean }
  */
 export type CodePermission = boolean | 'stopped' | 'stopped-loading';
 
-/** Thrown by the watchdog. The verdict depends on the wall clock, so a catcher rethrows it and keeps it out of the run. */
+/**
+ * Thrown by the watchdog when code runs for too long. That depends on the wall clock, so code that catches this error
+ * must rethrow it, and never record it in the run.
+ */
 export class CodeStopped extends Error {
   override readonly name = 'CodeStopped';
 }
@@ -69,5 +72,5 @@ export type MistakeKind =
   | 'unknown-key'
   | 'definition';
 
-/** The thousands of events that a seed of a hunt may spend on runs with aimed faults, by default. */
+/** The default budget of one seed of a hunt for runs with targeted faults, in thousands of events. */
 export const EFFORT_USUAL = 10;

@@ -27,7 +27,10 @@ export const summaryFields = [
   'state',
 ] as const;
 
-/** What a headline counts. Each has the texts `headline.UNIT.*`. `packets` are a protocol's own, and no useful work. */
+/**
+ * The unit of work that the live metrics count. Each unit has the texts `headline.UNIT.*`. `packets` is the fallback
+ * for protocols that declare no work.
+ */
 export type HeadlineUnit =
   | 'packets'
   | 'probes'
@@ -51,9 +54,14 @@ export interface Headline<Memory extends Json = Json> {
   readonly unit: HeadlineUnit;
   /** Whether the scenario has such work. Where it has none, the layer below is measured. Default: always. */
   readonly concerns?: (scenario: Scenario) => boolean;
-  /** Users depend on this work even if another layer is above, so its groups and outages count there too. */
+  /**
+   * This work stays in the run's groups and outages even if a higher layer is measured, because users depend on the
+   * work directly.
+   */
   readonly countsBelow?: true;
-  /** The time that a group's unit needs without any queueing. Default, and at least: a link's round trip. */
+  /**
+   * The latency of a group's unit of work without any queueing. The default, and the minimum, is a link's round trip.
+   */
   readonly needs?: (scenario: Scenario, group: string) => Nanoseconds;
   /**
    * Whether work is served from time 0. Default: time is allowed for elections, connections and subscriptions at the
@@ -62,7 +70,10 @@ export interface Headline<Memory extends Json = Json> {
   readonly startsAtOnce?: (scenario: Scenario) => boolean;
   /** Whether a group has no consumer by design, so that its units are never overdue. */
   readonly isUnread?: (scenario: Scenario, group: string) => boolean;
-  /** Whether a group is a view into the others' work, as an endpoint is. It counts in no total, state or outage. */
+  /**
+   * Whether a group only repeats work that other groups count, as an endpoint of a service does. Such a group is left
+   * out of totals, health and outages.
+   */
   readonly isDetail?: (group: string) => boolean;
   /** The name under which a group is shown. */
   readonly groupName?: (scenario: Scenario, group: string) => string;
@@ -70,8 +81,8 @@ export interface Headline<Memory extends Json = Json> {
   readonly on: readonly string[];
   readonly initial: Memory;
   /**
-   * Enters an event into the account.
-   * @returns the headline's own next memory
+   * Counts an event in the account.
+   * @returns the next value of the state that the headline keeps between events
    */
   observe(work: AccountDraft, observed: Observed, memory: Memory): Memory;
 }
@@ -85,20 +96,23 @@ export type HeadlineSubject = {
   readonly window: Nanoseconds;
 };
 
-/** The trailing window. `overdue`: the units that have become overdue in it. */
+/** The figures of the trailing time window. `overdue` counts the units of work that became overdue in the window. */
 export type RecentFigures = HeadlineFigures & Omit<WorkCounts, 'pending'> & { readonly offeredPerS: number };
 
-/** The whole run up to a time, and its trailing window. */
+/** The live metrics at one time: for the whole run so far, and for the trailing window. */
 export type HeadlineReading = WorkSummary & {
   readonly time: Nanoseconds;
   readonly recent: RecentFigures;
-  /** When the run stalled, or began to fail or to fall behind; if it is well, when it recovered. */
+  /**
+   * The time at which the run stalled, or began to fail or to fall behind; for a healthy run, the time of its last
+   * recovery.
+   */
   readonly since: Nanoseconds | null;
   readonly lastDoneAt: Nanoseconds | null;
   /** The current wait after which a unit is overdue, in the group with the longest limit; null before any unit. */
   readonly overdueAfter: Nanoseconds | null;
   readonly agreement: Omit<Agreement, 'grace'> | null;
-  /** The values of the subject's metrics. */
+  /** The values of the metrics that `HeadlineSubject` names. */
   readonly metrics: { readonly [name: string]: number | null };
 };
 
@@ -109,7 +123,7 @@ export type WorkReport = {
   readonly outages: readonly RunOutage[];
 };
 
-/** A protocol's own packets, from the sender's process to the receiver's. */
+/** The fallback headline, which counts each packet of a protocol from the sending process to the receiving one. */
 export function packetHeadline(protocol: string): Headline<null> {
   return {
     unit: 'packets',

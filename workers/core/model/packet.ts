@@ -44,7 +44,9 @@ export type CarriedMessage = {
   readonly stream?: number;
 };
 
-/** What the kernel gives a process in the place of a message when a connection for reliable messages has ended. */
+/**
+ * The input that the kernel passes to `receive` instead of a message when a connection for reliable messages has ended.
+ */
 export const RESET = { kind: 'Reset' } as const;
 
 /**
@@ -129,7 +131,10 @@ export function positionAt(flight: Flight, time: Nanoseconds): { readonly head: 
   return { head: travelled(flight, flight.transmitStart, time), tail: travelled(flight, flight.transmitEnd, time) };
 }
 
-/** When the last bit passes a place of the hop; Infinity for what lies ahead of a held packet. */
+/**
+ * The time at which the packet's last bit passes a position on the hop; Infinity if the packet is held before that
+ * position.
+ */
 export function reaches(flight: Flight, position: number): Nanoseconds {
   const due = flight.transmitEnd + Math.floor(position * propagation(flight));
   const held = flight.held;

@@ -41,7 +41,7 @@ export type Placement = PlacementText & {
   readonly routes?: { readonly costs: 'any' | 'whole'; readonly directed?: true };
   /** A time by which the routers have converged. A fault that a user makes before the run begins happens then. */
   readonly convergedBy?: Nanoseconds;
-  /** The roles among which each node can choose. The last one is that of all nodes without another (`rolesOf`). */
+  /** The roles that the user can give a node. The last role is the default for all other nodes (`rolesOf`). */
   readonly nodeRoles?: readonly RoleChoice[];
   /**
    * Sets the protocol up on a network.

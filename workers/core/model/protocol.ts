@@ -55,15 +55,18 @@ export interface Self<Config, Message, Timer extends string> {
   /** Ids of all nodes that run this protocol, including this node, in a deterministic order. */
   readonly peers: readonly NodeId[];
   /**
-   * The configuration of one of `peers`. A real program cannot know it, so it serves only notes, and fields of a message
-   * that the tape leaves out; exploring lacks it.
+   * The configuration of one of `peers`. A real program cannot know that, so use the result only for notes, and for
+   * fields of a message that the tape leaves out. Not available during `explore`.
    */
   peerConfig?(node: NodeId): Config | undefined;
   /** The node's wall clock: virtual time plus the clock's error. Only an intervention can set this clock back. */
   readonly now: Nanoseconds;
   /** The node's monotonic clock, for timers and durations. Setting `now` does not change this clock. */
   readonly monotonic: Nanoseconds;
-  /** Only checks follow this run, so a note that is costly and only serves as a caption may be left empty. */
+  /**
+   * Whether only checks read this run's notes, as in a hunt. A handler may then skip costly arguments that only
+   * captions need.
+   */
   readonly isUnwatched?: boolean;
   /**
    * Reports that a decision depended on the clock. Only `explore` supplies this function, because no time passes there.
@@ -74,11 +77,11 @@ export interface Self<Config, Message, Timer extends string> {
   /** Whether a link physically works in one direction, for centralised algorithms. */
   isLinkUsable(link: LinkId, from: NodeId): boolean;
   /**
-   * What a new TCP connection to a node would meet now, in place of its packets. A paused node accepts, because its
-   * operating system does. Exploring lacks this function.
+   * The result that a TCP handshake with a node would have now; no packets are simulated. A paused node accepts,
+   * because its operating system does. Not available during `explore`.
    */
   handshake?(node: NodeId): Handshake;
-  /** Lets the next reliable message to a node travel as on a new connection, whatever has become of the old one. */
+  /** Makes the next reliable message to a node open a new connection, whatever the state of the old connection. */
   reconnect?(node: NodeId): void;
   /** Whether a bug switch is on. */
   bug(name: string): boolean;
@@ -188,7 +191,7 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   /** Whether the scenario's settings drop this message on its first link. */
   readonly shouldDrop?: (message: Message, config: Config, sender: NodeId) => boolean;
   /**
-   * Draws the latency of one packet, in the place of the link's. Such packets overtake each other.
+   * Draws a latency for one packet, which replaces the link's latency. Such packets can overtake each other.
    * @param mean the link's latency
    * @param fraction draws uniformly from [0, 1)
    * @returns null for the link's own latency
@@ -228,7 +231,10 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    * @param state the process's last state
    */
   readonly onCrash?: (self: Self<Config, Message, Timer>, state: State) => void;
-  /** Likewise answers a message for the crashed process, until the node restarts. */
+  /**
+   * Answers a message for a crashed process as its operating system would, such as with a TCP reset, until the node
+   * restarts.
+   */
   readonly receiveAfterCrash?: (self: Self<Config, Message, Timer>, from: NodeId, message: Message) => void;
   /**
    * The part of a lost disk that survives because only the simulation keeps it there, such as the counter by which a
@@ -256,7 +262,7 @@ export interface ProtocolEntry {
   readonly view: AnyProtocolView;
   readonly invariants: readonly Invariant[];
   readonly metrics: readonly Metric[];
-  /** Measures a run of which this protocol is the highest layer. */
+  /** Defines the live metrics of runs in which this protocol is the highest layer. */
   readonly headline?: Headline;
   /** The metric that stands beside delay, throughput and reliability. */
   readonly keyMetric?: string;
@@ -268,7 +274,10 @@ export interface ProtocolEntry {
   readonly system?: SystemFold;
   readonly charts?: readonly ChartFold[];
   readonly bugs: readonly BugSwitch[];
-  /** The settings say what is tested and how, so "What would have helped?" tries no other values. */
+  /**
+   * The protocol's settings configure a test, not the system under test, so "What would have helped?" does not vary
+   * them.
+   */
   readonly isTest?: true;
   /** The part of the network that a hunt may disturb, and when it repairs all faults. Default: all, by the horizon. */
   readonly faultScope?: (scenario: Scenario) => { readonly topology: Topology; readonly until: Nanoseconds };
@@ -282,7 +291,7 @@ export interface ProtocolEntry {
   readonly unsimulated?: readonly string[];
   /** The requests that users and workloads can send to a process. Default: none. */
   readonly requests?: Requests;
-  /** In the place of `requests`: the process takes any JSON. */
+  /** The process accepts any JSON as a request, so `requests` is not declared. */
   readonly takesAnyRequest?: true;
   /**
    * Ways to set the protocol up on any network. Without a placement, the protocol runs only in scenarios that name it.
@@ -297,7 +306,10 @@ export interface ProtocolEntry {
    * Each `key` is a text `warning.CODE` in `workers/io/text/`.
    */
   readonly warnings?: (scenario: Scenario) => readonly ProtocolWarning[];
-  /** Whether a scenario repeats what real processes have done. Nothing would answer a change, so it accepts none. */
+  /**
+   * Whether a scenario replays a recording of real processes. Those processes cannot react, so the run accepts no
+   * interventions.
+   */
   readonly isRecorded?: (scenario: Scenario) => boolean;
   /**
    * For a user's algorithm: the first and last line of each key of its definition, and its default scenario in the
@@ -307,7 +319,9 @@ export interface ProtocolEntry {
     readonly keys: { readonly [key: string]: readonly [number, number] };
     readonly scenario: JsonObject;
   };
-  /** Of a protocol that is written with the public interface, and so has no text files: its texts, by language and key. */
+  /**
+   * The texts, by language and key, of a protocol that is written with the public interface and so has no text files.
+   */
   readonly texts?: { readonly [language in 'en' | 'zh']: { readonly [key: string]: string } };
   /** The id of the protocol's family, which the catalog adds when it loads the family. */
   readonly family?: string;

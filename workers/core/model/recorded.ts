@@ -1,4 +1,7 @@
-/** What a model that was fitted to a recording says of itself, under the key `recorded` of its short form. */
+/**
+ * The key `recorded` of a short form: for a model that was fitted to real traffic, what was measured and what was
+ * assumed.
+ */
 import { isObject, type Json, type JsonObject } from '../util/json.ts';
 import { parseDuration, type Nanoseconds } from './time.ts';
 
@@ -9,17 +12,19 @@ export const CURVE_PERCENTS = [1, 5, 10, 25, 50, 75, 90, 95, 99, 100];
 export type PoolSize = {
   readonly name: string;
   readonly value: number;
-  /** `given`: somebody has changed or confirmed it since. */
+  /** Where the number comes from. `given`: the user has changed or confirmed the number. */
   readonly origin: 'inferred' | 'assumed' | 'given';
-  /** The fewest that the recording allows, if a worker is held during its calls. */
+  /** The fewest workers that explain the recorded traffic, if a worker is blocked during its calls. */
   readonly atLeast: number | null;
-  /** Null for a pool of connections, and for the workers of a part that does not say. */
+  /**
+   * Whether a worker is blocked during its calls; null for a connection pool, and if the part does not specify that.
+   */
   readonly isBlocking: boolean | null;
 };
 
 export const objectIn = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 
-/** A list under `recorded`. */
+/** Reads one of the lists under the short form's key `recorded`. */
 function listRecorded(document: JsonObject, key: 'endpoints' | 'workers' | 'unanswered'): readonly JsonObject[] {
   const list = objectIn(document['recorded'])[key];
   return Array.isArray(list) ? list.filter(isObject) : [];
@@ -50,7 +55,7 @@ function readFigures(written: Json | undefined): EndpointFigures {
   };
 }
 
-/** The busiest endpoints, as they were recorded and as the model had them when it was fitted. */
+/** The busiest endpoints, each with its recorded figures and the figures that the model gave when it was fitted. */
 export function listEndpoints(document: JsonObject = {}) {
   return listRecorded(document, 'endpoints').map(({ name, recorded, simulated, misses }) => ({
     name: textIn(name),
@@ -60,7 +65,7 @@ export function listEndpoints(document: JsonObject = {}) {
   }));
 }
 
-/** The parts that were down or out of reach for `count` `of` their recorded calls. */
+/** The parts that were down or unreachable during the recording: `count` calls went unanswered, out of `of` calls. */
 export function listUnansweredParts(document: JsonObject) {
   return listRecorded(document, 'unanswered').map(({ name, count, of }) => ({
     name: textIn(name),
@@ -69,13 +74,13 @@ export function listUnansweredParts(document: JsonObject) {
   }));
 }
 
-/** A part's name may hold dots. */
+/** Splits `PART.SETTING` at the last dot, because a part's name may contain dots. */
 export function splitSettingName(name: string): readonly [part: string, setting: string] {
   const dot = name.lastIndexOf('.');
   return [name.slice(0, dot), name.slice(dot + 1)];
 }
 
-/** As they stand in the document now. Those of parts that were removed are left out. */
+/** The current sizes of the document's worker and connection pools. Pools of removed parts are left out. */
 export function listPoolSizes(document: JsonObject): readonly PoolSize[] {
   return listRecorded(document, 'workers').flatMap(({ name, value: fitted, atLeast, given }): PoolSize | [] => {
     if (typeof name !== 'string') return [];
@@ -95,7 +100,10 @@ export function withPartSettings(document: JsonObject, partName: string, setting
   return { ...document, parts: { ...parts, [partName]: { ...objectIn(parts[partName]), ...settings } } };
 }
 
-/** The document with the real size of a pool. Workers too few to hold the recorded requests are free during calls. */
+/**
+ * The document with a pool set to its real size. If that many blocking workers could not have served the recorded
+ * requests, the workers are made non-blocking.
+ */
 export function withPoolSize(document: JsonObject, name: string, value: number): JsonObject {
   const [partName, setting] = splitSettingName(name);
   const { atLeast = null, isBlocking } = listPoolSizes(document).find((size) => size.name === name) ?? {};

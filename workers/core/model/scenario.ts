@@ -19,11 +19,15 @@ export type ProcessSpec = {
   /** Settings that override the protocol's defaults. */
   readonly config: JsonObject;
   /**
-   * Each message is one packet that arrives in order, or is sent again as TCP would. The protocol must take the message
-   * `Reset`. Default: packets may be lost, unless another process carries them.
+   * With 'messages', each message is one packet that arrives in order, and is retransmitted as TCP would do. The
+   * protocol must handle the message `Reset`. Default: packets may be lost, unless another process such as TCP
+   * transports them.
    */
   readonly transport?: 'messages';
-  /** Where a run has several clusters, such as two brokers: the one that these processes belong to. Each has its own checks. */
+  /**
+   * The cluster of these processes, in a run with several clusters, such as two brokers. Each cluster has its own
+   * checks.
+   */
   readonly cluster?: string;
 };
 
@@ -37,7 +41,9 @@ export type Parameter = Range & {
    */
   readonly sets: readonly { readonly protocol: string; readonly config: string }[];
   readonly places?: { readonly protocol: string };
-  /** The value is the name of a protocol, which replaces the other choices and keeps the settings that both have. */
+  /**
+   * The value is a protocol's name. That protocol replaces the one that runs, and inherits the settings that both have.
+   */
   readonly exchanges?: true;
   /**
    * Values for other parameters, applied when this parameter is set and the others are not. For example, setting a
@@ -74,8 +80,8 @@ export type NodeRole = { readonly node: NodeId; readonly role: string };
 export type Allowance = { readonly losses: number; readonly duplicates: number | 'any'; readonly crashes: number };
 
 /**
- * The short form from which a scenario was expanded. `text` is how a person wrote the document, kept for its comments
- * and layout; where the two differ, the document holds.
+ * The short form from which a scenario was expanded. `text` is the document as it was typed, kept for its comments and
+ * layout; if the two differ, `document` counts.
  */
 export type Source = { readonly document: JsonObject; readonly text?: string };
 
@@ -112,7 +118,7 @@ export type Scenario = {
   readonly ttl: number;
   /** The virtual time at which a run ends by default. */
   readonly horizon: Nanoseconds;
-  /** The wait after which a unit of work is overdue. Default: it follows from the delays of the run. */
+  /** The time after which a pending request or message counts as overdue. Default: derived from the run's delays. */
   readonly overdueAfter?: Nanoseconds;
   /** What must hold of the figures at the end (`expectation.ts`). */
   readonly expect?: readonly string[];

@@ -74,7 +74,7 @@ export function readQuantity(text: string, quantity: Quantity): number | null {
   const size = units[quantity].find(([names]) => names.split(' ').includes(unit))?.[1];
   if (digits === undefined || size === undefined) return null;
   const value = Number(digits) * size;
-  // Rounding takes away what binary fractions add: 7% is 0.07.
+  // Rounding removes the floating-point error, so that 7% is exactly 0.07.
   return (quantity === 'duration' ? Math.round(value) : Number(value.toPrecision(15))) + 0;
 }
 

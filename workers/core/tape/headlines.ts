@@ -3,12 +3,12 @@ import type { HeadlineReading } from '../model/headline.ts';
 import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
 
 /**
- * A run has at least this many readings up to its horizon. Early ones are closer, a tenth of the time so far apart,
- * since a run may end long before.
+ * The least number of readings up to the horizon. Early readings are closer together, a tenth of the elapsed time
+ * apart, because a run may end long before its horizon.
  */
 const PARTS = 96;
 
-/** `event`: the first event after the reading. */
+/** One reading of the live metrics. `event` is the first event after the reading. */
 type Sample = { readonly event: number; readonly reading: HeadlineReading };
 
 /**

@@ -1,6 +1,6 @@
 /** Numbers by index, from 0, in chunks: a change copies one chunk and the list of chunks, and shares the rest. */
 
-/** An empty chunk, or none: zeros. */
+/** A list of counts in chunks. An empty or missing chunk stands for zeros. */
 export type Counts = readonly (readonly number[])[];
 
 export const COUNTS_CHUNK = 64;

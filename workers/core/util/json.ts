@@ -6,7 +6,7 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 
 export type JsonObject = { readonly [key: string]: Json };
 
-/** JSON in which whole numbers that a `number` cannot hold are something else. */
+/** JSON in which integers too large for a `number` have the given type. */
 export type JsonWith<Long> = Json | Long | readonly JsonWith<Long>[] | { readonly [key: string]: JsonWith<Long> };
 
 /** Whether a value is an object: neither null nor an array. */

@@ -41,7 +41,10 @@ function isEmpty<Value>(node: Node<Value>): boolean {
   return true;
 }
 
-/** @returns null for a node that has become empty */
+/**
+ * Sets or removes a value below a node.
+ * @returns null for a node that has become empty
+ */
 function withValue<Value>(node: Node<Value>, step: number, offset: number, value: Value | null): Node<Value> | null {
   const copy = node.slice();
   const index = Math.floor(offset / step);
@@ -56,7 +59,8 @@ export function numberMapSet<Value>(map: NumberMap<Value>, key: number, value: V
   let { base, span, root } = map;
   if (map.size === 0) base = key - (key % WIDTH);
   while (key < base || key >= base + span) {
-    // The old root goes to the end of the new one that is far from the key, which leaves most room for the next keys.
+    // The old root is put at the end of the new root that is farther from the key, which leaves the most room for the
+    // next keys.
     const index = key < base ? WIDTH - 1 : 0;
     root = (emptyNode as Node<Value>).with(index, root);
     base -= index * span;
@@ -71,7 +75,8 @@ export function numberMapRemove<Value>(map: NumberMap<Value>, key: number): Numb
   if (map.size === 1) return empty;
   let { base, span } = map;
   let root = withValue(map.root, span / WIDTH, key - base, null)!;
-  // A root with one child gives way to it, so the depth follows the distance between the keys that are left.
+  // A root with a single child is replaced by that child, so the depth depends only on the spread of the remaining
+  // keys.
   for (let index; span > WIDTH && (index = onlyChild(root)) >= 0;) {
     root = root[index] as Node<Value>;
     span /= WIDTH;
@@ -80,7 +85,7 @@ export function numberMapRemove<Value>(map: NumberMap<Value>, key: number): Numb
   return { size: map.size - 1, base, span, root };
 }
 
-/** @returns −1 where the node has several children */
+/** The index of a node's only child; −1 if the node has several children. */
 function onlyChild<Value>(node: Node<Value>): number {
   let found = -1;
   for (let index = 0; index < WIDTH; index++) {

@@ -7,7 +7,7 @@ export type Chunk<Value> = { readonly keys: readonly string[]; readonly values: 
 /** A piece of a large table. `keys` has the first key alone, by which branches and chunks are searched alike. */
 type Branch<Value> = Table<Value> & { readonly keys: readonly string[] };
 type Part<Value> = Chunk<Value> | Branch<Value>;
-/** The parts are all chunks, or all branches. */
+/** A sorted table. Its parts are either all chunks or all branches. */
 export type Table<Value> = { readonly size: number; readonly chunks: readonly Part<Value>[] };
 
 /** The maximum number of entries in a chunk, and of parts in a list; a fuller one is split in half. */
@@ -187,7 +187,7 @@ export function tableLast<Value>(table: Table<Value>): { readonly key: string; r
   return last && ('chunks' in last ? tableLast(last) : { key: last.keys.at(-1)!, value: last.values.at(-1)! });
 }
 
-/** The values of the lowest keys, of a table that may be long. */
+/** The values of the lowest keys, without visiting the rest of the table. */
 export function tableFirstValues<Value>(table: Table<Value>, count: number): Value[] {
   const values: Value[] = [];
   for (const chunk of tableChunks(table)) if (values.push(...chunk.values) >= count) break;

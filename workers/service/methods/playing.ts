@@ -88,7 +88,7 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
       const { world, folds, worldView } = kernel;
       tape.leave(world);
       const readAt = kernel.readingTime(playhead);
-      // The trailing window moves on after a run's last event, as beside a longer run.
+      // The trailing window keeps moving after a run's last event, as when the run is shown beside a longer one.
       const hasEnded = kernel.nextTime === null && !kernel.halt;
       const work = folds.report(world, hasEnded ? Math.max(readAt, playhead ?? 0) : readAt)!;
       const system = folds.system(world, 'recent', work);

@@ -102,7 +102,10 @@ export interface ProtocolAppearance<Message, Request = Json> {
   readonly admitsNodes?: true;
   /** The glyphs of messages, by message name. */
   readonly glyphs: { readonly [name: string]: MessageGlyph };
-  /** For a protocol that declares no kinds of messages: glyphs that the kinds take in the order of their first use. */
+  /**
+   * For a protocol that declares no kinds of message: a list of glyphs, assigned to the kinds in the order of their
+   * first use.
+   */
   readonly glyphsInTurn?: readonly MessageGlyph[];
   /** The glyph of a message, if the glyph does not follow from the message's name. */
   readonly glyph?: (message: Message) => MessageGlyph;
@@ -121,11 +124,14 @@ export interface ProtocolAppearance<Message, Request = Json> {
    * When a carrier transports this protocol's messages, the page draws these messages instead of the carrier's packets.
    */
   readonly seenThrough?: true;
-  /** The protocol puts the layer below to work, as probes do for routing: at first both layers are shown. */
+  /**
+   * The protocol only generates traffic for the layer below, as probes do for routing. Both layers are then shown at
+   * first.
+   */
   readonly workload?: true;
   /**
-   * Messages and timers that write no note are routine, such as heartbeats and empty fetches. Steps pass over them
-   * unless all layers are shown.
+   * Stepping skips messages and timers that write no note, such as heartbeats and empty fetches, unless all layers are
+   * shown.
    */
   readonly stepsAtNotes?: true;
   /** The drawer opens at the charts instead of the activity timeline. */
@@ -146,8 +152,8 @@ export interface ProtocolAppearance<Message, Request = Json> {
   /** A short text for a request, the same in all languages. */
   readonly requestText?: (request: Request) => string;
   /**
-   * What a client writes with this request of the workload; null for other requests. Such a client is no node, so the
-   * stage draws a tag on the server.
+   * The data that a request of the workload writes; null for other requests. The workload's client is not a node, so
+   * the stage draws the data as a tag on the server.
    */
   readonly clientWrites?: (request: Request) => string | null;
   /** For a field of a message, the receiver's corresponding value, which the inspector shows beside the field. */
@@ -176,7 +182,10 @@ export interface ProtocolAppearance<Message, Request = Json> {
  */
 export const MOMENT_WEIGHT = 80;
 
-/** Notes of at least this weight tell a run's story; lighter ones may recur for ever. */
+/**
+ * Notes of at least this weight are important, and the last such note ends the interesting part of a run. Lighter notes
+ * may recur for ever.
+ */
 export const STORY_WEIGHT = 30;
 
 /** A kind of note: its weight (0 to 100) when the caption chooses among notes, and the slots that the note fills. */

@@ -134,7 +134,7 @@ export type ActivityRow = {
   /** The row's node. `name` labels a row that is about something else, such as a message. */
   readonly node: NodeId;
   readonly name?: string;
-  /** Not listed as a row: it only supplies later spans for a row that is already shown. */
+  /** The row is not listed by itself: its spans are appended to a row that is already shown. */
   readonly aside?: true;
   /**
    * Periods of waiting for others, being idle, being held by a consumer, or working. `until` is null for a period that

@@ -1,17 +1,17 @@
-/** The layers of a run are its protocols. The page steps through the events of the layers that are shown. */
+/** Each protocol of a run is a layer, which the user can show or hide. Stepping skips the events of hidden layers. */
 import type { AnyProtocolAppearance } from './appearance.ts';
 import type { Scenario } from '../scenario.ts';
 
-/** The layer of an intervention or a shutdown: such an event is a step whatever is shown. */
+/** The layer of interventions and shutdowns: stepping stops at these events whichever layers are hidden. */
 export const EVERY_LAYER = '';
 
 /**
- * The layer in which an event is a step: a protocol's name, or `EVERY_LAYER`. Null for a routine event
- * (`ProtocolAppearance.stepsAtNotes`), which is a step only while all layers are shown.
+ * The layer to which an event belongs: a protocol's name, or `EVERY_LAYER`. Stepping stops at the event only if that
+ * layer is shown. Null for routine events such as heartbeats, which stepping skips while any layer is hidden.
  */
 export type StepLayer = string | null;
 
-/** Numbers of steps, by layer. */
+/** The number of events in each layer. */
 export type StepCounts = { readonly [layer: string]: number };
 
 /** The protocols of a scenario, the highest first. */
@@ -20,8 +20,8 @@ export function layersOf({ processes }: Pick<Scenario, 'processes'>): readonly s
 }
 
 /**
- * The layers below a scenario's subject, which are hidden at first. The subject is the highest layer that is not a
- * workload. Where the subject's messages are only visible as the packets of a connection, nothing is hidden.
+ * The layers that are hidden at first: those below the scenario's main protocol, which is the highest one that is not a
+ * workload. Nothing is hidden if that protocol's messages are only visible as the packets of a connection.
  */
 export function layersBelowSubject(
   scenario: Pick<Scenario, 'processes'>,
@@ -32,7 +32,7 @@ export function layersBelowSubject(
   if (subject === undefined) return [];
   const below = layers.slice(layers.indexOf(subject) + 1);
   const isInsidePackets = !appearanceOf(subject)?.seenThrough && below.some((layer) => appearanceOf(layer)?.holds);
-  // The clients of a user's algorithm are a lower layer, but are shown with it.
+  // Whether a layer is visible. The clients of a user's algorithm are a lower layer, but are shown with the algorithm.
   const isShown = (layer: string) => appearanceOf(subject)?.glyphsInTurn && appearanceOf(layer)?.workload;
   return isInsidePackets ? [] : below.filter((layer) => !isShown(layer));
 }

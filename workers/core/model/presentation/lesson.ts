@@ -15,7 +15,7 @@ export const LESSON_TEXT_MAX = 1_000;
 /** Plain text, never markup. `{slot}` is replaced where the note of the step's moment has that slot. */
 export type LessonText = string | InEachLanguage;
 
-/** Both ends belong to the range. */
+/** A range of numbers that includes both ends. */
 export type Bounds = { readonly from?: number; readonly to?: number };
 
 /** Selects notes by their key, and by the values of some of their slots. */
@@ -40,7 +40,7 @@ export type Fact =
   /** Whether this invariant has been violated so far; without a name, any invariant. */
   | { readonly kind: 'check'; readonly invariant?: string; readonly violated: boolean };
 
-/** The first event after the step before at which all of these conditions hold. */
+/** A moment given by conditions: the first event after the previous step at which all the conditions hold. */
 export type SoughtMoment = Partial<NotePattern> & {
   /** The earliest time of the event. */
   readonly time?: Nanoseconds;
@@ -52,7 +52,10 @@ export type SoughtMoment = Partial<NotePattern> & {
 /** A moment of a run: a fixed position, or conditions. */
 export type LessonMoment = { readonly at: Address } | SoughtMoment;
 
-/** An intervention at a step's moment. A packet has no id that an author could know, so its message names it. */
+/**
+ * An intervention at a step's moment. A packet is selected by its message, because an author cannot know the packet's
+ * id.
+ */
 export type LessonAction = Intervention | { readonly kind: 'drop-message'; readonly message: string };
 
 /** A choice is right if it is marked `correct`, or if its `facts` hold when the answer is revealed. */
@@ -77,20 +80,23 @@ export type Permission =
   | { readonly kind: 'code' };
 
 export type Task = {
-  /** Done as soon as all facts hold. A goal with a fact that later events can spoil is judged at the deadline. */
+  /**
+   * The task is solved as soon as all these facts hold. If later events could make a fact false again, the goal is
+   * judged at the deadline.
+   */
   readonly goal: readonly Fact[];
   /** Default: the horizon, or half a horizon after the step if that is later. */
   readonly deadline?: Nanoseconds;
   /** Default: any intervention, but no setting and no code. */
   readonly allow?: readonly Permission[];
-  /** Settings that solve the task. */
+  /** Values of settings that solve the task. */
   readonly solution?: JsonObject;
 };
 
 /** One step of a lesson: a note, a question or a task. */
 export type LessonStep = {
   readonly says: LessonText;
-  /** Default: where the step before has ended. */
+  /** The step's moment. Default: the end of the previous step. */
   readonly when?: LessonMoment;
   /**
    * The lesson's interventions at this moment. In a task they are the solution, and are left out of the learner's run.
@@ -136,7 +142,10 @@ export type LessonProgress = {
   readonly learner?: string;
   /** Set while the author edits or previews the lesson. */
   readonly mode?: 'edit' | 'preview';
-  /** The short form of the lesson's scenario: a recording keeps only the draft that the learner has edited last. */
+  /**
+   * The lesson's original scenario in the short form. The recording itself has only the version that the learner edited
+   * last.
+   */
   readonly source?: Source;
 };
 

@@ -2,7 +2,7 @@ import type { JsonObject } from '../../util/json.ts';
 import type { InEachLanguage } from './language.ts';
 
 export type CodeLine = {
-  /** Indented by leading spaces. A line without words is the same in all languages. */
+  /** The line's text, indented by leading spaces. A line without words is the same in all languages. */
   readonly code: string | InEachLanguage;
   /** The notes that this line writes: `KEY`, or `KEY:FORM` for one form, which then overrides `KEY`. */
   readonly notes?: readonly string[];

@@ -5,7 +5,7 @@ import type { NodeId } from '../topology.ts';
 export type StepEntry = { readonly distance: number | null; readonly predecessor: NodeId | null };
 
 export type StepTable = {
-  /** All nodes but the source. */
+  /** All nodes except the source. */
   readonly nodes: readonly NodeId[];
   /** The node that each step settles, and an entry for each of `nodes`: null for those that are settled. */
   readonly steps: readonly { readonly settled: NodeId; readonly entries: readonly (StepEntry | null)[] }[];

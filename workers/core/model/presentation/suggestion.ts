@@ -16,19 +16,28 @@ export const suggestedViews = [
   'explore',
 ] as const;
 
-/** Like wording, a suggestion has no effect on the scenario's own run, and needs no new revision. */
+/**
+ * A suggested experiment. It does not affect the scenario's own run, so changing it needs no new revision of the
+ * scenario.
+ */
 export type Suggestion = {
   /** The text of the button. Default: the action in words. */
   readonly label?: LessonText;
-  /** Of two runs side by side, the only one that changes. Default: both change, and A is judged. */
+  /**
+   * With two runs side by side: the only run that is changed. Default: both runs are changed, and `expect` is checked
+   * on run A.
+   */
   readonly in?: 'A' | 'B';
-  /** As `--set`, `--bug` and `--seed`: the run begins again. */
+  /** Overrides like `--set`, `--bug` and `--seed`, with which the run starts again. */
   readonly set?: JsonObject;
   readonly bugs?: readonly string[];
   readonly seed?: number;
   /** The ids of the scenario's own interventions that are taken out. */
   readonly without?: readonly string[];
-  /** Where `do` is done, and the playhead goes. Default: the playhead, but not before the scenario's opening. */
+  /**
+   * The moment at which the actions in `do` are applied, and to which the playhead moves. Default: the playhead, but
+   * not before the scenario's opening time.
+   */
   readonly at?: Nanoseconds | SoughtMoment;
   readonly do?: readonly LessonAction[];
   readonly select?: NodeId;
@@ -44,7 +53,7 @@ export function beginsAgain({ set, bugs, seed }: Suggestion): boolean {
   return set !== undefined || bugs !== undefined || seed !== undefined;
 }
 
-/** False for a suggestion that only shows something of the run. */
+/** Whether a suggestion changes the run; false if the suggestion only opens a view or moves the playhead. */
 export function changesRun(suggestion: Suggestion): boolean {
   return beginsAgain(suggestion) || suggestion.do !== undefined || suggestion.without !== undefined;
 }

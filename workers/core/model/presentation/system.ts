@@ -7,8 +7,8 @@ import type { Nanoseconds } from '../time.ts';
 import type { TextRef } from './view.ts';
 
 /**
- * How busy a part is: the mean of the `instances` that are up, the busiest one, and any one's busiest second.
- * `waiting` includes a consumer's messages in the broker.
+ * The utilisation of a part: the mean over its running `instances`, that of the busiest instance, and the peak of any
+ * instance in one second. `waiting` includes a consumer's messages in the broker.
  */
 export type PartLoad = {
   readonly name: string;
@@ -22,7 +22,10 @@ export type PartLoad = {
   readonly failed: number;
 };
 
-/** `count`: the requests that were refused, or else those that wait now. */
+/**
+ * The part that limits a system. `count` is the number of refused requests, or, if none were refused, of those now
+ * waiting.
+ */
 export type Bottleneck = {
   readonly name: string;
   readonly kind: 'part' | 'link';
@@ -41,11 +44,11 @@ export type Bottleneck = {
   readonly utilisation: number;
 };
 
-/** The calls from one part to another, a second. `retries` are among `rate`. */
+/** The calls per second from one part to another. `rate` includes the `retries`. */
 export type PartFlow = { readonly from: string; readonly to: string; readonly rate: number; readonly retries: number };
 
 export type SystemLoad = {
-  /** The bottleneck first. */
+  /** The load of each part, the bottleneck first. */
   readonly parts: readonly PartLoad[];
   readonly bottleneck: Bottleneck | null;
   readonly flows: readonly PartFlow[];
@@ -64,7 +67,7 @@ export type SystemQuery = {
   readonly leaderless: readonly string[];
 };
 
-/** A fold that sees the world too. */
+/** A fold that measures a system's load. Its functions are given the world as well as the event. */
 export interface SystemFold<Value extends Json = Json> {
   readonly on: readonly string[];
   readonly initial: Value;

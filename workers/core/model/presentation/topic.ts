@@ -7,7 +7,7 @@ export type Topic = {
   readonly aliases: string;
   /** The ids of its scenarios, the introductory one first. */
   readonly scenarios: readonly string[];
-  /** After these come the family's other scenarios that run this protocol. */
+  /** The topic also lists, after `scenarios`, the family's other scenarios that run this protocol. */
   readonly protocol?: string;
   /** The gallery lists the topic under its family. */
   readonly listed?: true;

@@ -53,7 +53,7 @@ export type View = {
   readonly quorum?: readonly NodeId[];
   /** The named groups to which the node belongs, such as OSPF areas. The stage draws an outline around each group. */
   readonly groups?: readonly TextRef[];
-  /** What is written on the links to these neighbours, such as who is whose customer. */
+  /** Labels for the links to these neighbours, such as "customer" and "provider". */
   readonly relations?: readonly { readonly link: LinkId; readonly says: TextRef }[];
   /** The nodes that this process points at, such as its parent. A name is shown as the text `word.NAME`, if that exists. */
   readonly arrows?: readonly { readonly name: string; readonly to: readonly NodeId[] }[];

@@ -2,7 +2,7 @@ import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { fieldsOf } from './codec.ts';
 import type { Message } from './state.ts';
 
-/** HTTP/1.1. Nobody reads a body, so it is filled with zeros. */
+/** The messages as HTTP/1.1. Bodies are never read, so they are filled with zeros. */
 export const balanceBytes: MessageBytes<Message> = {
   below: { tcp: 80 },
   format: 'http-1.1',

@@ -1,6 +1,6 @@
 /**
- * The charts of load balancing, in the order in which they are shown. With autoscaling, the pool matters more than the
- * shares.
+ * The charts of load balancing, in display order. With autoscaling, the chart of the pool's size comes before that of
+ * the servers' shares.
  */
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { flowCharts } from './charts/flow.ts';

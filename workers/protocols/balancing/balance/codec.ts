@@ -1,7 +1,7 @@
 /**
- * Messages as HTTP/1.1, in the words of `workers/wire`: requests and health checks as GET or, with a body, POST;
- * answers with the status that they have. What HTTP has no field for stands in `X-` fields, as with real proxies. Names
- * and keys are percent-encoded, so that all of it is ASCII and a character is a byte.
+ * Encodes messages as HTTP/1.1 with the codec in `workers/wire`. Requests and health checks are GET, or POST with a
+ * body; responses carry their status. Other fields go into `X-` headers, as with real proxies. Names and keys are
+ * percent-encoded, so that each character is one ASCII byte.
  */
 import type { JsonObject } from '../../../core/util/json.ts';
 import { valuesOf } from '../../../wire/field.ts';
@@ -9,7 +9,7 @@ import { decode as decodeFields, encode as encodeFields } from '../../../wire/co
 import { http1 } from '../../../wire/codecs/web/http1.ts';
 import type { Message as AnyMessage, Status } from './state.ts';
 
-/** A reset has no bytes above TCP. */
+/** The messages that have an HTTP encoding: all except the TCP reset. */
 export type Message = Exclude<AnyMessage, { readonly kind: 'Reset' }>;
 type RequestMessage = Extract<Message, { readonly kind: 'Request' }>;
 type ResponseMessage = Extract<Message, { readonly kind: 'Response' }>;
@@ -19,7 +19,8 @@ export type Head = { readonly start: readonly [string, string | number, string];
 
 const PROXY: Header = ['Via', '1.1 balancer'];
 /** RFC 9110, section 15. */
-// A person can change a status to any other on its way. The phrase may be empty (RFC 9112, section 4).
+// The reason phrases. The user can change a status in flight to any number, and the phrase is then empty (RFC 9112,
+// section 4).
 export const phrases: { readonly [status in Status]?: string } = {
   200: 'OK',
   429: 'Too Many Requests',

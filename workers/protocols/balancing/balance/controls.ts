@@ -1,4 +1,2 @@
-/**
- * These settings have names on the page and stand in groups there, and some of them may be changed while a run plays.
- */
+/** Exported for the page, which labels and groups these settings, and offers some of them while a run plays. */
 export { balanceSettings } from './settings.ts';

@@ -1,6 +1,6 @@
 /**
- * Changed copies of the states that every request changes. Written out key by key: Node 20 spreads an object that holds
- * a time ten times as slowly as it builds one.
+ * Copies with changed fields, for the states that every request changes. Written out key by key: in Node 20, spreading
+ * an object with a large number is ten times slower than an object literal.
  */
 import type { BalancerState, ClientState, Known, ServerState } from './state.ts';
 

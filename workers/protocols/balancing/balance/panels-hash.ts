@@ -22,7 +22,7 @@ type Memory = {
   readonly table?: readonly number[];
 };
 
-/** A balancer keeps the memory of its policy as JSON, whichever policy that is. */
+/** The cast is needed because a balancer stores every policy's state as plain JSON. */
 function drawnMemory(memory: Json): Memory {
   return (memory ?? {}) as Memory;
 }

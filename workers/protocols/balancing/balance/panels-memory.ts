@@ -12,7 +12,7 @@ type Told = Pick<BalancerState, 'policy' | 'memory' | 'servers' | 'open' | 'isEa
 /** The most servers that a row lists. */
 const TOLD_MAX = 16;
 
-/** The memory of the round-robin policies (see their modules); that of the other policies is drawn, not listed. */
+/** The state of the round-robin policies (see their modules). The state of hashing policies has a drawing instead. */
 type Memory = {
   readonly last?: number;
   readonly round?: number;

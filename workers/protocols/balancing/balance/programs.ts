@@ -1,7 +1,10 @@
 /** The default settings of nginx, HAProxy and Envoy. */
 import { SECOND } from '../../../core/model/time.ts';
 
-/** `generic` is no particular program: it tries every failure again anywhere, and has Envoy's limits. */
+/**
+ * The real balancers that `like` can name. `generic` imitates none: it retries every failure at any server, and has
+ * Envoy's limits.
+ */
 export const programs = ['generic', 'nginx', 'haproxy', 'envoy'] as const;
 
 /** How an attempt fails without a response. `reset`: the connection ended after the request was sent. */
@@ -11,7 +14,7 @@ export type ConnectionFailure = (typeof connectionFailures)[number];
 export const failures = [...connectionFailures, '429', '500', '502', '503', '504'] as const;
 export type Failure = (typeof failures)[number];
 
-/** What the client is told where no server has answered. `nobody`: there was no server to try. */
+/** The status that each program gives the client when no server has answered. `nobody`: no server was available. */
 export const ownStatuses = {
   generic: { refused: 502, 'connect-timeout': 504, reset: 502, timeout: 504, nobody: 503 },
   nginx: { refused: 502, 'connect-timeout': 504, reset: 502, timeout: 504, nobody: 502 },

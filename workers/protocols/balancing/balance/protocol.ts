@@ -20,7 +20,10 @@ import { expireAtServer, receiveAtServer, reconfigureServer, startServer } from 
 import { balanceMessageSize } from './size.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
 
-/** Balancers and servers where the configuration says so, and clients on all other nodes that run this protocol. */
+/**
+ * The load-balancing protocol. The settings name the balancers and the servers; all other nodes that run the protocol
+ * are clients.
+ */
 export const balance: Protocol<Config, State, Message, Timer, Request> = {
   name: 'balance',
   behaviour: 4,

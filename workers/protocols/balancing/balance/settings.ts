@@ -29,7 +29,7 @@ export const balanceSettings = {
   servers: { type: 'node', list: true, default: [], fixed: true },
   /** Servers that answer every request with an error (500), at once. */
   failing: { type: 'node', list: true, default: [], live: { at: 'servers', members: true } },
-  /** Servers that finish what they have and get nothing new. */
+  /** Servers that finish their current requests and get no new ones. */
   draining: { type: 'node', list: true, default: [], live: { at: 'servers', to: 'balancers', members: true } },
 
   /** Servers that get requests only when no other server can take them. */
@@ -114,7 +114,7 @@ export const balanceSettings = {
     group: 'first',
     live: { at: 'balancers', each: 'servers', step: 'one' },
   },
-  /** Requests a second of all clients together, 0: none; `burst` of them at once where they come in bursts. */
+  /** The requests per second of all clients together (0: none). With bursty arrivals, `burst` requests come at once. */
   rate: {
     type: 'number',
     default: 100,
@@ -200,7 +200,7 @@ export const balanceSettings = {
   start: { type: 'duration', default: 10 * MILLISECOND, maximum: DAY },
   /** How long a client waits for its answer; 0: for ever. */
   timeout: { type: 'duration', default: 0, maximum: HOUR, group: 'clients', live: clients },
-  /** Bytes of the bodies: their means, and how they are spread. */
+  /** The mean body sizes in bytes, and their distribution. */
   requestBytes: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000, group: 'clients', live: clients },
   responseBytes: {
     type: 'integer',
@@ -232,7 +232,7 @@ export const balanceSettings = {
    * The most concurrent retries, in per cent of the active and pending requests, but at least 3 (Envoy); 0: no budget.
    */
   retryBudget: { type: 'number', default: 20, minimum: 0, maximum: MANY, group: 'retries', live: balancers },
-  /** Retries at once where there is no budget (Envoy, `max_retries`); 0: no limit. */
+  /** The most concurrent retries if there is no retry budget (Envoy, `max_retries`); 0: no limit. */
   retriesMax: { type: 'integer', default: 0, minimum: 0, maximum: MANY, group: 'retries', ...added },
   /** The failures after which a request is sent again. */
   retryOn: { type: 'text', list: true, choices: failures, default: failures, group: 'retries', isAdded: true },
@@ -390,7 +390,7 @@ export const balanceSettings = {
     live: balancers,
   },
   scaleTolerance: { type: 'number', default: 0.1, minimum: 0, maximum: 1, group: 'scaling', live: balancers },
-  /** Before servers are taken away, the need must have been less for this long. */
+  /** Servers are removed only after fewer have been needed for this long. */
   scaleDownWindow: { type: 'duration', default: 300 * SECOND, maximum: HOUR, group: 'scaling', live: balancers },
   scaleMin: {
     type: 'integer',
@@ -474,5 +474,5 @@ export const balancerSettings = pickSettings(balanceSettings, [
   'queueTimeout',
 ]);
 
-/** What a person may ask of a client: one request now. */
+/** The request that a user can make of a client: send one request now. */
 export const balanceRequests = { ask: {} } as const satisfies Requests;

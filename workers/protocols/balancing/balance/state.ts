@@ -17,7 +17,7 @@ export type Config = ConfigOf<typeof balanceSettings>;
 export type BalancerConfig = ConfigOf<typeof balancerSettings>;
 
 /**
- * For the picture of a hashing policy: the candidate servers at the last choice, and those before the set last changed.
+ * Data for drawing a hashing policy: the candidate servers at the last choice, and those before the set last changed.
  */
 export type KeyAssignment = {
   readonly servers: readonly NodeId[];
@@ -34,7 +34,7 @@ export type RequestContext = {
   readonly write: boolean;
   /** How long the caller will wait; 0: for ever. */
   readonly timeout: Nanoseconds;
-  /** What the callee is to do; absent where it does only one thing. */
+  /** The endpoint that is called; absent if the callee has only one. */
   readonly endpoint?: string;
   /** If the caller has a connection pool: its connections in use, including this one, and its open connections. */
   readonly pool?: readonly [inUse: number, open: number];
@@ -98,7 +98,7 @@ export type ClientState = {
   /** The client's index among all clients, and their number, at the client's start. */
   readonly place: number;
   readonly clients: number;
-  /** Requests begun, and which of them have no answer yet, by their number. */
+  /** The number of requests begun, and the unanswered ones by request number. */
   readonly begun: number;
   /** The time from which the next request is scheduled: the last one's arrival (open loop) or end (closed loop). */
   readonly since: Nanoseconds;
@@ -111,20 +111,23 @@ export type ClientState = {
 export type Fails = {
   readonly count: number;
   readonly failedAt: number;
-  /** The last failure, or the last choice of the server that came more than `failTimeout` after the one before. */
+  /** nginx's `checked`: the time of the last failure, or of the last trial request after `failTimeout` had passed. */
   readonly checkedAt: number;
   readonly isSuspended: boolean;
 };
 
-/** Requests that wait for a server with room, by their `place`. */
+/** A queue of requests that wait for a server with room, in the order of their `place`. */
 export type Backlog = NumberMap<{ readonly asked: PendingRetry; readonly place: number; readonly at: Nanoseconds }>;
 
 /** What a balancer knows of a server. */
 export type Known = Required<Candidate> & {
   readonly fails: Fails;
-  /** The requests among `bound` that have no place at the server yet. */
+  /** The requests among `bound` that still wait for a free slot at the server. */
   readonly backlog: Backlog;
-  /** With checks on a schedule of its own: when the last one began or ended, and whether any has passed. */
+  /**
+   * For a server with its own schedule of health checks: when the last check began or ended, and whether any check has
+   * passed.
+   */
   readonly check: { readonly at: Nanoseconds; readonly hasPassed: boolean };
   readonly healthy: boolean;
   /** The number of the unanswered health check, or 0; and the count of consecutive failures or successes. */
@@ -192,7 +195,7 @@ export type BalancerState = {
   /** Requests that any server may take, and how many wait here and in the servers' backlogs together. */
   readonly backlog: Backlog;
   readonly backlogged: number;
-  /** The highest `changed` of a server. */
+  /** The largest value of `changed` among the servers. */
   readonly changes: number;
   readonly again: readonly PendingRetry[];
   /** The number of retries in flight. */

@@ -9,7 +9,7 @@ import { draftOf, type Draft, type State } from './state.ts';
 
 /**
  * If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set
- * commitIndex = N. An entry of an older term is committed only by one of this term behind it.
+ * commitIndex = N. An entry of an older term is committed only together with a later entry of the current term.
  */
 export function advanceCommit(self: Process, state: State): State {
   if (state.role !== 'leader' || !mayHaveMoved(self, state)) return state;

@@ -27,7 +27,7 @@ export function hasJustHeard(self: Process, { leaderHeardAt }: State): boolean {
 
 /**
  * The arguments of the note on a withheld vote: the time since the server last heard from a leader or restarted, and
- * the timeout.
+ * the election timeout.
  */
 export function promiseOf(
   self: Process,

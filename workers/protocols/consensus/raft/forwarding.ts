@@ -16,10 +16,13 @@ export function requestTimeout({ electionTimeoutMin }: Config): Nanoseconds {
   return 5 * SECOND + 2 * electionTimeoutMin;
 }
 
-/** A restarted state machine uses its refs again, so the time is part of a request's name. */
+/** A restarted state machine reuses its `ref` numbers, so a request's id also includes the time. */
 const idOf = ({ since, ref }: Forwarded): string => `${since}:${ref}`;
 
-/** @param ref undefined where no state machine waits for the answer */
+/**
+ * Forwards a request to the leader, or keeps the request until a leader is known.
+ * @param ref undefined where no state machine waits for the answer
+ */
 export function forward(self: Process, state: State, ref: string | undefined, isRead: boolean, data: Json): State {
   const request: Forwarded = { ref: ref ?? '', since: self.monotonic, read: isRead, data, isSent: false, index: null };
   if (ref === undefined) {

@@ -110,9 +110,9 @@ export function slice(log: Log, from: number, count: number): readonly Entry[] {
 }
 
 /**
- * The first index after both snapshots at which two logs do not hold the very same entry; where one is the other's
- * beginning, the index after the shorter one. Entries are compared by identity. A chunk is made once, at the end of one
- * log: logs that share one share all before it, so a log and what was appended to it are compared by one look.
+ * The first index after both snapshots at which two logs hold different entries, compared by identity; if one log is a
+ * prefix of the other, the index after the shorter log. Logs that share a chunk also share all earlier chunks, so
+ * comparing a log with its extension takes constant time.
  */
 export function firstDifference(a: Log, b: Log): number {
   const start = Math.max(a.snapshotIndex, b.snapshotIndex) + 1;

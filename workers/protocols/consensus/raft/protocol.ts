@@ -51,7 +51,8 @@ export const raft: Protocol<Config, State, Message, Timer, Request> = {
   name: 'raft',
   behaviour: 4,
   header: TCP_HEADERS,
-  // A leader that crashed is missed after one election timeout; the others leave room for split votes.
+  // The time to quiescence: one election timeout until a crashed leader is missed, and further timeouts for split
+  // votes.
   settling: (config) => 10 * config.electionTimeoutMax,
   size: raftMessageSize,
   start: (self, config, disk) => start(self, config, disk as Disk | undefined),

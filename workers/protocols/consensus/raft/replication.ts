@@ -17,8 +17,8 @@ type AppendEntries = Extract<Message, { kind: 'AppendEntries' }>;
 type Reply = Extract<Message, { kind: 'AppendEntriesReply' }>;
 
 /**
- * Upon election: send to each server at once, and prevent election timeouts from then on. A blank entry lets it commit
- * what was before (section 8).
+ * Makes the server the leader: sends heartbeats to all servers at once, to prevent their election timeouts. A no-op
+ * entry lets the new leader commit the entries of earlier terms (section 8).
  */
 export function becomeLeader(self: Process, state: State): State {
   self.note('raft.leader', { node: self.id, term: state.currentTerm, ...votesOf(self, state) });
@@ -148,9 +148,8 @@ function replicate(self: Process, state: State, reason: 'election' | 'heartbeat'
 }
 
 /**
- * If last log index ≥ nextIndex for a follower: AppendEntries with the entries from nextIndex on; otherwise it is a
- * heartbeat. Where the logs are known to agree, nextIndex moves on at once, and messages follow each other without
- * waiting.
+ * Sends a follower AppendEntries with the entries from nextIndex on, or an empty heartbeat if there are none. If the
+ * logs are known to match, nextIndex advances at once, so that messages are pipelined.
  */
 function putMessage(
   self: Process,
@@ -234,7 +233,10 @@ export function receiveAppendEntriesReply(self: Process, state: State, from: Nod
     : onAppendRefused(self, state, place, known, reply);
 }
 
-/** If successful: update nextIndex and matchIndex for follower, and see what is committed by it. */
+/**
+ * Handles a successful AppendEntries: updates the follower's nextIndex and matchIndex, and advances commitIndex if
+ * possible.
+ */
 function onAppendAccepted(self: Process, state: State, place: number, known: Progress, reply: Reply): State {
   const matchIndex = Math.max(known.matchIndex, reply.matchIndex);
   const nextIndex = Math.max(known.nextIndex, matchIndex + 1);

@@ -30,7 +30,10 @@ export const raftSettings = {
   voters: { type: 'node', list: true, default: [] },
   /** Non-voting members of the first configuration (dissertation, section 4.2.1). */
   learners: { type: 'node', list: true, default: [] },
-  /** `etcd`: its defaults, and its behaviour where that is not the paper's (`forwarding.ts`). */
+  /**
+   * With `etcd`, the server has etcd's defaults, and etcd's behaviour where that differs from the paper
+   * (`forwarding.ts`).
+   */
   like: {
     type: 'text',
     choices: ['paper', 'etcd'],
@@ -51,8 +54,8 @@ export const raftSettings = {
   /** Ask whether an election could be won before the term is raised (dissertation, section 9.6). */
   preVote: { type: 'boolean', default: false },
   /**
-   * A leader that hears of no majority for an election timeout steps down; a follower that hears of one refuses votes
-   * (6.2, 4.2.3).
+   * CheckQuorum: a leader steps down if no majority answers for an election timeout, and a follower that hears from a
+   * leader refuses votes (dissertation, sections 6.2 and 4.2.3).
    */
   checkQuorum: { type: 'boolean', default: false },
   /** A new leader commits a blank entry of its own term (paper, section 8). */
@@ -82,7 +85,7 @@ export const raftSettings = {
   syncDelay: { type: 'duration', default: 0, maximum: DAY },
   /** The process on the same node that applies the committed entries; empty: none. */
   stateMachine: { type: 'text', choices: ['', 'kv', 'kafka', 'rabbitmq', 'consul'], default: '' },
-  /** What is on the disk at the first start, for a scenario that begins in the middle of a story. */
+  /** The contents of the disk at the first start, for a scenario that begins with existing logs. */
   initial: {
     type: 'object',
     fields: {

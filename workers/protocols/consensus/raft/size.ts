@@ -5,7 +5,7 @@ import type { Message } from './state.ts';
 
 const lengthOfAny = grpcLengths(raftService);
 
-/** Half of all messages are replies to AppendEntries. */
+/** A message's size in bytes. Replies to AppendEntries are tested first, because they are half of all messages. */
 export function raftMessageSize(message: Message): number {
   if (message.kind !== 'AppendEntriesReply') return lengthOfAny(message);
   return grpcLengthOfNumbers(

@@ -11,7 +11,7 @@ import type { Log } from './log.ts';
 import type { raftRequests, raftSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof raftSettings>;
-/** What is on the disk at the first start, for a scenario that begins in the middle of a story. */
+/** The contents of the disk at the first start, for a scenario that begins with existing logs. */
 export type Initial = NonNullable<Config['initial']>;
 
 /**
@@ -104,7 +104,7 @@ export type Message =
       readonly offset: number;
       /** Bytes of the snapshot in this chunk. */
       readonly bytes: number;
-      /** The last chunk carries the content as such; the others only their length. */
+      /** The snapshot's content, which only the last chunk carries; the other chunks have only a length. */
       readonly data: Json;
       readonly done: boolean;
       /** As in AppendEntries: a follower that is receiving a snapshot gets no other message from the leader. */
@@ -191,7 +191,7 @@ export type State = Disk & {
   readonly configurationIndex: number;
   /** Servers that have answered this candidate. */
   readonly votes: readonly { readonly server: NodeId; readonly granted: boolean }[];
-  /** Leaders only: one for each other member, in the order of the configuration. */
+  /** On a leader: the progress of each other member, in the order of the configuration. */
   readonly progress: readonly Progress[];
   /** Rounds of heartbeats begun by this leader, and when the newest began (own clock). */
   readonly round: number;
@@ -260,8 +260,8 @@ export function draftOf(state: State): Draft {
 }
 
 /**
- * A copy with other values in some fields. All states have one shape, because all are made here: after a spread an
- * object has a shape of its own, and every later look at it takes longer.
+ * A copy of the state with some fields changed. All states are built by `draftOf`, so they share one hidden class in
+ * V8; a spread would create a new class and slow down every later read.
  */
 export function changed(state: State, fields: Partial<State>): Draft {
   return Object.assign(draftOf(state), fields);

@@ -1,4 +1,4 @@
-/** What a person may ask of a server. */
+/** The requests that a user can send to a server from the inspector. */
 import type { Json } from '../../../core/util/json.ts';
 import type { Ask } from '../../../core/model/presentation/appearance.ts';
 import type { View } from '../../../core/model/presentation/view.ts';

@@ -4,8 +4,8 @@ import { clientWrites, raftAsks, requestText } from './user-requests.ts';
 import type { Message } from './state.ts';
 
 /**
- * Slots of notes about a vote, about a change of members, and about how many voters have something; in a joint
- * configuration the last are filled for both halves.
+ * The slots shared by several notes: on a vote, on a membership change, and on a count of voters. In a joint
+ * configuration the count is filled for both halves.
  */
 const vote = ['node', 'for', 'term', 'currentTerm', 'votedFor', 'lastLogIndex', 'lastLogTerm', 'lastIndex', 'lastTerm'];
 const change = ['node', 'to', 'term', 'index', 'commitIndex', 'committedTerm'];

@@ -21,12 +21,12 @@ type Stairs = {
   readonly majority: number;
   /** The acceptors that have ever accepted in each ballot, sorted by most acceptances, then by the newer ballot. */
   readonly tallies: readonly Tally[];
-  /** When the ballots that are shown began, and when the last thing happened in them. */
+  /** The start time of each ballot that is shown. `until` is the time of the last event in any of these ballots. */
   readonly begun: readonly Nanoseconds[];
   readonly until: Nanoseconds;
   /** The last two majorities of promises. */
   readonly majorities: readonly Majority[];
-  /** The first accept that was refused in the newest ballot that had one, and the decision. */
+  /** The first refused Accept of the newest ballot that had a refusal, and the decision. */
   readonly refused: NoteArgs | null;
   readonly chosen: NoteArgs | null;
 };

@@ -11,7 +11,7 @@ import type { State } from './state.ts';
 
 const CHANGES = ['start', 'receive', 'timer', 'request'] as const;
 
-/** What a process knows to be chosen: a learner, or a client that has read it. */
+/** The value that a process knows to be chosen: as a learner, or as a client that has read the value. */
 function outcomeOf(state: State): string | null {
   if (state.role === 'client') return state.read;
   return state.chosen ? state.accepted!.wish.value : null;

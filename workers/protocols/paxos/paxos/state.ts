@@ -20,7 +20,7 @@ export type Message =
   /** The refusal of `ballot`, because the acceptor has promised the higher ballot `promised`. */
   | { readonly kind: 'Refused'; readonly ballot: number; readonly promised: number }
   | { readonly kind: 'Chosen'; readonly ballot: number; readonly wish: ProposedValue }
-  /** A client's value, or one that a proposer hands on. */
+  /** A request to propose a value: from a client, or forwarded by another proposer. */
   | { readonly kind: 'Propose'; readonly wish: ProposedValue }
   | { readonly kind: 'Proposed' }
   | { readonly kind: 'Read' }
@@ -47,7 +47,7 @@ export type ServerState = {
   readonly accepts: readonly NodeId[];
   /** The number of ballots begun for the current value. */
   readonly attempts: number;
-  /** As learner: it knows that what it has accepted is chosen. */
+  /** As learner: the node knows that the value which it has accepted is chosen. */
   readonly chosen: boolean;
 };
 

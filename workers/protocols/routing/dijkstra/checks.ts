@@ -7,10 +7,13 @@ import { RouteOracle, type Edge } from '../route-oracle.ts';
 import { costScale, unitsOf } from '../shortest-path/cost-unit.ts';
 import { dijkstra } from './protocol.ts';
 
-/** Distances settled so far in each run, by the node that computes; JSON, so as pairs. */
+/**
+ * For each computing node, the distances that its current search has settled. Stored as pairs, because a fold's value
+ * is JSON.
+ */
 type Settled = readonly (readonly [node: string, distance: number])[];
 
-/** The nearest node is settled, so distances never fall. */
+/** The invariant that nodes are settled in ascending order of distance. */
 const settledInOrder: Invariant<Settled> = {
   name: 'dijkstra.settled-in-order',
   source: 'Dijkstra 1959, problem 2, step 2',
@@ -57,7 +60,7 @@ const routesOptimal: Invariant = {
       }),
     );
     const oracle = new RouteOracle(nodes.length, edges, scale);
-    // Paths from another node are not routes of this one.
+    // A search from another source does not yield this node's own routes.
     return firstWrongRoute(oracle, nodes, (node) =>
       stateOf(dijkstra, worldView, node)?.source === node ? worldView.routes(node) : null,
     );

@@ -3,7 +3,10 @@ import { notesIn } from '../../shared/folds/notes.ts';
 
 const BEGINS = 'dijkstra.initialise';
 
-/** Counts notes of the search that is shown step by step, from its last beginning on. Null where there is none. */
+/**
+ * A metric that counts notes of the step-by-step search since its last restart; null if no search is shown step by
+ * step.
+ */
 function searchCounter(name: string, steps: readonly string[]): Metric<number | null> {
   const keys = steps.map((step) => `dijkstra.${step}`);
   return {

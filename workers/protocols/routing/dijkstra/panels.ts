@@ -131,7 +131,7 @@ const trees = new WeakMap<readonly Edge[], Panel>();
  */
 function treePanel(state: State): Panel {
   const { edges, relaxed, labels, current } = state;
-  // Only a link of cost 0 can be one more way to a node that is settled already.
+  // Only a link of cost 0 can add another shortest path to a node that is already settled.
   const grew = edges.slice(0, relaxed).some(({ cost, to }) => {
     const label = cost === 0 ? tableGet(labels, to) : undefined;
     return label && label.settled !== null && label.predecessors.some(({ node }) => node === current);

@@ -47,7 +47,7 @@ export const pseudocode: Pseudocode = {
     },
   ],
   outside: [
-    // No search, or all of it in one step.
+    // These notes report that there is no search, or that the whole search ran in one step.
     'dijkstra.no-source',
     'dijkstra.computed',
   ],

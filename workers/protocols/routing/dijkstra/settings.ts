@@ -2,7 +2,7 @@ import type { Settings } from '../../../core/model/setting.ts';
 
 /** By default, every node computes its own paths in one event. */
 export const dijkstraSettings = {
-  /** Where the paths start; empty: at the node that computes. */
+  /** The source node of the paths; empty: the node that computes them. */
   source: { type: 'node', default: '', live: { at: null, here: true } },
   /** One event for each settled node and each relaxed edge, or the whole run in one. */
   stepped: { type: 'boolean', default: false },

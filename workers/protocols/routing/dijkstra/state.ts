@@ -8,7 +8,7 @@ import type { TriedLink } from '../../../core/model/presentation/view.ts';
 
 export type Config = ConfigOf<typeof dijkstraSettings>;
 
-/** A node over which v is reached at its distance, and the link from it to v. */
+/** A predecessor of a node v on a shortest path, and the link from the predecessor to v. */
 export type Predecessor = { readonly node: NodeId; readonly link: LinkId };
 
 /** What is known of a node v. */
@@ -19,7 +19,7 @@ export type Label = {
   readonly predecessors: readonly Predecessor[];
   /** The node's position in the order of settling, from 0; null while it is not settled. */
   readonly settled: number | null;
-  /** The paths that a shorter one has replaced, for the table of steps. */
+  /** The earlier paths to the node, which shorter ones have replaced. The table of steps shows them. */
   readonly replaced?: readonly StepEntry[];
 };
 

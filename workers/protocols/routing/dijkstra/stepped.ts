@@ -176,8 +176,8 @@ function finishSearch(self: Process, state: State): State {
 }
 
 /**
- * Next hops of every settled node, by following predecessors: those of its predecessors, or its own link where that is
- * the source.
+ * The next hops to every settled node. A node inherits the next hops of its predecessors; if a predecessor is the
+ * source, the link from the source is the next hop.
  */
 function routesOf(self: Process, state: State): Routes {
   const order: { node: NodeId; label: Label }[] = [];

@@ -40,8 +40,8 @@ function within(self: Process, state: State, index: number, handle: (process: Pr
 }
 
 /**
- * An area is told of each route to a router that the area's own links do not reach, even a router of that area: a cut
- * may have split the area. The backbone is not told what was learnt from the backbone (12.4.3).
+ * The summary-LSAs for an area: one for each router that the area's own links do not reach, including the area's own
+ * routers after a cut has split the area. Routes learnt from the backbone are not advertised to the backbone (12.4.3).
  */
 function summariesFor(part: State, parts: readonly State[], table: Routes): readonly LinkDescription[] {
   const reaches = (area: State, to: NodeId): boolean => !!area.within && tableGet(area.within, to) !== undefined;

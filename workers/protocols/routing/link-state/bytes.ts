@@ -55,7 +55,7 @@ function headOf(
   return { age, options: OPTIONS, lsa: type, id, advrouter: by, seqnum: sequenceText(header.sequence) };
 }
 
-/** Advertisements as they stand in a packet: grouped by their types. */
+/** LSAs in the order in which a packet has them: grouped by type. */
 function grouped<Item extends Copy | Header>(items: readonly Item[], write: (item: Item) => JsonObject): JsonObject {
   const isOf = (item: Copy | Header, type: number): boolean => typeOf('lsa' in item ? item.lsa : item) === type;
   return Object.fromEntries(
@@ -63,7 +63,7 @@ function grouped<Item extends Copy | Header>(items: readonly Item[], write: (ite
   );
 }
 
-/** A metric has 16 bits. */
+/** Limits a cost to the 16 bits of OSPF's metric field. */
 const metricOf = (cost: number): number => Math.min(Math.round(cost), MAX_LINK_METRIC);
 
 /** The fields of a whole LSA. */
@@ -113,7 +113,7 @@ function summaryOf(header: Header, packet: Packet): JsonObject {
   return { ...head, ...rest };
 }
 
-/** A brief exchange has one packet each way, and no sequence. */
+/** The fields of a Database Description. The brief exchange has one packet each way, and no sequence number. */
 function descriptionOf(
   {
     initial = false,

@@ -10,7 +10,7 @@ import { eachRecord, recordOf, wholeSeconds, withRecords } from './records.ts';
 import { isSummary, summariesChanged } from './routes/summaries.ts';
 import type { Batch, Copy, Lsa, State } from './state.ts';
 
-/** The most recently learnt instances that a router keeps for its view. */
+/** The number of recently learnt LSA instances that a router keeps for its view. */
 const RECENT_MAX = 64;
 
 /** Whether the routes may change when one instance takes the place of another. */
@@ -84,7 +84,10 @@ export function floodInstalled(
   return flood(self, state, batch, originsOf(replaced), except);
 }
 
-/** LSAs that nobody has refreshed reach MaxAge: they are flooded once more, as such, and forgotten (14). */
+/**
+ * Handles the LSAs that have reached MaxAge because nobody refreshed them: floods them with that age, and then removes
+ * them (14).
+ */
 export function ageExpired(self: Process, state: State): State {
   if (self.bug('no-age')) return state;
   const expired: Copy[] = [];

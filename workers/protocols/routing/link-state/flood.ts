@@ -125,7 +125,7 @@ function send(self: Process, neighbour: Neighbour, copies: readonly Copy[]): Nei
   return watchSent(self, { ...neighbour, sent: awaiting(self, neighbour, copies) });
 }
 
-/** Puts LSAs on the list of what the neighbour has still to acknowledge (13.3). */
+/** Adds LSAs to a neighbour's retransmission list, where they stay until the neighbour acknowledges them (13.3). */
 function awaiting(self: Process, { sent }: Neighbour, copies: readonly Copy[]): Sent {
   return self.bug('forward-before-acknowledged') ? sent : addSent(sent, self.monotonic, copies);
 }

@@ -143,7 +143,7 @@ export function sumOfText({ origin, sequence, links }: Lsa): number {
   return first * 256 + second;
 }
 
-/** Whether two LSAs say the same, so that nothing has to be computed anew. */
+/** Whether two LSAs describe the same links, so that no SPF run is needed. */
 export function sameLinks(a: readonly LinkDescription[], b: readonly LinkDescription[]): boolean {
   return a.length === b.length && a.every((link, index) => sameLink(link, b[index]!));
 }
@@ -175,8 +175,8 @@ export const REQUESTS_EMPTY = OSPF_HEADER;
 export const REQUEST = 12;
 
 /**
- * Bytes of an LSA: its header, 4, and 12 a link of a router-LSA, 4 a router on a segment, or 4 for a distance (A.4.1 to
- * A.4.4).
+ * The size of an LSA in bytes: the header, 4 fixed bytes, and then 12 for each link of a router-LSA, 4 for each router
+ * of a network-LSA, or 4 for a summary-LSA's metric (A.4.1 to A.4.4).
  */
 export function lsaSize({ links, other }: Lsa): number {
   return LSA_HEADER + 4 + (other ? 4 : 12) * links.length;

@@ -38,7 +38,10 @@ function remember<Key extends object, Value>(
   };
 }
 
-/** The tree of the last run, computed again from the LSAs on which it ran: a state need not carry it. */
+/**
+ * The panel of the last SPF run's tree. The tree is computed again from that run's LSAs, so that the state need not
+ * store it.
+ */
 const treePanel = remember((lsas: readonly Lsa[], root: NodeId, run: string): Panel => {
   const tree = shortestPathTree(lsas, root);
   const links = new Set<string>();
@@ -69,7 +72,7 @@ function forwardingOf(state: State): Panel {
   const known = forwarding.get(routes);
   if (known) return known;
   const panel = forwardingPanel(routes, previousRoutes(state));
-  // An empty table is the same object everywhere, whatever came before it.
+  // All empty tables are one object, so a cache keyed by the table cannot tell which table came before.
   if (routes.size > 0) forwarding.set(routes, panel);
   return panel;
 }
@@ -194,7 +197,7 @@ function badgeOf({ withdrawn, segments }: State): Pick<View, 'badge'> {
 
 const versions = new WeakMap<Lsa, Version>();
 
-/** One object for all routers that have the instance, as with the LSA itself. */
+/** An LSA's version for the view. The object is cached, so that all routers with the same instance share it. */
 function versionOf(lsa: Lsa): Version {
   const known = versions.get(lsa);
   if (known) return known;

@@ -21,7 +21,10 @@ export const linkStateSettings = {
   ackDelay: { type: 'duration', default: SECOND, maximum: DAY },
   /** How long LSAs for one interface are gathered into one LS Update; 0: each is sent at once. */
   floodPacing: { type: 'duration', default: 0, maximum: DAY },
-  /** How long an adjacency that came up waits for others before the LSA tells of it. The loss of one never waits. */
+  /**
+   * The delay between a new adjacency and the LSA that announces it, so that one LSA covers several adjacencies. A lost
+   * adjacency is announced at once.
+   */
   originateDelay: { type: 'duration', default: 100 * MILLISECOND, maximum: DAY },
   spfInitial: { type: 'duration', default: 50 * MILLISECOND, minimum: 0, maximum: DAY },
   spfShort: { type: 'duration', default: 200 * MILLISECOND, maximum: DAY },

@@ -38,7 +38,7 @@ export type Lsa = {
  */
 export type OtherType = 'network' | 'summary';
 
-/** An LSA as it travels and as it is kept; `age` in seconds. */
+/** An LSA with its `age` in seconds, as it is sent and stored. */
 export type Copy = { readonly lsa: Lsa; readonly age: number };
 
 /** What identifies an instance of an LSA (12.1). */
@@ -89,11 +89,11 @@ export type Candidacy = {
 
 /** A packet of the database exchange: some headers, and the flags I, M and MS (A.3.3). */
 export type Description = {
-  /** The first one, which has no headers yet. */
+  /** The I bit: this is the first packet of the exchange, and has no headers. */
   readonly initial: boolean;
-  /** More are to follow. */
+  /** The M bit: more packets follow. */
   readonly more: boolean;
-  /** From the one that leads the exchange. */
+  /** The MS bit: the sender is the master of the exchange. */
   readonly master: boolean;
   readonly sequence: number;
   readonly headers: readonly Header[];
@@ -103,11 +103,11 @@ export type Description = {
 export type Exchange = {
   /** The last description sent, kept for retransmission. */
   readonly sent: Description;
-  /** Headers of which the neighbour has still to be told. */
+  /** The database summary list: the headers that have not been sent to the neighbour yet. */
   readonly summary: readonly Header[];
   /** The last description received, kept to detect duplicates. */
   readonly received: { readonly sequence: number; readonly initial: boolean } | null;
-  /** The link state request list: what the neighbour has, and we do not, or only as an older instance. */
+  /** The link state request list: the neighbour's LSAs that we lack, or have only in an older instance. */
   readonly requests: readonly Header[];
   /** How many entries of the request list, from the first on, have been requested. */
   readonly asked: number;
@@ -137,7 +137,7 @@ export type Neighbour = {
   readonly cost: number;
   readonly carrier: boolean;
   readonly phase: NeighbourPhase;
-  /** When its last Hello came. */
+  /** The time of the neighbour's last Hello. */
   readonly heard: Nanoseconds | null;
   /**
    * In a brief exchange: whether the neighbour has acknowledged our Database packet, and whether its own has arrived.
@@ -172,8 +172,8 @@ export type Spf = {
 };
 
 /**
- * The LSA learnt last, for panels and checks. `replaced`: all instances replaced at that moment; `stood`: the shortest
- * time that one of them had been installed, among those that came by flooding.
+ * The LSA learnt last, for panels and checks. `replaced` has all instances that were replaced at that moment. `stood`
+ * is the shortest time for which one of those that came by flooding had been installed.
  */
 export type Learnt = {
   readonly from: NodeId;
@@ -215,12 +215,15 @@ export type State = {
   readonly fetched: { readonly at: Nanoseconds; readonly origins: readonly NodeId[] };
   /** Origins of LSAs of age MaxAge that wait to be forgotten. */
   readonly flushed: readonly NodeId[];
-  /** The sequence number used last for our own LSA, or heard of it; null: none yet. */
+  /** The last sequence number of our own LSA that we used or received; null if there is none yet. */
   readonly sequence: number | null;
   readonly originatedAt: Nanoseconds | null;
-  /** We ask others to route around us: our links are told with the highest cost (RFC 6987). */
+  /**
+   * The router is withdrawn for maintenance: it advertises its links with the highest cost, so that traffic avoids it
+   * (RFC 6987).
+   */
   readonly withdrawn: boolean;
-  /** Our LSA has to be originated although its content is what it was. */
+  /** A new instance of our LSA must be originated even if its content has not changed. */
   readonly stale: boolean;
   /** When the first LSA in the database reaches MaxAge. */
   readonly agesAt: Nanoseconds | null;

@@ -26,14 +26,14 @@ import type { Copy, Lsa, Neighbour, OtherType, State } from './state.ts';
 
 /** What is to be done with a received LSA (RFC 2328 section 13, steps 1 to 8). */
 type Verdict =
-  /** Its checksum is wrong: dropped (1). */
+  /** The LSA's checksum is wrong, so the LSA is dropped (1). */
   | 'damaged'
-  /** Of a type that is not simulated, AS-external-LSAs among them: dropped, as from a stub area (2) and (3). */
+  /** The LSA's type is not simulated, such as AS-external, so the LSA is dropped as in a stub area (2) and (3). */
   | 'unknown-type'
   | 'newer'
   /**
-   * Newer, but sooner than MinLSArrival after the last one: dropped, and not acknowledged, so that it is sent again
-   * (5)(a).
+   * The LSA is newer, but arrived within MinLSArrival of the last instance. It is dropped without an acknowledgement,
+   * so that the neighbour sends it again (5)(a).
    */
   | 'early'
   /** Our own LSA from before a restart (5)(f). */
@@ -51,7 +51,7 @@ type Verdict =
 
 const KNOWN_TYPES: ReadonlySet<OtherType> = new Set<OtherType>(['network', 'summary']);
 
-/** What is acknowledged with a delay (13.5, table 19). */
+/** The verdicts whose LSAs get a delayed acknowledgement (13.5, table 19). */
 const acknowledged: { readonly [which in ReturnType<typeof acknowledges>]: readonly Verdict[] } = {
   newer: ['newer', 'own', 'crossed'],
   all: ['newer', 'own', 'crossed', 'implied'],
@@ -190,7 +190,7 @@ function fetchedAfter(
   return { at: self.monotonic, origins: [...kept, ...requested] };
 }
 
-/** Says what the update brought: one note an update, about its first LSA that matters. */
+/** Writes one note for an LS Update, about the first of its LSAs that had an effect. */
 function noteUpdate(
   self: Process,
   state: State,

@@ -13,7 +13,7 @@ import { exp, ln } from '../../../shared/variates.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** Per cent (Envoy, overprovisioning_factor). */
+/** Envoy's default `overprovisioning_factor`, in percent. */
 const OVERPROVISIONING = 140;
 
 export function weightOf({ weights }: Pick<BalancerConfig, 'weights'>, index: number): number {
@@ -50,7 +50,7 @@ export function availability(
   const lanes = all.map((lane) => (spare.includes(lane.known.index) ? { ...lane, why: 'standby' as const } : lane));
   const members = lanes.filter(({ known, why }) => !known.isBackup && (why === null || isIgnoredInPanic(why))).length;
   const well = lanes.filter(({ why }) => why === null).length;
-  // Envoy does not panic while 1.4 times the healthy servers make up the whole set, whatever the threshold.
+  // Envoy does not enter panic mode, whatever the threshold, while healthy servers × 1.4 ≥ all servers.
   const isWhole = Math.floor((OVERPROVISIONING * well) / Math.max(1, members)) >= 100;
   const panic = !needsBackups && !isWhole && well * 100 < members * config.panicThreshold;
   const isOpen = (known: Known, why: Why | null): boolean =>
@@ -72,7 +72,7 @@ export function reopened(self: Pick<Process, 'config'>, before: BalancerState, a
   return syncPolicyMembers({ ...after, ...now, memory });
 }
 
-/** Tells the policy which servers are up, if it keeps a place for each. */
+/** Tells a policy that keeps state for each server which servers are up. */
 export function syncPolicyMembers(state: BalancerState): BalancerState {
   const { memory, servers, open, spare } = state;
   const policy = policyOf(state.policy);
@@ -117,7 +117,10 @@ export function hasLimits({ requestsMax, serverLimits }: BalancerConfig): boolea
   return requestsMax > 0 || serverLimits.length > 0;
 }
 
-/** Whether a server is below its limit of requests. A retry that waits for the same server keeps its place there. */
+/**
+ * Whether a server is below its limit of concurrent requests. A retry that waits for the same server still counts
+ * against that limit.
+ */
 export function hasRoom(
   { requestsMax, serverLimits }: BalancerConfig,
   { index, active, bound, backlog }: Known,

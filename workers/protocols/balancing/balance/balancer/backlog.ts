@@ -48,8 +48,9 @@ function hasLookedAt({ isBackup, latencyAt, since }: Known, backlog: Backlog): b
 }
 
 /**
- * The backlog whose first request can move now, and its server. A server with room takes the older of its own next
- * request and the common one. With `retryAt: other`, those that wait for a server that is down go to any.
+ * The backlog whose first request can be forwarded now, and the server for that request. A server with room takes the
+ * older of the first requests in its own backlog and in the common one. With `retryAt: other`, requests that wait for a
+ * server that is down may go to any server.
  */
 export function nextInBacklogs(config: BalancerConfig, state: BalancerState): { from: number; to: number } | null {
   for (const known of state.servers) {

@@ -18,7 +18,9 @@ export function policyIn(self: Process): PolicyId {
   return self.bug('hash-modulo-n') && (policy === 'ring-hash' || policy === 'maglev') ? 'source-hash' : policy;
 }
 
-/** Whether the key decides, so that a request waits for its own server and does not take another that has room. */
+/**
+ * Whether the request's key determines its server. The request then waits for that server even if another one has room.
+ */
 export function goesByKey(policy: PolicyId): boolean {
   return isHashing(policy) || policy === 'rehash';
 }
@@ -48,7 +50,10 @@ export function offerFor(self: Process, state: BalancerState, { history }: Pendi
   return { candidates, pool: { all, open, avoided: avoids ? last : -1 } };
 }
 
-/** @returns null if no server can be chosen */
+/**
+ * Chooses among the offered servers: by the sticky session, or else by the policy.
+ * @returns null if no server can be chosen
+ */
 export function chosenFrom(self: Process, state: BalancerState, asked: PendingRetry, offer: Offer): Chosen | null {
   return (
     stickyChoice(self, state, asked, offer) ??

@@ -119,7 +119,10 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
 /** How many runners-up the state keeps for the page. */
 const AMONG_MAX = 8;
 
-/** @param candidates those that the server was chosen from, if the policy has chosen */
+/**
+ * Sends a request to the chosen server.
+ * @param candidates the servers among which the policy chose, if the policy made the choice
+ */
 function forward(
   self: Process,
   state: BalancerState,

@@ -1,5 +1,5 @@
 /**
- * For the picture of a hashing policy: the candidate servers at the last choice, and those before the set last changed.
+ * Data for drawing a hashing policy: the candidate servers at the last choice, and those before the set last changed.
  */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { areMembers, membersOf, nobody } from '../../policies/members.ts';
@@ -12,7 +12,9 @@ type Process = Self<BalancerConfig, Message, Timer>;
 /** The most keys that the picture shows. */
 const KEYS_MAX = 40;
 
-/** The keys of the clients' requests; where each client's only key is its name, the clients. */
+/**
+ * The keys of the clients' requests. If each client uses its own name as its only key, these are the clients' names.
+ */
 function keysOf(self: Process): readonly string[] {
   const { keys } = self.config;
   return keys > 0

@@ -50,7 +50,7 @@ export function failedAt(self: Process, before: BalancerState, asked: ForwardedR
   const attempts = attemptsAllowed(config, before);
   const rule = attempt < attempts ? ruleAgainstRetry(self, asked, failure) : 'attempts';
   const isResponse = connectionFailures.every((each) => each !== failure);
-  // For nginx a response is a failure of the server only if it is not passed on.
+  // nginx counts an error response as a server failure only if nginx does not pass that response on to the client.
   const state = countAttempt(self, before, asked.server, rule === null || !isResponse);
   if (rule !== null) {
     const args = { node: self.id, client, request, target, status, attempts, form: rule };

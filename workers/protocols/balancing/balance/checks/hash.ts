@@ -7,14 +7,14 @@ import { countAt, isSameSequence, noCounts, withCount, type Counts } from '../..
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
 
-/** A key's server, and the set (by its number) and the event in which it was sent there. */
+/** A key's server, the number of the server set at that time, and the event at which the key was sent to the server. */
 type Place = { readonly server: number; readonly set: number; readonly event: number };
 
 /** The server to which a balancer has sent each key. */
 type Placed = {
   readonly open: readonly number[];
   readonly weights: readonly number[];
-  /** How many sets of servers and weights there were before this one. */
+  /** The number of the current set of servers and weights, counted up at each change. */
   readonly set: number;
   /** By server index: the last event at which the server's weight had risen (`gained`) or fallen. */
   readonly gained: Counts;

@@ -21,13 +21,13 @@ type Drops = {
   readonly forgotten: number;
 };
 
-/** What became of the requests. */
+/** The counts of requests by outcome, and their latencies. */
 type Requests = {
   readonly arrived: number;
   readonly done: number;
   readonly drops: Drops;
   readonly retries: number;
-  /** Requests in the system × time. */
+  /** The integral over time of the number of requests in the system. */
   readonly area: number;
   readonly firstAt: Nanoseconds | null;
   readonly lastAt: Nanoseconds;
@@ -92,7 +92,7 @@ function failed(drops: Drops, reason: NoteArgs[string] | undefined): Drops {
   }
 }
 
-/** What the servers did. */
+/** The servers' work: requests received, and time spent busy. */
 type Work = {
   /** The requests sent to each server, by its index. */
   readonly picks: Counts;
@@ -156,8 +156,7 @@ function utilisation({ busySum, firstAt, lastAt }: Work, worldView: WorldView): 
 }
 
 /**
- * Visits the requests whose clients still wait although the request was lost with a crashed server, or on its way to
- * one.
+ * Visits the requests that were lost with a crashed server, or on the way to one, and whose clients still wait.
  * @param since only requests sent to the server at this time or later
  */
 export function forEachLostWithServer(

@@ -9,8 +9,8 @@ import { entryAt, firstDifference, termAt, type Log } from '../log.ts';
 import type { Entry, State } from '../state.ts';
 
 /**
- * "A leader never overwrites or deletes entries in its log; it only appends new entries." The value holds the logs of
- * those who lead.
+ * "A leader never overwrites or deletes entries in its log; it only appends new entries." The fold's value holds the
+ * current leaders' logs.
  */
 const leaderAppendOnly: Invariant<readonly Led[]> = {
   name: 'raft.leader-append-only',

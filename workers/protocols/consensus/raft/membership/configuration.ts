@@ -85,7 +85,7 @@ function whyNot(self: Process, state: State, goal: Configuration): string | null
   return different > 1 && self.config.membership === 'single' ? 'raft.change-refused-many' : null;
 }
 
-/** How many voters come or go. */
+/** The number of voters that are added or removed. */
 function differences(before: Configuration, after: Configuration): number {
   const gone = before.voters.filter((server) => !after.voters.includes(server)).length;
   return gone + after.voters.filter((server) => !before.voters.includes(server)).length;
@@ -119,7 +119,9 @@ function catchUpNext(self: Process, state: State, waiting: readonly NodeId[], go
   return sendTo(self, changed(next, { progress: progressOf(self, next, state.progress) }), server);
 }
 
-/** After each answer and each heartbeat: whether the round is over, or the new server too slow. */
+/**
+ * Checks, after each reply and each heartbeat, whether the round of catching up is over or the new server is too slow.
+ */
 export function continueCatchUp(self: Process, state: State): State {
   const { catchingUp, progress } = state;
   if (catchingUp === null || state.role !== 'leader') return state;
@@ -223,7 +225,10 @@ export function followConfiguration(self: Process, state: State): State {
   return becomeFollower(self, state, state.currentTerm, null);
 }
 
-/** With the rule of section 6 turned off, a configuration is used only when it is known to be committed. */
+/**
+ * With the bug switch that turns off the rule of section 6, a configuration is used only once it is known to be
+ * committed.
+ */
 export function useCommitted(self: Process, before: State, state: State): State {
   if (state.commitIndex === before.commitIndex || !self.bug('configuration-at-commit')) return state;
   const used: State = changed(state, configurationAt(self, state.log, state.snapshot, state.commitIndex));

@@ -93,7 +93,7 @@ export function withTally(args: { [slot: string]: NoteArgs[string] }, tally: Tal
   return args;
 }
 
-/** The tally while only this server counts, for a note that says how many voters are needed. */
+/** A tally with only this server's vote, for a note that says how many votes are needed. */
 export function neededOf(self: Pick<Process, 'bug' | 'id'>, configuration: Configuration): Tally {
   return tallyOf(self, configuration, (server) => server === self.id);
 }

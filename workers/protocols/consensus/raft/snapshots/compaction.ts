@@ -68,8 +68,8 @@ export function snapshotLength(snapshot: Snapshot): number {
 }
 
 /**
- * The chunk that begins at `offset`. The last one carries the content as such; on the wire each has the length of its
- * part.
+ * The InstallSnapshot message for the chunk at `offset`. Only the last chunk carries the snapshot's content; each chunk
+ * has the length of its own part on the wire.
  */
 export function installSnapshot(
   self: Process,

@@ -3,8 +3,8 @@ import { exchanges, overShared, segmentOf, type Process } from '../neighbours.ts
 import type { Neighbour, Packet, Segment, State } from '../state.ts';
 
 /**
- * The designated router and its backup send to AllSPFRouters, and the other routers to AllDRouters. Hellos always go to
- * all.
+ * Multicasts a packet on a shared segment. The designated router and its backup send to AllSPFRouters, and the other
+ * routers to AllDRouters. Hellos always go to AllSPFRouters.
  */
 export function tellShared(self: Process, { link, network, part }: Segment, packet: Packet): void {
   const isHello = packet.kind === 'Hello';

@@ -26,13 +26,16 @@ function installedAt(
 ): { readonly node: NodeId; readonly state: State; readonly last: Learnt } | null {
   const { node, time } = event;
   const state = node !== null && updateIn(event) ? stateOf(linkState, worldView, node) : undefined;
-  // Nothing was installed where the LSA learnt last is not of this moment.
+  // The event installed nothing if the router's newest LSA was learnt at an earlier time.
   return state?.last && recordOf(state.database, state.last.lsa.origin)?.learnt === time
     ? { node: node!, state, last: state.last }
     : null;
 }
 
-/** An instance that is not newer must be neither installed nor flooded on, or it would circulate for ever. */
+/**
+ * The invariant that an LSA which is not newer than the stored one is neither installed nor flooded: such an LSA would
+ * circulate for ever.
+ */
 const floodedOnce: Invariant = {
   name: 'link-state.only-newer-installed',
   source: 'RFC 2328, sections 13 (5) and 13.1',
@@ -55,7 +58,10 @@ const floodedOnce: Invariant = {
   },
 };
 
-/** Without MinLSArrival, a router that keeps originating new instances keeps all others busy. */
+/**
+ * The invariant of MinLSArrival: without that limit, a router that keeps originating new instances keeps all other
+ * routers busy.
+ */
 const arrivalsApart: Invariant = {
   name: 'link-state.arrivals-apart',
   source: 'RFC 2328, section 13 (5)(a)',
@@ -72,7 +78,7 @@ const arrivalsApart: Invariant = {
   },
 };
 
-/** An LSA that does not age is never removed after its router has gone. */
+/** The invariant that LSAs age on each hop: an LSA that does not age is never removed after its router has gone. */
 const growsOlder: Invariant = {
   name: 'link-state.grows-older',
   source: 'RFC 2328, section 13.3 (5)',
@@ -87,8 +93,8 @@ const growsOlder: Invariant = {
 };
 
 /**
- * A flooded LSA that is not retransmitted may be missing for good. An LSA that a neighbour requested is exempt: the
- * neighbour asks again.
+ * The invariant that a flooded LSA is retransmitted until it is acknowledged. An LSA that a neighbour requested is
+ * exempt, because the neighbour asks again.
  */
 const awaitsAcknowledgement: Invariant = {
   name: 'link-state.awaits-acknowledgement',

@@ -18,7 +18,7 @@ export function stateIn(worldView: WorldView, node: NodeId, area: number): State
   return state.beyond?.find((part) => part.area === area) ?? state;
 }
 
-/** The routers and what joins them: a shared segment joins each of its routers to each. */
+/** The network of routers alone: a shared segment is replaced by links between all pairs of its routers. */
 function routerNetwork(worldView: WorldView, whole: RealNetwork): RealNetwork {
   const isRouter = whole.routers.map((node) => !configOf(linkState, worldView, node)!.segments.includes(node));
   if (!isRouter.includes(false)) return whole;
@@ -32,7 +32,7 @@ function routerNetwork(worldView: WorldView, whole: RealNetwork): RealNetwork {
   return only({ routers: whole.routers, edges: joined }, (_node, index) => isRouter[index]!);
 }
 
-/** Without the links between routers whose timers differ. */
+/** Links between routers whose timers differ are left out, because such routers never become neighbours. */
 function adjacent(worldView: WorldView, { routers, edges }: RealNetwork): RealNetwork {
   const configs = routers.map((node) => configOf(linkState, worldView, node)!);
   return { routers, edges: edges.filter(({ from, to }) => haveSameTimers(configs[from]!, configs[to]!)) };
@@ -49,7 +49,7 @@ function only({ routers, edges }: RealNetwork, isIn: (node: NodeId, index: numbe
   return { routers: kept, edges: inside };
 }
 
-/** `isOnly`: the network is not divided into areas. */
+/** An area's part of the network. `isOnly`: the network is not divided into areas. */
 type Area = RealNetwork & { readonly area: number; readonly isOnly: boolean };
 
 /** Each area with its routers and links. A link lies in the first area that has both of its ends. */

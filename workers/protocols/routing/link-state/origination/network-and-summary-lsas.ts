@@ -15,7 +15,9 @@ import type { Copy, LinkDescription, Lsa, OtherType, Segment, State } from '../s
 /** The content of a network-LSA or summary-LSA about one node. */
 type Statement = { readonly type: OtherType; readonly links: readonly LinkDescription[] };
 
-/** The designated router names those who are fully adjacent to it, and itself. */
+/**
+ * The routers that a network-LSA lists: the designated router itself, and all routers that are fully adjacent to it.
+ */
 function attachedTo(state: State, segment: Segment): readonly LinkDescription[] {
   if (segment.part !== 'DR') return [];
   const others = overShared(state, segment.link).filter(({ phase }) => phase === 'Full');
@@ -77,7 +79,10 @@ export function originateOthers(self: Process, state: State, again?: Lsa): State
   return copies.length === 0 ? state : forgetFlushed(floodInstalled(self, installLsas(self, state, copies)));
 }
 
-/** The key of an LSA of ours in the database. Router-LSAs stand there under their ids, which may be any text. */
+/**
+ * The database key of one of our LSAs. It must differ from every router's id, which is the key of a router-LSA and may
+ * be any text.
+ */
 function originOf(self: Process, about: NodeId): string {
   let origin = lsaName(about, self.id);
   while (self.peers.includes(origin)) origin += ' ';

@@ -75,7 +75,10 @@ function noteOrigination(self: Process, state: State, before: Copy | undefined, 
   } else self.note('link-state.originate-again', { ...args, was });
 }
 
-/** The sequence numbers are used up: the LSA has to leave all databases before it starts anew (12.1.6). */
+/**
+ * Flushes our LSA when its sequence numbers are used up: the LSA has to leave all databases before the sequence starts
+ * again (12.1.6).
+ */
 function flushOwn(self: Process, state: State, before: Copy | undefined): State {
   if (!before) return originateRouter(self, { ...state, sequence: null });
   self.note('link-state.flush', { node: self.id, sequence: sequenceText(MAX_SEQUENCE) });
@@ -92,7 +95,7 @@ export function restartSequence(self: Process, state: State): State {
 }
 
 /**
- * An instance of our own LSA came back from before we were restarted: the next one must have a higher sequence number
+ * Handles an instance of our own LSA from before a restart: our next instance must have a higher sequence number
  * (13.4).
  */
 export function outbid(self: Process, state: State, copy: Copy, from: NodeId): State {

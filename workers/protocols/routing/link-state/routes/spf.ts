@@ -13,8 +13,8 @@ import { withSummaries } from './summaries.ts';
 import type { Database, Lsa, LinkDescription, State } from '../state.ts';
 
 /**
- * LSAs as a graph: `ids[v]` is node v, `links[e]` the link of the edge that was given as the e-th. Where that leads
- * over a shared segment, `exits` has the link that leads from there to its end.
+ * LSAs as a graph: `ids[v]` is the id of node v, and `links[e]` the link of edge e. For an edge across a shared
+ * segment, `exits` has the link from the segment to the edge's end.
  */
 export type LsaGraph = {
   readonly lsas: readonly Lsa[];
@@ -145,7 +145,7 @@ function routesIn(tree: ReturnType<typeof shortestPathTree>, like: Routes): Rout
   );
 }
 
-/** The table before the last run that changed something, computed again. */
+/** The forwarding table before the last SPF run that changed a route, computed again from the LSAs of that time. */
 export function previousRoutes(state: State): Routes {
   const { previous, id, routes } = state;
   return routesOn(state, previous, shortestPathTree(previous, id), routes).routes;
@@ -198,7 +198,7 @@ type Change = {
   readonly weight: number;
 };
 
-/** Says how many routes changed, and the arithmetic of the one that changed most. */
+/** Writes the note on an SPF run: how many routes changed, and the cost calculation of the route that changed most. */
 function noteChange(
   self: Process,
   state: State,
