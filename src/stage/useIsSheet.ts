@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { codeOf } from '../../workers/core/model/scenario.ts';
+import { algorithmCode } from '../../workers/core/model/scenario.ts';
 import type { Session, SessionState } from '../run/state/types.ts';
 import { isPlayingLesson } from '../run/state/lesson.ts';
 import { useRuns } from '../run/state/runs.ts';
@@ -11,13 +11,15 @@ export function useIsSheet({ store }: Session): boolean {
 
 export const hasParts = ({ info }: SessionState): boolean => info.scenario.source?.document['parts'] !== undefined;
 
-export const hasCode = ({ info }: SessionState): boolean => codeOf(info.scenario) !== undefined;
+export const hasCode = ({ info }: SessionState): boolean => algorithmCode(info.scenario) !== undefined;
 
 export const isWriting = (state: SessionState): boolean => state.writing ?? hasCode(state);
 
 /** The protocol of a built-in scenario that is written with the public interface, so that its code can be edited. */
 export function exampleIn({ info }: SessionState): string | undefined {
-  return info.texts && codeOf(info.scenario) === undefined ? info.scenario.processes.at(-1)?.protocol : undefined;
+  return info.texts && algorithmCode(info.scenario) === undefined
+    ? info.scenario.processes.at(-1)?.protocol
+    : undefined;
 }
 
 /** A built-in scenario opens on its nodes, of which its texts speak. So does a lesson, whose learner edits no part. */

@@ -6,7 +6,7 @@
 import type { Detours } from '../core/contract/types.ts';
 import { seedKey } from '../core/kernel/draws.ts';
 import { Kernel } from '../core/kernel/kernel.ts';
-import { wayOf } from '../core/kernel/network.ts';
+import { linksOfFlow } from '../core/kernel/network.ts';
 import type { Steps, Tape } from '../core/tape/tape.ts';
 import { copyWorld, findNode, type World } from '../core/kernel/world.ts';
 import type { DataStream } from '../core/model/presentation/chart.ts';
@@ -44,7 +44,7 @@ function carried(
   const links = new Map<LinkId, number>();
   let stranded = 0;
   for (const { from, to, part } of streams) {
-    const way = wayOf(world, seedKey(seed), { source: findNode(world, from), destination: findNode(world, to) });
+    const way = linksOfFlow(world, seedKey(seed), { source: findNode(world, from), destination: findNode(world, to) });
     if (!way) stranded += part;
     for (const link of way ?? []) links.set(link, (links.get(link) ?? 0) + part);
   }

@@ -1,6 +1,6 @@
 // An algorithm's code in the service: consent, edits that repeat the run, and recordings of drafts.
 import { expect, test } from 'vitest';
-import { codeOf } from '../core/model/scenario.ts';
+import { algorithmCode } from '../core/model/scenario.ts';
 import type { Intervention } from '../core/model/intervention.ts';
 import { ring } from '../io/code/testing/ring.ts';
 import { createCatalog } from '../protocols/catalog.ts';
@@ -57,7 +57,7 @@ test.each([
 ])('the recording of branch $branch holds its own draft alone, and repeats its tape', async ({ branch, code }) => {
   const { simulator, run } = await drafts();
   const recording = await simulator.export(run, branch, 0);
-  expect(codeOf(recording.scenario)).toBe(code);
+  expect(algorithmCode(recording.scenario)).toBe(code);
   const reader = await readerWhoAgreesTo(code);
   const opened = valueOf(await reader.openRecording(recording));
   expect(await reader.digest(opened.run, recording.branch, 12)).toBe(await simulator.digest(run, branch, 12));

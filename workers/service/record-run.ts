@@ -3,7 +3,7 @@ import { behavioursOf } from '../core/kernel/folds.ts';
 import type { Steps } from '../core/tape/tape.ts';
 import type { BranchId, Recording } from './contract.ts';
 import type { Branch, Run } from './run.ts';
-import { progressOf, untracked, type Track } from './tasks.ts';
+import { progressInEvents, untracked, type Track } from './tasks.ts';
 import { assembleRecording } from '../core/contract/assemble-recording.ts';
 
 /** The digest covers at least this many events: enough to tell two tapes apart, and quick to compute again. */
@@ -20,7 +20,7 @@ export function* recordRun(
   const infos = run.branches.map((branch) => branch.info);
   const recorded = recordedBranches(run.scenario, infos, info.branch, undone);
   const events = Math.max(playhead + 1, Math.min(tape.events, EVENTS_DIGESTED));
-  const digest = yield* track(tape.digest(events), () => progressOf(tape.digested, events));
+  const digest = yield* track(tape.digest(events), () => progressInEvents(tape.digested, events));
   return assembleRecording({
     ...recorded,
     playhead,

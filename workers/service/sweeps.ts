@@ -6,17 +6,21 @@ import type { Catalog } from '../protocols/catalog.ts';
 import type { Measurement, OpenRequest, SweepMethod, SweepPlan, SweepRequest, Variable } from './contract.ts';
 import { requestedScenario } from './requested-scenario.ts';
 
-export async function variables(request: OpenRequest, catalog: Catalog): Promise<readonly Variable[]> {
+export async function listSweepVariables(request: OpenRequest, catalog: Catalog): Promise<readonly Variable[]> {
   const { scenario, registry } = await requestedScenario(request, catalog);
   return variablesOf(scenario, registry);
 }
 
-export async function plan(request: SweepRequest, catalog: Catalog): Promise<SweepPlan> {
+export async function planRequestedSweep(request: SweepRequest, catalog: Catalog): Promise<SweepPlan> {
   const { scenario, registry } = await requestedScenario({ scenario: request.scenario }, catalog);
   return planSweep(scenario, request, registry);
 }
 
-export async function run(request: OpenRequest, method: SweepMethod, catalog: Catalog): Promise<Measurement> {
+export async function measureSweepRun(
+  request: OpenRequest,
+  method: SweepMethod,
+  catalog: Catalog,
+): Promise<Measurement> {
   const { scenario, registry } = await requestedScenario(request, catalog);
   checkMemory(scenario, registry, method.until ?? scenario.horizon);
   return measure(scenario, registry, method);

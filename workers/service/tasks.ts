@@ -54,7 +54,7 @@ export class Tasks {
   }
 }
 
-export function progressOf(done: number, events: number): Progress {
+export function progressInEvents(done: number, events: number): Progress {
   return { event: Math.max(0, done - 1), fraction: Math.min(1, done / Math.max(1, events)) };
 }
 

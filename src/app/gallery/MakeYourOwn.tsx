@@ -2,7 +2,7 @@ import { use, useId, useState, type ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
-import { newAlgorithm, newNode } from '../../run/code/addresses.ts';
+import { newAlgorithmId, newMaelstromNodeId } from '../../run/code/addresses.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
 import { newSheet } from '../../stage/editor/sheet.ts';
 
@@ -12,8 +12,8 @@ export function MakeYourOwn(): ReactNode {
   const openFile = use(OpenFileContext);
   const [sheet] = useState(() => scenarioHash(newSheet()));
   const [system] = useState(() => scenarioHash(newSheet('my-system')));
-  const [algorithm] = useState(() => scenarioHash(newAlgorithm()));
-  const [node] = useState(() => scenarioHash(newNode()));
+  const [algorithm] = useState(() => scenarioHash(newAlgorithmId()));
+  const [node] = useState(() => scenarioHash(newMaelstromNodeId()));
   return (
     <section className="own" aria-labelledby={id}>
       <h2 id={id}>

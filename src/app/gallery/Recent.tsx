@@ -4,7 +4,7 @@ import { NavigationContext } from '../routing/navigation.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
-import { textIn } from '../../../workers/core/model/presentation/lesson.ts';
+import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -60,7 +60,8 @@ function RunCard({ run, kept, simulator }: CardProps): ReactNode {
   const [renaming, setRenaming] = useState(false);
   const { scenario, lesson } = run.recording;
   const { title } = scenario.text[language];
-  const lessonTitle = typeof lesson === 'object' ? textIn(language, lesson.title) || text('lesson.untitled') : title;
+  const lessonTitle =
+    typeof lesson === 'object' ? textInLanguage(language, lesson.title) || text('lesson.untitled') : title;
   const done = run.drafts?.length ? text('gallery.draft') : doneIn(run.recording, text);
   const work = lesson ? text('gallery.lesson.kept', { title: lessonTitle }) : done;
   const when = new Date(run.at);

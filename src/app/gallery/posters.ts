@@ -19,7 +19,7 @@ import { SECOND } from '../../../workers/core/model/time.ts';
 import { appearanceOf, kindsIn, loadAppearances } from '../../base/protocols/appearance.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import { openedBranches } from '../../run/session/restart.ts';
-import { factsOf } from '../../run/state/branches.ts';
+import { factsOfBranch } from '../../run/state/branches.ts';
 
 /** Where every event takes the same time, the picture is taken so many steps after the opening. */
 const STEPS = 40;
@@ -60,7 +60,7 @@ async function pictureOf(
   if (!opened.ok) return null;
   const { run } = opened.value;
   const { branch, event, result = null } = await where(opened.value);
-  const { scenario } = { ...opened.value, ...factsOf(openedBranches(opened.value), branch) };
+  const { scenario } = { ...opened.value, ...factsOfBranch(openedBranches(opened.value), branch) };
   await loadAppearances(scenario.processes.map(({ protocol }) => protocol));
   const chunk = await simulator.chunk({ run, branch, first: event + 1, length: 1, watch: null }, 'ahead');
   const isFew = scenario.topology.nodes.length <= FEW_NODES;

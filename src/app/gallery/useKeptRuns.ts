@@ -56,7 +56,7 @@ export function useKeptRuns(simulator: Simulator): KeptRuns {
     remove: (run) =>
       attempt(
         withRecent(async (recent) => {
-          const whole = await recent.completed(run);
+          const whole = await recent.withStoredScenarios(run);
           await recent.deleteRun(run.id);
           if (whole) setDeleted((before) => [whole, ...others(before, run)]);
         }),

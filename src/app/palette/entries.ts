@@ -11,7 +11,7 @@ import { formatCount } from '../../base/i18n/format.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
 import { matching } from '../../base/util/matching.ts';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
-import { joins } from '../../run/frames/connection.ts';
+import { linkJoinsEnds } from '../../run/frames/connection.ts';
 import type { Frame, LinkAt, Selection, Session } from '../../run/state/types.ts';
 import { findScenarios } from '../../base/protocols/search.ts';
 import { synonyms } from './synonyms.ts';
@@ -166,7 +166,7 @@ function cutOff(
   text: Translate,
 ): readonly PaletteEntry[] {
   const whole = links
-    .filter((link: LinkAt) => link.spec.ends.includes(about.id) && joins(link.state))
+    .filter((link: LinkAt) => link.spec.ends.includes(about.id) && linkJoinsEnds(link.state))
     .map(({ spec }) => spec.id);
   if (whole.length < 2) return [];
   const action: Intervention = { kind: 'partition', cuts: whole.map((link) => ({ link })) };

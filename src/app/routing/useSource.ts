@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { OpenFileRequest, OpenRequest, Simulator } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { blankSheet, isSheet } from '../../stage/editor/sheet.ts';
-import { codeOf } from '../../../workers/core/model/scenario.ts';
+import { algorithmCode } from '../../../workers/core/model/scenario.ts';
 import { isOwnCode } from '../../run/code/addresses.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import { randomId } from '../../base/util/random-id.ts';
@@ -93,7 +93,7 @@ export function useSource(simulator: Simulator): Navigation & Found {
     },
     startAfresh: (scenario) => {
       // What was done to an algorithm's run goes, and its code stays.
-      const original = codeOf(scenario) === undefined ? sourceOf(hash, file.current) : null;
+      const original = algorithmCode(scenario) === undefined ? sourceOf(hash, file.current) : null;
       go(hash, original ?? { kind: 'scenario', request: { scenario } });
     },
     goOn: (run) => {

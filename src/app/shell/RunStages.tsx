@@ -4,7 +4,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { RetryBoundary, lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Pair } from '../../run/session/pair.ts';
 import type { OpenSession } from '../../run/session/session.ts';
-import { isSourceEdit, lineage } from '../../run/state/branches.ts';
+import { isSourceEdit, branchWithAncestors } from '../../run/state/branches.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import type * as DeferredUi from './deferred-ui.ts';
 import { Stage } from './Stage.tsx';
@@ -41,7 +41,10 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
   const text = useText();
   const focus = pair ? () => pair.focus(run) : undefined;
   const label = pair ? { role: 'group', 'aria-label': text('app.run', { run: run === pair.runs[0] ? 'A' : 'B' }) } : {};
-  const draft = useStore(run.store, ({ branches, branch }) => lineage(branches, branch).find(isSourceEdit)?.branch);
+  const draft = useStore(
+    run.store,
+    ({ branches, branch }) => branchWithAncestors(branches, branch).find(isSourceEdit)?.branch,
+  );
   const { followFaults } = deferredUi;
   useEffect(() => followFaults(run), [followFaults, run]);
   const { figures = false } = run.store.getState().info;

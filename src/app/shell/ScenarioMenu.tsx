@@ -1,5 +1,5 @@
 import { use, type ReactNode } from 'react';
-import { textIn } from '../../../workers/core/model/presentation/lesson.ts';
+import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { loadFamilies } from '../../base/protocols/scenarios.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -51,7 +51,7 @@ export function ScenarioMenu({ session, title }: { readonly session: Session; re
       .map((run): MenuItem => {
         const { scenario, lesson } = run.recording;
         const own = scenario.text[language].title;
-        const lessonTitle = (typeof lesson === 'object' && textIn(language, lesson.title)) || own;
+        const lessonTitle = (typeof lesson === 'object' && textInLanguage(language, lesson.title)) || own;
         const name = lesson ? text('gallery.lesson.kept', { title: lessonTitle }) : own;
         return { id: `run ${run.id}`, name, icon: 'clock', onSelect: () => goOn(run) };
       });

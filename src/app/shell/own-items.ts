@@ -1,6 +1,6 @@
 import type { Translate } from '../../base/i18n/text.ts';
 import type { MenuItem } from '../../base/ui/MenuList.tsx';
-import { newAlgorithm, newNode } from '../../run/code/addresses.ts';
+import { newAlgorithmId, newMaelstromNodeId } from '../../run/code/addresses.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
 import { newSheet } from '../../stage/editor/sheet.ts';
 
@@ -11,8 +11,8 @@ export function ownItems(text: Translate, openFile: () => void): readonly MenuIt
   return [
     { id: 'system', name: text('gallery.system'), icon: 'beside', onSelect: () => open(newSheet('my-system')) },
     { id: 'sheet', name: text('app.draw'), icon: 'pen', onSelect: () => open(newSheet()) },
-    { id: 'algorithm', name: text('app.write'), icon: 'code', onSelect: () => open(newAlgorithm()) },
-    { id: 'node', name: text('gallery.node'), icon: 'network', onSelect: () => open(newNode()) },
+    { id: 'algorithm', name: text('app.write'), icon: 'code', onSelect: () => open(newAlgorithmId()) },
+    { id: 'node', name: text('gallery.node'), icon: 'network', onSelect: () => open(newMaelstromNodeId()) },
     { id: 'file', name: text('app.open-file'), icon: 'open', onSelect: openFile },
   ];
 }

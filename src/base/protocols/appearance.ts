@@ -1,6 +1,6 @@
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
-import { codeOf, type Scenario } from '../../../workers/core/model/scenario.ts';
+import { algorithmCode, type Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type {
   AnyProtocolAppearance,
@@ -60,7 +60,7 @@ const namesUsed = new Map<string, { readonly code: string | undefined; readonly 
 
 /** Gives a run's algorithm, whose appearance is loaded, the roles that it declares. */
 export function adoptAlgorithm(scenario: Scenario, roles: AnyProtocolAppearance['roles']): void {
-  const code = codeOf(scenario);
+  const code = algorithmCode(scenario);
   for (const { protocol } of scenario.processes) {
     if (!roles || !isAlgorithm(protocol)) continue;
     views.set(protocol, { ...views.get(protocol), roles: { ...views.get(protocol)?.roles, ...roles } });

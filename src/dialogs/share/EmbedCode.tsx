@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { textIn } from '../../../workers/core/model/presentation/lesson.ts';
+import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
 import { currentLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { escaped } from '../../panels/export/svg.ts';
@@ -22,7 +22,7 @@ function codeOf({ address, session }: Props, metrics: boolean): string {
   const lesson = state.lesson?.closed ? undefined : state.lesson?.content;
   const language = currentLanguage();
   const title =
-    (typeof lesson === 'object' && textIn(language, lesson.title)) || state.info.scenario.text[language].title;
+    (typeof lesson === 'object' && textInLanguage(language, lesson.title)) || state.info.scenario.text[language].title;
   const url = new URL(address);
   url.search = metrics ? '?embed&metrics' : '?embed';
   const lessonHeight = LESSON_HEIGHT + (hasCode(state) ? CODE_HEIGHT : 0);

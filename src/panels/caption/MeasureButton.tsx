@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { hasConsequence } from '../../../workers/core/model/consequence.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
-import { changesBetween, networkOf } from '../../run/actions/network-changes.ts';
+import { changesBetween, topologyOfFrame } from '../../run/actions/network-changes.ts';
 import { isDrawn } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useOffers } from '../../stage/editor/useOffers.tsx';
@@ -16,7 +16,7 @@ async function repeatAmongRouters(session: Session, what: string, time: number):
   const faults = index.marks
     .flatMap((mark) => (mark.applied && mark.event <= frame.playhead.event ? (mark.do ?? []) : []))
     .filter((action) => hasConsequence(action) && !isDrawn(action));
-  const changes = changesBetween(info.scenario.topology, networkOf(frame));
+  const changes = changesBetween(info.scenario.topology, topologyOfFrame(frame));
   await session.edit({ kind: 'draw', do: { kind: 'run', runs: { what }, changes } });
   if (store.getState().problem) return;
   for (const [order, fault] of faults.entries()) {

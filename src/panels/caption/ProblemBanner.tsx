@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Problem } from '../../../workers/service/contract.ts';
-import { codeOf } from '../../../workers/core/model/scenario.ts';
+import { algorithmCode } from '../../../workers/core/model/scenario.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { download } from '../../base/ui/download.ts';
@@ -50,7 +50,7 @@ function Unstored({ session }: { readonly session: Session }): ReactNode {
   const draft = useStore(store, (state) => (state.unstored ? (currentDraft(state) ?? state.drafts.at(-1)) : undefined));
   if (!unstored) return null;
   const { scenario } = store.getState().info;
-  const file = `${scenario.id}.${codeOf(scenario) === undefined ? 'yaml' : 'ts'}`;
+  const file = `${scenario.id}.${algorithmCode(scenario) === undefined ? 'yaml' : 'ts'}`;
   return (
     <div className="trouble unstored" role="alert">
       <Icon name="warning" />

@@ -2,7 +2,7 @@ import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { NoteArgs, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { AddressedIntervention, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
-import { reaches } from '../../../workers/core/model/packet.ts';
+import { timeAtPosition } from '../../../workers/core/model/packet.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import { currentLanguage, hasText } from '../../base/i18n/text.ts';
 import { formatBandwidth, formatBytes, formatDuration, formatInstant, formatPercent } from '../../base/i18n/format.ts';
@@ -350,7 +350,7 @@ function caught(links: ReadonlySet<LinkId>, frame: Frame): { readonly on: number
   const lost = on.filter(({ flight }) => {
     const link = frame.links.find(({ spec }) => spec.id === flight.link);
     const place = link?.state.cut[link.spec.ends[0] === flight.from ? 0 : 1] ?? null;
-    return place !== null && frame.playhead.time < reaches(flight, place);
+    return place !== null && frame.playhead.time < timeAtPosition(flight, place);
   });
   return { on: on.length, lost: lost.length };
 }

@@ -1,17 +1,17 @@
 /** Does on the page what a scenario suggests. */
 import type { BranchId } from '../../../workers/service/contract.ts';
 import { changesRun, type Suggestion } from '../../../workers/core/model/presentation/suggestion.ts';
-import { isSourceEdit, lineage } from '../../run/state/branches.ts';
+import { isSourceEdit, branchWithAncestors } from '../../run/state/branches.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 
 /** The branch for which the suggestion was written: the scenario as it was opened, or as its text was last edited. */
 export function untouchedBranch({ branches, branch }: SessionState): BranchId {
-  return lineage(branches, branch).find(isSourceEdit)?.branch ?? 0;
+  return branchWithAncestors(branches, branch).find(isSourceEdit)?.branch ?? 0;
 }
 
 /** Whether the branch in view has what the suggestion does. */
 export function hasSuggestion(state: SessionState): boolean {
-  const line = lineage(state.branches, state.branch).map(({ branch }) => branch);
+  const line = branchWithAncestors(state.branches, state.branch).map(({ branch }) => branch);
   return line.slice(0, line.indexOf(untouchedBranch(state))).some((branch) => branch === state.suggestedIn);
 }
 

@@ -1,5 +1,5 @@
 /** The text of the button that does what a scenario suggests. */
-import { textIn, type LessonAction } from '../../../workers/core/model/presentation/lesson.ts';
+import { textInLanguage, type LessonAction } from '../../../workers/core/model/presentation/lesson.ts';
 import type { Suggestion } from '../../../workers/core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
@@ -67,7 +67,7 @@ export function suggestionLabel(
 ): string {
   const changes = changeLabels(suggestion, scenario, names).join(' · ');
   const action = suggestion.label
-    ? textIn(currentLanguage(), suggestion.label)
+    ? textInLanguage(currentLanguage(), suggestion.label)
     : changes || viewLabel(suggestion, names);
   return isPair && suggestion.in ? translate('caption.try.in', { action, run: suggestion.in }) : action;
 }

@@ -7,7 +7,7 @@ import { sceneOf } from '../caption/scene.ts';
 import { formatInstant, formatNumber } from '../../base/i18n/format.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { useText, translateOr } from '../../base/i18n/text.ts';
-import { divergence } from '../../run/state/branches.ts';
+import { whereBranchesDiverge } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 
 /** A branch at the first event that differs, and what it measures at the time under the playhead. */
@@ -100,7 +100,7 @@ async function differenceOf(session: Session, own: BranchId, other: BranchId): P
     info: { run },
     branches,
   } = store.getState();
-  const fork = divergence(branches, own, other).event;
+  const fork = whereBranchesDiverge(branches, own, other).event;
   const first = Math.floor(fork / chunkLength) * chunkLength;
   const sides: Side[] = [];
   const { time } = player.playhead;

@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { namingControl } from '../../run/settings/catalogue.ts';
 import { choiceItems } from '../controls/PolicyButton.tsx';
-import { parameterOf } from '../../run/settings/settings.ts';
+import { parameterOfControl } from '../../run/settings/settings.ts';
 import { useSettings } from '../controls/useSettings.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
@@ -28,7 +28,7 @@ export function CompareMenu({ session, at, compare, close }: Props): ReactNode {
   const settingsOn = useSettings(session);
   const { scenario } = session.store.getState().info;
   const naming = namingControl(scenario);
-  const parameter = naming && parameterOf(scenario, naming.protocol, naming.control);
+  const parameter = naming && parameterOfControl(scenario, naming.protocol, naming.control);
   const same: MenuItem = {
     id: 'same',
     name: text('beside.itself'),

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import { actionText, valueText } from '../../run/interventions/sentences.ts';
+import { actionText, settingValueText } from '../../run/interventions/sentences.ts';
 import { usePolicy } from '../controls/usePolicy.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { labelChange } from '../settings/labels.ts';
 import type { Session } from '../../run/state/types.ts';
-import { differencesOf, differingParameters } from '../../run/settings/compared.ts';
+import { differingSettings, differingParameters } from '../../run/settings/compared.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { shortly } from '../settings/run-name.ts';
 import { currentValues, ownActions, useRunName } from '../settings/RunLabel.tsx';
@@ -45,11 +45,11 @@ function DifferingSettings({ session, other }: Props): ReactNode {
   const others = usePolicy(other);
   const text = useText();
   if (!own || !others) return <DifferingParameters session={session} other={other} />;
-  return differencesOf(session.store.getState().info.scenario, [own.settings, others.settings]).map((setting) => (
+  return differingSettings(session.store.getState().info.scenario, [own.settings, others.settings]).map((setting) => (
     <Difference
       key={setting}
       name={text(runtimeKey(`setting.${setting}`))}
-      value={valueText(own.protocol, setting, own.settings[setting] ?? null)}
+      value={settingValueText(own.protocol, setting, own.settings[setting] ?? null)}
     />
   ));
 }

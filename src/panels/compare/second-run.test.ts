@@ -6,7 +6,12 @@ import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
 import { parametersSet } from '../settings/live-changes.ts';
 import { rerunRequestOfPair } from './second-run.ts';
-import { differencesOf, differingParameters, appliesToOneRun, parameterValues } from '../../run/settings/compared.ts';
+import {
+  differingSettings,
+  differingParameters,
+  appliesToOneRun,
+  parameterValues,
+} from '../../run/settings/compared.ts';
 
 const unequal = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
 const configure = (set: JsonObject) => ({ kind: 'configure', process: 'balance', set }) as const;
@@ -40,7 +45,7 @@ describe('what is done in one of two runs alone', () => {
 const storm = builtinScenarios.find(({ id }) => id === 'balance-retry-storm')!;
 test('what differs is told, whatever setting it is; the policy names the runs already', () => {
   const settings = { policy: 'round-robin', choices: 2, retryBudget: 20, weights: [1, 1], rate: 100 };
-  const differences = (other: JsonObject) => differencesOf(storm, [settings, { ...settings, ...other }]);
+  const differences = (other: JsonObject) => differingSettings(storm, [settings, { ...settings, ...other }]);
   expect(differences({ retryBudget: 1000 })).toEqual(['retryBudget']);
   expect(differences({ policy: 'wrr', choices: 3, rate: 50, weights: [2, 1] })).toEqual(['weights']);
 });

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { findConsequence } from '../../../workers/analysis/consequence/consequence.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { sheetOf } from '../../../workers/core/model/sheet.ts';
+import { scenarioForDrawing } from '../../../workers/core/model/sheet.ts';
 import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
 import { finish, linkOf, nodeOf } from '../../../workers/dev/testing/small.ts';
 import { place } from '../../../workers/io/scenarios/placement.ts';
@@ -38,7 +38,7 @@ function follow(scenario: Scenario, ...steps: readonly Step[]) {
 function drawn(detection: number | null = 10 * MILLISECOND): Scenario {
   const links = ['ab', 'bc', 'cd', 'da', 'de'].map(([a, b]) => linkOf(a!, b!, { cost: a === 'c' ? 2 : 1 }, detection));
   const topology = { nodes: ['a', 'b', 'c', 'd', 'e'].map(nodeOf), links };
-  const sheet = sheetOf('drawn', { en: '', zh: '' }, topology, { what: 'link-state' });
+  const sheet = scenarioForDrawing('drawn', { en: '', zh: '' }, topology, { what: 'link-state' });
   return place(sheet, sheet, registry);
 }
 
@@ -107,7 +107,7 @@ test('a link that no probe takes breaks routes, and loses no traffic', () => {
 });
 
 test('an algorithm that sends nothing does not claim that its traffic is safe', () => {
-  const sheet = sheetOf('drawn', { en: '', zh: '' }, drawn().topology, { what: 'dijkstra' });
+  const sheet = scenarioForDrawing('drawn', { en: '', zh: '' }, drawn().topology, { what: 'dijkstra' });
   expect(follow(place(sheet, sheet, registry), [0, cut('a-b')]).said).toMatch(/^No traffic is measured/);
 });
 

@@ -12,13 +12,13 @@ import { NodeValueFields, FIELDS_MAX, NodeValueField, LiveSettingField } from '.
 import { offeredChangesAt } from '../../run/settings/offered-changes.ts';
 import { ChoiceButton } from './PolicyButton.tsx';
 import {
-  applies,
+  controlApplies,
   controlsAt,
-  actionOf,
-  holderOf,
+  configureIntervention,
+  nodeHoldingSetting,
   nodesUnderKey,
   OPEN_MAX,
-  parameterOf,
+  parameterOfControl,
   spelledOut,
   withMember,
 } from '../../run/settings/settings.ts';
@@ -45,7 +45,8 @@ function DrawnSections({ session, node }: Props): ReactNode {
     if (nodes !== 'all' && !nodes.includes(node)) return null;
     const own = settingsOn(protocol, node);
     const controls = controlsAt(controlsOf(scenario, protocol), own, node).filter(
-      (control) => !control.here && applies(control, settingsOn(protocol, holderOf(control, own, node))),
+      (control) =>
+        !control.here && controlApplies(control, settingsOn(protocol, nodeHoldingSetting(control, own, node))),
     );
     return controls.length === 0 ? null : (
       <ControlSection
@@ -106,17 +107,21 @@ function ControlRow({ session, node, protocol, control, settingsOn }: RowProps):
   const text = useText();
   const { scenario } = session.store.getState().info;
   const { setting, at, each, members } = control;
-  const settings = spelledOut(control, settingsOn(protocol, holderOf(control, settingsOn(protocol, node), node)));
+  const settings = spelledOut(
+    control,
+    settingsOn(protocol, nodeHoldingSetting(control, settingsOn(protocol, node), node)),
+  );
   const name = text(
     runtimeKey(members || (each !== undefined && at === each) ? `setting.${setting}.one` : `setting.${setting}`),
   );
-  const change = (value: Json): void => void session.act(actionOf(control, settings, protocol, node, value));
+  const change = (value: Json): void =>
+    void session.act(configureIntervention(control, settings, protocol, node, value));
   const field = (
     <ControlField
       control={control}
       settings={settings}
       node={node}
-      parameter={parameterOf(scenario, protocol, control)}
+      parameter={parameterOfControl(scenario, protocol, control)}
       name={name}
       change={change}
     />

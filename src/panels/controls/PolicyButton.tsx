@@ -7,7 +7,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { controlsOf } from '../../run/settings/catalogue.ts';
-import { applies, actionOf } from '../../run/settings/settings.ts';
+import { controlApplies, configureIntervention } from '../../run/settings/settings.ts';
 import { usePolicy } from './usePolicy.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import './controls.css';
@@ -23,8 +23,9 @@ export function PolicyButton({ session }: Props): ReactNode {
   const policy = usePolicy(session);
   if (!policy) return null;
   const { protocol, control, holder, settings } = policy;
-  const choose = (value: string): void => void session.act(actionOf(control, settings, protocol, holder, value));
-  const aside = controlsOf(scenario, protocol).filter((other) => other.beside && applies(other, settings));
+  const choose = (value: string): void =>
+    void session.act(configureIntervention(control, settings, protocol, holder, value));
+  const aside = controlsOf(scenario, protocol).filter((other) => other.beside && controlApplies(other, settings));
   return <ChoiceButton control={control} settings={settings} aside={aside} choose={choose} />;
 }
 

@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
-import { doneAt, settingsOf } from '../../run/settings/settings.ts';
+import { doneAt, currentSettings } from '../../run/settings/settings.ts';
 
 /** What a protocol is set to on a node; without one, on all of them. */
 export type Settings = (protocol: string, node: NodeId | null) => JsonObject;
@@ -14,7 +14,7 @@ export function useSettings(session: Session): Settings {
   return useMemo(() => {
     const { info, branches, branch } = session.store.getState();
     const interventions = findBranch(branches, branch)?.interventions.slice(0, doneCount(done)) ?? [];
-    return (protocol, node) => settingsOf(info.scenario, interventions, protocol, node);
+    return (protocol, node) => currentSettings(info.scenario, interventions, protocol, node);
   }, [session, done]);
 }
 

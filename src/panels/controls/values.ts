@@ -1,9 +1,9 @@
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { Parameter } from '../../../workers/core/model/scenario.ts';
-import { misfitOf, saidWith } from '../../../workers/core/model/setting.ts';
+import { validateValue, formatMisfitArgs } from '../../../workers/core/model/setting.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
-import { readValue, showValue } from '../../run/settings/values.ts';
+import { parseFieldValue, showValue } from '../../run/settings/values.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** The parameter for one value of its list. */
@@ -24,13 +24,13 @@ export function showSetting(parameter: Parameter, value: Json): string {
  * @param name how the setting is called
  */
 export function misfit(parameter: Parameter, value: Json, name: string): Sentence | null {
-  const wrong = misfitOf(parameter, value, name, null);
+  const wrong = validateValue(parameter, value, name, null);
   if (!wrong) return null;
   // What is no value of the type stands in the field as it was typed, without quotes.
   const typed = Array.isArray(value) ? (value as readonly Json[]).find((item) => typeof item === 'string') : value;
   return {
     key: runtimeKey(wrong.key),
-    args: { ...saidWith(wrong, formatDuration), name, ...(typeof typed === 'string' && { found: typed }) },
+    args: { ...formatMisfitArgs(wrong, formatDuration), name, ...(typeof typed === 'string' && { found: typed }) },
   };
 }
 
@@ -40,7 +40,7 @@ export function readSetting(
   typed: string,
   name: string,
 ): { readonly value: Json } | { readonly wrong: Sentence } {
-  const value = readValue(parameter, typed);
+  const value = parseFieldValue(parameter, typed);
   const wrong = misfit(parameter, value, name);
   return wrong ? { wrong } : { value };
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
-import { isAwaitingRelease, propagation } from '../../../workers/core/model/packet.ts';
+import { isAwaitingRelease, propagationDelay } from '../../../workers/core/model/packet.ts';
 import { formatBandwidth, formatBytes, formatDuration } from '../../base/i18n/format.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
@@ -42,7 +42,7 @@ function MessageDelay({
   const delay = {
     queueing: transmitStart - queuedAt,
     transmission: transmitEnd - transmitStart,
-    propagation: propagation(flight),
+    propagation: propagationDelay(flight),
   };
   const link = frame.links.find(({ spec }) => spec.id === flight.link);
   const bandwidth = link?.state.directions[link.spec.ends[0] === flight.from ? 0 : 1].bandwidth ?? 0;

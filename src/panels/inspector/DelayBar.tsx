@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { propagation, type Flight } from '../../../workers/core/model/packet.ts';
+import { propagationDelay, type Flight } from '../../../workers/core/model/packet.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { LinkDirection } from '../../../workers/core/model/topology.ts';
 import { DelayParts } from '../delays/DelayParts.tsx';
@@ -32,7 +32,7 @@ export function DelayBar({ flight, bytes, bandwidth, time, hue }: Props): ReactN
           ? null
           : text('inspector.packet.sized', { bytes: formatBytes(bytes), bandwidth: formatBandwidth(bandwidth) }),
     },
-    { part: 'propagation', takes: propagation(flight), why: null },
+    { part: 'propagation', takes: propagationDelay(flight), why: null },
   ] as const;
   const whole = Math.max(1, arrive - queuedAt);
   const percent = (part: Nanoseconds): string => `${(100 * part) / whole}%`;

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { rolesOf } from '../../../workers/core/model/placement.ts';
+import { assignRoles } from '../../../workers/core/model/placement.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Section } from '../../base/ui/Section.tsx';
 import { TypedField } from '../../base/ui/TypedField.tsx';
-import { changesBetween, networkOf } from '../../run/actions/network-changes.ts';
+import { changesBetween, topologyOfFrame } from '../../run/actions/network-changes.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { useOffers } from '../../stage/editor/useOffers.tsx';
@@ -64,8 +64,8 @@ export function RoleSection({ session, only }: { readonly session: Session; read
   const frame = useFrame(session);
   const offer = useOffers(session).find(({ what }) => what === runs?.what);
   if (!runs || !frame || !offer || offer.nodeRoles.length === 0) return null;
-  const network = networkOf(frame);
-  const roles = rolesOf(offer.nodeRoles, network, runs);
+  const network = topologyOfFrame(frame);
+  const roles = assignRoles(offer.nodeRoles, network, runs);
   const missing = offer.nodeRoles.slice(0, offer.least).filter(({ name }) => roles.every(({ role }) => role !== name));
   const choose = (node: NodeId, role: string): void => {
     const chosen = { ...runs, roles: roles.map((each) => (each.node === node ? { node, role } : each)) };

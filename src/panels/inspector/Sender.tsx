@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { senderOf, type PacketId } from '../../../workers/core/model/packet.ts';
+import { senderOfPacket, type PacketId } from '../../../workers/core/model/packet.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
@@ -13,7 +13,7 @@ type Props = { readonly session: Session; readonly frame: Frame; readonly packet
 /** Who sent a packet, where that plays a role: what it is now, its state and its log. */
 export function Sender({ session, frame, packet }: Props): ReactNode {
   const text = useText();
-  const id = senderOf(packet, (one) => frame.nodes.some(({ spec }) => spec.id === one));
+  const id = senderOfPacket(packet, (one) => frame.nodes.some(({ spec }) => spec.id === one));
   const node = frame.nodes.find(({ spec }) => spec.id === id);
   if (!node || !roleOf(node)) return null;
   const panels = frame.panels

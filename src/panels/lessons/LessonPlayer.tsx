@@ -1,6 +1,10 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { textIn, type LessonAction, type LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
+import {
+  textInLanguage,
+  type LessonAction,
+  type LessonProgress,
+} from '../../../workers/core/model/presentation/lesson.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -36,7 +40,7 @@ export function LessonPlayer({ session, exit }: Props): ReactNode {
   return (
     <section
       className="lesson"
-      aria-label={loaded ? textIn(language, loaded.lesson.title) || text('lesson.untitled') : undefined}
+      aria-label={loaded ? textInLanguage(language, loaded.lesson.title) || text('lesson.untitled') : undefined}
     >
       <div className="lessonstep" aria-live="polite">
         {isShown ? <Step key={progress.step} session={session} loaded={loaded} progress={progress} /> : null}

@@ -10,7 +10,7 @@ import { actionsOn } from '../../run/actions/actions.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
-import { readValue } from '../../run/settings/values.ts';
+import { parseFieldValue } from '../../run/settings/values.ts';
 import type { Session } from '../../run/state/types.ts';
 import { formValuesOf, isSame } from '../settings/form-values.ts';
 import { describeParameter } from '../settings/groups.ts';
@@ -165,7 +165,7 @@ function Settings({ session, task, planned, onJudged }: Props & { readonly onJud
   const apply = (): void => {
     const changed = parameters.filter((parameter) => !isSame(parameter, values, original));
     const set = changed.map(
-      (parameter) => [parameter.name, readValue(parameter, values[parameter.name] ?? '')] as const,
+      (parameter) => [parameter.name, parseFieldValue(parameter, values[parameter.name] ?? '')] as const,
     );
     void lessonController(session)
       .applySettings(Object.fromEntries(set))

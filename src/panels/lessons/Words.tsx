@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { PlannedStep, Problem } from '../../../workers/service/contract.ts';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
-import { textIn, type LessonText } from '../../../workers/core/model/presentation/lesson.ts';
+import { textInLanguage, type LessonText } from '../../../workers/core/model/presentation/lesson.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { slotText, type DisplayNames } from '../../base/i18n/names.ts';
 import { currentLanguage, translate, translateOr, useText } from '../../base/i18n/text.ts';
@@ -13,7 +13,7 @@ import { metricName } from '../shared/metric-name.ts';
 
 /** A lesson's text in the reader's language. Braces that name no slot stay as the author wrote them. */
 export function filledText(text: LessonText, slots: NoteArgs, names: DisplayNames): string {
-  return textIn(currentLanguage(), text).replace(/\{(\w+)\}/g, (written, slot: string) =>
+  return textInLanguage(currentLanguage(), text).replace(/\{(\w+)\}/g, (written, slot: string) =>
     Object.hasOwn(slots, slot) ? slotText(slot, slots, names) : written,
   );
 }

@@ -2,18 +2,18 @@
 import type { Answer, BranchEdit, BranchId, BranchInfo, TaskStart } from '../../../workers/service/contract.ts';
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import type { Attempt, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
-import { codeOf, type Scenario, type Source } from '../../../workers/core/model/scenario.ts';
+import { algorithmCode, type Scenario, type Source } from '../../../workers/core/model/scenario.ts';
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import { canonicalText, isSameJson } from '../../../workers/core/util/canonical.ts';
 import { loadProtocolsOfRun } from '../../base/i18n/text.ts';
-import { findBranch, lineage } from '../../run/state/branches.ts';
+import { findBranch, branchWithAncestors } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 
 type Interventions = readonly AddressedIntervention[];
 
 /** The branch from which a branch has its scenario. Branch 0 has one, so there is always such a branch. */
 function draftOf(branches: readonly BranchInfo[], branch: BranchId): BranchInfo {
-  return lineage(branches, branch).find(({ facts }) => facts)!;
+  return branchWithAncestors(branches, branch).find(({ facts }) => facts)!;
 }
 
 function settingsOf({ edit }: BranchInfo): JsonObject | undefined {
@@ -22,7 +22,7 @@ function settingsOf({ edit }: BranchInfo): JsonObject | undefined {
 
 /** Like `draftOf`, but before the settings of a task. */
 function baseOf(branches: readonly BranchInfo[], branch: BranchId): BranchInfo {
-  return lineage(branches, branch).find((info) => info.facts && !settingsOf(info))!;
+  return branchWithAncestors(branches, branch).find((info) => info.facts && !settingsOf(info))!;
 }
 
 /** Ids do not tell: the author's first intervention and the learner's have the same. */
@@ -76,7 +76,7 @@ function draftWith(session: Session, home: BranchId, { set, code }: Attempt): Pr
   const { branches } = session.store.getState();
   const original = findBranch(branches, home)!;
   if (code !== undefined) {
-    const written = branches.find(({ facts }) => facts && codeOf(facts.scenario) === code);
+    const written = branches.find(({ facts }) => facts && algorithmCode(facts.scenario) === code);
     const source = { document: { ...original.facts?.scenario.source?.document, code } };
     return edited(session, written ?? original, written ? [] : [rerunWith(source)]);
   }
@@ -104,7 +104,7 @@ export async function branchWith(session: Session, home: BranchId, run: Attempt)
 
 function differsInCodeAlone(one: Scenario, other: Scenario): boolean {
   const rest = ({ source }: Scenario): JsonObject => ({ ...source?.document, code: null });
-  return codeOf(one) !== undefined && codeOf(other) !== undefined && isSameJson(rest(one), rest(other));
+  return algorithmCode(one) !== undefined && algorithmCode(other) !== undefined && isSameJson(rest(one), rest(other));
 }
 
 /** What the current branch adds to a task's run. Null where it has changed that run or its scenario in another way. */
@@ -116,10 +116,10 @@ export function attemptIn({ store }: Session, home: BranchId, start: TaskStart):
   const isOriginal = scenario === original || differsInCodeAlone(scenario, original);
   if (!isOriginal || without(start.interventions, interventions).length > 0) return null;
   const set = settingsOf(draftOf(branches, branch));
-  const code = codeOf(scenario);
+  const code = algorithmCode(scenario);
   return {
     interventions: without(interventions, start.interventions),
     ...(set && { set }),
-    ...(code !== undefined && code !== codeOf(original) && { code }),
+    ...(code !== undefined && code !== algorithmCode(original) && { code }),
   };
 }

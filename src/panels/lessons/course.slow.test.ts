@@ -1,6 +1,6 @@
 // Every lesson of the course is played from beginning to end, on the runs that people see.
 import { afterEach, describe, expect, test } from 'vitest';
-import { textIn, type CourseLesson, type LessonStep } from '../../../workers/core/model/presentation/lesson.ts';
+import { textInLanguage, type CourseLesson, type LessonStep } from '../../../workers/core/model/presentation/lesson.ts';
 import type { PlannedStep } from '../../../workers/service/contract.ts';
 import { course } from '../../../workers/protocols/course.ts';
 import { catalog } from '../../../workers/protocols/registry.ts';
@@ -47,7 +47,7 @@ async function settled(session: OpenSession): Promise<void> {
 function missingSlots({ says, question }: LessonStep, { slots, answer }: PlannedStep): string[] {
   const texts = [[says, slots] as const, [question?.explains ?? '', answer?.slots ?? {}] as const];
   return texts.flatMap(([text, known]) =>
-    [...`${textIn('en', text)}${textIn('zh', text)}`.matchAll(/\{(\w+)\}/g)].flatMap(([, slot = '']) =>
+    [...`${textInLanguage('en', text)}${textInLanguage('zh', text)}`.matchAll(/\{(\w+)\}/g)].flatMap(([, slot = '']) =>
       slot in known ? [] : [slot],
     ),
   );
@@ -65,7 +65,7 @@ describe.each(course.map((lesson) => [lesson.id, lesson] as const))('%s', (_id, 
 
   test('names its subject, has a question that the run answers and a task, and ends with a summary', () => {
     const [subject = ''] = title.en.toLowerCase().split(/[:’ ]/);
-    expect(textIn('en', steps[0]!.says).toLowerCase()).toContain(subject);
+    expect(textInLanguage('en', steps[0]!.says).toLowerCase()).toContain(subject);
     const choices = steps.flatMap(({ question }) => question?.choices ?? []);
     expect(choices.length).toBeGreaterThan(1);
     expect(choices.filter(({ correct, facts }) => correct ?? !facts)).toEqual([]);

@@ -1,5 +1,5 @@
 import type { Listing, Pseudocode } from '../../../workers/core/model/presentation/pseudocode.ts';
-import { doneAt, settingsOf } from '../../run/settings/settings.ts';
+import { doneAt, currentSettings } from '../../run/settings/settings.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useTopic } from '../caption/useTopic.ts';
@@ -20,7 +20,7 @@ export function useAlgorithm({ session, protocol, pseudocode }: RunWithCode): Al
   const { info, branches, branch } = session.store.getState();
   const interventions = findBranch(branches, branch)?.interventions ?? [];
   const done = interventions.slice(0, doneAt(interventions, session.player.playhead, session.player.chunk()));
-  const settings = settingsOf(info.scenario, done, protocol, null);
+  const settings = currentSettings(info.scenario, done, protocol, null);
   const position = topic?.event ? latestPosition(topic.chunk.events, topic.event.event, pseudocode, settings) : null;
   return {
     listings: listingsOf(pseudocode, settings, position?.note),

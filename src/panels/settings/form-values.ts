@@ -3,7 +3,7 @@ import type { OpenRequest, Problem } from '../../../workers/service/contract.ts'
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import { misfit } from '../controls/values.ts';
-import { readValue, showValue } from '../../run/settings/values.ts';
+import { parseFieldValue, showValue } from '../../run/settings/values.ts';
 
 /** What stands in the fields, by the names of the parameters. */
 export type FormValues = { readonly [name: string]: string };
@@ -30,7 +30,7 @@ export function defaultFormValues(scenario: Scenario, original: Scenario, letter
 /** Whether two texts are the same value: `5,1` is `5, 1`. */
 export function isSame(parameter: Parameter, one: FormValues, other: FormValues): boolean {
   const [first, second] = [one, other].map((typed) =>
-    JSON.stringify(readValue(parameter, typed[parameter.name] ?? '')),
+    JSON.stringify(parseFieldValue(parameter, typed[parameter.name] ?? '')),
   );
   return first === second;
 }
@@ -50,7 +50,9 @@ function changed(scenario: Pick<Scenario, 'parameters'>, typed: FormValues): Jso
   const before = formValuesOf(scenario);
   return Object.fromEntries(
     scenario.parameters.flatMap((parameter): [string, Json][] =>
-      isSame(parameter, typed, before) ? [] : [[parameter.name, readValue(parameter, typed[parameter.name] ?? '')]],
+      isSame(parameter, typed, before)
+        ? []
+        : [[parameter.name, parseFieldValue(parameter, typed[parameter.name] ?? '')]],
     ),
   );
 }

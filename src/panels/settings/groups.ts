@@ -1,7 +1,7 @@
 import type { Control } from '../../../workers/core/model/presentation/control.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import { controlsOf, declared } from '../../run/settings/catalogue.ts';
-import { parameterOf } from '../../run/settings/settings.ts';
+import { parameterOfControl } from '../../run/settings/settings.ts';
 import type { FormValues } from './form-values.ts';
 import { showValue } from '../../run/settings/values.ts';
 
@@ -51,6 +51,6 @@ export function meaningful(
 ): boolean {
   const when = control?.when;
   const protocol = parameter.sets[0]?.protocol;
-  const other = when && protocol !== undefined ? parameterOf(scenario, protocol, when) : undefined;
+  const other = when && protocol !== undefined ? parameterOfControl(scenario, protocol, when) : undefined;
   return !when || !other || typed[other.name] === showValue(other, when.is);
 }

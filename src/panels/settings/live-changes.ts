@@ -3,7 +3,7 @@ import type { AddressedIntervention } from '../../../workers/core/model/interven
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { controlsOf } from '../../run/settings/catalogue.ts';
-import { doneAt, nodesUnderKey, settingsOf, USUAL } from '../../run/settings/settings.ts';
+import { doneAt, nodesUnderKey, currentSettings, USUAL } from '../../run/settings/settings.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 
@@ -41,9 +41,9 @@ function valueOf(scenario: Scope, actions: readonly AddressedIntervention[], pro
       control.setting === setting && control.each !== undefined && control.at === control.each && !control.to,
   )?.each;
   if (key === undefined) return latest;
-  const nodes = nodesUnderKey(settingsOf(scenario, actions, protocol, null), key);
+  const nodes = nodesUnderKey(currentSettings(scenario, actions, protocol, null), key);
   return nodes.map((node, place) => {
-    const list = settingsOf(scenario, actions, protocol, node)[setting];
+    const list = currentSettings(scenario, actions, protocol, node)[setting];
     return (Array.isArray(list) ? (list as readonly Json[])[place] : undefined) ?? USUAL;
   });
 }

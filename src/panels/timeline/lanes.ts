@@ -2,7 +2,7 @@
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import { factsOf } from '../../run/state/branches.ts';
+import { factsOfBranch } from '../../run/state/branches.ts';
 
 export type Lane = {
   readonly branch: BranchId;
@@ -26,7 +26,7 @@ export function lanesOf(branches: readonly BranchInfo[], current: BranchId): rea
   const here = new Set(branches.filter((info) => info.branch === current).flatMap(idsOf));
   const isPartOf = (a: BranchInfo, b: BranchInfo): boolean =>
     a.interventions.length < b.interventions.length && idsOf(a).every((id) => idsOf(b).includes(id));
-  const runsIn = (branch: BranchId) => factsOf(branches, branch)?.scenario.runs?.what;
+  const runsIn = (branch: BranchId) => factsOfBranch(branches, branch)?.scenario.runs?.what;
   const lanes = branches.flatMap((info): Lane[] => {
     // What was done under another protocol has no place on this run's time.
     if (runsIn(info.branch) !== runsIn(current)) return [];

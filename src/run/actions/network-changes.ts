@@ -18,7 +18,7 @@ export type EdgeList = {
 };
 
 /** The topology of a frame, including its cut links. */
-export function networkOf({ nodes, links }: Pick<Frame, 'nodes' | 'links'>): Topology {
+export function topologyOfFrame({ nodes, links }: Pick<Frame, 'nodes' | 'links'>): Topology {
   return {
     nodes: nodes.map(({ spec }) => spec),
     links: links.map(({ spec, state: { directions } }) => ({ ...spec, directions })),

@@ -3,7 +3,7 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame } from '../state/types.ts';
-import { changesBetween, networkOf } from './network-changes.ts';
+import { changesBetween, topologyOfFrame } from './network-changes.ts';
 
 /**
  * The edit that restarts a run with a newly drawn node, for protocols whose members are fixed at the start.
@@ -24,6 +24,6 @@ export function restartForNewNode(
   }
   return {
     kind: 'draw',
-    do: { kind: 'run', runs, changes: [...changesBetween(topology, networkOf(frame)), ...drawn] },
+    do: { kind: 'run', runs, changes: [...changesBetween(topology, topologyOfFrame(frame)), ...drawn] },
   };
 }

@@ -8,20 +8,20 @@ const SERVED = /^served-[a-f0-9]+$/;
  * A fresh id for a new algorithm.
  * @param example the example from which its code starts
  */
-export function newAlgorithm(example?: string): string {
+export function newAlgorithmId(example?: string): string {
   return ['my-algorithm', ...(example === undefined ? [] : [example]), Date.now().toString(36)].join('-');
 }
 
 /** A fresh id for a new Maelstrom node. The default challenge is the first with both gossip and faults. */
-export function newNode(challenge = '3c'): string {
+export function newMaelstromNodeId(challenge = '3c'): string {
   return `my-node-${challenge}-${Date.now().toString(36)}`;
 }
 
-export function challengeOf(id: string): string | undefined {
+export function challengeInRunId(id: string): string | undefined {
   return NODE.exec(id)?.[1];
 }
 
-export function exampleOf(id: string): string | undefined {
+export function exampleInRunId(id: string): string | undefined {
   return ALGORITHM.exec(id)?.[1];
 }
 

@@ -1,7 +1,7 @@
 /** Opens the first run for the URL of a new algorithm, a new Maelstrom node, or a file of `netsplit serve`. */
 import type { Answer, RunInfo, Simulator } from '../../../workers/service/contract.ts';
 import type { Source } from '../../../workers/core/model/scenario.ts';
-import { challengeOf, exampleOf, isServed } from './addresses.ts';
+import { challengeInRunId, exampleInRunId, isServed } from './addresses.ts';
 import { agreeTo } from './consent.ts';
 import { EMPTY, exampleCode } from './examples.ts';
 import { servedNow } from './served.ts';
@@ -18,14 +18,14 @@ function openCode(simulator: Simulator, id: string, code: string): Promise<Answe
 
 async function openNode(simulator: Simulator, id: string): Promise<Answer<RunInfo>> {
   const challenges = await simulator.nodeChallenges();
-  const { title, run, code } = challenges.find(({ name }) => name === challengeOf(id)) ?? challenges[0]!;
+  const { title, run, code } = challenges.find(({ name }) => name === challengeInRunId(id)) ?? challenges[0]!;
   agreeTo(code);
   return openSource(simulator, id, { document: { title, run, code } });
 }
 
 export async function openOwnCode(simulator: Simulator, id: string): Promise<Answer<RunInfo>> {
-  if (challengeOf(id) !== undefined) return openNode(simulator, id);
-  if (!isServed(id)) return openCode(simulator, id, await exampleCode(exampleOf(id)));
+  if (challengeInRunId(id) !== undefined) return openNode(simulator, id);
+  if (!isServed(id)) return openCode(simulator, id, await exampleCode(exampleInRunId(id)));
   const served = await servedNow(id);
   if (!served) return { ok: false, problem: { key: 'served.missing', args: {} } };
   if ('error' in served) return { ok: false, problem: { key: 'served.error', args: served } };

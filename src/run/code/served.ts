@@ -1,4 +1,4 @@
-import { codeOf } from '../../../workers/core/model/scenario.ts';
+import { algorithmCode } from '../../../workers/core/model/scenario.ts';
 import type { Served } from '../../../workers/service/contract.ts';
 import { agreeTo } from './consent.ts';
 
@@ -11,7 +11,7 @@ export function followServed(id: string, take: (served: Served) => void, missing
   const events = new EventSource(id);
   events.addEventListener('message', ({ data }: MessageEvent<string>) => {
     const served: Served = JSON.parse(data);
-    const code = 'code' in served ? served.code : 'source' in served ? codeOf(served) : undefined;
+    const code = 'code' in served ? served.code : 'source' in served ? algorithmCode(served) : undefined;
     if (code !== undefined) agreeTo(code);
     take(served);
   });

@@ -6,7 +6,7 @@ import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { assignGlyphs } from '../../base/protocols/appearance.ts';
-import { eventAt, prepareChunk } from './frame.ts';
+import { eventInChunk, prepareChunk } from './frame.ts';
 import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
 type Slot = 'current' | 'ahead';
@@ -92,13 +92,13 @@ export class ChunkCache {
   /** The time of an event (0 for event −1, the start); null if the event is not loaded or does not exist. */
   timeOf(branch: BranchId, event: number): Nanoseconds | null {
     const chunk = this.get(branch, event);
-    return chunk && (eventAt(chunk, event)?.time ?? chunk.opening.time);
+    return chunk && (eventInChunk(chunk, event)?.time ?? chunk.opening.time);
   }
 
   /** The time of the event after this one; null if that event is not loaded or does not exist. */
   timeAfter(branch: BranchId, event: number): Nanoseconds | null {
     const chunk = this.get(branch, event);
-    return chunk && (eventAt(chunk, event + 1)?.time ?? chunk.nextTime);
+    return chunk && (eventInChunk(chunk, event + 1)?.time ?? chunk.nextTime);
   }
 
   /** The next wanted event after `from`, or else the first event that is not loaded. */
@@ -111,7 +111,7 @@ export class ChunkCache {
     for (let event = from + direction; ; event += direction) {
       const chunk = event < 0 ? null : this.get(branch, event);
       if (!chunk) return { event, found: false };
-      if (isWanted(eventAt(chunk, event)!, chunk)) return { event, found: true };
+      if (isWanted(eventInChunk(chunk, event)!, chunk)) return { event, found: true };
     }
   }
 

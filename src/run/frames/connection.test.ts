@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import { CutLinks, cutOf, joins, connectedComponents } from './connection.ts';
+import { CutLinks, cutOf, linkJoinsEnds, connectedComponents } from './connection.ts';
 
 test('where a link is cut, and which way', () => {
   expect(cutOf({ cut: [null, null] })).toBeNull();
   expect(cutOf({ cut: [0.3, 0.7] })).toEqual({ at: 0.3, oneWay: null });
   expect(cutOf({ cut: [0.3, null] })).toEqual({ at: 0.3, oneWay: 0 });
   expect(cutOf({ cut: [null, 0.25] })).toEqual({ at: 0.75, oneWay: 1 });
-  expect([joins({ cut: [0.3, null] }), joins({ cut: [0.3, 0.7] })]).toEqual([true, false]);
+  expect([linkJoinsEnds({ cut: [0.3, null] }), linkJoinsEnds({ cut: [0.3, 0.7] })]).toEqual([true, false]);
 });
 
 test('parts are numbered by their first nodes', () => {

@@ -13,7 +13,7 @@ export function cutOf({ cut }: Pick<LinkState, 'cut'>): { readonly at: number; r
 }
 
 /** Whether a link still joins its ends: one that is cut in one direction does. */
-export function joins({ cut }: Pick<LinkState, 'cut'>): boolean {
+export function linkJoinsEnds({ cut }: Pick<LinkState, 'cut'>): boolean {
   return cut[0] === null || cut[1] === null;
 }
 

@@ -49,7 +49,7 @@ function stillAt(index: ChunkIndex, chunk: EventChunk, event: number): Still {
     nodes: reuse(previous?.nodes, nodes),
     links: reuse(previous?.links, links),
     panels: reuse(previous?.panels, panels),
-    current: eventAt(chunk, event),
+    current: eventInChunk(chunk, event),
     flights: packetsAfter(index.flights, event),
   };
   index.still = still;
@@ -57,7 +57,7 @@ function stillAt(index: ChunkIndex, chunk: EventChunk, event: number): Still {
 }
 
 /** The event of that number, if the chunk holds it. */
-export function eventAt(chunk: EventChunk, event: number): TapeEvent | null {
+export function eventInChunk(chunk: EventChunk, event: number): TapeEvent | null {
   return chunk.events[event - chunk.opening.event - 1] ?? null;
 }
 

@@ -202,11 +202,14 @@ function settingArgs({ process, set, of }: Configure): NoteArgs {
   if (!setting) return {};
   const [name, value] = setting;
   if (of?.place === undefined || !Array.isArray(value)) {
-    return { setting: withoutRemark(translateOr(`setting.${name}`, name)), value: valueText(process, name, value) };
+    return {
+      setting: withoutRemark(translateOr(`setting.${name}`, name)),
+      value: settingValueText(process, name, value),
+    };
   }
   return {
     setting: translateOr(`setting.${name}.one`, name),
-    value: valueText(process, name, (value as readonly Json[])[of.place] ?? null),
+    value: settingValueText(process, name, (value as readonly Json[])[of.place] ?? null),
   };
 }
 
@@ -216,7 +219,7 @@ export function withoutRemark(name: string): string {
 }
 
 /** A setting's value as text, with the value's own label if the setting has one. */
-export function valueText(process: string, name: string, value: Json): string {
+export function settingValueText(process: string, name: string, value: Json): string {
   if (typeof value === 'boolean') return translate(value ? 'setting.on' : 'setting.off');
   if (typeof value === 'string') {
     return translateOr(`setting.${name}.${value}`, value);
@@ -228,7 +231,7 @@ export function valueText(process: string, name: string, value: Json): string {
   const items: readonly Json[] = value;
   return items.length === 0
     ? translate('setting.none')
-    : items.map((item) => valueText(process, name, item)).join(', ');
+    : items.map((item) => settingValueText(process, name, item)).join(', ');
 }
 
 /** @param times the settings that are durations */

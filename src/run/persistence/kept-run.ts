@@ -9,7 +9,7 @@ import {
   type Recording,
 } from '../../../workers/service/contract.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
-import { codeOf } from '../../../workers/core/model/scenario.ts';
+import { algorithmCode } from '../../../workers/core/model/scenario.ts';
 import { RECORDING_VERSION } from '../../../workers/core/model/recording.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import { randomId } from '../../base/util/random-id.ts';
@@ -188,7 +188,8 @@ function isWork(session: OpenSession, recording: Recording): boolean {
     isChosen(session) || source.kind === 'link' || (source.kind === 'recording' && !source.kept?.viewed);
   const isCompared = recording.beside !== undefined && recording.scenario.opening.beside === undefined;
   const isChanged = [recording, recording.beside].some(
-    (run) => run && (run.branches.length > 0 || codeOf(run.scenario) || run.positions || run.comment || run.lesson),
+    (run) =>
+      run && (run.branches.length > 0 || algorithmCode(run.scenario) || run.positions || run.comment || run.lesson),
   );
   return isBrought || isCompared || isChanged || session.store.getState().drafts.length > 0;
 }
@@ -230,18 +231,18 @@ function resume(session: OpenSession): boolean {
 
 /** A run that restarts, with the same or other settings, keeps the unsaved draft of its code. */
 function inheritedDraft({ source, store }: OpenSession, hash: string): Omit<Draft, 'branch'> | undefined {
-  const code = codeOf(store.getState().info.scenario);
+  const code = algorithmCode(store.getState().info.scenario);
   const text = embedding ? null : takeReleasedDraft(hash, code !== undefined);
   if (text !== null) return { text };
   if (source.kind !== 'scenario' || code === undefined || lastSaved?.run.hash !== hash) return undefined;
-  return codeOf(lastSaved.run.recording.scenario) === code ? lastSaved.run.drafts?.at(-1) : undefined;
+  return algorithmCode(lastSaved.run.recording.scenario) === code ? lastSaved.run.drafts?.at(-1) : undefined;
 }
 
 /**
  * Registers a session for autosave.
  * @returns whether it already differs from its record
  */
-function begin(session: OpenSession, hash: string): boolean {
+function registerForAutosave(session: OpenSession, hash: string): boolean {
   const { store } = session;
   const name = names.get(session);
   // The session was registered before: a second run has been opened or closed beside it.
@@ -271,7 +272,7 @@ export function startAutosave(session: OpenSession, pair: Pair | null): () => vo
   const runs: readonly OpenSession[] = pair?.runs ?? [session];
   const [first = session, second] = runs;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  if (begin(first, hash)) touchedSessions.add(first);
+  if (registerForAutosave(first, hash)) touchedSessions.add(first);
   const keep = (leaving: boolean): void => {
     clearTimeout(timer);
     timer = undefined;

@@ -14,7 +14,7 @@ const INLINE_MAX = 500_000;
 const sizes = new WeakMap<Scenario, number>();
 const keys = new WeakMap<Scenario, string>();
 
-export function scenariosOf({ scenario, beside }: Recording): readonly Scenario[] {
+export function scenariosInRecording({ scenario, beside }: Recording): readonly Scenario[] {
   return beside ? [scenario, beside.scenario] : [scenario];
 }
 
@@ -41,7 +41,7 @@ function lengthOf(scenario: Scenario): number {
 /** The length of a recording's scenarios as JSON, in characters. */
 export function scenarioJsonLength(recording: Recording): number {
   let size = 0;
-  for (const scenario of scenariosOf(recording)) {
+  for (const scenario of scenariosInRecording(recording)) {
     if (!sizes.has(scenario)) sizes.set(scenario, lengthOf(scenario));
     size += sizes.get(scenario)!;
   }
@@ -76,7 +76,7 @@ function outlineOf({ runs: _runs, ...scenario }: Scenario): Scenario {
 /** The record of a run: the run itself, or with outlines in place of large scenarios. */
 export function withScenarioOutlines<Run extends KeptRun>(run: Run): Run {
   if (scenarioJsonLength(run.recording) <= INLINE_MAX) return run;
-  const scenarios = scenariosOf(run.recording);
+  const scenarios = scenariosInRecording(run.recording);
   return {
     ...run,
     recording: withScenarios(run.recording, scenarios.map(outlineOf)),

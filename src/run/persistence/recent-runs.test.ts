@@ -7,7 +7,7 @@ import { catalog } from '../../../workers/protocols/registry.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { withScenarioOutlines } from './outline.ts';
 import { addPendingRun, listPendingRuns } from './pending-runs.ts';
-import { completed, deleteRun, storeRecentRun, recentRuns, renameRun } from './recent-runs.ts';
+import { withStoredScenarios, deleteRun, storeRecentRun, recentRuns, renameRun } from './recent-runs.ts';
 import { exportRuns, importRuns } from './runs-file.ts';
 import type { RecentRun } from './types.ts';
 
@@ -74,7 +74,7 @@ test('a large scenario is stored once, is not read for the list, and goes with i
   await deleteRun('b');
   const [record] = await recentRuns(simulator);
   expect(JSON.stringify(record).length).toBeLessThan(5_000);
-  expect((await completed(record!))?.recording).toEqual(capture);
+  expect((await withStoredScenarios(record!))?.recording).toEqual(capture);
   await deleteRun('a');
   expect(await storedScenarios()).toEqual([]);
 });
@@ -88,7 +88,7 @@ test('an export comes back whole, replaces nothing and doubles nothing', async (
   await storeRecentRun(run('changed', 4), null);
   for (let times = 0; times < 2; times++) expect(await importRuns(file, simulator)).toEqual({ count: 3, failures: [] });
   expect(await names()).toEqual(['changed', 'same', 'changed-2', 'large']);
-  expect((await completed((await recentRuns(simulator)).at(-1)!))?.recording).toEqual({
+  expect((await withStoredScenarios((await recentRuns(simulator)).at(-1)!))?.recording).toEqual({
     ...capture,
     beside: recording,
   });

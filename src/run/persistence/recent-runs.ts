@@ -7,7 +7,7 @@ import { storeIn } from './database.ts';
 import { FILE_HASH, fileHash, normalizeHash } from './route.ts';
 import { hasFailedSince, noteFailedWrite } from './failed-writes.ts';
 import { takeLastRun } from './last-run.ts';
-import { withScenarioOutlines, scenariosOf, withScenarios } from './outline.ts';
+import { withScenarioOutlines, scenariosInRecording, withScenarios } from './outline.ts';
 import { listPendingRuns } from './pending-runs.ts';
 import { restoreFile, storeFile } from './stored-file.ts';
 import type { RecentRun, Version } from './types.ts';
@@ -45,7 +45,7 @@ export async function storeRecentRun(run: RecentRun, from: Version | null): Prom
   };
   try {
     // The scenarios go first, so that no record names one that is missing.
-    if (record !== run) await storeScenarios(scenarioKeys, scenariosOf(run.recording));
+    if (record !== run) await storeScenarios(scenarioKeys, scenariosInRecording(run.recording));
     await update(run.id, replace, runStore);
   } catch (error) {
     await deleteUnused(scenarioKeys);
@@ -148,7 +148,7 @@ function withOwnAddress(run: RecentRun): RecentRun {
 function titled<Run extends KeptRun & Pick<RecentRun, 'name'>>(run: Run): Run {
   const { name: title, recording } = run;
   if (title === undefined) return run;
-  const retitled = scenariosOf(recording).map(({ text: { en, zh }, ...scenario }) => ({
+  const retitled = scenariosInRecording(recording).map(({ text: { en, zh }, ...scenario }) => ({
     ...scenario,
     text: { en: { ...en, title }, zh: { ...zh, title } },
   }));
@@ -156,12 +156,15 @@ function titled<Run extends KeptRun & Pick<RecentRun, 'name'>>(run: Run): Run {
 }
 
 /** A record with its scenarios in place of their outlines. @returns null where they are not stored */
-export async function completed<Run extends KeptRun>(run: Run): Promise<Run | null> {
+export async function withStoredScenarios<Run extends KeptRun>(run: Run): Promise<Run | null> {
   if (!run.scenarioKeys) return run;
   const stored = await getMany<Scenario | undefined>([...run.scenarioKeys], scenarioStore);
   if (!stored.every((scenario) => scenario !== undefined)) return null;
   // The outline's title is used, because the user may have renamed the run since the scenario was stored.
-  const scenarios = scenariosOf(run.recording).map(({ text }, at) => ({ ...restoreScenario(stored[at]!), text }));
+  const scenarios = scenariosInRecording(run.recording).map(({ text }, at) => ({
+    ...restoreScenario(stored[at]!),
+    text,
+  }));
   return { ...run, recording: withScenarios(run.recording, scenarios) };
 }
 

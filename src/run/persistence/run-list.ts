@@ -25,7 +25,7 @@ export async function recentRuns(simulator: Simulator): Promise<readonly RecentR
 
 /** A record as a run that can be opened; null where its scenario is not stored. */
 export async function completedRun(run: KeptRun): Promise<KeptRun | null> {
-  return run.scenarioKeys ? withRecent((recent) => recent.completed(run)).catch(() => null) : run;
+  return run.scenarioKeys ? withRecent((recent) => recent.withStoredScenarios(run)).catch(() => null) : run;
 }
 
 const changes = new EventTarget();

@@ -9,7 +9,7 @@ import { limits } from '../../base/util/file-limits.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import { attachedFile } from '../saving/attached-file.ts';
 import type { Draft } from '../state/drafts.ts';
-import { scenariosOf } from './outline.ts';
+import { scenariosInRecording } from './outline.ts';
 import { withRecent } from './run-list.ts';
 import type { RecentRun } from './types.ts';
 
@@ -22,7 +22,7 @@ export const NAME_MAX = 200;
 export async function exportRuns(runs: readonly RecentRun[]): Promise<Blob> {
   const lines = [new Blob([`${HEADER}"count":${runs.length}}\n`])];
   for (const record of runs) {
-    const run = await withRecent((recent) => recent.completed(record));
+    const run = await withRecent((recent) => recent.withStoredScenarios(record));
     if (!run) throw new Error(`The scenario of run ${record.id} is not stored`);
     const { id, hash, at, name, own, viewed, recording, drafts } = run;
     const attached = attachedFile(recording.scenario);
@@ -93,7 +93,7 @@ async function importRun(entry: Json, attached: Blob, simulator: Reader): Promis
   if (!drafts) return damaged;
   const read = await simulator.readRecording(recording);
   if (!read.ok) return read.problem;
-  const attachments = scenariosOf(read.value).flatMap((scenario) => attachmentOf(scenario) ?? []);
+  const attachments = scenariosInRecording(read.value).flatMap((scenario) => attachmentOf(scenario) ?? []);
   if (attachments.some(({ size }) => size !== attached.size)) return damaged;
   const picked = { id: randomId(), blob: attached };
   for (const attachment of attachments) Object.assign(attachment, { picked });

@@ -2,7 +2,7 @@
 import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { eventAt } from '../frames/frame.ts';
+import { eventInChunk } from '../frames/frame.ts';
 import { isStep } from '../frames/hidden.ts';
 import { Playback, type PlaybackOptions } from './playback.ts';
 import { Screen, type ScreenOptions } from './screen.ts';
@@ -68,7 +68,7 @@ export class TapePlayer implements Player {
     const state = store.getState();
     const { event, found } = chunks.find(branch, (each, chunk) => isStep(chunk, each.event, state), from, direction);
     const chunk = found ? chunks.get(branch, event) : null;
-    return chunk && { chunk, event: eventAt(chunk, event)! };
+    return chunk && { chunk, event: eventInChunk(chunk, event)! };
   }
 
   seekTime(time: Nanoseconds): void {

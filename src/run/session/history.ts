@@ -14,7 +14,7 @@ import type {
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Drawing } from '../../../workers/core/model/placement.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { addressAt, factsOf, findBranch, isDrawn, isRenaming, momentIn, trunkAt } from '../state/branches.ts';
+import { addressAt, factsOfBranch, findBranch, isDrawn, isRenaming, momentIn, trunkAt } from '../state/branches.ts';
 import type { Screen } from '../playback/screen.ts';
 import type { Stop } from '../playback/shared-clock.ts';
 import type { SessionState } from '../state/types.ts';
@@ -158,7 +158,7 @@ export class RunHistory {
   /** Switches to another branch, and to its scenario. */
   private turnTo(branch: BranchId, more: Partial<SessionState>): void {
     const { branches = this.state.branches } = more;
-    this.store.setState({ ...more, branch, info: { ...this.state.info, ...factsOf(branches, branch) } });
+    this.store.setState({ ...more, branch, info: { ...this.state.info, ...factsOfBranch(branches, branch) } });
   }
 
   /** The playhead position of a branch's edit. An edit of the initial network lies before the first event. */

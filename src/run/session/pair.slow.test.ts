@@ -1,7 +1,7 @@
 // Two policies under the same arrivals and the same faults, side by side.
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import { sheetOf } from '../../../workers/core/model/sheet.ts';
+import { scenarioForDrawing } from '../../../workers/core/model/sheet.ts';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import { catalog } from '../../../workers/protocols/registry.ts';
 import { link } from '../../../workers/protocols/shared/scenarios/topology.ts';
@@ -267,7 +267,7 @@ test('a node that is drawn in mid-run joins a cluster: both runs begin again, ea
     links: [link('n1', 'n2', { latency: MILLISECOND })],
   };
   const scenario = JSON.parse(
-    JSON.stringify(sheetOf('sheet-two', { en: 'Two', zh: '两个' }, topology, { what: 'link-state' })),
+    JSON.stringify(scenarioForDrawing('sheet-two', { en: 'Two', zh: '两个' }, topology, { what: 'link-state' })),
   );
   const opened = await createSession(
     client,

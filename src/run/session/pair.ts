@@ -8,7 +8,7 @@ import type { Answer, BranchEdit, BranchId, OpenRequest } from '../../../workers
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { PacketId } from '../../../workers/core/model/packet.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { findBranch, lineage } from '../state/branches.ts';
+import { findBranch, branchWithAncestors } from '../state/branches.ts';
 import type { Screen } from '../playback/screen.ts';
 import { createSession, type OpenSession, type PairDelegate } from './session.ts';
 import type { Source } from '../state/source.ts';
@@ -98,7 +98,7 @@ export class Pair implements PairDelegate {
   async begin(): Promise<void> {
     const [first, second] = this.runs;
     const { branches, branch } = first.store.getState();
-    for (const { branch: made, edit } of lineage(branches, branch).reverse()) {
+    for (const { branch: made, edit } of branchWithAncestors(branches, branch).reverse()) {
       // The second run already begins with the edited network.
       if (edit === null || edit.kind === 'draw') continue;
       const number = ++this.actions;
@@ -242,7 +242,9 @@ export class Pair implements PairDelegate {
   /** A key that identifies a branch's actions that were also made in the other run. */
   private common(run: OpenSession, branch: BranchId): string {
     const others = new Set(this.made.get(this.other(run))?.values());
-    const line = lineage(run.store.getState().branches, branch).map((info) => this.numberOf(run, info.branch));
+    const line = branchWithAncestors(run.store.getState().branches, branch).map((info) =>
+      this.numberOf(run, info.branch),
+    );
     return line.filter((number) => number !== undefined && others.has(number)).join(' ');
   }
 

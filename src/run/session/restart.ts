@@ -1,6 +1,6 @@
 /** Opens a run again in a new worker, after its worker has died. */
 import type { BranchInfo, RunInfo } from '../../../workers/service/contract.ts';
-import { factsOf, findBranch } from '../state/branches.ts';
+import { factsOfBranch, findBranch } from '../state/branches.ts';
 import { openRun } from '../state/source.ts';
 import type { OpenSession } from './session.ts';
 
@@ -26,7 +26,7 @@ export async function reopenRun({ client, simulator, source, store, player }: Op
   player.screen.chunks.reopen(info.run);
   store.setState({
     // The scenario object stays the same, or an editor would take it for another one and drop its draft.
-    info: { ...info, ...factsOf(made, branch), scenario: store.getState().info.scenario },
+    info: { ...info, ...factsOfBranch(made, branch), scenario: store.getState().info.scenario },
     branches: made,
     stoppedAt: null,
     problem: null,

@@ -17,13 +17,13 @@ import type {
 import { hasConsequence } from '../../../workers/core/model/consequence.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { senderOf } from '../../../workers/core/model/packet.ts';
+import { senderOfPacket } from '../../../workers/core/model/packet.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { trackWork } from '../../base/util/pending-work.ts';
 import { awaitedCode } from '../code/awaited-code.ts';
-import { factsOf, isDrawn } from '../state/branches.ts';
+import { factsOfBranch, isDrawn } from '../state/branches.ts';
 import { currentDraft } from '../state/drafts.ts';
 import { isCodeStopped, type SimulatorClient, type WorkerDied } from '../worker/client.ts';
 import { RunHistory } from './history.ts';
@@ -160,7 +160,7 @@ export class OpenSession implements Session {
       opening.select === undefined || lesson ? null : { kind: 'node', id: opening.select };
     const branches = openedBranches(info);
     const current = recorded?.branch ?? branches[0]?.branch ?? 0;
-    const facts = { ...info, ...factsOf(branches, current) };
+    const facts = { ...info, ...factsOfBranch(branches, current) };
     this.store = createStore<SessionState>(() => ({
       info: { ...facts, ...(recorded && { recorded }) },
       branches,
@@ -457,7 +457,7 @@ export class OpenSession implements Session {
     if (isPlayingLesson(state) && selection?.kind !== 'packet') return info.scenario.opening.select ?? null;
     if (selection?.kind !== 'packet') return null;
     const nodes = this.player.frame()?.nodes ?? [];
-    const sender = senderOf(selection.id, (id) => nodes.some(({ spec }) => spec.id === id));
+    const sender = senderOfPacket(selection.id, (id) => nodes.some(({ spec }) => spec.id === id));
     const at = nodes.find(({ spec }) => spec.id === sender);
     return at?.processes.some(({ view }) => view.role !== undefined) ? sender : null;
   }

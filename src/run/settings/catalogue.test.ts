@@ -5,7 +5,15 @@ import { balancingScenarios } from '../../../workers/protocols/balancing/scenari
 import { registry } from '../../../workers/protocols/registry.ts';
 import { importProtocolTexts } from '../../base/i18n/catalogue.ts';
 import { controlsOf, declared } from './catalogue.ts';
-import { applies, controlsAt, OPEN_MAX, parameterOf, settingsOf, spelledOut, stepNumber } from './settings.ts';
+import {
+  controlApplies,
+  controlsAt,
+  OPEN_MAX,
+  parameterOfControl,
+  currentSettings,
+  spelledOut,
+  stepNumber,
+} from './settings.ts';
 
 const english = await importProtocolTexts('en', ['balance']);
 const chinese = await importProtocolTexts('zh', ['balance']);
@@ -17,7 +25,7 @@ const offered = new Map(
       (control) =>
         [
           `${control.setting} at ${control.at ?? 'clients'}`,
-          { control, parameter: parameterOf(scenario, 'balance', control) },
+          { control, parameter: parameterOfControl(scenario, 'balance', control) },
         ] as const,
     ),
   ),
@@ -56,9 +64,9 @@ test.each(balancingScenarios.filter(({ id }) => id !== 'balance').map((scenario)
   '%s: at each node all settings are open',
   (_id, scenario) => {
     for (const { id } of scenario.topology.nodes) {
-      const settings = settingsOf(scenario, [], 'balance', id);
+      const settings = currentSettings(scenario, [], 'balance', id);
       const shown = controlsAt(controlsOf(scenario, 'balance'), settings, id).filter((control) =>
-        applies(control, settings),
+        controlApplies(control, settings),
       );
       expect(shown.length).toBeLessThanOrEqual(OPEN_MAX);
     }

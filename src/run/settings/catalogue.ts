@@ -1,7 +1,7 @@
 import type { Control } from '../../../workers/core/model/presentation/control.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Settings } from '../../../workers/core/model/setting.ts';
-import { parameterOf } from './settings.ts';
+import { parameterOfControl } from './settings.ts';
 
 const modules = import.meta.glob<{ readonly [name: string]: Settings | true }>('/workers/protocols/**/controls.ts', {
   eager: true,
@@ -45,7 +45,10 @@ function controlsIn(settings: Settings): readonly Control[] {
 
 /** The controls of a protocol that a scenario offers. */
 export function controlsOf(scenario: Pick<Scenario, 'parameters'>, protocol: string): readonly Control[] {
-  return controls.get(protocol)?.filter((control) => control.members || parameterOf(scenario, protocol, control)) ?? [];
+  return (
+    controls.get(protocol)?.filter((control) => control.members || parameterOfControl(scenario, protocol, control)) ??
+    []
+  );
 }
 
 /**

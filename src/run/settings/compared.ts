@@ -34,7 +34,10 @@ export function appliesToOneRun(action: Intervention, scenario: Scenario): boole
  * The compared settings that differ between two runs, apart from the one that labels them.
  * @param settings those of a run, and of the other one
  */
-export function differencesOf(scenario: Scenario, [own, other]: readonly [JsonObject, JsonObject]): readonly string[] {
+export function differingSettings(
+  scenario: Scenario,
+  [own, other]: readonly [JsonObject, JsonObject],
+): readonly string[] {
   const naming = namingControl(scenario);
   if (!naming) return [];
   const { protocol, control } = naming;

@@ -6,12 +6,12 @@ import type { AddressedIntervention, Intervention } from '../../../workers/core/
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import {
-  applies,
+  controlApplies,
   controlsAt,
-  actionOf,
+  configureIntervention,
   doneAt,
-  holderOf,
-  settingsOf,
+  nodeHoldingSetting,
+  currentSettings,
   stepNumber,
   withMember,
   withOne,
@@ -48,7 +48,7 @@ const clients: Control = { setting: 'rate', at: null };
 
 describe('what is set', () => {
   test('is the scenario’s configuration over the parameters’ values', () => {
-    expect(settingsOf(scenario, [], 'balance', 'LB')).toMatchObject({ policy: 'random', rate: 100 });
+    expect(currentSettings(scenario, [], 'balance', 'LB')).toMatchObject({ policy: 'random', rate: 100 });
   });
 
   test('is laid over by what was done, the last one last, on all nodes or on this one', () => {
@@ -58,10 +58,10 @@ describe('what is set', () => {
       at(3, configure({ rate: 7 }, 'C1')),
       at(4, { kind: 'crash', node: 'S1' }),
     ];
-    expect(settingsOf(scenario, done, 'balance', 'LB')).toMatchObject({ policy: 'wrr', rate: 5 });
-    expect(settingsOf(scenario, done, 'balance', 'C1')).toMatchObject({ policy: 'maglev', rate: 7 });
-    expect(settingsOf(scenario, done, 'balance', null)).toMatchObject({ policy: 'maglev', rate: 5 });
-    expect(settingsOf(scenario, done, 'other', 'LB')).toEqual({});
+    expect(currentSettings(scenario, done, 'balance', 'LB')).toMatchObject({ policy: 'wrr', rate: 5 });
+    expect(currentSettings(scenario, done, 'balance', 'C1')).toMatchObject({ policy: 'maglev', rate: 7 });
+    expect(currentSettings(scenario, done, 'balance', null)).toMatchObject({ policy: 'maglev', rate: 5 });
+    expect(currentSettings(scenario, done, 'other', 'LB')).toEqual({});
   });
 });
 
@@ -101,7 +101,7 @@ describe('what was done at the playhead', () => {
 });
 
 describe('whose a control is', () => {
-  const settings = settingsOf(scenario, [], 'balance', 'LB');
+  const settings = currentSettings(scenario, [], 'balance', 'LB');
   const all = [policy, weights, speeds, failing, draining, clients];
 
   test('is said by the configuration; clients are whom it names nowhere', () => {
@@ -111,46 +111,44 @@ describe('whose a control is', () => {
   });
 
   test('and whose configuration holds its value: that of those who are told', () => {
-    expect([policy, weights, speeds, failing, draining].map((control) => holderOf(control, settings, 'S2'))).toEqual([
-      'LB',
-      'LB',
-      'S2',
-      'S2',
-      'LB',
-    ]);
-    expect(holderOf(clients, settings, 'C1')).toBe('C1');
+    expect(
+      [policy, weights, speeds, failing, draining].map((control) => nodeHoldingSetting(control, settings, 'S2')),
+    ).toEqual(['LB', 'LB', 'S2', 'S2', 'LB']);
+    expect(nodeHoldingSetting(clients, settings, 'C1')).toBe('C1');
   });
 
   test('an action tells one node where only that one is concerned, otherwise all', () => {
-    expect(actionOf(policy, settings, 'balance', 'LB', 'wrr')).toEqual(configure({ policy: 'wrr' }, 'LB'));
-    expect(actionOf(policy, { balancers: ['LB1', 'LB2'] }, 'balance', 'LB1', 'wrr')).toEqual(
+    expect(configureIntervention(policy, settings, 'balance', 'LB', 'wrr')).toEqual(configure({ policy: 'wrr' }, 'LB'));
+    expect(configureIntervention(policy, { balancers: ['LB1', 'LB2'] }, 'balance', 'LB1', 'wrr')).toEqual(
       configure({ policy: 'wrr' }),
     );
-    expect(actionOf(speeds, settings, 'balance', 'S2', [1, 2, 1])).toEqual({
+    expect(configureIntervention(speeds, settings, 'balance', 'S2', [1, 2, 1])).toEqual({
       ...configure({ speeds: [1, 2, 1] }, 'S2'),
       of: { node: 'S2', place: 1 },
     });
-    expect(actionOf(weights, settings, 'balance', 'LB', [1, 1, 5])).toEqual({
+    expect(configureIntervention(weights, settings, 'balance', 'LB', [1, 1, 5])).toEqual({
       ...configure({ weights: [1, 1, 5] }, 'LB'),
       of: { node: 'S3', place: 2 },
     });
-    expect(actionOf(weights, settings, 'balance', 'LB', [1, 5, 5])).toEqual(configure({ weights: [1, 5, 5] }, 'LB'));
-    expect(actionOf(failing, settings, 'balance', 'S2', ['S2'])).toEqual({
+    expect(configureIntervention(weights, settings, 'balance', 'LB', [1, 5, 5])).toEqual(
+      configure({ weights: [1, 5, 5] }, 'LB'),
+    );
+    expect(configureIntervention(failing, settings, 'balance', 'S2', ['S2'])).toEqual({
       ...configure({ failing: ['S2'] }, 'S2'),
       of: { node: 'S2' },
     });
-    expect(actionOf(draining, settings, 'balance', 'S2', ['S2'])).toEqual({
+    expect(configureIntervention(draining, settings, 'balance', 'S2', ['S2'])).toEqual({
       ...configure({ draining: ['S2'] }, 'LB'),
       of: { node: 'S2' },
     });
-    expect(actionOf(clients, settings, 'balance', 'C1', 9)).toEqual(configure({ rate: 9 }));
+    expect(configureIntervention(clients, settings, 'balance', 'C1', 9)).toEqual(configure({ rate: 9 }));
   });
 
   test('it applies while the setting that it belongs to has its value', () => {
     const choices: Control = { setting: 'choices', at: 'balancers', when: { setting: 'policy', is: 'power-of-two' } };
-    expect(applies(choices, { policy: 'power-of-two' })).toBe(true);
-    expect(applies(choices, { policy: 'random' })).toBe(false);
-    expect(applies(policy, {})).toBe(true);
+    expect(controlApplies(choices, { policy: 'power-of-two' })).toBe(true);
+    expect(controlApplies(choices, { policy: 'random' })).toBe(false);
+    expect(controlApplies(policy, {})).toBe(true);
   });
 });
 

@@ -35,7 +35,7 @@ export function doneAt(
  * A protocol's current settings on a node: the scenario's configuration with all later changes. Without a node, only
  * changes for all nodes count.
  */
-export function settingsOf(
+export function currentSettings(
   { processes, parameters }: Pick<Scenario, 'processes' | 'parameters'>,
   done: readonly AddressedIntervention[],
   protocol: string,
@@ -82,7 +82,7 @@ export function spelledOut({ setting, each, repeats }: Control, settings: JsonOb
 }
 
 /** The parameter that declares a setting's type and range. */
-export function parameterOf(
+export function parameterOfControl(
   { parameters }: Pick<Scenario, 'parameters'>,
   protocol: string,
   { setting }: Pick<Control, 'setting'>,
@@ -98,31 +98,35 @@ export function controlsAt(controls: readonly Control[], settings: JsonObject, n
 }
 
 /** Whether a control is relevant under the current settings. */
-export function applies({ when }: Control, settings: JsonObject): boolean {
+export function controlApplies({ when }: Control, settings: JsonObject): boolean {
   return when === undefined || settings[when.setting] === when.is;
 }
 
 /** The nodes to notify of a change; null for all. A setting that only one node reads goes to that node alone. */
-function toldOf({ at, to, each, members }: Control, settings: JsonObject, node: NodeId): readonly NodeId[] | null {
+function nodesToNotify(
+  { at, to, each, members }: Control,
+  settings: JsonObject,
+  node: NodeId,
+): readonly NodeId[] | null {
   if (to !== undefined) return nodesUnderKey(settings, to);
   if (members || (each !== undefined && each === at)) return [node];
   return at === null ? null : nodesUnderKey(settings, at);
 }
 
 /** The node whose configuration holds the value of a control at `node`: the first that is notified of a change. */
-export function holderOf(control: Control, settings: JsonObject, node: NodeId): NodeId {
-  return toldOf(control, settings, node)?.[0] ?? node;
+export function nodeHoldingSetting(control: Control, settings: JsonObject, node: NodeId): NodeId {
+  return nodesToNotify(control, settings, node)?.[0] ?? node;
 }
 
 /** The intervention that sets a control's value: for one node if only that node reads it, otherwise for all. */
-export function actionOf(
+export function configureIntervention(
   control: Control,
   settings: JsonObject,
   process: string,
   node: NodeId,
   value: Json,
 ): Intervention {
-  const [only, ...others] = toldOf(control, settings, node) ?? [];
+  const [only, ...others] = nodesToNotify(control, settings, node) ?? [];
   const of = changedOf(control, settings, node, value);
   return {
     kind: 'configure',

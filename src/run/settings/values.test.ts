@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Parameter } from '../../../workers/core/model/scenario.ts';
 import { readTrace } from '../../../workers/io/scenarios/trace.ts';
-import { readValue, showValue } from './values.ts';
+import { parseFieldValue, showValue } from './values.ts';
 
 const parameter = (type: Parameter['type'], list?: true): Parameter => ({
   name: 'p',
@@ -25,12 +25,12 @@ describe('what is shown can be typed back', () => {
     ['duration', 0, '0s'],
   ] as const)('%s %j is %s', (type, value, shown) => {
     expect(showValue(parameter(type), value)).toBe(shown);
-    expect(readValue(parameter(type), shown)).toBe(value);
+    expect(parseFieldValue(parameter(type), shown)).toBe(value);
   });
 
   test('a list is typed with commas', () => {
     expect(showValue(parameter('integer', true), [5, 1, 1])).toBe('5, 1, 1');
-    expect(readValue(parameter('integer', true), '5,1, 1')).toEqual([5, 1, 1]);
+    expect(parseFieldValue(parameter('integer', true), '5,1, 1')).toEqual([5, 1, 1]);
   });
 });
 
@@ -45,21 +45,21 @@ test('a trace: times, or a table that the simulator reads', () => {
     { time: 20_000_000, key: 'ann', work: 7 },
   ]);
   expect(readTrace(showValue(trace, [{ time: 1, key: 'a,"b"' }]))).toEqual([{ time: 1, key: 'a,"b"' }]);
-  expect(readValue(trace, '10ms, 20ms')).toBe('10ms, 20ms');
+  expect(parseFieldValue(trace, '10ms, 20ms')).toBe('10ms, 20ms');
 });
 
 test('an empty list is typed as nothing', () => {
-  expect(readValue(parameter('integer', true), ' ')).toEqual([]);
+  expect(parseFieldValue(parameter('integer', true), ' ')).toEqual([]);
 });
 
 test('what is no value of the type stays as it was typed, for the simulator to refuse', () => {
-  expect(readValue(parameter('integer'), 'many')).toBe('many');
-  expect(readValue(parameter('duration'), 'soon')).toBe('soon');
-  expect(readValue(parameter('number'), '')).toBe('');
+  expect(parseFieldValue(parameter('integer'), 'many')).toBe('many');
+  expect(parseFieldValue(parameter('duration'), 'soon')).toBe('soon');
+  expect(parseFieldValue(parameter('number'), '')).toBe('');
 });
 
 test('a number may be typed with commas between its thousands, unless commas part a list', () => {
-  expect(readValue(parameter('integer'), '1,250,000')).toBe(1_250_000);
-  expect(readValue(parameter('integer', true), '125,100')).toEqual([125, 100]);
-  expect(readValue(parameter('number'), '0,125')).toBe('0,125');
+  expect(parseFieldValue(parameter('integer'), '1,250,000')).toBe(1_250_000);
+  expect(parseFieldValue(parameter('integer', true), '125,100')).toEqual([125, 100]);
+  expect(parseFieldValue(parameter('number'), '0,125')).toBe('0,125');
 });

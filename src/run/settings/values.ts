@@ -3,7 +3,7 @@ import type { Parameter } from '../../../workers/core/model/scenario.ts';
 import { parseDuration, writeDuration } from '../../../workers/core/model/time.ts';
 import type { Traced } from '../../../workers/core/model/trace.ts';
 
-/** Formats a value for its input field, so that `readValue` can parse the text again. */
+/** Formats a value for its input field, so that `parseFieldValue` can parse the text again. */
 export function showValue(parameter: Parameter, value: Json): string {
   if (Array.isArray(value)) {
     return parameter.type === 'trace'
@@ -37,7 +37,7 @@ function showOne({ type }: Parameter, value: Json): string {
 /**
  * Parses a field's text. Text that does not fit the type is passed on, so that the simulator reports what it expected.
  */
-export function readValue(parameter: Parameter, typed: string): Json {
+export function parseFieldValue(parameter: Parameter, typed: string): Json {
   if (parameter.list && typed.trim() === '') return [];
   return parameter.list
     ? typed.split(',').map((item) => readOne(parameter, item.trim()))

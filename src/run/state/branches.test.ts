@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { BranchInfo } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
-import { addressAt, divergence, momentIn, trunkAt } from './branches.ts';
+import { addressAt, whereBranchesDiverge, momentIn, trunkAt } from './branches.ts';
 import { chunkOf, type Tape, makeTape, drawsFrom } from '../testing/tapes.ts';
 
 const opening = makeTape(2, 0, drawsFrom(1)).opening;
@@ -107,7 +107,7 @@ describe('the branch that an action leaves from', () => {
 
 describe('where two branches part', () => {
   test('is the earliest fork between them', () => {
-    const event = (a: number, b: number): number => divergence(branches, a, b).event;
+    const event = (a: number, b: number): number => whereBranchesDiverge(branches, a, b).event;
     expect(event(0, 1)).toBe(100);
     expect(event(1, 2)).toBe(200);
     expect(event(2, 3)).toBe(50);

@@ -42,7 +42,7 @@ export function findBranch(branches: readonly BranchInfo[], branch: BranchId): B
 }
 
 /** A branch and its ancestors, the branch first. */
-export function lineage(branches: readonly BranchInfo[], branch: BranchId): BranchInfo[] {
+export function branchWithAncestors(branches: readonly BranchInfo[], branch: BranchId): BranchInfo[] {
   const line: BranchInfo[] = [];
   for (
     let info = findBranch(branches, branch);
@@ -55,8 +55,8 @@ export function lineage(branches: readonly BranchInfo[], branch: BranchId): Bran
 }
 
 /** A branch's scenario and its facts: those of the latest edit, or else those that were opened. */
-export function factsOf(branches: readonly BranchInfo[], branch: BranchId): RunFacts | undefined {
-  return lineage(branches, branch).find(({ facts }) => facts)?.facts;
+export function factsOfBranch(branches: readonly BranchInfo[], branch: BranchId): RunFacts | undefined {
+  return branchWithAncestors(branches, branch).find(({ facts }) => facts)?.facts;
 }
 
 /**
@@ -87,7 +87,7 @@ export function listedBranches(branches: readonly BranchInfo[], current: BranchI
   const isListed = ({ branch }: BranchInfo): boolean => branch === current || actedIn.has(branch);
   return branches.filter(isListed).map((info) => ({
     ...info,
-    parent: lineage(branches, info.branch).slice(1).find(isListed)?.branch ?? null,
+    parent: branchWithAncestors(branches, info.branch).slice(1).find(isListed)?.branch ?? null,
   }));
 }
 
@@ -97,7 +97,7 @@ export function listedBranches(branches: readonly BranchInfo[], current: BranchI
  * branch.
  */
 export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: Address): BranchId {
-  const line = lineage(branches, branch);
+  const line = branchWithAncestors(branches, branch);
   // An edit of the short form brings its own interventions.
   const root = line.find(isSourceEdit) ?? line.at(-1);
   const own = new Set(root?.interventions.map((intervention) => intervention.id));
@@ -109,14 +109,14 @@ export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: A
 
 /** A branch and its ancestors, up to the common ancestor with another branch. */
 function ownLine(branches: readonly BranchInfo[], branch: BranchId, other: BranchId): readonly BranchInfo[] {
-  const others = lineage(branches, other);
-  const line = lineage(branches, branch);
+  const others = branchWithAncestors(branches, other);
+  const line = branchWithAncestors(branches, branch);
   const shared = line.findIndex((info) => others.includes(info));
   return shared < 0 ? line : line.slice(0, shared);
 }
 
 /** Where two branches part: the first event that may differ, and its time. */
-export function divergence(
+export function whereBranchesDiverge(
   branches: readonly BranchInfo[],
   a: BranchId,
   b: BranchId,
@@ -139,7 +139,7 @@ export function momentIn(
   to: BranchId,
   { event, time }: Playhead,
 ): { readonly event: number | null; readonly time: Nanoseconds } {
-  const fork = divergence(branches, from, to);
+  const fork = whereBranchesDiverge(branches, from, to);
   const atFork = time === fork.time && (event === fork.event || event === fork.event - 1);
   if (!atFork) return { event: event < fork.event ? event : null, time };
   const acts = ownLine(branches, to, from).some((info) => info.forkEvent === fork.event);

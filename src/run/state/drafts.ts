@@ -1,6 +1,6 @@
 /** Code or YAML that was typed and does not run: it has errors, or has not been read yet. */
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
-import { lineage } from './branches.ts';
+import { branchWithAncestors } from './branches.ts';
 
 export type Draft = {
   /** The first branch of the scenario whose text was being edited. Undo and redo look the draft up by this branch. */
@@ -18,7 +18,7 @@ type Drafted = {
 
 /** The branch under which a draft for the current scenario is kept. */
 export function draftBranch({ branches, branch }: Drafted): BranchId {
-  return lineage(branches, branch).find(({ facts }) => facts)?.branch ?? 0;
+  return branchWithAncestors(branches, branch).find(({ facts }) => facts)?.branch ?? 0;
 }
 
 export function currentDraft(state: Drafted): Draft | undefined {

@@ -9,7 +9,7 @@ import { OpenMenuContext } from '../../base/ui/open-menu.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { changesBetween, networkOf } from '../../run/actions/network-changes.ts';
+import { changesBetween, topologyOfFrame } from '../../run/actions/network-changes.ts';
 import { Popover } from './Popover.tsx';
 import './draw.css';
 import { useOffers } from './useOffers.tsx';
@@ -80,7 +80,7 @@ function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
   });
   const choose = (offer: Offer, node?: NodeId): void => {
     // What was added while it ran is part of the network that the next one finds.
-    const changes = frame ? changesBetween(scenario.topology, networkOf(frame)) : [];
+    const changes = frame ? changesBetween(scenario.topology, topologyOfFrame(frame)) : [];
     void session.edit({ kind: 'draw', do: { kind: 'run', runs: runsOf(offer, node), changes } });
   };
   // The words of an offer tell the roles that follow from the order of the nodes.

@@ -9,7 +9,7 @@ import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import type { Session } from '../../run/state/types.ts';
 import { sheetOf } from '../scene/positions.ts';
 import { listOf, readList } from './list.ts';
-import { changesBetween, networkOf, applyEdgeList, renamedIn } from '../../run/actions/network-changes.ts';
+import { changesBetween, topologyOfFrame, applyEdgeList, renamedIn } from '../../run/actions/network-changes.ts';
 import { placesFor } from './places.ts';
 import { Popover } from './Popover.tsx';
 import { shaped, shapes, type TopologyShape } from './shapes.ts';
@@ -116,7 +116,7 @@ function Shapes({ session, fit }: Props): ReactNode {
 /** Puts another network on the sheet in one step. @returns whether anything has changed */
 async function redraw(session: Session, after: Topology): Promise<boolean> {
   const frame = session.player.frame();
-  const changes = changesBetween(frame ? networkOf(frame) : { nodes: [], links: [] }, after);
+  const changes = changesBetween(frame ? topologyOfFrame(frame) : { nodes: [], links: [] }, after);
   if (changes.length === 0) return false;
   const sheet = sheetOf(session);
   for (const { id, drawn } of after.nodes) if (drawn) sheet.put(id, drawn);
@@ -164,7 +164,7 @@ function List({ session, fit }: Props): ReactNode {
   const id = useId();
   const frame = useFrame(session);
   useStore(session.store, (state) => state.branch);
-  const network = frame ? networkOf(frame) : { nodes: [], links: [] };
+  const network = frame ? topologyOfFrame(frame) : { nodes: [], links: [] };
   const drawn = listOf(network);
   const [typed, setTyped] = useState<string | null>(null);
   const read = typed === null ? null : readList(typed);
@@ -180,7 +180,7 @@ function List({ session, fit }: Props): ReactNode {
     const name = renamedIn(network, plan);
     if (name) await session.edit({ kind: 'draw', do: { kind: 'rename', ...name } });
     const now = session.player.frame();
-    const before = now ? networkOf(now) : network;
+    const before = now ? topologyOfFrame(now) : network;
     const after = applyEdgeList(before, plan);
     const changes = changesBetween(before, after);
     if (changes.length === 0) return;

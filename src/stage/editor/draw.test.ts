@@ -1,6 +1,6 @@
 // A network as text and as a shape, and how the one on the sheet becomes it.
 import { describe, expect, test } from 'vitest';
-import { sheetOf } from '../../../workers/core/model/sheet.ts';
+import { scenarioForDrawing } from '../../../workers/core/model/sheet.ts';
 import type { Topology } from '../../../workers/core/model/topology.ts';
 import { listOf, readList } from './list.ts';
 import { changesBetween, applyEdgeList, renamedIn, type EdgeList } from '../../run/actions/network-changes.ts';
@@ -106,7 +106,7 @@ test.each([
   ['link-state', false],
 ])('a node is drawn while %s runs. It begins again: %s', (protocol, again) => {
   const scenario = {
-    ...sheetOf('sheet', { en: '', zh: '' }, undefined, { what: protocol }),
+    ...scenarioForDrawing('sheet', { en: '', zh: '' }, undefined, { what: protocol }),
     processes: [{ protocol, nodes: 'all', config: {} } as const],
   };
   const action = { kind: 'add-node', node: { id: 'n1', label: 'n1' } } as const;

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { sheetOf } from '../../../workers/core/model/sheet.ts';
+import { scenarioForDrawing } from '../../../workers/core/model/sheet.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { currentLanguage } from '../../base/i18n/text.ts';
 
@@ -22,8 +22,8 @@ export function newSheet(kind: 'sheet' | 'my-system' = 'sheet'): string {
 export function blankSheet(id: string): Scenario {
   if (id.startsWith('my-system')) {
     const title = { en: 'My system', zh: '我的系统' };
-    const { runs: _drawn, ...blank } = sheetOf(id, title);
+    const { runs: _drawn, ...blank } = scenarioForDrawing(id, title);
     return { ...blank, horizon: 10 * SECOND, source: { document: { title: title[currentLanguage()], parts: {} } } };
   }
-  return sheetOf(id, { en: 'My network', zh: '我的网络' });
+  return scenarioForDrawing(id, { en: 'My network', zh: '我的网络' });
 }

@@ -1,6 +1,6 @@
 import type { Frame, Selection } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { joins, connectedComponents } from '../../run/frames/connection.ts';
+import { linkJoinsEnds, connectedComponents } from '../../run/frames/connection.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 
 /**
@@ -11,7 +11,7 @@ export function readingOrder(scene: Scene, frame: Frame): readonly NodeMark[] {
   const nodes = scene.nodes.map(({ spec }) => spec.id);
   const parts = connectedComponents(
     nodes,
-    frame.links.filter(({ state }) => joins(state)).map(({ spec }) => spec),
+    frame.links.filter(({ state }) => linkJoinsEnds(state)).map(({ spec }) => spec),
   );
   const order: NodeMark[] = [];
   for (const part of new Set(parts)) {

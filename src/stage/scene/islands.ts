@@ -2,7 +2,7 @@ import type { LinkAt, NodeAt } from '../../run/state/types.ts';
 import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
 import { kindOfNode, leads, termOf } from '../../base/protocols/appearance.ts';
-import { joins, connectedComponents } from '../../run/frames/connection.ts';
+import { linkJoinsEnds, connectedComponents } from '../../run/frames/connection.ts';
 
 /** Voters that can reach each other. */
 export type Island = {
@@ -52,7 +52,7 @@ export function islandsOf(
     nodes: nodes.map(({ spec }) => spec.id),
     carries: carriesIn(at),
     up: (node) => at.get(node)?.up ?? false,
-    whole: links.filter(({ state }) => joins(state)).map(({ spec }) => spec),
+    whole: links.filter(({ state }) => linkJoinsEnds(state)).map(({ spec }) => spec),
     voters,
   });
 }

@@ -16,7 +16,7 @@ import { islandsOf, votersKnownTo, type Island, type Islands } from './islands.t
 import type { Appearance } from './appearance.ts';
 import { betweenRows } from './row-crack.ts';
 import type { LinkMark, NodeMark, Scene } from './scene.ts';
-import { cutOf, joins, connectedComponents } from '../../run/frames/connection.ts';
+import { cutOf, linkJoinsEnds, connectedComponents } from '../../run/frames/connection.ts';
 
 /** Cuts that one action has made, and the crack that leads through them, where there is a single one. */
 export type Split = {
@@ -146,7 +146,7 @@ function sidesOf(frame: Frame, islands: Islands | null): (a: NodeId, b: NodeId) 
   const nodes = frame.nodes.map(({ spec }) => spec.id);
   const numbers = connectedComponents(
     nodes,
-    frame.links.filter(({ state }) => joins(state)).map(({ spec }) => spec),
+    frame.links.filter(({ state }) => linkJoinsEnds(state)).map(({ spec }) => spec),
   );
   const parts = new Map(nodes.map((node, at) => [node, numbers[at]]));
   return (a, b) => {

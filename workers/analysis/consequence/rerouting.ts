@@ -1,7 +1,7 @@
 /** Follows the forwarding tables after a fault, so that a network without any traffic can tell what it would lose. */
 import { seedKey } from '../../core/kernel/draws.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { wayOf } from '../../core/kernel/network.ts';
+import { linksOfFlow } from '../../core/kernel/network.ts';
 import { findLink, findNode } from '../../core/kernel/world.ts';
 import type { Path, Place, Rerouting, RouteStory } from '../../core/model/consequence.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
@@ -125,7 +125,7 @@ export class RouteFollower {
   #path(from: NodeId, to: NodeId): Path | null {
     const { world, setup } = this.#kernel;
     const flow = { source: findNode(world, from), destination: findNode(world, to) };
-    const links = this.#isRouter(from) && flow.destination >= 0 ? wayOf(world, seedKey(setup.seed), flow) : null;
+    const links = this.#isRouter(from) && flow.destination >= 0 ? linksOfFlow(world, seedKey(setup.seed), flow) : null;
     if (!links) return null;
     const nodes = [from];
     for (const link of links) {

@@ -4,7 +4,12 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import { findLink, findNode, type NodeRecord, type World } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
-import { isWithin, type Fact, type LessonAction, type NotePattern } from '../../core/model/presentation/lesson.ts';
+import {
+  isWithinBounds,
+  type Fact,
+  type LessonAction,
+  type NotePattern,
+} from '../../core/model/presentation/lesson.ts';
 import type { View } from '../../core/model/presentation/view.ts';
 import { writeDuration, type Nanoseconds } from '../../core/model/time.ts';
 import { flightsOf } from '../../core/tape/event-chunk.ts';
@@ -107,15 +112,17 @@ export class FactWatch {
       case 'role':
         return hasRole(world, this.#node(fact.node), fact.role);
       case 'roles':
-        return isWithin(world.nodes.filter((node) => hasRole(world, node, fact.role)).length, fact);
+        return isWithinBounds(world.nodes.filter((node) => hasRole(world, node, fact.role)).length, fact);
       case 'number':
-        return viewsOf(world, this.#node(fact.node)).some(({ numbers }) => isWithin(lookUp(numbers, fact.name), fact));
+        return viewsOf(world, this.#node(fact.node)).some(({ numbers }) =>
+          isWithinBounds(lookUp(numbers, fact.name), fact),
+        );
       case 'underway':
         return underway(world, fact.message).some(({ flight }) => (fact.link ?? flight.link) === flight.link);
       case 'notes':
-        return isWithin(this.#counts.get(fact), fact);
+        return isWithinBounds(this.#counts.get(fact), fact);
       case 'metric':
-        return isWithin(this.#metric(fact.name), fact);
+        return isWithinBounds(this.#metric(fact.name), fact);
       case 'check':
         return this.#isViolated(fact.invariant) === fact.violated;
     }

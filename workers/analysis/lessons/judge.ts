@@ -4,7 +4,7 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import { compareAddresses, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
 import type { Attempt, Fact, Permission, Task } from '../../core/model/presentation/lesson.ts';
 import type { Registry } from '../../core/model/protocol.ts';
-import { codeOf } from '../../core/model/scenario.ts';
+import { algorithmCode } from '../../core/model/scenario.ts';
 import type { Steps } from '../../core/tape/tape.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
@@ -44,7 +44,7 @@ function checkActions(done: readonly AddressedIntervention[], allow: Task['allow
 /** The learner's handlers with the lesson's checks and metrics: deleting a check passes nothing. */
 async function registryWithCode(code: string, allow: readonly Permission[], judging: Judging): Promise<Registry> {
   const original = judging.registry.at(-1)!;
-  const isAllowed = allow.some(({ kind }) => kind === 'code') && codeOf(judging.scenario) !== undefined;
+  const isAllowed = allow.some(({ kind }) => kind === 'code') && algorithmCode(judging.scenario) !== undefined;
   if (!isAllowed) throw fileError('lesson.code');
   const registry = await registryFor({ code }, judging.catalog);
   const edited = registry.at(-1)!;

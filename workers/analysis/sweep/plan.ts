@@ -7,7 +7,7 @@ import { parseDuration, TIME_MAX, type Nanoseconds } from '../../core/model/time
 import type { Json } from '../../core/util/json.ts';
 import { generalParameters, knowsCapacity, loadParameter } from '../../io/scenarios/general-settings.ts';
 import { commonUnit, tidy } from '../../io/scenarios/setting-units.ts';
-import { applySettings, checkParameterNames, parameterOf, readSetting } from '../../io/scenarios/settings.ts';
+import { applySettings, checkParameterNames, findParameter, readSetting } from '../../io/scenarios/settings.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { pointsOf } from './report/points.ts';
@@ -64,7 +64,7 @@ function labelsOf(parameter: Parameter, values: readonly Json[]): readonly strin
 }
 
 function readAxis(scenario: Scenario, { name, values: text }: Varied): SweepAxis {
-  const parameter = parameterOf(scenario, name);
+  const parameter = findParameter(scenario, name);
   if (parameter.type === 'trace') throw fileError('sweep.trace', { name });
   // Nobody means nanoseconds by `10,20`.
   const bare = text.split(/[,;]/).find((item) => /^[\d\s.:]+$/.test(item) && /[1-9]/.test(item));
@@ -172,7 +172,7 @@ export function findLimited(scenario: Scenario, name: string | undefined, regist
   const chosen =
     name ?? (undeclaredParameters(scenario, registry).some((each) => each.name === 'scale') ? 'scale' : 'load');
   checkParameterNames(scenario, [chosen], registry);
-  const parameter = parameterOf(declaring(scenario, [chosen], registry), chosen);
+  const parameter = findParameter(declaring(scenario, [chosen], registry), chosen);
   if (!isNumeric(parameter) || parameter.list) throw fileError('sweep.limit', { name: chosen });
   return parameter;
 }

@@ -3,7 +3,7 @@ import { markResponses } from '../../analysis/lessons/grade.ts';
 import type { Judging, Perform } from '../../analysis/lessons/judge.ts';
 import { planLesson } from '../../analysis/lessons/plan.ts';
 import type { Lesson } from '../../core/model/presentation/lesson.ts';
-import { codeOf, type Scenario } from '../../core/model/scenario.ts';
+import { algorithmCode, type Scenario } from '../../core/model/scenario.ts';
 import { csvOf } from '../../core/util/csv.ts';
 import type { Json } from '../../core/util/json.ts';
 import { changedProtocols } from '../../io/recordings/replay-report.ts';
@@ -80,7 +80,7 @@ function labelOf(name: string, index: number): string {
 /** All of a scenario that affects its events. */
 function essenceOf(scenario: Scenario): Json {
   const { seed, topology, processes, workload, interventions, bugs, ttl, horizon } = scenario;
-  return [seed, topology, processes, workload, interventions, bugs, ttl, horizon, codeOf(scenario) ?? null];
+  return [seed, topology, processes, workload, interventions, bugs, ttl, horizon, algorithmCode(scenario) ?? null];
 }
 
 function refusalOf(recording: Recording, { lesson, scenario }: Teaching): string | null {

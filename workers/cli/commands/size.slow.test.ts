@@ -7,7 +7,7 @@ import { place } from '../../io/scenarios/placement.ts';
 import { checkMemory } from '../../io/scenarios/size.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { sheetOf } from '../../core/model/sheet.ts';
+import { scenarioForDrawing } from '../../core/model/sheet.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { link, nodesOf } from '../../protocols/shared/scenarios/topology.ts';
@@ -22,7 +22,7 @@ const line: Parent = (node) => node - 1;
 function tree(what: string, size: number, parent: Parent): Scenario {
   const ids = Array.from({ length: size }, (_item, at) => `n${at}`);
   const links = ids.slice(1).map((id, at) => link(`n${parent(at + 1)}`, id));
-  const sheet = sheetOf('tree', { en: 'Tree', zh: '树' }, { nodes: nodesOf(ids), links }, { what });
+  const sheet = scenarioForDrawing('tree', { en: 'Tree', zh: '树' }, { nodes: nodesOf(ids), links }, { what });
   return place(sheet, sheet, registry);
 }
 

@@ -1,5 +1,5 @@
 /** From Maelstrom's flags to the options of a test, as the short form writes them. */
-import { misfitOfSetting, type Setting } from '../../core/model/setting.ts';
+import { validateSetting, type Setting } from '../../core/model/setting.ts';
 import { MILLISECOND, parseDuration, SECOND, writeDuration } from '../../core/model/time.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { refusal } from '../../io/scenarios/parameter.ts';
@@ -101,7 +101,7 @@ function givenOptions(flags: MaelstromOptions, warn: (text: string) => void): Js
         settings[key]!.type === 'duration' ? writeDuration(value) : `${value}${key === 'clientsPerNode' ? 'n' : ''}`;
       warn(`${flagOf(name)} ${text} is beyond what Netsplit simulates, so the test runs with ${used}`);
     }
-    const misfit = misfitOfSetting(settings[key]!, value, flagOf(name), null);
+    const misfit = validateSetting(settings[key]!, value, flagOf(name), null);
     if (misfit) throw refusal(misfit);
     return [[key, value] as const];
   });

@@ -1,7 +1,7 @@
 import type { BranchId } from './branch.ts';
 import type { Recording } from './recording.ts';
 import type { BranchInfo } from './run.ts';
-import { codeOf, type Scenario } from '../model/scenario.ts';
+import { algorithmCode, type Scenario } from '../model/scenario.ts';
 
 type Recorded = Pick<Recording, 'scenario' | 'seed' | 'interventions' | 'branches' | 'branch' | 'undone'>;
 
@@ -10,7 +10,7 @@ type Recorded = Pick<Recording, 'scenario' | 'seed' | 'interventions' | 'branche
  * algorithm's code.
  */
 function beginsRecording({ edit }: BranchInfo): boolean {
-  return edit?.kind === 'draw' && edit.do.kind === 'source' && (edit.do.rerun ?? codeOf(edit.do) !== undefined);
+  return edit?.kind === 'draw' && edit.do.kind === 'source' && (edit.do.rerun ?? algorithmCode(edit.do) !== undefined);
 }
 
 /**

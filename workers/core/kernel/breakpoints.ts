@@ -1,8 +1,8 @@
 /** Breakpoints: a packet that matches a display filter is held as soon as it is sent. */
 import { ipOf } from '../model/address.ts';
-import { carriedIn, prefixOf } from '../model/bytes.ts';
+import { carriedIn, filterNameOfCodec } from '../model/bytes.ts';
 import type { Effect } from '../model/event.ts';
-import { knownWhenSent, parseFilter, valuesAt, type Filter, type Lookup } from '../model/filter.ts';
+import { knownWhenSent, parseFilter, valuesAtPath, type Filter, type Lookup } from '../model/filter.ts';
 import type { Json, JsonObject } from '../util/json.ts';
 import { SECOND } from '../model/time.ts';
 import type { Handled } from './handlers.ts';
@@ -85,8 +85,8 @@ function lookupOf(world: World, sender: ProcessRecord, sent: Sent): Lookup {
       ...(first === process ? [message] : []),
       ...carriedIn(entry.bytes, message).flatMap((carried) => (carried.process === first ? [carried.message] : [])),
     ];
-    const values = said.flatMap((one) => (path.length === 0 ? [true] : valuesAt(one, path)));
-    if (values.length > 0 || !own || prefixOf(own.formatOf?.(message) ?? own.format) !== first) return values;
-    return path.length === 0 ? [true] : valuesAt(written(), path);
+    const values = said.flatMap((one) => (path.length === 0 ? [true] : valuesAtPath(one, path)));
+    if (values.length > 0 || !own || filterNameOfCodec(own.formatOf?.(message) ?? own.format) !== first) return values;
+    return path.length === 0 ? [true] : valuesAtPath(written(), path);
   };
 }

@@ -229,7 +229,13 @@ export type Arrival = 'next' | 'early' | 'duplicate' | 'stale' | 'reset' | 'repl
  * Decides what becomes of a packet that has reached a running process, and tells the sender's socket.
  * @param isWayBackCut no acknowledgement would return, so the sender takes the packet for lost
  */
-export function arrive(world: World, receiver: number, packet: Packet, delay: Delay, isWayBackCut: boolean): Arrival {
+export function receiveOnSocket(
+  world: World,
+  receiver: number,
+  packet: Packet,
+  delay: Delay,
+  isWayBackCut: boolean,
+): Arrival {
   const { connection, number, sentAt } = packet.place!;
   const known = world.processes[receiver]!.sockets!.get(packet.source);
   const isKnown = known?.id === connection;

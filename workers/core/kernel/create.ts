@@ -25,7 +25,7 @@ function processesOn(setup: Setup, node: NodeId): readonly ProcessSpec[] {
  * How long a run must do only background work to count as quiescent: the longest time that any of its processes
  * declares.
  */
-export function settlingOf(world: World): Nanoseconds {
+export function settlingTime(world: World): Nanoseconds {
   return world.processes.reduce((longest, { entry, config }) => Math.max(longest, entry.protocol.settling(config)), 0);
 }
 
@@ -216,6 +216,6 @@ export function createWorld(setup: Setup, folds: readonly Json[]): World {
     const process = node && processNamed(world, node, request.process);
     if (process !== undefined) scheduleRequest(world, request.time, process, request.request, null, null);
   }
-  world.settling = settlingOf(world);
+  world.settling = settlingTime(world);
   return world;
 }

@@ -18,7 +18,7 @@ export function writeToPageCache(process: ProcessRecord, disk: Json, now: Nanose
   process.writeBackAt ??= Math.ceil((now + DIRTY_EXPIRE) / WRITE_BACK_INTERVAL) * WRITE_BACK_INTERVAL;
 }
 
-export function sync(process: ProcessRecord): void {
+export function syncDisk(process: ProcessRecord): void {
   process.synced = process.disk;
   process.writeBackAt = null;
 }
@@ -28,7 +28,7 @@ export function crashDisk(process: ProcessRecord, fate: DiskFate, now: Nanosecon
   if (fate === 'kept') return;
   writeBack(process, now);
   process.disk = fate === 'lost' ? afterLoss(process) : process.synced;
-  sync(process);
+  syncDisk(process);
 }
 
 function afterLoss({ disk, entry }: ProcessRecord): Json | undefined {
@@ -40,5 +40,5 @@ function afterLoss({ disk, entry }: ProcessRecord): Json | undefined {
  * only things that can observe it.
  */
 function writeBack(process: ProcessRecord, now: Nanoseconds): void {
-  if (process.writeBackAt !== null && process.writeBackAt <= now) sync(process);
+  if (process.writeBackAt !== null && process.writeBackAt <= now) syncDisk(process);
 }

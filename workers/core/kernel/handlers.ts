@@ -4,9 +4,9 @@ import type { Json } from '../util/json.ts';
 import { RESET, type DropReason } from '../model/packet.ts';
 import type { AnyProtocol } from '../model/protocol.ts';
 import type { LinkId } from '../model/topology.ts';
-import { arrive, closeSocket, peerOfTimer } from './connections.ts';
+import { receiveOnSocket, closeSocket, peerOfTimer } from './connections.ts';
 import type { DrawWords } from './draws.ts';
-import { isDirectionUsable, delayAfter, isUp, passOn, routeFrom, transmit } from './network.ts';
+import { isDirectionUsable, delayAfter, isUp, exitFromSwitch, routeFrom, transmitPacket } from './network.ts';
 import { countDrop, reportLoss } from './packet-interventions.ts';
 import { ProcessSelf } from './self.ts';
 import { exitProcess } from './shutdown.ts';
@@ -131,7 +131,9 @@ export class Handlers {
    */
   #arriveReliably(packet: Packet, index: number, delay: Delay, isWayBackCut: boolean): Handled | null {
     const world = this.#world;
-    const arrival = world.processes[index]!.sockets ? arrive(world, index, packet, delay, isWayBackCut) : 'refused';
+    const arrival = world.processes[index]!.sockets
+      ? receiveOnSocket(world, index, packet, delay, isWayBackCut)
+      : 'refused';
     if (arrival === 'next' || arrival === 'reset') return null;
     if (arrival === 'refused') {
       const dropped = this.#drop(packet, 'connection', packet.destination, null, null);
@@ -294,11 +296,11 @@ export class Handlers {
     const passes = via >= 0 && via !== node;
     const ttl = passes ? transit.ttl : transit.ttl - 1;
     if (ttl <= 0) return this.#drop(packet, 'ttl', node, null, null);
-    const exit = passes ? passOn(world, node, via) : routeFrom(world, this.#key, node, packet);
+    const exit = passes ? exitFromSwitch(world, node, via) : routeFrom(world, this.#key, node, packet);
     if (exit === null) return this.#drop(packet, 'no-route', node, null, null);
     const way = { ttl, hops: transit.hops + 1, copies: transit.copies, delay: delayAfter(transit) };
     const effects: Effect[] = [];
-    if (!transmit(world, this.#key, packet, way, exit, effects)) {
+    if (!transmitPacket(world, this.#key, packet, way, exit, effects)) {
       return this.#drop(packet, 'queue', node, exit.direction >> 1, 0);
     }
     const from = world.nodes[packet.source]!.spec.id;

@@ -9,8 +9,8 @@ import type { Json, JsonObject } from '../util/json.ts';
 import type { PacketId } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkDirection, LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
-import { addLink, addNode, settlingOf } from './create.ts';
-import { crashDisk, sync } from './disk.ts';
+import { addLink, addNode, settlingTime } from './create.ts';
+import { crashDisk, syncDisk } from './disk.ts';
 import type { Handlers } from './handlers.ts';
 import { isDirectionUsable } from './network.ts';
 import {
@@ -273,7 +273,7 @@ export class InterventionRunner {
     else {
       this.#takeDown(index, 'kept');
       this.#closeConnections(index);
-      for (const process of node.processes) sync(this.#world.processes[process]!);
+      for (const process of node.processes) syncDisk(this.#world.processes[process]!);
       for (const link of node.links) this.#lightChanged(link);
     }
     if (restarts) this.#restart(node.spec.id);
@@ -335,7 +335,7 @@ export class InterventionRunner {
     const index = addNode(world, this.#setup, spec);
     world.nodeIndices = new Map(world.nodeIndices).set(spec.id, index);
     world.membership++;
-    world.settling = settlingOf(world);
+    world.settling = settlingTime(world);
     this.effects.push({ kind: 'added-node', node: spec });
     for (const process of world.nodes[index]!.processes) {
       schedule(world, world.time, { kind: 'start', process, reason: 'boot' }, world.event, false, this.#by);
@@ -413,7 +413,7 @@ export class InterventionRunner {
       }
     }
     if (!found) return;
-    world.settling = settlingOf(world);
+    world.settling = settlingTime(world);
     this.effects.push({ kind: 'configured', process: name, set });
   }
 

@@ -16,7 +16,7 @@ import { Handlers, type Handled } from './handlers.ts';
 import { InterventionRunner, tellProcesses } from './interventions.ts';
 import { isDirectionUsable, isUp } from './network.ts';
 import { isAnyAwaitingRelease } from './packet-interventions.ts';
-import { endPause, findPausedNode, postpone } from './pause.ts';
+import { endPause, findPausedNode, postponeUntilResume } from './pause.ts';
 import { stepLayerOf } from './step-layer.ts';
 import { passAlarm, sweepTimers } from './timers.ts';
 import { processView } from './views.ts';
@@ -302,7 +302,7 @@ export class Kernel {
       world.foreground--;
       endPause(world, index, effects);
       this.#disturbed();
-    } else effects.push(...postpone(world, entry));
+    } else effects.push(...postponeUntilResume(world, entry));
     const what = 'packet' in work ? 'message' : work.kind === 'timer' ? 'timer' : 'other';
     const input = work.kind === 'resume' ? ({ kind: 'resume' } as const) : ({ kind: 'wait', what } as const);
     const handled = { node: world.nodes[index]!.spec.id, process: null, input, effects };

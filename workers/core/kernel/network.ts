@@ -5,7 +5,7 @@
 import type { Effect } from '../model/event.ts';
 import type { Traffic } from '../model/invariant.ts';
 import type { Flight, DropReason } from '../model/packet.ts';
-import { isAwaitingRelease, propagation, reaches } from '../model/packet.ts';
+import { isAwaitingRelease, propagationDelay, timeAtPosition } from '../model/packet.ts';
 import type { NextHop } from '../model/protocol.ts';
 import { tableGet } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
@@ -144,7 +144,7 @@ export function isQueueFull({ links, time }: World, { direction }: Exit, bytes: 
  * Puts a packet on one direction of a link, and appends the resulting effects to `effects`.
  * @returns false, without any change, if the transmitter's queue is full
  */
-export function transmit(
+export function transmitPacket(
   world: World,
   key: DrawWords,
   packet: Packet,
@@ -283,8 +283,12 @@ export function stageOf(world: World, direction: number, flight: Flight, lossAt:
   if (isAwaitingRelease(flight)) return 'arrive';
   const cut = world.links[direction >> 1]!.cut[direction & 1 ? 1 : 0];
   if (cut !== null) {
-    const cutTime = reaches(flight, cut);
-    if (cutTime >= world.time && cutTime <= flight.arrive && (lossAt === null || cutTime <= reaches(flight, lossAt))) {
+    const cutTime = timeAtPosition(flight, cut);
+    if (
+      cutTime >= world.time &&
+      cutTime <= flight.arrive &&
+      (lossAt === null || cutTime <= timeAtPosition(flight, lossAt))
+    ) {
       return 'reach';
     }
   }
@@ -295,7 +299,7 @@ export function stageOf(world: World, direction: number, flight: Flight, lossAt:
 export function stageTime(world: World, { stage, direction, flight, lossAt }: Transit): Nanoseconds {
   if (stage === 'arrive') return isAwaitingRelease(flight) ? Infinity : flight.arrive;
   const position = stage === 'lose' ? lossAt : world.links[direction >> 1]!.cut[direction & 1 ? 1 : 0];
-  return Math.max(reaches(flight, position!), world.time);
+  return Math.max(timeAtPosition(flight, position!), world.time);
 }
 
 /** The delay up to the end of this hop. */
@@ -303,7 +307,7 @@ export function delayAfter({ flight, delay }: Transit): Delay {
   return {
     queueing: delay.queueing + (flight.transmitStart - flight.queuedAt) + (flight.held?.for ?? 0),
     transmission: delay.transmission + (flight.transmitEnd - flight.transmitStart),
-    propagation: delay.propagation + propagation(flight),
+    propagation: delay.propagation + propagationDelay(flight),
   };
 }
 
@@ -323,7 +327,7 @@ export function routeFrom(world: World, key: DrawWords, from: number, packet: Fl
   const next = tableGet(routes, destination.spec.id)?.next;
   if (!next || next.length === 0) return null;
   const chosen = next.length === 1 ? next[0]! : next[flowChoice(world, key, node, packet, next)]!;
-  const direction = leaving(world, chosen.link, from);
+  const direction = directionLeaving(world, chosen.link, from);
   if (direction === null) return null;
   const end = world.links[direction >> 1]!.ends[1 - (direction & 1)]!;
   return {
@@ -333,7 +337,7 @@ export function routeFrom(world: World, key: DrawWords, from: number, packet: Fl
 }
 
 /** The link on which a packet leaves a switch. A switch looks only at the next hop's address, `via`. */
-export function passOn(world: World, from: number, via: number): Exit | null {
+export function exitFromSwitch(world: World, from: number, via: number): Exit | null {
   const exit = directRoute(world, from, via);
   return exit && { ...exit, via };
 }
@@ -342,11 +346,11 @@ export function passOn(world: World, from: number, via: number): Exit | null {
  * The links that a flow's packets cross with the current forwarding tables; null if the packets do not arrive.
  * @param answering a node that counts as up, because its operating system answers
  */
-export function wayOf(world: World, key: DrawWords, flow: Flow, answering = -1): readonly LinkId[] | null {
+export function linksOfFlow(world: World, key: DrawWords, flow: Flow, answering = -1): readonly LinkId[] | null {
   const links: LinkId[] = [];
   let [at, via] = [flow.source, -1];
   while (at !== flow.destination) {
-    const exit: Exit | null = via >= 0 && via !== at ? passOn(world, at, via) : routeFrom(world, key, at, flow);
+    const exit: Exit | null = via >= 0 && via !== at ? exitFromSwitch(world, at, via) : routeFrom(world, key, at, flow);
     const link = exit && world.links[exit.direction >> 1]!;
     // A path with more links than the network has is a loop.
     if (!link || links.length > world.links.length) return null;
@@ -360,7 +364,7 @@ export function wayOf(world: World, key: DrawWords, flow: Flow, answering = -1):
 /**
  * The direction (2 × link + side) in which a link leads away from a node; null if the link does not end at the node.
  */
-export function leaving(world: World, id: LinkId, from: number): number | null {
+export function directionLeaving(world: World, id: LinkId, from: number): number | null {
   const link = findLink(world, id);
   if (link < 0) return null;
   const { ends } = world.links[link]!;

@@ -1,12 +1,12 @@
 /** Interventions on packets in flight: drop, delay, hold, release, change, damage and duplicate. */
 import { ownTime } from '../model/clock.ts';
 import type { Effect } from '../model/event.ts';
-import { completed, misfitOf, type Misfit } from '../model/form.ts';
+import { withOriginalFields, findMessageMismatch, type Misfit } from '../model/form.ts';
 import type { Json } from '../util/json.ts';
 import {
   isAwaitingRelease,
   positionAt,
-  reaches,
+  timeAtPosition,
   type DropReason,
   type Flight,
   type PacketId,
@@ -17,7 +17,7 @@ import { noteLoss } from './connections.ts';
 import { duplicatePacket, stageOf, stageTime } from './network.ts';
 import {
   findNode,
-  replaced,
+  replacementEntry,
   schedule,
   transitWith,
   type Packet,
@@ -111,8 +111,8 @@ export function putMessage(world: World, packet: PacketId, given: Json): Effect 
   if (!found) return null;
   const { transit } = found;
   const { protocol } = world.processes[transit.packet.sender]!.entry;
-  const message = completed(given, transit.packet.message);
-  const misfit = misfitOf(message, transit.packet.message, (name) => findNode(world, name) >= 0);
+  const message = withOriginalFields(given, transit.packet.message);
+  const misfit = findMessageMismatch(message, transit.packet.message, (name) => findNode(world, name) >= 0);
   if (misfit) return misfit;
   const changed = transitWith(transit, {
     packet: { ...transit.packet, message, bytes: protocol.header + protocol.size(message) },
@@ -179,7 +179,9 @@ export function silence(world: World, node: number, by: string): void {
     const link = world.links[transit.direction >> 1]!;
     const side = transit.direction & 1 ? 1 : 0;
     if (link.ends[side] !== node) return entry;
-    if (reaches(transit.flight, 0) > world.time) return dropped(world, entry, transit, 'sender-down', node, 0, by);
+    if (timeAtPosition(transit.flight, 0) > world.time) {
+      return dropped(world, entry, transit, 'sender-down', node, 0, by);
+    }
     link.lastArrive[side] = Math.max(link.lastArrive[side], transit.flight.arrive);
     return entry;
   });
@@ -222,7 +224,7 @@ function replace(world: World, old: QueueEntry, transit: Transit, by = old.by): 
 
 function restaged(world: World, entry: QueueEntry, transit: Transit, by: string | null): QueueEntry {
   const next = staged(world, transit);
-  return replaced(entry, stageTime(world, next), next, by);
+  return replacementEntry(entry, stageTime(world, next), next, by);
 }
 
 function staged(world: World, transit: Transit): Transit {
@@ -240,7 +242,7 @@ function dropped(
   by: string,
 ): QueueEntry {
   const link = transit.direction >> 1;
-  return replaced(
+  return replacementEntry(
     entry,
     world.time,
     { kind: 'drop', packet: transit.packet, reason, node, link, position, transit },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { senderOf } from '../model/packet.ts';
+import { senderOfPacket } from '../model/packet.ts';
 import { courierEntry, couriers, errand } from '../../dev/testing/courier.ts';
 import { eventsOf, lineOf, scenarioOf, setupOf } from '../../dev/testing/small.ts';
 import { Kernel } from './kernel.ts';
@@ -12,7 +12,7 @@ test('packets and their copies have names of their own and tell their senders, a
   const events = eventsOf(new Kernel(setupOf(scenario, [courierEntry])));
   const received = events.flatMap(({ input }) => (input.kind === 'receive' ? [input] : []));
   expect(new Set(received.map(({ packet }) => packet)).size).toBe(2 * senders.length);
-  expect(received.map(({ packet }) => senderOf(packet, (id) => ids.includes(id)))).toEqual(
+  expect(received.map(({ packet }) => senderOfPacket(packet, (id) => ids.includes(id)))).toEqual(
     received.map(({ from }) => from),
   );
 });

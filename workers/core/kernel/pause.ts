@@ -7,7 +7,15 @@ import { isAwaitingRelease } from '../model/packet.ts';
 import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import { flightEffect, heldUntilReleased, releasedFlight } from './packet-interventions.ts';
 import { SOCKET_TIMER } from './timers.ts';
-import { processNamed, replaced, schedule, transitWith, type QueueEntry, type Work, type World } from './world.ts';
+import {
+  processNamed,
+  replacementEntry,
+  schedule,
+  transitWith,
+  type QueueEntry,
+  type Work,
+  type World,
+} from './world.ts';
 
 /** The time of a waiting entry: never due. Infinity would mark a timer that is not in the event queue. */
 const WAITING = TIME_MAX + 1;
@@ -44,15 +52,15 @@ export function findPausedNode(world: World, work: Work): number {
 }
 
 /** Puts an entry back into the event queue, to wait there. A packet is held at the end of its link. */
-export function postpone(world: World, entry: QueueEntry): readonly Effect[] {
+export function postponeUntilResume(world: World, entry: QueueEntry): readonly Effect[] {
   const { work, by } = entry;
   const inTurn = { ...entry, sequence: FIRST + world.sequence++ };
   if (work.kind !== 'transit') {
-    world.eventQueue.push(moved(world, entry, replaced(inTurn, WAITING, work, by)));
+    world.eventQueue.push(moved(world, entry, replacementEntry(inTurn, WAITING, work, by)));
     return [];
   }
   const held = transitWith(work, { flight: heldUntilReleased(work.flight, world.time) });
-  world.eventQueue.push(replaced(inTurn, Infinity, held, by));
+  world.eventQueue.push(replacementEntry(inTurn, Infinity, held, by));
   return [flightEffect(world, held)];
 }
 
@@ -77,10 +85,10 @@ export function endPause(world: World, node: number, effects: Effect[]): void {
       return null;
     }
     if (entry.sequence >= 0 || findPausedNode(world, work) !== node) return entry;
-    if (work.kind !== 'transit') return moved(world, entry, replaced(entry, world.time, work, by));
+    if (work.kind !== 'transit') return moved(world, entry, replacementEntry(entry, world.time, work, by));
     if (!isAwaitingRelease(work.flight)) return entry;
     packets.push(
-      replaced(entry, world.time, transitWith(work, { flight: releasedFlight(work.flight, world.time) }), by),
+      replacementEntry(entry, world.time, transitWith(work, { flight: releasedFlight(work.flight, world.time) }), by),
     );
     return packets.at(-1)!;
   });

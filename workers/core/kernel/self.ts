@@ -21,17 +21,17 @@ import {
   renewSocket,
   segmentsFor,
 } from './connections.ts';
-import { sync, writeToPageCache } from './disk.ts';
+import { syncDisk, writeToPageCache } from './disk.ts';
 import { drawWords } from './draw-words.ts';
 import { drawBelow, Purpose, type DrawWords } from './draws.ts';
 import {
   isDirectionUsable,
   isQueueFull,
-  leaving,
+  directionLeaving,
   routeFrom,
   scheduleDrop,
-  transmit,
-  wayOf,
+  transmitPacket,
+  linksOfFlow,
   type Way,
 } from './network.ts';
 import { forgetTimer, setTimer } from './timers.ts';
@@ -156,7 +156,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     const [own, peer] = [this.#process.node, findNode(world, node)];
     const { up, answers, shutdown, removed } = world.nodes[peer] ?? { removed: true };
     const leads = (source: number, destination: number): boolean =>
-      wayOf(world, this.#key, { source, destination }, peer) !== null;
+      linksOfFlow(world, this.#key, { source, destination }, peer) !== null;
     if (removed || !(up || answers) || !leads(own, peer) || !leads(peer, own)) return 'unanswered';
     return up && !shutdown ? 'accepted' : 'refused';
   }
@@ -181,7 +181,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
 
   send(to: NodeId, message: Json, link?: LinkId, background = false): void {
     const world = this.#world;
-    const direction = link === undefined ? null : leaving(world, link, this.#process.node);
+    const direction = link === undefined ? null : directionLeaving(world, link, this.#process.node);
     const destination = this.#destination(to, direction);
     const { carrier, entry, sockets } = this.#process;
     if (carrier !== null && link === undefined && destination !== this.#process.node) {
@@ -224,7 +224,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     const { node, name } = this.#process;
     const other = processNamed(world, world.nodes[peer]!, name);
     const theirs = other === undefined ? undefined : world.processes[other]!.sockets?.get(node);
-    const roundTrip = (wayOf(world, this.#key, { source: node, destination: peer }) ?? [])
+    const roundTrip = (linksOfFlow(world, this.#key, { source: node, destination: peer }) ?? [])
       .flatMap((link) => world.links[findLink(world, link)]!.spec.directions)
       .reduce((sum, { latency }) => sum + latency, 0);
     return openSocket(world, this.#index, peer, theirs?.isAccepted === false ? theirs.id : world.sequence++, roundTrip);
@@ -322,7 +322,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
 
   #depart(packet: Packet, to: NodeId, exit: Exit | null): void {
     const world = this.#world;
-    if (exit && transmit(world, this.#key, packet, this.#newWay, exit, this.#effects)) return;
+    if (exit && transmitPacket(world, this.#key, packet, this.#newWay, exit, this.#effects)) return;
     const full = exit && exit.direction >> 1;
     scheduleDrop(world, packet, full === null ? 'no-route' : 'queue', packet.source, world.event, full);
     const out = full === null ? null : world.links[full]!.spec.id;
@@ -404,12 +404,12 @@ export class ProcessSelf implements Self<Json, Json, string> {
 
   persist(disk: Json, synced = true): void {
     writeToPageCache(this.#process, disk, this.#world.time);
-    if (synced) sync(this.#process);
+    if (synced) syncDisk(this.#process);
     this.#effects.push(synced ? { kind: 'persist' } : { kind: 'persist', synced });
   }
 
   sync(): void {
-    sync(this.#process);
+    syncDisk(this.#process);
     this.#effects.push({ kind: 'sync' });
   }
 

@@ -5,7 +5,7 @@ import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import {
   createQueueEntry,
   enqueueEntry,
-  replaced,
+  replacementEntry,
   type QueueEntry,
   type ProcessRecord,
   type Work,
@@ -84,7 +84,7 @@ function withoutAlarm(
   time: Nanoseconds,
   { kind, process, timer, setAt, due }: Extract<Work, { kind: 'timer' }>,
 ): QueueEntry {
-  return replaced(entry, time, { kind, process, timer, setAt, due, alarm: null }, entry.by);
+  return replacementEntry(entry, time, { kind, process, timer, setAt, due, alarm: null }, entry.by);
 }
 
 /** Whether a timer entry is neither the current entry of its timer nor that entry's alarm. */

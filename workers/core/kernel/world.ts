@@ -385,7 +385,7 @@ export function createQueueEntry(
  * A queue entry that replaces another and keeps its sequence number. Written out key by key, to keep the hidden class
  * of all entries.
  */
-export function replaced(
+export function replacementEntry(
   { sequence, cause, background }: QueueEntry,
   time: Nanoseconds,
   work: Work,

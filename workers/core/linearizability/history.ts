@@ -139,7 +139,7 @@ export function judgeHistory(
   return [...keys].map(([key, operations], judged) => {
     progress?.(judged, keys.size);
     const judgement = judgeRegister(
-      operations.map((index) => operationOf(history[index]!)),
+      operations.map((index) => toSearchOperation(history[index]!)),
       stepsMax,
       initial,
     );
@@ -161,7 +161,7 @@ function saysSomething({ op, outcome }: HistoryOperation): boolean {
 }
 
 /** Converts a history's operation to the form that the search uses. */
-export function operationOf({ op, value, outcome, invoked, returned }: HistoryOperation): Operation {
+export function toSearchOperation({ op, value, outcome, invoked, returned }: HistoryOperation): Operation {
   const end = outcome === 'ok' ? returned : null;
   // No spread: this runs for every operation whenever one ends, and each spread would create a new hidden class.
   if (op !== 'cas') return { op, invoked, returned: end, value };

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { configurationsAfter, continues, judgeRegister } from './linearizability.ts';
+import { configurationsAfter, checkFromConfigurations, judgeRegister } from './linearizability.ts';
 import type { Operation } from './register-search.ts';
 
 type Value = string | null;
@@ -183,7 +183,9 @@ describe('against all orders tried one by one', () => {
           value: held,
           used: used.map((index) => unanswered.indexOf(index)),
         }));
-        expect(continues([...unanswered.map((index) => before[index]!), ...later], carried, 100_000)).toBe(whole);
+        expect(
+          checkFromConfigurations([...unanswered.map((index) => before[index]!), ...later], carried, 100_000),
+        ).toBe(whole);
       }),
       { numRuns: 1500 },
     );

@@ -58,7 +58,11 @@ export function judgeRegister(
 }
 
 /** Whether the operations are linearizable when starting from one of these configurations. */
-export function continues(operations: readonly Operation[], from: readonly Configuration[], stepsMax: number): Verdict {
+export function checkFromConfigurations(
+  operations: readonly Operation[],
+  from: readonly Configuration[],
+  stepsMax: number,
+): Verdict {
   return new Search(operations, askedIn(operations)).run(from, stepsMax, false);
 }
 

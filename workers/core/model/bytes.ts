@@ -120,7 +120,7 @@ export type ProtocolBytes<Message, State, Config> =
 export type AnyMessageBytes = ProtocolBytes<Json, Json, JsonObject>;
 
 /** A codec's name without the version, as a display filter spells the protocol: `mqtt` for `mqtt-3.1.1`. */
-export const prefixOf = (format: string): string => format.replace(/[-v]?\d.*$|-tcp$/, '');
+export const filterNameOfCodec = (format: string): string => format.replace(/[-v]?\d.*$|-tcp$/, '');
 
 /** The carried messages whose last byte is in a segment. */
 export function carriedIn(bytes: AnyMessageBytes | undefined, message: Json): readonly CarriedMessage[] {

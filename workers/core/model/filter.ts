@@ -137,7 +137,7 @@ function isMember(value: Json, member: Token): boolean {
     : holds(value, '>=', { ...member, text: low }) && holds(value, '<=', { ...member, text: high });
 }
 
-const textOf = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
+const asComparableText = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
 class Parser {
   readonly names = new Set<string>();
@@ -222,14 +222,16 @@ class Parser {
     this.#next++;
     if (sign === 'matches') {
       const pattern = this.#pattern();
-      return (packet) => packet(name).some((value) => pattern.test(textOf(value)));
+      return (packet) => packet(name).some((value) => pattern.test(asComparableText(value)));
     }
     if (sign === 'in') {
       const members = this.#set();
       return (packet) => packet(name).some((value) => members.some((member) => isMember(value, member)));
     }
     const asked = this.#value();
-    if (sign === 'contains') return (packet) => packet(name).some((value) => textOf(value).includes(asked.text));
+    if (sign === 'contains') {
+      return (packet) => packet(name).some((value) => asComparableText(value).includes(asked.text));
+    }
     // As in Wireshark 4, `!=` holds only if every value of the field differs.
     if (sign === '!=') {
       return (packet) => packet(name).length > 0 && packet(name).every((value) => compare(value, asked) !== 0);
@@ -285,11 +287,11 @@ const pairs = new Map([
 ]);
 
 /** All values at a path of keys. A list on the path contributes the values of each element. */
-export function valuesAt(value: Json, path: readonly string[]): readonly Json[] {
+export function valuesAtPath(value: Json, path: readonly string[]): readonly Json[] {
   const [first, ...rest] = path;
   if (first === undefined) return [value];
-  if (Array.isArray(value)) return (value as readonly Json[]).flatMap((one) => valuesAt(one, path));
+  if (Array.isArray(value)) return (value as readonly Json[]).flatMap((one) => valuesAtPath(one, path));
   if (!isObject(value)) return [];
   const names = Object.hasOwn(value, first) ? [first] : (pairs.get(first) ?? []);
-  return names.flatMap((name) => (value[name] === undefined ? [] : valuesAt(value[name], rest)));
+  return names.flatMap((name) => (value[name] === undefined ? [] : valuesAtPath(value[name], rest)));
 }

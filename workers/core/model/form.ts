@@ -11,7 +11,7 @@ const isList = (value: Json): value is readonly Json[] => Array.isArray(value);
  * An edited message with the original's values for the fields that it leaves out. So a saved edit still applies after
  * the protocol's messages have gained a field.
  */
-export function completed(changed: Json, original: Json): Json {
+export function withOriginalFields(changed: Json, original: Json): Json {
   if (!isObject(changed) || !isObject(original) || changed['kind'] !== original['kind']) return changed;
   return { ...original, ...changed };
 }
@@ -22,7 +22,12 @@ export function completed(changed: Json, original: Json): Json {
  * Values keep their types, and objects their fields. A list may lose elements, and each element must match one of the
  * original's. Integers stay integers, non-negative numbers stay non-negative, and a node id stays a node id.
  */
-export function misfitOf(changed: Json, original: Json, isNode: (name: string) => boolean, path = ''): Misfit | null {
+export function findMessageMismatch(
+  changed: Json,
+  original: Json,
+  isNode: (name: string) => boolean,
+  path = '',
+): Misfit | null {
   const unlike = (expected: string): Misfit => ({ path: path || 'message', found: shown(changed), expected });
   if (isObject(original)) return isObject(changed) ? misfitIn(changed, original, isNode, path) : unlike('{…}');
   if (isList(original)) {
@@ -78,7 +83,7 @@ function misfitIn(
       if (name === 'kind' && value !== original[name]) {
         return { path: within(name), found: shown(value), expected: shown(original[name]) };
       }
-      return misfitOf(value, original[name]!, isNode, within(name));
+      return findMessageMismatch(value, original[name]!, isNode, within(name));
     }),
   );
 }
@@ -90,7 +95,7 @@ function nearestMisfit(
   isNode: (name: string) => boolean,
   path: string,
 ): Misfit | null {
-  const misfits = originals.map((original) => misfitOf(one, original, isNode, path));
+  const misfits = originals.map((original) => findMessageMismatch(one, original, isNode, path));
   return misfits.includes(null) ? null : first(misfits);
 }
 

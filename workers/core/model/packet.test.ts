@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
-  arrival,
+  arrivalTime,
   isHeld,
   isAwaitingRelease,
   isWaiting,
   positionAt,
-  propagation,
-  reaches,
+  propagationDelay,
+  timeAtPosition,
   type Flight,
 } from './packet.ts';
 
@@ -60,14 +60,19 @@ describe('where a packet is', () => {
     expect(positionAt(held, 200)).toEqual(positionAt(held, 300));
     expect(positionAt(held, 300)).toEqual(positionAt(flight, 200));
     expect(positionAt(held, 350)).toEqual(positionAt(flight, 250));
-    expect(propagation(held)).toBe(200);
+    expect(propagationDelay(held)).toBe(200);
   });
 
   test('while it is in the hand it stands still, and what lies before it is never reached', () => {
     const held: Flight = { ...flight, held: { at: 200, for: null } };
     expect(positionAt(held, 5000)).toEqual(positionAt(flight, 200));
-    expect([0.2, 0.25, 0.3, 1].map((position) => reaches(held, position))).toEqual([190, 200, Infinity, Infinity]);
-    expect([propagation(held), arrival(held), isAwaitingRelease(held), arrival(flight)]).toEqual([
+    expect([0.2, 0.25, 0.3, 1].map((position) => timeAtPosition(held, position))).toEqual([
+      190,
+      200,
+      Infinity,
+      Infinity,
+    ]);
+    expect([propagationDelay(held), arrivalTime(held), isAwaitingRelease(held), arrivalTime(flight)]).toEqual([
       200,
       Infinity,
       true,
@@ -88,7 +93,7 @@ describe('where a packet is', () => {
         const [early, late] = [positionAt(any, Math.min(a, b)), positionAt(any, Math.max(a, b))];
         expect(early.head <= late.head && early.tail <= late.tail).toBe(true);
         expect(late.tail <= late.head && early.tail >= 0 && late.head <= 1).toBe(true);
-        fc.pre(propagation(any) > 0);
+        fc.pre(propagationDelay(any) > 0);
         expect(positionAt(any, any.arrive)).toEqual({ head: 1, tail: 1 });
       }),
     );
@@ -100,19 +105,19 @@ describe('when its last bit passes a place', () => {
     [0, 150],
     [0.25, 200],
     [1, 350],
-  ])('%f is passed at %i', (position, time) => expect(reaches(flight, position)).toBe(time));
+  ])('%f is passed at %i', (position, time) => expect(timeAtPosition(flight, position)).toBe(time));
 
   test('places behind the one where it was held are passed later, places before it are not', () => {
     const held: Flight = { ...flight, arrive: 450, held: { at: 200, for: 100 } };
-    expect([0.2, 0.25, 0.3, 1].map((position) => reaches(held, position))).toEqual([190, 200, 310, 450]);
+    expect([0.2, 0.25, 0.3, 1].map((position) => timeAtPosition(held, position))).toEqual([190, 200, 310, 450]);
   });
 
   test('is when it is there', () => {
     fc.assert(
       fc.property(anyFlight, fc.double({ min: 0, max: 1, noNaN: true }), (any, position) => {
-        const time = reaches(any, position);
+        const time = timeAtPosition(any, position);
         expect(time).toBeLessThanOrEqual(any.arrive);
-        const way = propagation(any);
+        const way = propagationDelay(any);
         fc.pre(way > 0);
         expect(Math.abs(positionAt(any, time).tail - position)).toBeLessThanOrEqual(1 / way);
       }),

@@ -11,7 +11,7 @@ export type PacketId = string;
 /**
  * The id of the packet that a duplicate was made from. Zeros before the duplicate's number are padding: see `duplicatePacket`.
  */
-export function originalOf(copy: PacketId): PacketId {
+export function originalPacketId(copy: PacketId): PacketId {
   return copy.replace(/(\.0)*\.\d+$/, '');
 }
 
@@ -19,9 +19,9 @@ export function originalOf(copy: PacketId): PacketId {
  * The node that sent a packet. A node id such as `10.0.0.1` looks like a packet id, so `isNode` decides where the count
  * begins.
  */
-export function senderOf(packet: PacketId, isNode: (id: NodeId) => boolean): NodeId {
+export function senderOfPacket(packet: PacketId, isNode: (id: NodeId) => boolean): NodeId {
   const stem = packet.slice(0, packet.lastIndexOf('.'));
-  return isNode(stem) || !/\.\d+\.\d+$/.test(packet) ? stem : senderOf(originalOf(packet), isNode);
+  return isNode(stem) || !/\.\d+\.\d+$/.test(packet) ? stem : senderOfPacket(originalPacketId(packet), isNode);
 }
 
 /**
@@ -102,7 +102,7 @@ export function isWaiting(flight: Flight, time: Nanoseconds): boolean {
 }
 
 /** When the packet's last bit arrives, unless the packet is dropped; Infinity while the packet is held. */
-export function arrival(flight: Flight): Nanoseconds {
+export function arrivalTime(flight: Flight): Nanoseconds {
   return isAwaitingRelease(flight) ? Infinity : flight.arrive;
 }
 
@@ -114,13 +114,13 @@ function flightTime(flight: Flight, time: Nanoseconds): Nanoseconds {
 }
 
 /** How long the signal takes from end to end of this hop. */
-export function propagation(flight: Flight): Nanoseconds {
+export function propagationDelay(flight: Flight): Nanoseconds {
   return flight.arrive - flight.transmitEnd - (flight.held?.for ?? 0);
 }
 
 /** Which fraction of the hop a bit that left at `left` has travelled at `time`, in [0, 1]. */
 function travelled(flight: Flight, left: Nanoseconds, time: Nanoseconds): number {
-  const way = propagation(flight);
+  const way = propagationDelay(flight);
   const elapsed = flightTime(flight, time) - left;
   if (elapsed <= 0) return 0;
   return way === 0 || elapsed >= way ? 1 : elapsed / way;
@@ -135,8 +135,8 @@ export function positionAt(flight: Flight, time: Nanoseconds): { readonly head: 
  * The time at which the packet's last bit passes a position on the hop; Infinity if the packet is held before that
  * position.
  */
-export function reaches(flight: Flight, position: number): Nanoseconds {
-  const due = flight.transmitEnd + Math.floor(position * propagation(flight));
+export function timeAtPosition(flight: Flight, position: number): Nanoseconds {
+  const due = flight.transmitEnd + Math.floor(position * propagationDelay(flight));
   const held = flight.held;
   return held && due > held.at ? due + (held.for ?? Infinity) : due;
 }

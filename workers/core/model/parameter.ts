@@ -25,7 +25,7 @@ export const linkSettings = {
 export type ParameterDraft = Pick<Parameter, 'sets'> & Partial<Parameter>;
 
 /** The range of a setting, for use by a parameter; undefined if the setting is unknown or structured. */
-export function rangeOf(settings: Settings | undefined, name: string): Range | undefined {
+export function rangeOfSetting(settings: Settings | undefined, name: string): Range | undefined {
   const setting = settings?.[name];
   if (!setting || setting.type === 'object' || setting.type === 'variant' || setting.type === 'json') return undefined;
   const {
@@ -50,14 +50,14 @@ export function rangeOf(settings: Settings | undefined, name: string): Range | u
  * @param settings the declared settings, by protocol name
  * @returns null if neither the draft nor a setting gives the parameter's type
  */
-export function parameterOf(
+export function completeParameter(
   draft: ParameterDraft,
   processes: readonly ProcessSpec[],
   settings: ReadonlyMap<string, Settings>,
 ): Parameter | null {
   const [goes] = draft.sets;
   const own: Settings | undefined = goes && (goes.protocol === LINKS ? linkSettings : settings.get(goes.protocol));
-  const range = draft.type === undefined ? goes && rangeOf(own, goes.config) : { type: draft.type };
+  const range = draft.type === undefined ? goes && rangeOfSetting(own, goes.config) : { type: draft.type };
   const given = processes.find(({ protocol }) => protocol === goes?.protocol)?.config ?? {};
   const value: Json | undefined =
     draft.default ?? (goes && (given[goes.config] ?? defaultsOf(own ?? {}, given)[goes.config]));
@@ -66,10 +66,10 @@ export function parameterOf(
 }
 
 /** Completes the parameters of a built-in scenario, and leaves out drafts whose type is unknown. */
-export function parametersOf(
+export function completeParameters(
   drafts: readonly ParameterDraft[],
   processes: readonly ProcessSpec[],
   settings: ReadonlyMap<string, Settings>,
 ): readonly Parameter[] {
-  return drafts.map((draft) => parameterOf(draft, processes, settings)).filter((parameter) => parameter !== null);
+  return drafts.map((draft) => completeParameter(draft, processes, settings)).filter((parameter) => parameter !== null);
 }

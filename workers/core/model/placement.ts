@@ -41,7 +41,7 @@ export type Placement = PlacementText & {
   readonly routes?: { readonly costs: 'any' | 'whole'; readonly directed?: true };
   /** A time by which the routers have converged. A fault that a user makes before the run begins happens then. */
   readonly convergedBy?: Nanoseconds;
-  /** The roles that the user can give a node. The last role is the default for all other nodes (`rolesOf`). */
+  /** The roles that the user can give a node. The last role is the default for all other nodes (`assignRoles`). */
   readonly nodeRoles?: readonly RoleChoice[];
   /**
    * Sets the protocol up on a network.
@@ -57,7 +57,7 @@ export type RoleChoice = { readonly name: string; readonly title: InEachLanguage
  * The role of each node. Until the user chooses, the node `first` has the first role, and the other nodes have the
  * further roles in their order.
  */
-export function rolesOf(choices: readonly RoleChoice[], { nodes }: Topology, runs: Runs): readonly NodeRole[] {
+export function assignRoles(choices: readonly RoleChoice[], { nodes }: Topology, runs: Runs): readonly NodeRole[] {
   const names = choices.map(({ name }) => name);
   const ids = nodes.map(({ id }) => id);
   const first = ids.filter((id) => id === runs.first);
@@ -73,7 +73,7 @@ export function rolesOf(choices: readonly RoleChoice[], { nodes }: Topology, run
 /** Sets a placement up on a network that has nodes. @returns null where no node has one of the roles that it needs */
 export function placedOn(placement: Placement, network: Topology, runs: Runs): Placed | null {
   const { nodeRoles = [] } = placement;
-  const roles = rolesOf(nodeRoles, network, runs);
+  const roles = assignRoles(nodeRoles, network, runs);
   const having = (name: string): readonly NodeId[] => roles.flatMap(({ node, role }) => (role === name ? [node] : []));
   if (nodeRoles.slice(0, placement.least).some(({ name }) => having(name).length === 0)) return null;
   const first = network.nodes.find(({ id }) => id === runs.first) ?? network.nodes[0]!;

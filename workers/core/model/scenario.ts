@@ -140,7 +140,7 @@ export type Scenario = {
 };
 
 /** The source of the algorithm that a scenario brings along. */
-export function codeOf({ source }: Pick<Scenario, 'source'>): string | undefined {
+export function algorithmCode({ source }: Pick<Scenario, 'source'>): string | undefined {
   const code = source?.document['code'];
   return typeof code === 'string' ? code : undefined;
 }

@@ -1,11 +1,11 @@
 // One declaration says what a value may be, wherever it comes from.
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../util/json.ts';
-import { misfitOf, misfitOfSetting, misfitWithOthers, type Setting, type Shape } from './setting.ts';
+import { validateValue, validateSetting, validateDependentBounds, type Setting, type Shape } from './setting.ts';
 import { MILLISECOND, SECOND } from './time.ts';
 
 const nodes = new Set(['S1', 'S2']);
-const keyOf = (shape: Shape, value: Json): string | null => misfitOf(shape, value, 'it', nodes)?.key ?? null;
+const keyOf = (shape: Shape, value: Json): string | null => validateValue(shape, value, 'it', nodes)?.key ?? null;
 
 test.each<readonly [Shape, readonly Json[], readonly (readonly [Json, string])[]]>([
   [
@@ -137,8 +137,8 @@ test.each<readonly [Shape, readonly Json[], readonly (readonly [Json, string])[]
 
 describe('a setting', () => {
   test('may always have its default: no node, nothing on the disk', () => {
-    expect(misfitOfSetting({ type: 'node', default: '' }, '', 'it', nodes)).toBeNull();
-    expect(misfitOfSetting({ type: 'object', fields: {}, default: null }, null, 'it', nodes)).toBeNull();
+    expect(validateSetting({ type: 'node', default: '' }, '', 'it', nodes)).toBeNull();
+    expect(validateSetting({ type: 'object', fields: {}, default: null }, null, 'it', nodes)).toBeNull();
   });
 
   test('may have a bound that depends on another one, which the refusal names', () => {
@@ -147,8 +147,8 @@ describe('a setting', () => {
       default: 0,
       bounds: ({ loop }) => (loop === 'open' ? { minimum: MILLISECOND, because: 'loop' } : null),
     };
-    expect(misfitWithOthers(interval, { interval: 0, loop: 'closed' }, 'interval', 'it')).toBeNull();
-    expect(misfitWithOthers(interval, { interval: 0, loop: 'open' }, 'interval', 'it')).toEqual({
+    expect(validateDependentBounds(interval, { interval: 0, loop: 'closed' }, 'interval', 'it')).toBeNull();
+    expect(validateDependentBounds(interval, { interval: 0, loop: 'open' }, 'interval', 'it')).toEqual({
       key: 'settings.minimum-with',
       args: { name: 'it', found: 0, minimum: MILLISECOND, because: 'loop', value: '"open"' },
       times: true,

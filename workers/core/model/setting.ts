@@ -131,7 +131,7 @@ export type Misfit = {
 };
 
 /** The arguments of a validation error, with durations formatted by `write`. */
-export function saidWith({ args, times }: Misfit, write: (time: Nanoseconds) => string): NoteArgs {
+export function formatMisfitArgs({ args, times }: Misfit, write: (time: Nanoseconds) => string): NoteArgs {
   return times
     ? Object.fromEntries(
         Object.entries(args).map(([slot, value]) => [slot, typeof value === 'number' ? write(value) : value]),
@@ -236,7 +236,7 @@ function misfitOfItems(
 ): Misfit | null {
   if (!Array.isArray(value)) return { key: 'settings.list', args: { name, found: shown(value) } };
   for (const [at, item] of (value as readonly Json[]).entries()) {
-    const wrong = misfitOf(shape, item, `${name}[${at}]`, nodes);
+    const wrong = validateValue(shape, item, `${name}[${at}]`, nodes);
     if (wrong) return wrong;
   }
   return null;
@@ -263,7 +263,9 @@ function misfitOfFields(
     const given = value[key];
     if (given === undefined && !field.optional) return { key: 'value.missing', args: { path: `${name}.${key}` } };
     const wrong =
-      given === undefined || (given === null && field.orNull) ? null : misfitOf(field, given, `${name}.${key}`, nodes);
+      given === undefined || (given === null && field.orNull)
+        ? null
+        : validateValue(field, given, `${name}.${key}`, nodes);
     if (wrong) return wrong;
   }
   return null;
@@ -295,7 +297,7 @@ function misfitOfVariant(
  * @param name the value's name or path, for the error
  * @returns the error, or null if the value is valid
  */
-export function misfitOf(shape: Shape, value: Json, name: string, nodes: Nodes): Misfit | null {
+export function validateValue(shape: Shape, value: Json, name: string, nodes: Nodes): Misfit | null {
   if (shape.type === 'json') return shape.misfit?.(value, name) ?? null;
   if (shape.type !== 'object' && shape.type !== 'variant') {
     return shape.list ? misfitOfList(shape, value, name, nodes) : misfitOfOne(shape, value, name, nodes);
@@ -312,20 +314,25 @@ export function misfitOf(shape: Shape, value: Json, name: string, nodes: Nodes):
  * Validates one setting's value, without regard to other settings.
  * @returns the error, or null
  */
-export function misfitOfSetting(setting: Setting, value: Json, name: string, nodes: Nodes): Misfit | null {
+export function validateSetting(setting: Setting, value: Json, name: string, nodes: Nodes): Misfit | null {
   if (value === setting.default) return null;
   const { least = 0, type } = setting;
   if (typeof value === 'number' && value > 0 && value < least) {
     return { key: 'settings.least', args: { name, found: value, minimum: least }, times: type === 'duration' };
   }
-  return misfitOf(setting, value, name, nodes);
+  return validateValue(setting, value, name, nodes);
 }
 
 /**
  * Validates a numeric setting against the bounds that other settings impose.
  * @returns the error, or null
  */
-export function misfitWithOthers(setting: Setting, config: JsonObject, key: string, name: string): Misfit | null {
+export function validateDependentBounds(
+  setting: Setting,
+  config: JsonObject,
+  key: string,
+  name: string,
+): Misfit | null {
   const value = config[key];
   const bounds = setting.bounds?.(config);
   if (!bounds || typeof value !== 'number') return null;

@@ -4,7 +4,7 @@ import { SECOND } from './time.ts';
 import type { Topology } from './topology.ts';
 
 /** A scenario for a drawn or opened network, before a placement has added the processes. */
-export function sheetOf(
+export function scenarioForDrawing(
   id: string,
   title: InEachLanguage,
   topology: Topology = { nodes: [], links: [] },

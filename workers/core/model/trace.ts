@@ -7,7 +7,7 @@ import { TIME_MAX, type Nanoseconds } from './time.ts';
  */
 export type Traced = Nanoseconds | { readonly time: Nanoseconds; readonly key?: string; readonly work?: Nanoseconds };
 
-export function timeOf(traced: Traced): Nanoseconds {
+export function tracedTime(traced: Traced): Nanoseconds {
   return typeof traced === 'number' ? traced : traced.time;
 }
 

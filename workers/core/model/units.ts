@@ -78,7 +78,7 @@ export function readQuantity(text: string, quantity: Quantity): number | null {
   return (quantity === 'duration' ? Math.round(value) : Number(value.toPrecision(15))) + 0;
 }
 
-function textOf(value: number, quantity: Quantity): string {
+function formatWithUnit(value: number, quantity: Quantity): string {
   if (quantity === 'duration') return value < 0 ? `-${writeDuration(-value)}` : writeDuration(value);
   const all: Units = units[quantity];
   const [names, size] = (all.length > 4 && all.find(([, each]) => value % each === 0 && value >= each)) || all[0]!;
@@ -89,7 +89,7 @@ function textOf(value: number, quantity: Quantity): string {
 export function writeQuantity(value: number, quantity: Quantity): string | number {
   if (quantity === 'milliseconds' || (quantity === 'bytes' && value < 1000)) return value;
   if (value <= 0 && quantity !== 'duration') return value;
-  const text = textOf(value, quantity);
+  const text = formatWithUnit(value, quantity);
   if (readQuantity(text, quantity) === value) return text;
   return quantity === 'duration' ? `${value}ns` : value;
 }

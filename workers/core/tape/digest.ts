@@ -12,7 +12,7 @@ import type { TapeEvent } from '../model/event.ts';
 export const BLOCK_EVENTS = 1024;
 
 /** An event as the digest sees it. Written out key by key, because spreading costs as much as the JSON. */
-export function canonical({ event, time, cause, node, process, by, input, effects }: TapeEvent): object {
+export function canonicalEvent({ event, time, cause, node, process, by, input, effects }: TapeEvent): object {
   // JSON leaves out a `by` that is undefined.
   return { event, time, cause, node, process, by, input, effects: effects.filter(({ kind }) => kind !== 'note') };
 }
@@ -53,7 +53,7 @@ export class Digest {
   }
 
   add(event: TapeEvent): void {
-    this.#text.add(canonical(event));
+    this.#text.add(canonicalEvent(event));
     if (++this.#events < BLOCK_EVENTS) return;
     this.blocks.push(this.#block());
     this.#text.clear();

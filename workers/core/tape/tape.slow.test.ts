@@ -19,7 +19,7 @@ import {
   scenarioOf,
   setupOf,
 } from '../../dev/testing/small.ts';
-import { canonical } from './digest.ts';
+import { canonicalEvent } from './digest.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { KEYFRAME_GAP, KeyframeStore } from './keyframes.ts';
 import { recordChunk } from './event-chunk.ts';
@@ -72,7 +72,7 @@ describe('determinism', () => {
   test('two runs are the same, byte for byte', () => {
     expect(all).toHaveLength(EVENTS);
     const again = eventsOf(new Kernel(chatter()), Infinity, EVENTS);
-    expect(JSON.stringify(again.map(canonical))).toBe(JSON.stringify(all.map(canonical)));
+    expect(JSON.stringify(again.map(canonicalEvent))).toBe(JSON.stringify(all.map(canonicalEvent)));
     expect(digestOf(again)).toBe(digestOf(all));
   });
 

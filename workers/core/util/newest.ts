@@ -57,7 +57,7 @@ export function newest<Item extends Json>({ full, last }: Newest<Item>): readonl
 }
 
 /** Reads a flat list of numbers as pairs. */
-export function pairs(list: Newest<number>): readonly (readonly [number, number])[] {
+export function newestPairs(list: Newest<number>): readonly (readonly [number, number])[] {
   const numbers = newest(list);
   return Array.from({ length: numbers.length / 2 }, (_pair, at) => [numbers[2 * at]!, numbers[2 * at + 1]!]);
 }

@@ -1,5 +1,5 @@
 /** The report of a capture: what was understood, what was left as data, and what was guessed. */
-import { prefixOf, type Hints } from '../../core/model/bytes.ts';
+import { filterNameOfCodec, type Hints } from '../../core/model/bytes.ts';
 import { codecs } from '../../wire/codecs.ts';
 import { spellingOf } from '../../wire/spellings.ts';
 import type { Warning } from '../scenarios/warnings.ts';
@@ -32,7 +32,7 @@ const NAMES_MAX = 6;
 function spelled(counts: ReadonlyMap<string, number>): ReadonlyMap<string, number> {
   const sums = new Map<string, number>();
   for (const [key, count] of counts) {
-    const name = codecs.has(key) ? spellingOf(prefixOf(key)) : key;
+    const name = codecs.has(key) ? spellingOf(filterNameOfCodec(key)) : key;
     sums.set(name, (sums.get(name) ?? 0) + count);
   }
   return sums;

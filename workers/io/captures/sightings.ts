@@ -1,5 +1,5 @@
 /** The second pass over the packets of a capture: what they say, and who sent them to whom. */
-import { prefixOf, type Hints } from '../../core/model/bytes.ts';
+import { filterNameOfCodec, type Hints } from '../../core/model/bytes.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { Sighting } from '../../protocols/messaging/capture/state.ts';
@@ -60,7 +60,7 @@ function together(header: Header, all: readonly Message[]): Named {
 }
 
 function protocolOf({ length, protocol }: Header, { format, messages }: Heard): string {
-  return format !== null && (length > 0 || messages.length > 0) ? prefixOf(format) : transportName(protocol);
+  return format !== null && (length > 0 || messages.length > 0) ? filterNameOfCodec(format) : transportName(protocol);
 }
 
 /** Programs on one machine that speak with each other share its address: their ports tell them apart. */

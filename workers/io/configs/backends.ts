@@ -1,5 +1,5 @@
 /** The groups of servers of a proxy, each as clients, a balancer and a service. */
-import { defaultsOf, misfitOfSetting } from '../../core/model/setting.ts';
+import { defaultsOf, validateSetting } from '../../core/model/setting.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
@@ -65,7 +65,7 @@ function balancerSettings({ name, like, settings }: Backend, leftOut: string[]):
   const defaults = defaultsOf(declared, { like });
   const entries = settings.flatMap(([key, value, written]) => {
     const setting = declared[key]!;
-    if (value === null || misfitOfSetting(setting, value, key, null)) {
+    if (value === null || validateSetting(setting, value, key, null)) {
       leftOut.push(`${name}: ${written}`);
       return [];
     }

@@ -1,6 +1,6 @@
 /** The `.properties` of a Kafka broker, producer or consumer, also as Spring Boot names them. */
 import { parseLines } from 'dot-properties';
-import { misfitOfSetting, type Setting } from '../../core/model/setting.ts';
+import { validateSetting, type Setting } from '../../core/model/setting.ts';
 import type { Json } from '../../core/util/json.ts';
 import { kafkaSettings } from '../../protocols/brokers/public.ts';
 import { partKinds } from '../../protocols/systems/parts/kinds.ts';
@@ -54,7 +54,7 @@ function valueOf(setting: Setting, text: string): Json {
   const truth = word === 'true' ? true : word === 'false' ? false : null;
   const number = /^-?\d+(\.\d+)?$/.test(text) ? Number(text) : null;
   const value = setting.type === 'boolean' ? truth : setting.type === 'text' ? word : number;
-  return misfitOfSetting(setting, value, '', null) ? null : value;
+  return validateSetting(setting, value, '', null) ? null : value;
 }
 
 function brokersOf(properties: Properties, settings: ReadonlyMap<string, Json>, isBroker: boolean): number {

@@ -2,7 +2,7 @@
 import { carriedIn, type CapturedBytes } from '../../core/model/bytes.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { Json } from '../../core/util/json.ts';
-import { originalOf, type PacketId, type CarriedMessage } from '../../core/model/packet.ts';
+import { originalPacketId, type PacketId, type CarriedMessage } from '../../core/model/packet.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { headerOf, MESSAGE_LINK } from '../captures/headers.ts';
@@ -196,7 +196,7 @@ export class Framer {
   #copy({ event, time, input }: TapeEvent, packet: PacketId): readonly Frame[] {
     const isOfPause = input.kind === 'wait' || input.kind === 'resume';
     const isMade = input.kind === 'intervention' ? input.intervention.do.kind === 'duplicate' : !isOfPause;
-    const original = isMade ? this.#underway.get(originalOf(packet)) : undefined;
+    const original = isMade ? this.#underway.get(originalPacketId(packet)) : undefined;
     if (!original) return [];
     const frame: Frame = { ...original.frame, event, time, packet, copied: true };
     this.#underway.set(packet, { ...original, send: { ...original.send, packet }, frame });

@@ -2,7 +2,7 @@
 import type { Source } from '../captures/transport/conversation.ts';
 import { headerOf, MESSAGE_LINK } from '../captures/headers.ts';
 import type { Layer } from '../../core/contract/types.ts';
-import { prefixOf } from '../../core/model/bytes.ts';
+import { filterNameOfCodec } from '../../core/model/bytes.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { Field } from '../../wire/field.ts';
 import { decode, decodeBeginning, decodeFirst, type Codec } from '../../wire/codec.ts';
@@ -79,7 +79,7 @@ export function payloadLayers(bytes: Uint8Array, start: number, end: number, pay
 function layerOf({ format, conversation, pieces, length }: Source, sender: Sender): Layer {
   const bytes = joined(pieces);
   const { fields } = decodeBeginning(codecs.get(format)!, bytes, sender, conversation, bytes.length < length);
-  return { name: prefixOf(format), offset: 0, length, fields };
+  return { name: filterNameOfCodec(format), offset: 0, length, fields };
 }
 
 function dataLayer(bytes: Uint8Array, start: number, end: number, name = 'data'): Layer {
@@ -117,7 +117,12 @@ function layersBehind(
       const rest = bytes.subarray(at, end);
       const found = decodeFirst(protocol, rest, sender, conversation) ?? null;
       if (!found || found.length === 0) break;
-      layers.push({ name: prefixOf(format!), offset: at, length: found.length, fields: moved(found.fields, at) });
+      layers.push({
+        name: filterNameOfCodec(format!),
+        offset: at,
+        length: found.length,
+        fields: moved(found.fields, at),
+      });
       conversation = found.conversation;
       at += found.length;
     } catch (error) {

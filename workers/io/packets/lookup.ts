@@ -1,7 +1,7 @@
 /** What a display filter knows of a packet, under the names that network analysers give it. */
 import type { Layer } from '../../core/contract/types.ts';
-import { prefixOf } from '../../core/model/bytes.ts';
-import { valuesAt, type Lookup } from '../../core/model/filter.ts';
+import { filterNameOfCodec } from '../../core/model/bytes.ts';
+import { valuesAtPath, type Lookup } from '../../core/model/filter.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { valuesOf, type Field } from '../../wire/field.ts';
@@ -94,7 +94,7 @@ export function lookupOf(frame: Seen, number: number): Lookup {
     // gRPC is written in frames of HTTP/2.
     const layer =
       first === 'http2' && ['http-2', 'grpc'].includes(frame.payload.format ?? '')
-        ? prefixOf(frame.payload.format!)
+        ? filterNameOfCodec(frame.payload.format!)
         : first;
     const found = (
       headers.includes(first) ? layers : (above ??= payloadLayers(frame.bytes, start, end, frame.payload))
@@ -106,7 +106,7 @@ export function lookupOf(frame: Seen, number: number): Lookup {
     if (Object.hasOwn(simple, name)) return simple[name]!(frame, number);
     const [first = '', ...path] = name.split('.');
     const said = saidIn(frame).flatMap(({ process, message }) =>
-      process !== first || message === null ? [] : path.length === 0 ? [true] : valuesAt(message, path),
+      process !== first || message === null ? [] : path.length === 0 ? [true] : valuesAtPath(message, path),
     );
     return said.length > 0 ? said : inBytes(first, path);
   };
@@ -117,7 +117,7 @@ export function lookupOf(frame: Seen, number: number): Lookup {
  * (`http.request.method`).
  */
 function valuesIn(fields: readonly Field[], path: readonly string[]): readonly Json[] {
-  const exact = valuesAt(valuesOf(fields), path);
+  const exact = valuesAtPath(valuesOf(fields), path);
   if (exact.length > 0) return exact;
   const [first, ...rest] = path;
   if (first === 'request' || first === 'response') {

@@ -3,7 +3,7 @@ import type { MessageBytes, StreamBytes } from '../../core/model/bytes.ts';
 import type { Effect, TapeEvent } from '../../core/model/event.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { joinNames } from '../../core/util/names.ts';
-import { senderOf, type PacketId } from '../../core/model/packet.ts';
+import { senderOfPacket, type PacketId } from '../../core/model/packet.ts';
 import type { ProtocolEntry, Registry } from '../../core/model/protocol.ts';
 import { defaultsOf } from '../../core/model/setting.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -103,7 +103,7 @@ export class PacketWriter {
   }
 
   #senderOf(packet: PacketId): NodeId {
-    return senderOf(packet, (id) => this.addresses.numberOf(id) > 0);
+    return senderOfPacket(packet, (id) => this.addresses.numberOf(id) > 0);
   }
 
   /** The connection on which a message travels, and who of its ends says it. */

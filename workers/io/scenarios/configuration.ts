@@ -3,9 +3,9 @@ import type { Json, JsonObject } from '../../core/util/json.ts';
 import type { ProtocolEntry } from '../../core/model/protocol.ts';
 import {
   defaultsOf,
-  misfitOf,
-  misfitOfSetting,
-  misfitWithOthers,
+  validateValue,
+  validateSetting,
+  validateDependentBounds,
   type Nodes,
   type Setting,
   type Settings,
@@ -68,7 +68,7 @@ export function checkValues(
   checkNames(config, Object.keys(settings), nameOf);
   const wrong = Object.entries(config).flatMap(([key, value]) => {
     const setting = settings[key]!;
-    const misfit = misfitOfSetting(setting, value, nameOf(key), nodes);
+    const misfit = validateSetting(setting, value, nameOf(key), nodes);
     return misfit ? [{ misfit, said: `${key} = ${shown(value)}${allowed(setting)}` }] : [];
   });
   const [first, ...others] = wrong;
@@ -99,7 +99,7 @@ export function checkConfiguration(
   checkValues(config, settings, nodes, nameOf);
   const whole = { ...defaultsOf(settings, config), ...config };
   for (const [key, setting] of Object.entries(settings)) {
-    const misfit = misfitWithOthers(setting, whole, key, nameOf(key));
+    const misfit = validateDependentBounds(setting, whole, key, nameOf(key));
     if (misfit) throw refusal(misfit);
   }
 }
@@ -113,6 +113,6 @@ export function checkRequest(
 ): void {
   if (takesAnyRequest) return;
   if (!requests) throw new InputError('code.no-requests', { name: path });
-  const misfit = misfitOf({ type: 'variant', by: 'kind', of: requests }, request, path, nodes);
+  const misfit = validateValue({ type: 'variant', by: 'kind', of: requests }, request, path, nodes);
   if (misfit) throw refusal(misfit);
 }

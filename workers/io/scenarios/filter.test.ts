@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { valuesAt } from '../../core/model/filter.ts';
+import { valuesAtPath } from '../../core/model/filter.ts';
 import type { Json } from '../../core/util/json.ts';
 import { readFilter } from './filter.ts';
 
@@ -57,5 +57,5 @@ describe('a display filter', () => {
   });
 
   test('finds no field by the name of what every object inherits', () =>
-    expect(valuesAt({ term: 4 }, ['constructor'])).toEqual([]));
+    expect(valuesAtPath({ term: 4 }, ['constructor'])).toEqual([]));
 });

@@ -1,7 +1,7 @@
 import type { OpenFileRequest } from '../../core/contract/types.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { sheetOf } from '../../core/model/sheet.ts';
+import { scenarioForDrawing } from '../../core/model/sheet.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { DEFAULT_DETECTION, defaultDirection, otherEnd } from '../../core/model/topology.ts';
 import type { GeographicPosition, LinkDirection, LinkSpec, Topology } from '../../core/model/topology.ts';
@@ -91,7 +91,7 @@ export function scenarioOf(
   if (isDirected && !follows) throw fileError('graph.needs-both-ways', { protocol: what });
   const network = networkOf(graph, { ...costs, wholeCosts }, isDirected);
   const title = shortened(graph.name);
-  const sheet = sheetOf(`routing-${slug(graph.name)}`, { en: title, zh: title }, network, {
+  const sheet = scenarioForDrawing(`routing-${slug(graph.name)}`, { en: title, zh: title }, network, {
     what,
     ...(source !== undefined && { first: source }),
   });

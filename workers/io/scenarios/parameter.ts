@@ -1,6 +1,6 @@
 import type { Json } from '../../core/util/json.ts';
 import type { Parameter } from '../../core/model/scenario.ts';
-import { misfitOf, saidWith, type Misfit, type Nodes } from '../../core/model/setting.ts';
+import { validateValue, formatMisfitArgs, type Misfit, type Nodes } from '../../core/model/setting.ts';
 import { writeDuration } from '../../core/model/time.ts';
 import { InputError } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
@@ -14,7 +14,7 @@ const withNearest = {
 
 export function refusal(misfit: Misfit): InputError {
   const { key, slip } = misfit;
-  const args = saidWith(misfit, writeDuration);
+  const args = formatMisfitArgs(misfit, writeDuration);
   const meant = slip ? nearest(slip.word, slip.known) : null;
   return meant === null || !(key in withNearest)
     ? new InputError(key, args)
@@ -27,6 +27,6 @@ export function checkParameterValue(parameter: Parameter, value: Json, nodes: No
   if (value === null && parameter.default === null) return;
   const given = parameter.list && !Array.isArray(value) ? [value] : value;
   // As many nodes as values: none would be no system.
-  const wrong = misfitOf(parameter.counts ? { ...parameter, filled: true } : parameter, given, path, nodes);
+  const wrong = validateValue(parameter.counts ? { ...parameter, filled: true } : parameter, given, path, nodes);
   if (wrong) throw refusal(wrong);
 }

@@ -1,7 +1,7 @@
 /** What runs on a network that somebody drew or opened: a protocol's placement, put onto the nodes there are. */
 import type { GraphProtocol, Offer } from '../../core/contract/types.ts';
-import { parametersOf } from '../../core/model/parameter.ts';
-import { placedOn, rolesOf, type Placement, type PlacementText } from '../../core/model/placement.ts';
+import { completeParameters } from '../../core/model/parameter.ts';
+import { placedOn, assignRoles, type Placement, type PlacementText } from '../../core/model/placement.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Parameter, Runs, Scenario, ScenarioText } from '../../core/model/scenario.ts';
 import type { NodeId } from '../../core/model/topology.ts';
@@ -52,7 +52,7 @@ export function place(scenario: Scenario, before: Scenario, registry: Registry):
   }
   const first = topology.nodes.find(({ id }) => id === runs.first) ?? topology.nodes[0];
   const { nodeRoles = [] } = placement;
-  const roles = rolesOf(nodeRoles, topology, runs);
+  const roles = assignRoles(nodeRoles, topology, runs);
   const [leading = first?.id, second] = nodeRoles.map(({ name }) => roles.find(({ role }) => role === name)?.node);
   const text = textOf(placement, scenario, leading, second);
   const kept: Runs = {
@@ -78,7 +78,7 @@ export function place(scenario: Scenario, before: Scenario, registry: Registry):
     ...drawnAs,
     ...rest,
     workload,
-    parameters: parametersOf(parameters, rest.processes, settings),
+    parameters: completeParameters(parameters, rest.processes, settings),
     opening: { time: 0, speed, paused: true },
   };
   if (before.runs?.what !== placement.name) return placed;

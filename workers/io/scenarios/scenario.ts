@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { prefixOf } from '../../core/model/bytes.ts';
+import { filterNameOfCodec } from '../../core/model/bytes.ts';
 import type { AddressedIntervention, Cut, Intervention } from '../../core/model/intervention.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
-import { LINKS, linkSettings, parameterOf } from '../../core/model/parameter.ts';
+import { LINKS, linkSettings, completeParameter } from '../../core/model/parameter.ts';
 import type { ProtocolEntry, Registry } from '../../core/model/protocol.ts';
 import { SCENARIO_VERSION } from '../../core/model/scenario.ts';
 import type { Parameter, Scenario } from '../../core/model/scenario.ts';
@@ -118,7 +118,7 @@ function checkProcess(node: string, process: string, names: KnownNames, path: st
 
 /** How analysers call what a protocol writes. */
 const formatsOf = ({ bytes }: Pick<ProtocolEntry, 'bytes'>): readonly string[] =>
-  bytes && 'format' in bytes ? [prefixOf(bytes.format)] : [];
+  bytes && 'format' in bytes ? [filterNameOfCodec(bytes.format)] : [];
 
 /** @throws InputError where it names what the network never has */
 export function checkIntervention(action: Intervention, names: KnownNames, path: string): void {
@@ -358,7 +358,7 @@ export function scenarioFrom(
   checkFamily(scenario.family, registry, prefix);
   const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));
   const parameters = scenario.parameters.map((draft, at) => {
-    const parameter = parameterOf(draft, scenario.processes, settings);
+    const parameter = completeParameter(draft, scenario.processes, settings);
     if (!parameter) {
       throw new InputError('value.missing', {
         path: `${prefix}parameters[${at}].${draft.type === undefined ? 'type' : 'default'}`,

@@ -24,7 +24,7 @@ export type Overrides = {
 };
 
 /** @throws InputError for a name that is neither a parameter of the scenario nor a general one */
-export function parameterOf(scenario: Scenario, name: string): Parameter {
+export function findParameter(scenario: Scenario, name: string): Parameter {
   const all = [...scenario.parameters, ...generalParameters];
   const parameter = all.find((candidate) => candidate.name === name);
   if (parameter) return parameter;
@@ -61,7 +61,7 @@ function readOne(parameter: Parameter, text: string): Json {
 
 /** Whether a value may also come from a file. */
 export function isFromFile(scenario: Scenario, name: string): boolean {
-  return parameterOf(scenario, name).type === 'trace';
+  return findParameter(scenario, name).type === 'trace';
 }
 
 /**
@@ -69,7 +69,7 @@ export function isFromFile(scenario: Scenario, name: string): boolean {
  * @throws InputError for a name that the scenario does not declare
  */
 export function readSetting(scenario: Scenario, name: string, text: string): Json {
-  const parameter = parameterOf(scenario, name);
+  const parameter = findParameter(scenario, name);
   if (scenario.source && parameter.type === 'duration' && Number(text) > 0) {
     throw new InputError('short.no-unit', { path: name, found: text });
   }
@@ -94,7 +94,7 @@ function configured(processes: readonly ProcessSpec[], parameter: Parameter, val
 }
 
 function withParameter(scenario: Scenario, name: string, value: Json, registry: Registry): Scenario {
-  const parameter = parameterOf(scenario, name);
+  const parameter = findParameter(scenario, name);
   checkParameterValue(parameter, value, new Set(scenario.topology.nodes.map(({ id }) => id)), name);
   if (parameter === loadParameter) return withLoad(scenario, Number(value), registry);
   if (generalParameters.includes(parameter)) {
@@ -212,12 +212,12 @@ function withSettingsOfSource(scenario: Scenario, set: NonNullable<Overrides['se
 }
 
 function withParameters(scenario: Scenario, set: NonNullable<Overrides['set']>, registry: Registry): Scenario {
-  const implied = Object.keys(set).map((name) => parameterOf(scenario, name).implies ?? {});
+  const implied = Object.keys(set).map((name) => findParameter(scenario, name).implies ?? {});
   const all: { readonly [name: string]: Json } = Object.assign({}, ...implied, set);
   // The protocol is chosen first: a setting goes only to a protocol that runs. General settings go last: they depend on
   // the links and the servers that the others leave.
   const rank = ([name]: readonly [string, Json]): number => {
-    const parameter = parameterOf(scenario, name);
+    const parameter = findParameter(scenario, name);
     return parameter.exchanges ? -1 : Number(generalParameters.includes(parameter));
   };
   const ordered = Object.entries(all).toSorted((a, b) => rank(a) - rank(b));

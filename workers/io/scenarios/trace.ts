@@ -3,7 +3,7 @@
  * A number without a unit is seconds. Empty lines, and lines that begin with #, are passed over.
  */
 import { SECOND, TIME_MAX, type Nanoseconds } from '../../core/model/time.ts';
-import { timeOf, type Traced } from '../../core/model/trace.ts';
+import { tracedTime, type Traced } from '../../core/model/trace.ts';
 import { fileError } from '../text/file-error.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
@@ -223,5 +223,5 @@ export function readTrace(text: string): readonly Traced[] {
     start === 0
       ? requests
       : requests.map((item) => (typeof item === 'number' ? item - start : { ...item, time: item.time - start }));
-  return counted.sort((a, b) => timeOf(a) - timeOf(b));
+  return counted.sort((a, b) => tracedTime(a) - tracedTime(b));
 }

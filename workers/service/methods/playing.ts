@@ -5,7 +5,7 @@ import { Urgency } from '../jobs.ts';
 import { recordChunk } from '../../core/tape/event-chunk.ts';
 import { findNode } from '../../core/kernel/world.ts';
 import { splitChunk, withoutLists } from '../chunk-parts.ts';
-import { progressOf, progressUntil } from '../tasks.ts';
+import { progressInEvents, progressUntil } from '../tasks.ts';
 import type { Service } from './service.ts';
 
 const LARGE_PARTS: readonly LargePart[] = ['charts', 'tracks', 'activity'];
@@ -22,7 +22,7 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
       const { tape } = branch;
       const isFar = slot === 'current' && request.first > tape.events;
       const steps = recordChunk(tape, request);
-      const work = isFar ? tasks.reported('run', steps, () => progressOf(tape.events, request.first)) : steps;
+      const work = isFar ? tasks.reported('run', steps, () => progressInEvents(tape.events, request.first)) : steps;
       const recorded = jobs.newest(
         `${request.run}/chunk/${slot}`,
         slot === 'current' ? Urgency.picture : Urgency.ahead,

@@ -2,7 +2,7 @@
 import type { Simulator } from '../contract.ts';
 import { scenarioFindings } from '../../io/recordings/replay-report.ts';
 import { Urgency } from '../jobs.ts';
-import { progressOf, progressUntil } from '../tasks.ts';
+import { progressInEvents, progressUntil } from '../tasks.ts';
 import { answerOrProblem, type Service } from './service.ts';
 
 const loadFiles = () => import('../files.ts');
@@ -26,7 +26,7 @@ export function savingMethods(service: Service): Pick<Simulator, Method> {
       if (!runs.tape(run, branch)) return null;
       let written = 0;
       const steps = captureOf(setup, events, form, (count) => (written = count));
-      const work = track(steps, () => progressOf(written, events));
+      const work = track(steps, () => progressInEvents(written, events));
       return jobs.named(`${run}/`, Urgency.answer, work);
     },
 
@@ -44,7 +44,7 @@ export function savingMethods(service: Service): Pick<Simulator, Method> {
       return jobs.named(
         `${run}/`,
         Urgency.answer,
-        track(tape.digest(last + 1), () => progressOf(tape.digested, last + 1)),
+        track(tape.digest(last + 1), () => progressInEvents(tape.digested, last + 1)),
       );
     },
 

@@ -31,15 +31,17 @@ export function searchMethods(service: Service): Pick<Simulator, Method> {
     },
 
     async variables(request) {
-      return (await import('../sweeps.ts')).variables(request, service.catalog);
+      return (await import('../sweeps.ts')).listSweepVariables(request, service.catalog);
     },
 
     async planSweep(request) {
-      return answerOrProblem(async () => (await import('../sweeps.ts')).plan(request, service.catalog));
+      return answerOrProblem(async () => (await import('../sweeps.ts')).planRequestedSweep(request, service.catalog));
     },
 
     async sweepRun(request, method) {
-      return answerOrProblem(async () => (await import('../sweeps.ts')).run(request, method, service.catalog));
+      return answerOrProblem(async () =>
+        (await import('../sweeps.ts')).measureSweepRun(request, method, service.catalog),
+      );
     },
   };
 }

@@ -4,7 +4,7 @@ import type { Parameter, Scenario } from '../../../../workers/core/model/scenari
 import type { Json } from '../../../../workers/core/util/json.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import type { ParseResult } from '../../../base/ui/TypedField.tsx';
-import { readValue, showValue } from '../../../run/settings/values.ts';
+import { parseFieldValue, showValue } from '../../../run/settings/values.ts';
 import { readSetting } from '../../controls/values.ts';
 import { describeParameter } from '../../settings/groups.ts';
 import { fullLabelOf } from '../../settings/labels.ts';
@@ -71,7 +71,7 @@ function SolutionField({ scenario, parameter, value, change }: FieldProps): Reac
         label={label}
         value={shown}
         options={[['', text('lesson.editor.solution.unchanged')], ...options]}
-        change={(choice) => change(choice === '' ? undefined : readValue(parameter, choice))}
+        change={(choice) => change(choice === '' ? undefined : parseFieldValue(parameter, choice))}
       />
     </span>
   );

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { textIn, type LessonStep } from '../../../../workers/core/model/presentation/lesson.ts';
+import { textInLanguage, type LessonStep } from '../../../../workers/core/model/presentation/lesson.ts';
 import type { PlannedStep } from '../../../../workers/service/contract.ts';
 import { formatInstant } from '../../../base/i18n/format.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
@@ -37,7 +37,7 @@ export function StepItem(props: Props): ReactNode {
       <button type="button" className="editstep" aria-expanded={isOpen} onClick={open}>
         <i>{index + 1}</i>
         <b>{text(`lesson.editor.${kindOf(step)}`)}</b>
-        <span>{textIn(language, step.says)}</span>
+        <span>{textInLanguage(language, step.says)}</span>
         <time>{time === undefined ? null : formatInstant(time)}</time>
       </button>
       {planned?.problem ? (

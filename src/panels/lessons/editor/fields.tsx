@@ -1,6 +1,10 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Address } from '../../../../workers/core/model/intervention.ts';
-import { LESSON_TEXT_MAX, textIn, type LessonText } from '../../../../workers/core/model/presentation/lesson.ts';
+import {
+  LESSON_TEXT_MAX,
+  textInLanguage,
+  type LessonText,
+} from '../../../../workers/core/model/presentation/lesson.ts';
 import { parseDuration, writeDuration } from '../../../../workers/core/model/time.ts';
 import { formatInstant } from '../../../base/i18n/format.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
@@ -32,7 +36,7 @@ export function TextField({ label, value, change, isFirst = false }: TextProps):
         ref={field}
         rows={2}
         maxLength={LESSON_TEXT_MAX}
-        value={textIn(language, value)}
+        value={textInLanguage(language, value)}
         onChange={(event) => change(rewritten(value, language, event.target.value))}
       />
     </label>
@@ -48,7 +52,7 @@ export function LineField({ label, value, change }: TextProps): ReactNode {
       aria-label={label}
       placeholder={label}
       maxLength={LESSON_TEXT_MAX}
-      value={textIn(language, value)}
+      value={textInLanguage(language, value)}
       onChange={(event) => change(rewritten(value, language, event.target.value))}
     />
   );

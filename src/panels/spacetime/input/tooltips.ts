@@ -5,7 +5,7 @@ import { sceneOf } from '../../caption/scene.ts';
 import { formatDuration, formatInstant } from '../../../base/i18n/format.ts';
 import { sessionNames } from '../../../run/state/session-names.ts';
 import { translate } from '../../../base/i18n/text.ts';
-import { eventAt as eventOf } from '../../../run/frames/frame.ts';
+import { eventInChunk as eventOf } from '../../../run/frames/frame.ts';
 import type { Session } from '../../../run/state/types.ts';
 import type { DiagramPoint } from './gestures.ts';
 import type { Arrow } from '../model/piece.ts';

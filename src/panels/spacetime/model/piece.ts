@@ -6,7 +6,7 @@ import type { PacketInFlight, EventChunk } from '../../../../workers/service/con
 import type { Effect, TapeEvent } from '../../../../workers/core/model/event.ts';
 import type { Intervention } from '../../../../workers/core/model/intervention.ts';
 import {
-  arrival,
+  arrivalTime,
   positionAt,
   type DropReason,
   type Flight,
@@ -15,7 +15,7 @@ import {
 import type { Nanoseconds } from '../../../../workers/core/model/time.ts';
 import type { LinkId, NodeId } from '../../../../workers/core/model/topology.ts';
 import { leads, termOf, type ProcessView } from '../../../base/protocols/appearance.ts';
-import { joins } from '../../../run/frames/connection.ts';
+import { linkJoinsEnds } from '../../../run/frames/connection.ts';
 import { kindOf, type ArrowKind } from './kinds.ts';
 
 /** One packet on one hop: from the event that put it there to the one that took it off. */
@@ -140,7 +140,7 @@ class LifeRecorder {
       this.now.set(spec.id, { up, processes, life });
     }
     for (const { spec, state } of opening.links) {
-      this.links.set(spec.id, { ends: spec.ends, joins: joins(state) });
+      this.links.set(spec.id, { ends: spec.ends, joins: linkJoinsEnds(state) });
       this.ends.set(spec.id, spec.ends);
     }
   }
@@ -174,7 +174,7 @@ class LifeRecorder {
         this.lifeChanges.push({ event: event.event, time: event.time, node: effect.node, life: null });
         return;
       case 'link':
-        return this.link(event, effect.link, joins(effect.state));
+        return this.link(event, effect.link, linkJoinsEnds(effect.state));
       case 'added-link':
         this.ends.set(effect.link.id, effect.link.ends);
         return this.link(event, effect.link.id, true);
@@ -232,7 +232,7 @@ class ArrowRecorder {
     return [...this.flying].map(([packet, { kind, flight, sent }]) => ({
       ...hop(packet, kind, flight, sent),
       ended: Infinity,
-      endedAt: arrival(flight),
+      endedAt: arrivalTime(flight),
       reached: 1,
       lost: null,
     }));

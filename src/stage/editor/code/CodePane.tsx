@@ -1,6 +1,6 @@
 import { use, useEffect, useMemo, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { codeOf } from '../../../../workers/core/model/scenario.ts';
+import { algorithmCode } from '../../../../workers/core/model/scenario.ts';
 import type { NodeChallenge } from '../../../../workers/service/contract.ts';
 import { formatInstant } from '../../../base/i18n/format.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
@@ -30,7 +30,7 @@ export function CodePane({ session }: Props): ReactNode {
   const openMenu = use(OpenMenuContext);
   const { typed, served } = useStore(editingOf(session).store);
   const { scenario, codeLines } = useStore(session.store, (state) => state.info);
-  const code = typed ?? codeOf(scenario) ?? '';
+  const code = typed ?? algorithmCode(scenario) ?? '';
   // Only an algorithm declares handlers, whose lines are known.
   const isNode = codeLines === undefined;
   const challenges = useChallenges(session, isNode);
@@ -73,7 +73,7 @@ function Editor({ session, file, isNode }: Props & { readonly file: string; read
   const text = useText();
   const editing = editingOf(session);
   const { typed, served } = useStore(editing.store);
-  const running = useStore(session.store, (state) => codeOf(state.info.scenario)) ?? '';
+  const running = useStore(session.store, (state) => algorithmCode(state.info.scenario)) ?? '';
   const code = typed ?? running;
   const errors = useErrors(session, code === running ? running : null);
   const { shaded, notes } = useMarks(session, code === running ? running : null);

@@ -5,7 +5,7 @@ import { useLanguage, useText } from '../../../base/i18n/text.ts';
 import { loadFamilies } from '../../../base/protocols/scenarios.ts';
 import { Icon } from '../../../base/ui/icons.tsx';
 import { Menu, type MenuItem } from '../../../base/ui/Menu.tsx';
-import { newAlgorithm, newNode } from '../../../run/code/addresses.ts';
+import { newAlgorithmId, newMaelstromNodeId } from '../../../run/code/addresses.ts';
 import { EMPTY, hasExample } from '../../../run/code/examples.ts';
 import { scenarioHash } from '../../../run/persistence/route.ts';
 
@@ -13,7 +13,7 @@ type Opened = { readonly at: { readonly x: number; readonly y: number }; readonl
 
 const exampleOf = ({ id }: Scenario): string => id.replace(/^algorithm-/, '');
 /** A new algorithm: the one in the editor stays among the recent runs. */
-const begin = (example?: string) => () => location.assign(scenarioHash(newAlgorithm(example)));
+const begin = (example?: string) => () => location.assign(scenarioHash(newAlgorithmId(example)));
 
 /** @param challenges of a node, whose examples are their starting points */
 export function ExamplesButton({ challenges }: { readonly challenges: readonly NodeChallenge[] | null }): ReactNode {
@@ -39,7 +39,7 @@ export function ExamplesButton({ challenges }: { readonly challenges: readonly N
   const starters = challenges?.map(({ name, title }) => ({
     id: name,
     name: title[language],
-    onSelect: () => location.assign(scenarioHash(newNode(name))),
+    onSelect: () => location.assign(scenarioHash(newMaelstromNodeId(name))),
   }));
   return (
     <>

@@ -1,6 +1,12 @@
 import { Fragment, type ReactNode } from 'react';
 import type { Declarations } from '../../../../workers/service/contract.ts';
-import { misfitOf, saidWith, type Fields, type Range, type Shape } from '../../../../workers/core/model/setting.ts';
+import {
+  validateValue,
+  formatMisfitArgs,
+  type Fields,
+  type Range,
+  type Shape,
+} from '../../../../workers/core/model/setting.ts';
 import { writeDuration } from '../../../../workers/core/model/time.ts';
 import type { Json, JsonObject } from '../../../../workers/core/util/json.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
@@ -69,9 +75,9 @@ function Field({ shape, id, name, value, change }: FieldProps<Range>): ReactNode
     if (typed.trim() === '') return { value: undefined };
     const items = (shape.list ? typed.split(',') : [typed]).map((item) => typedValue(shape, id, item.trim(), shown));
     const [written, plain] = [0, 1].map((side) => (shape.list ? items.map((item) => item[side]!) : items[0]![side]!));
-    const misfit = misfitOf(shape, plain!, name, null);
+    const misfit = validateValue(shape, plain!, name, null);
     return misfit
-      ? { problem: translate(runtimeKey(misfit.key), saidWith(misfit, writeDuration)) }
+      ? { problem: translate(runtimeKey(misfit.key), formatMisfitArgs(misfit, writeDuration)) }
       : { value: written };
   };
   return (

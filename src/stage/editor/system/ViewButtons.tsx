@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../../base/i18n/text.ts';
 import { Icon, type IconName } from '../../../base/ui/icons.tsx';
-import { newAlgorithm } from '../../../run/code/addresses.ts';
+import { newAlgorithmId } from '../../../run/code/addresses.ts';
 import { scenarioHash } from '../../../run/persistence/route.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { exampleIn, hasCode, hasParts, isWriting, useShowsParts } from '../../useIsSheet.ts';
@@ -25,7 +25,7 @@ export function ViewButtons({ session }: { readonly session: Session }): ReactNo
   );
   if (example !== undefined) {
     return button('code', text('algorithm.edit'), undefined, () =>
-      location.assign(scenarioHash(newAlgorithm(example))),
+      location.assign(scenarioHash(newAlgorithmId(example))),
     );
   }
   return (

@@ -1,7 +1,7 @@
 /** A run's scenario in the short form, which the sheet, the inspector, the text and the code all show and change. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { PlacedProblem, Problem, Served, ShortForm } from '../../../../workers/service/contract.ts';
-import { codeOf, type Source } from '../../../../workers/core/model/scenario.ts';
+import { algorithmCode, type Source } from '../../../../workers/core/model/scenario.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import { agreeTo } from '../../../run/code/consent.ts';
 import { currentDraft, draftBranch, withDraft } from '../../../run/state/drafts.ts';
@@ -111,7 +111,7 @@ export class Editing {
   }
 
   get #code(): string | undefined {
-    return codeOf(this.session.store.getState().info.scenario);
+    return algorithmCode(this.session.store.getState().info.scenario);
   }
 
   async #readCode(code: string): Promise<void> {

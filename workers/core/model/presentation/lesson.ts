@@ -149,10 +149,10 @@ export type LessonProgress = {
   readonly source?: Source;
 };
 
-export function textIn(language: keyof InEachLanguage, text: LessonText): string {
+export function textInLanguage(language: keyof InEachLanguage, text: LessonText): string {
   return typeof text === 'string' ? text : text[language];
 }
 
-export function isWithin(value: number | null | undefined, { from = -Infinity, to = Infinity }: Bounds): boolean {
+export function isWithinBounds(value: number | null | undefined, { from = -Infinity, to = Infinity }: Bounds): boolean {
   return typeof value === 'number' && value >= from && value <= to;
 }

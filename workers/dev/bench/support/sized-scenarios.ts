@@ -5,7 +5,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import type { ProcessSpec, Scenario } from '../../../core/model/scenario.ts';
-import { sheetOf } from '../../../core/model/sheet.ts';
+import { scenarioForDrawing } from '../../../core/model/sheet.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { challenges } from '../../../protocols/maelstrom/challenges.ts';
@@ -80,7 +80,7 @@ function ring(size: number): RandomGraph {
 function onGraph(what: string, { size, edges }: RandomGraph): Scenario {
   const nodes = nodesOf(Array.from({ length: size }, (_item, at) => `n${at}`));
   const links = edges.map(([a, b]) => link(`n${a}`, `n${b}`, { latency: MILLISECOND }));
-  const sheet = sheetOf('sized', { en: '', zh: '' }, { nodes, links }, { what });
+  const sheet = scenarioForDrawing('sized', { en: '', zh: '' }, { nodes, links }, { what });
   return place(sheet, sheet, registry);
 }
 

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
-import { valuesAt } from '../../../core/model/filter.ts';
+import { valuesAtPath } from '../../../core/model/filter.ts';
 import { readCapture } from '../../../io/captures/read.ts';
 import { segmentsIn } from '../../../io/simulate/messages.ts';
 import type { Config } from '../../../protocols/messaging/capture/state.ts';
@@ -108,7 +108,7 @@ function byNetsplit({ protocol }: Case, { file = '' }: Reading): readonly string
   const scenario = readCapture('damaged.pcap.gz', Buffer.from(file, 'base64'))!;
   const { packets } = scenario.processes[0]!.config as Config;
   const messages = segmentsIn(packets).flatMap((segment) => segment.messages);
-  const values = messages.flatMap((one) => fields[protocol].flatMap(([, path]) => valuesAt(one.fields, path)));
+  const values = messages.flatMap((one) => fields[protocol].flatMap(([, path]) => valuesAtPath(one.fields, path)));
   return values.map((value) => (typeof value === 'string' ? value : JSON.stringify(value)));
 }
 

@@ -1,6 +1,6 @@
 /** Expands the short form of a scenario into the full form. docs/scenario-files.md describes both. */
 import type { RatePoint } from '../../../protocols/shared/requests/arrivals.ts';
-import { timeOf, type Traced } from '../../../core/model/trace.ts';
+import { tracedTime, type Traced } from '../../../core/model/trace.ts';
 import { PartChanges } from './part-changes.ts';
 import * as v from 'valibot';
 import type { InEachLanguage } from '../../../core/model/presentation/language.ts';
@@ -260,7 +260,7 @@ function endOfLoad(parts: readonly Part[]): number {
       trace = [],
       scale = 1,
     } = settings as { curve?: readonly RatePoint[]; trace?: readonly Traced[]; scale?: number };
-    return Math.max(curve.at(-1)?.at ?? 0, Math.ceil(timeOf(trace.at(-1) ?? 0) / scale));
+    return Math.max(curve.at(-1)?.at ?? 0, Math.ceil(tracedTime(trace.at(-1) ?? 0) / scale));
   });
   return Math.max(0, ...ends);
 }

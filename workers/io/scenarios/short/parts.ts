@@ -1,6 +1,6 @@
 /** The key `parts`: a system of clients, services, stores and brokers. */
 import { defaultsOf } from '../../../core/model/setting.ts';
-import { rangeOf } from '../../../core/model/parameter.ts';
+import { rangeOfSetting } from '../../../core/model/parameter.ts';
 import type { Parameter } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
@@ -153,7 +153,7 @@ export function partParameters({ parts, written }: System): readonly Parameter[]
     return Object.keys(settings).flatMap((key, at): Parameter[] => {
       const isStructured =
         typeof objectOf(written[part])[key] === 'object' && !('list' in settings[key]!) && key !== 'trace';
-      const range = (at < OFFERED || key in given || key === 'trace') && !isStructured && rangeOf(settings, key);
+      const range = (at < OFFERED || key in given || key === 'trace') && !isStructured && rangeOfSetting(settings, key);
       return range ? [{ ...range, name: `${part}.${key}`, default: given[key] ?? defaults[key]!, sets: [] }] : [];
     });
   });

@@ -1,5 +1,5 @@
 /** The key `run`: which protocols run on which nodes. */
-import { parametersOf, type ParameterDraft } from '../../../core/model/parameter.ts';
+import { completeParameters, type ParameterDraft } from '../../../core/model/parameter.ts';
 import { placedOn, type Placed, type Placement } from '../../../core/model/placement.ts';
 import type { ProtocolEntry, ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
 import type { Parameter, ProcessSpec } from '../../../core/model/scenario.ts';
@@ -187,6 +187,6 @@ export function readRun(
   const processes = [...(routes ? [] : routingIfNeeded(network)), ...layered];
   const drafts = wanted.flatMap((each, at) => draftsOf(each, placed[at]));
   const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));
-  const parameters = parametersOf(drafts, processes, settings);
+  const parameters = completeParameters(drafts, processes, settings);
   return { ...placed[highest], processes, parameters, family, warnings: roleWarnings(wanted[highest]!) };
 }

@@ -16,7 +16,7 @@ import { listPartValues, readPartValue, withPartValue, type PartValue } from './
 import { itemsOf, objectOf, omitted, Reader } from './reader.ts';
 import { entriesOfRun, isExact, runnablesOf } from './run.ts';
 import { readValue, writtenValue } from './values.ts';
-import { rangeOf } from '../../../core/model/parameter.ts';
+import { rangeOfSetting } from '../../../core/model/parameter.ts';
 import { generalParameters } from '../general-settings.ts';
 import { STORE } from '../../../protocols/shared/layers/served-store.ts';
 import { bottleneckLoad } from '../../../protocols/systems/parts/capacity.ts';
@@ -279,7 +279,7 @@ export function declaring(scenario: Scenario, names: readonly string[], registry
   const targets = targetsOf(scenario, document, registry);
   const more = missing.map((name): Parameter => {
     const { shape, usual } = targetOf(name, targets);
-    const range = rangeOf({ [name]: shape }, name);
+    const range = rangeOfSetting({ [name]: shape }, name);
     if (!range) throw new ShortError('short.structured', { name });
     return { ...range, name, default: usual ?? shape.default, sets: [] };
   });
@@ -326,7 +326,7 @@ export function undeclaredParameters(scenario: Scenario, registry: Registry): re
   const targets = targetsOf(scenario, document, registry);
   const prefixes = entriesOfRun(document['run']).map(([name]) => `${name}.`);
   const isOffered = ([name, { shape }]: readonly [string, Target]): boolean =>
-    rangeOf({ shape }, 'shape') !== undefined && !prefixes.some((prefix) => targets.has(prefix + name));
+    rangeOfSetting({ shape }, 'shape') !== undefined && !prefixes.some((prefix) => targets.has(prefix + name));
   const names = [...targets].filter(isOffered).map(([name]) => name);
   return declaring(scenario, names, registry).parameters.slice(scenario.parameters.length);
 }

@@ -1,9 +1,9 @@
 /** Values as a person writes them, read by the declarations of settings: with units, and with one item for a list. */
 import {
   defaultsOf,
-  misfitOf,
-  misfitOfSetting,
-  misfitWithOthers,
+  validateValue,
+  validateSetting,
+  validateDependentBounds,
   type Fields,
   type Misfit,
   type Range,
@@ -96,7 +96,7 @@ export function readValue(
     reader,
     path,
     () => plain(reader, shape, value, path, names),
-    (read, name) => misfitOf(shape, read, name, names?.ids ?? null),
+    (read, name) => validateValue(shape, read, name, names?.ids ?? null),
   );
 }
 
@@ -126,7 +126,7 @@ export function readSettings(
       reader,
       at,
       () => plain(reader, setting, written, at, names),
-      (read, name) => misfitOfSetting(setting, read, name, names?.ids ?? null),
+      (read, name) => validateSetting(setting, read, name, names?.ids ?? null),
     );
     return value === undefined ? [] : [[key, value] as const];
   });
@@ -138,7 +138,7 @@ export function checkBounds(reader: Reader, settings: Settings, config: JsonObje
   const whole = { ...defaultsOf(settings, config), ...config };
   for (const [key, setting] of Object.entries(settings)) {
     reader.attempt([...path, key], (name) => {
-      const misfit = misfitWithOthers(setting, whole, key, name);
+      const misfit = validateDependentBounds(setting, whole, key, name);
       if (misfit) throw refusal(misfit);
     });
   }

@@ -1,5 +1,5 @@
 import type { MessageBytes } from '../../../core/model/bytes.ts';
-import { fieldsOf } from './codec.ts';
+import { httpFields } from './codec.ts';
 import type { Message } from './state.ts';
 
 /** The messages as HTTP/1.1. Bodies are never read, so they are filled with zeros. */
@@ -8,5 +8,5 @@ export const balanceBytes: MessageBytes<Message> = {
   format: 'http-1.1',
   filled: true,
   isAnswer: ({ kind }) => kind === 'Response' || kind === 'HealthReply',
-  fields: (message) => (message.kind === 'Reset' ? [] : fieldsOf(message)),
+  fields: (message) => (message.kind === 'Reset' ? [] : httpFields(message)),
 };

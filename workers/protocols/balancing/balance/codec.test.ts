@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import http from 'node:http';
 import net, { type AddressInfo, type Server } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
-import { decode, encode, type Message } from './codec.ts';
+import { decodeHttp, encodeHttp, type Message } from './codec.ts';
 import { balanceMessageSize } from './size.ts';
 import type { Status } from './state.ts';
 
@@ -40,7 +40,7 @@ const message: fc.Arbitrary<Message> = fc.oneof(
 test('a message is as long as its size says, in bytes', () => {
   fc.assert(
     fc.property(message, (one) => {
-      expect(encode(one).length).toBe(balanceMessageSize(one));
+      expect(encodeHttp(one).length).toBe(balanceMessageSize(one));
     }),
   );
 });
@@ -49,19 +49,19 @@ test('a status that a person has put in has no phrase', () => {
   const changed: Message = JSON.parse(
     '{"kind":"Response","client":"C1","request":1,"attempt":1,"leg":4,"stream":1,"bytes":0,"status":404,"server":"S1","queue":0}',
   );
-  expect(new TextDecoder().decode(encode(changed))).toMatch(/^HTTP\/1.1 404 \r\n/);
-  expect(balanceMessageSize(changed)).toBe(encode(changed).length);
+  expect(new TextDecoder().decode(encodeHttp(changed))).toMatch(/^HTTP\/1.1 404 \r\n/);
+  expect(balanceMessageSize(changed)).toBe(encodeHttp(changed).length);
 });
 
 test('what was encoded is decoded to the same', () => {
   fc.assert(
     fc.property(message, (one) => {
-      expect(decode(encode(one))).toEqual(one);
+      expect(decodeHttp(encodeHttp(one))).toEqual(one);
     }),
   );
 });
 
-const textOf = (one: Message): string => new TextDecoder().decode(encode(one));
+const textOf = (one: Message): string => new TextDecoder().decode(encodeHttp(one));
 const request: Message = {
   kind: 'Request',
   client: 'C1',
@@ -125,7 +125,7 @@ test.each([
   [textOf(request).replace('X-Stream: 34\r\n', ''), 'x-stream is missing'],
   [textOf(request).replace('C1/12', 'C1'), 'expected CLIENT/NUMBER'],
   [textOf(request).replace('Host: service', 'Host'), 'expected Name: '],
-])('%j is refused', (text, problem) => expect(() => decode(new TextEncoder().encode(text))).toThrow(problem));
+])('%j is refused', (text, problem) => expect(() => decodeHttp(new TextEncoder().encode(text))).toThrow(problem));
 
 test('a name that is no text has an encoding all the same', () =>
   expect(textOf({ ...request, key: 'a\ud800' })).toContain('key=a%EF%BF%BD '));
@@ -159,7 +159,7 @@ describe('Node’s own parser reads the same', () => {
         answer.end();
       }),
     );
-    net.connect(port, '127.0.0.1').end(encode(sent));
+    net.connect(port, '127.0.0.1').end(encodeHttp(sent));
     expect(await facts).toEqual({
       method: bytes > 0 ? 'POST' : 'GET',
       url: '/?key=user-17',
@@ -171,7 +171,7 @@ describe('Node’s own parser reads the same', () => {
   });
 
   test.each<Status>([200, 429, 500, 503, 504])('an answer with status %d', async (status) => {
-    const port = await portOf(net.createServer((socket) => socket.end(encode({ ...response, status }))));
+    const port = await portOf(net.createServer((socket) => socket.end(encodeHttp({ ...response, status }))));
     const received = await new Promise<http.IncomingMessage>((resolve, reject) =>
       http.get({ port, host: '127.0.0.1' }, resolve).on('error', reject),
     );

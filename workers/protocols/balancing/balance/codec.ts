@@ -31,7 +31,7 @@ export const phrases: { readonly [status in Status]?: string } = {
 };
 
 /** Percent-encodes a text (RFC 3986, section 2.3). A lone surrogate has no encoding, and becomes U+FFFD. */
-export function encoded(text: string): string {
+export function percentEncode(text: string): string {
   return /^[\w.~-]*$/.test(text) ? text : encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\ufffd'));
 }
 
@@ -50,7 +50,7 @@ function requestHead({
   const headers: Header[] = [['Host', 'service']];
   if (leg === 2) headers.push(PROXY);
   headers.push(
-    ['X-Request-Id', `${encoded(client)}/${request}`],
+    ['X-Request-Id', `${percentEncode(client)}/${request}`],
     ['X-Attempt', attempt],
     ['X-Stream', stream],
     ['X-Work', demand],
@@ -58,23 +58,27 @@ function requestHead({
   );
   if (context) {
     headers.push(
-      ['X-Trace-Id', encoded(context.trace)],
+      ['X-Trace-Id', percentEncode(context.trace)],
       ['X-Write', Number(context.write)],
       ['X-Timeout', context.timeout],
     );
   }
   if (bytes > 0) headers.push(['Content-Length', bytes]);
   return {
-    start: [bytes > 0 ? 'POST' : 'GET', `/${encoded(context?.endpoint ?? '')}?key=${encoded(key)}`, 'HTTP/1.1'],
+    start: [
+      bytes > 0 ? 'POST' : 'GET',
+      `/${percentEncode(context?.endpoint ?? '')}?key=${percentEncode(key)}`,
+      'HTTP/1.1',
+    ],
     headers,
   };
 }
 
 function responseHead({ client, request, attempt, leg, stream, status, server, queue, bytes }: ResponseMessage): Head {
-  const headers: Header[] = server === '' ? [] : [['Server', encoded(server)]];
+  const headers: Header[] = server === '' ? [] : [['Server', percentEncode(server)]];
   if (leg === 4) headers.push(PROXY);
   headers.push(
-    ['X-Request-Id', `${encoded(client)}/${request}`],
+    ['X-Request-Id', `${percentEncode(client)}/${request}`],
     ['X-Attempt', attempt],
     ['X-Stream', stream],
     ['X-Queue', queue],
@@ -83,7 +87,7 @@ function responseHead({ client, request, attempt, leg, stream, status, server, q
   return { start: ['HTTP/1.1', status, phrases[status] ?? ''], headers };
 }
 
-export function headOf(message: Message): Head {
+export function httpHead(message: Message): Head {
   switch (message.kind) {
     case 'Request':
       return requestHead(message);
@@ -130,8 +134,8 @@ export function lengthOfHead({ start, headers }: Head): number {
 }
 
 /** The start line and the headers, as fields of the HTTP codec in `workers/wire`. */
-export function fieldsOf(message: Message): JsonObject {
-  return fieldsOfHead(headOf(message));
+export function httpFields(message: Message): JsonObject {
+  return fieldsOfHead(httpHead(message));
 }
 
 export function fieldsOfHead({ start, headers }: Head): JsonObject {
@@ -144,9 +148,9 @@ export function fieldsOfHead({ start, headers }: Head): JsonObject {
 }
 
 /** Encodes a message, with a filler body of the stated length. */
-export function encode(message: Message): Uint8Array {
+export function encodeHttp(message: Message): Uint8Array {
   const body = httpBodyLength(message);
-  return encodeFields(http1, { ...fieldsOf(message), ...(body > 0 && { body: 'x'.repeat(body) }) }, 'client').bytes;
+  return encodeFields(http1, { ...httpFields(message), ...(body > 0 && { body: 'x'.repeat(body) }) }, 'client').bytes;
 }
 
 type Fields = ReadonlyMap<string, string>;
@@ -155,7 +159,7 @@ type Fields = ReadonlyMap<string, string>;
  * Decodes a message.
  * @throws Error with what is wrong and what was expected
  */
-export function decode(bytes: Uint8Array): Message {
+export function decodeHttp(bytes: Uint8Array): Message {
   const said = valuesOf(decodeFields(http1, bytes, 'client').fields);
   const headers = said['headers'] as readonly (readonly [string, string])[];
   const fields: Fields = new Map(headers.map(([name, value]) => [name.toLowerCase(), value]));

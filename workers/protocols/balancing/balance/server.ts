@@ -131,7 +131,7 @@ function checked(self: Process, state: ServerState, from: NodeId, number: number
 function admitJob(self: Process, state: ServerState, job: Job): ServerState {
   const { queueLimit } = self.config;
   const after = serverWith(state, { arrived: state.arrived + 1 });
-  if (after.serving.length < after.workers) return wake(self, begin(self, after, job));
+  if (after.serving.length < after.workers) return wake(self, startJob(self, after, job));
   const { client, request } = job;
   if (after.waiting.size >= queueLimit) {
     if (job.check === 0) {
@@ -147,7 +147,7 @@ function admitJob(self: Process, state: ServerState, job: Job): ServerState {
   return serverWith(after, { waiting });
 }
 
-function begin(self: Process, state: ServerState, job: Job): ServerState {
+function startJob(self: Process, state: ServerState, job: Job): ServerState {
   const serving: Serving = { job, startedAt: self.now, until: self.now + serviceTimeOf(self, state, job) };
   const { client, request, check } = job;
   if (check === 0) {
@@ -200,7 +200,7 @@ function startQueuedJobs(self: Process, state: ServerState): ServerState {
   let after = state;
   while (after.serving.length < after.workers && after.waiting.size > 0) {
     const { job, rest } = dequeue(after.waiting, after.discipline);
-    after = begin(self, serverWith(after, { waiting: rest }), job);
+    after = startJob(self, serverWith(after, { waiting: rest }), job);
   }
   return wake(self, after);
 }

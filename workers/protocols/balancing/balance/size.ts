@@ -2,7 +2,7 @@
  * Sizes on the wire (bytes). Requests and responses are added up without making their headers, which would take longer
  * than their handlers; a test holds the sums to the encoding in `codec.ts`.
  */
-import { encoded, headOf, lengthAsText, lengthOfHead, phrases } from './codec.ts';
+import { percentEncode, httpHead, lengthAsText, lengthOfHead, phrases } from './codec.ts';
 import type { Message } from './state.ts';
 
 /** A header's name, colon, space and end of line. */
@@ -22,7 +22,7 @@ function encodedLength(text: string): number {
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
     const isPlain = (code >= 97 && code <= 122) || (code >= 45 && code <= 57) || (code >= 65 && code <= 90);
-    if (!isPlain) return encoded(text).length;
+    if (!isPlain) return percentEncode(text).length;
     if (code === 47) length += 2;
   }
   return length;
@@ -30,7 +30,7 @@ function encodedLength(text: string): number {
 
 export function balanceMessageSize(message: Message): number {
   if (message.kind === 'Reset') return 0;
-  if (message.kind !== 'Request' && message.kind !== 'Response') return lengthOfHead(headOf(message));
+  if (message.kind !== 'Request' && message.kind !== 'Response') return lengthOfHead(httpHead(message));
   const { client, request, attempt, stream, leg, bytes } = message;
   const identity =
     IDENTITY + encodedLength(client) + lengthAsText(request) + lengthAsText(attempt) + lengthAsText(stream);

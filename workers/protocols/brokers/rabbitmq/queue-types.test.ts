@@ -1,6 +1,6 @@
 // What RabbitMQ 4.2.5 was observed to do with quorum queues, vhosts and headers, and where 3.13 is documented to differ.
 import { describe, expect, test } from 'vitest';
-import { misfitOf } from '../../../core/model/setting.ts';
+import { validateValue } from '../../../core/model/setting.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { binding, deadLettersTo, queue } from '../scenarios/rabbitmq/build.ts';
@@ -146,7 +146,7 @@ describe('headers', () => {
     [{ a: 1e300 }, 'settings.maximum'],
     [{ a: { ['中'.repeat(86)]: 1 } }, 'settings.maximum'],
   ])('case %# of a publish request is validated', (headers, key) => {
-    expect(misfitOf(rabbitmqRequests.publish.headers, headers, 'headers', null)?.key).toBe(key);
+    expect(validateValue(rabbitmqRequests.publish.headers, headers, 'headers', null)?.key).toBe(key);
   });
 });
 

@@ -5,11 +5,11 @@
  */
 import {
   historyEventOf,
-  operationOf,
+  toSearchOperation,
   type HistoryEvent,
   type HistoryOperation,
 } from '../../../core/linearizability/history.ts';
-import { configurationsAfter, continues } from '../../../core/linearizability/linearizability.ts';
+import { configurationsAfter, checkFromConfigurations } from '../../../core/linearizability/linearizability.ts';
 import type { Configuration, Operation } from '../../../core/linearizability/register-search.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import { appended } from '../../../core/util/list.ts';
@@ -154,7 +154,7 @@ function judged(history: KeyHistory, { type, op }: HistoryEvent): Judged {
   // A put that returns contradicts nothing: it can always be the last operation so far.
   if (type === 'ok' && op === 'put') return { history, possible: [] };
   const { operations: telling, from: begin } = searchable(history);
-  const verdict = continues(telling, begin, STEPS_MAX);
+  const verdict = checkFromConfigurations(telling, begin, STEPS_MAX);
   return verdict === 'linearizable'
     ? { history, possible: [] }
     : { history: close(history, verdict), possible: possibleBefore(history) };
@@ -170,7 +170,7 @@ function searchable(
   );
   const places = kept.map((operation) => operations.indexOf(operation));
   return {
-    operations: kept.map(operationOf),
+    operations: kept.map(toSearchOperation),
     from: from.map(({ value, used }) => ({ value, used: used.map((index) => places.indexOf(index)) })),
   };
 }
@@ -181,7 +181,7 @@ function searchable(
  */
 function cut(history: KeyHistory): Judged {
   const { from, operations } = history;
-  const ends = configurationsAfter(operations.map(operationOf), from, STEPS_MAX);
+  const ends = configurationsAfter(operations.map(toSearchOperation), from, STEPS_MAX);
   if (ends?.length === 0) return { history: close(history, 'violation'), possible: possibleBefore(history) };
   if (ends === null || ends.length > CONFIGURATIONS_MAX) return { history: close(history, 'unknown'), possible: [] };
   const unanswered = operations.filter(

@@ -172,7 +172,7 @@ export type Disk = { readonly requests: number; readonly outlasts?: true };
 
 type Draft<Part> = { -readonly [Field in keyof Part]: Part[Field] };
 
-/** A copy to be changed, written out as Raft's is (`draftOf`). */
+/** A copy to be changed, written out as Raft's is (`draftOfState`). */
 export function serverDraft({
   role,
   values,

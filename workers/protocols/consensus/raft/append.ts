@@ -4,10 +4,10 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { applyUpTo } from './commit.ts';
 import { becomeFollower, resetElectionTimer } from './follower.ts';
 import { commandText } from './command.ts';
-import { appendToLog, entryAt, slice, termAt, truncateAfter, type Log } from './log.ts';
+import { appendToLog, entryAt, sliceLog, termAt, truncateAfter, type Log } from './log.ts';
 import { withConfigurationFrom } from './membership/members.ts';
-import { send, type Process } from './persistence.ts';
-import { draftOf, type Draft, type Message, type State } from './state.ts';
+import { sendWhenSynced, type Process } from './persistence.ts';
+import { draftOfState, type Draft, type Message, type State } from './state.ts';
 
 type AppendEntries = Extract<Message, { kind: 'AppendEntries' }>;
 
@@ -56,7 +56,7 @@ export function receiveAppendEntries(self: Process, state: State, from: NodeId, 
     conflictIndex: 0,
     round,
   };
-  return send(self, after, from, reply, entries.length === 0);
+  return sendWhenSynced(self, after, from, reply, entries.length === 0);
 }
 
 /**
@@ -76,7 +76,7 @@ export function hearLeader(self: Process, state: State, leader: NodeId, term: nu
   };
   if (state.role === 'follower' && state.leaderId === leader) {
     self.note('raft.heartbeat', args);
-    const hearing = draftOf(state);
+    const hearing = draftOfState(state);
     hearing.leaderHeardAt = self.monotonic;
     return hearing;
   }
@@ -110,7 +110,7 @@ function refuse(
   { prevLogIndex, round }: Pick<AppendEntries, 'prevLogIndex' | 'round'>,
   conflict: Conflict,
 ): State {
-  return send(self, state, to, {
+  return sendWhenSynced(self, state, to, {
     kind: 'AppendEntriesReply',
     term: state.currentTerm,
     success: false,
@@ -170,7 +170,7 @@ function appendNewEntries(
   };
   if (kept !== state.log) {
     const mine = entryAt(state.log, lastKept + 1)?.term ?? 0;
-    const gone = slice(state.log, lastKept + 1, DELETED_TOLD).map((entry) => `${entry.term} ${commandText(entry)}`);
+    const gone = sliceLog(state.log, lastKept + 1, DELETED_TOLD).map((entry) => `${entry.term} ${commandText(entry)}`);
     self.note('raft.truncate', {
       ...args,
       deleted: state.log.lastIndex - lastKept,

@@ -6,7 +6,7 @@ import { stateOf } from '../../shared/folds/access.ts';
 import { listIn } from '../../shared/folds/notes.ts';
 import { nobody, ofServer, withServer, type ByServer } from './checks/seen.ts';
 import { commandLabel } from './command.ts';
-import { slice } from './log.ts';
+import { sliceLog } from './log.ts';
 import { raft } from './protocol.ts';
 import type { State } from './state.ts';
 
@@ -76,7 +76,7 @@ function rowOf(
   return {
     node,
     leads: leader?.node === node,
-    entries: slice(log, first, ENTRIES_SHOWN).map((entry, at) => ({
+    entries: sliceLog(log, first, ENTRIES_SHOWN).map((entry, at) => ({
       index: first + at,
       term: entry.term,
       text: commandLabel(entry),

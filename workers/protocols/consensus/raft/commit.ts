@@ -4,8 +4,8 @@ import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { commandText } from './command.ts';
 import { entryAt, termAt } from './log.ts';
 import type { Process } from './persistence.ts';
-import { majorityOf, reachedByMajority, tallyOf, withTally } from './membership/quorum.ts';
-import { draftOf, type Draft, type State } from './state.ts';
+import { majoritySize, reachedByMajority, tallyOf, withTally } from './membership/quorum.ts';
+import { draftOfState, type Draft, type State } from './state.ts';
 
 /**
  * If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set
@@ -26,14 +26,14 @@ export function advanceCommit(self: Process, state: State): State {
     return state;
   }
   self.note('raft.commit', args);
-  return applyUpTo(self, draftOf(state), index);
+  return applyUpTo(self, draftOfState(state), index);
 }
 
 /** A quick test of whether a majority may store entries beyond commitIndex, which is usually false. */
 function mayHaveMoved(self: Process, { commitIndex, configuration, progress }: State): boolean {
   let count = 1;
   for (const { matchIndex } of progress) if (matchIndex > commitIndex) count++;
-  return count >= majorityOf(self, configuration.voters);
+  return count >= majoritySize(self, configuration.voters);
 }
 
 /**

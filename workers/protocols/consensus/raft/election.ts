@@ -2,11 +2,11 @@
 import type { NodeId } from '../../../core/model/topology.ts';
 import { hasJustHeard, promiseOf, resetElectionTimer } from './follower.ts';
 import { lastTerm } from './log.ts';
-import { mayCampaign, membersOf } from './membership/members.ts';
+import { mayCampaign, allMembers } from './membership/members.ts';
 import { sendAll, hasUnsyncedWrites, type Process } from './persistence.ts';
 import { isQuorum, votesOf } from './membership/quorum.ts';
 import { becomeLeader } from './replication.ts';
-import { changed, type Message, type State } from './state.ts';
+import { stateWith, type Message, type State } from './state.ts';
 
 /**
  * Why a server starts an election: its election timeout elapsed, its last election failed, a user requested it, it won
@@ -21,7 +21,7 @@ export function electionExpired(self: Process, state: State): State {
 
 function stand(self: Process, state: State, cause: Cause): State {
   if (state.role === 'leader' || !mayCampaign(state, self.id)) return state;
-  return self.config.preVote ? askForPreVotes(self, state, cause) : campaign(self, state, cause);
+  return self.config.preVote ? askForPreVotes(self, state, cause) : startElection(self, state, cause);
 }
 
 /**
@@ -39,7 +39,7 @@ export function standNow(self: Process, state: State): State {
 /** Starts a Pre-Vote, which tests whether an election could be won without changing any server's term. */
 function askForPreVotes(self: Process, state: State, cause: Cause): State {
   resetElectionTimer(self);
-  const after = withVote(changed(state, { role: 'pre-candidate', leaderId: null, votes: [] }), self.id, true);
+  const after = withVote(stateWith(state, { role: 'pre-candidate', leaderId: null, votes: [] }), self.id, true);
   self.note('raft.pre-election', {
     node: self.id,
     term: state.currentTerm + 1,
@@ -53,10 +53,10 @@ function askForPreVotes(self: Process, state: State, cause: Cause): State {
  * Rules for Candidates: increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other
  * servers.
  */
-export function campaign(self: Process, state: State, cause: Cause): State {
+export function startElection(self: Process, state: State, cause: Cause): State {
   resetElectionTimer(self);
   const term = state.currentTerm + 1;
-  const candidate = changed(state, {
+  const candidate = stateWith(state, {
     role: 'candidate',
     currentTerm: term,
     votedFor: self.id,
@@ -87,7 +87,7 @@ function requestVotes(self: Process, state: State, term: number, preVote: boolea
     transfer,
   };
   const { learners } = configuration;
-  const others = membersOf(configuration).filter((server) => server !== self.id && !learners.includes(server));
+  const others = allMembers(configuration).filter((server) => server !== self.id && !learners.includes(server));
   return sendAll(
     self,
     state,
@@ -96,7 +96,7 @@ function requestVotes(self: Process, state: State, term: number, preVote: boolea
 }
 
 function withVote(state: State, server: NodeId, granted: boolean): State {
-  return changed(state, { votes: [...state.votes.filter((vote) => vote.server !== server), { server, granted }] });
+  return stateWith(state, { votes: [...state.votes.filter((vote) => vote.server !== server), { server, granted }] });
 }
 
 /**
@@ -107,7 +107,7 @@ export function tallyVotes(self: Process, state: State): State {
   if ((state.role !== 'candidate' && state.role !== 'pre-candidate') || state.syncing) return state;
   const granted = new Set(state.votes.filter((vote) => vote.granted).map((vote) => vote.server));
   if (!isQuorum(self, state.configuration, (server) => granted.has(server))) return state;
-  return state.role === 'candidate' ? becomeLeader(self, state) : campaign(self, state, 'pre-votes');
+  return state.role === 'candidate' ? becomeLeader(self, state) : startElection(self, state, 'pre-votes');
 }
 
 /** Handles a vote. A granted Pre-Vote carries the proposed term; every other reply carries the voter's own term. */

@@ -3,7 +3,7 @@ import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import type { Process } from './persistence.ts';
-import { changed, type Draft, type State } from './state.ts';
+import { stateWith, type Draft, type State } from './state.ts';
 
 /**
  * Restarts the election timer with a new random timeout (paper, section 5.2).
@@ -44,7 +44,7 @@ export function promiseOf(
 export function becomeFollower(self: Process, state: State, term: number, leaderId: NodeId | null): Draft {
   const isNew = term > state.currentTerm;
   if (state.role === 'leader') resign(self, state, term, leaderId);
-  return changed(state, {
+  return stateWith(state, {
     role: 'follower',
     currentTerm: term,
     votedFor: isNew ? null : state.votedFor,

@@ -6,10 +6,10 @@ import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
-import { send, type Process } from './persistence.ts';
-import { read } from './reads.ts';
-import { propose } from './replication.ts';
-import { changed, type Config, type Forwarded, type Message, type State } from './state.ts';
+import { sendWhenSynced, type Process } from './persistence.ts';
+import { handleRead } from './reads.ts';
+import { proposeCommand } from './replication.ts';
+import { stateWith, type Config, type Forwarded, type Message, type State } from './state.ts';
 
 /** After this time etcd gives a request up (`ServerConfig.ReqTimeout`). */
 export function requestTimeout({ electionTimeoutMin }: Config): Nanoseconds {
@@ -23,10 +23,16 @@ const idOf = ({ since, ref }: Forwarded): string => `${since}:${ref}`;
  * Forwards a request to the leader, or keeps the request until a leader is known.
  * @param ref undefined where no state machine waits for the answer
  */
-export function forward(self: Process, state: State, ref: string | undefined, isRead: boolean, data: Json): State {
+export function forwardToLeader(
+  self: Process,
+  state: State,
+  ref: string | undefined,
+  isRead: boolean,
+  data: Json,
+): State {
   const request: Forwarded = { ref: ref ?? '', since: self.monotonic, read: isRead, data, isSent: false, index: null };
   if (ref === undefined) {
-    return state.leaderId === null ? propose(self, state, data, ref) : sendToLeader(self, state, request);
+    return state.leaderId === null ? proposeCommand(self, state, data, ref) : sendToLeader(self, state, request);
   }
   if (!isRead) notifyStateMachine(self, { kind: 'forwarded', ref });
   return forwardOrHold(self, state, request);
@@ -36,13 +42,13 @@ function forwardOrHold(self: Process, state: State, request: Forwarded): State {
   const isSent = state.leaderId !== null;
   if (!isSent) self.note('raft.forward-waits', { node: self.id, term: state.currentTerm });
   const after = isSent ? sendToLeader(self, state, request) : state;
-  return changed(after, { forwarded: [...state.forwarded, { ...request, isSent }] });
+  return stateWith(after, { forwarded: [...state.forwarded, { ...request, isSent }] });
 }
 
 function sendToLeader(self: Process, state: State, request: Forwarded): State {
   const { leaderId: leader, currentTerm: term } = state;
   self.note('raft.forward', { node: self.id, leader, term, ...(request.read && { form: 'read' }) });
-  return send(self, state, leader!, {
+  return sendWhenSynced(self, state, leader!, {
     kind: 'Forward',
     term,
     id: idOf(request),
@@ -59,10 +65,15 @@ export function receiveForward(
   message: Extract<Message, { kind: 'Forward' }>,
 ): State {
   const { id } = message;
-  if (message.read) return read(self, state, { ref: id, from });
-  const after = propose(self, state, message.data, undefined);
+  if (message.read) return handleRead(self, state, { ref: id, from });
+  const after = proposeCommand(self, state, message.data, undefined);
   if (after.log === state.log) return after;
-  return send(self, after, from, { kind: 'ForwardReply', term: after.currentTerm, id, index: after.log.lastIndex });
+  return sendWhenSynced(self, after, from, {
+    kind: 'ForwardReply',
+    term: after.currentTerm,
+    id,
+    index: after.log.lastIndex,
+  });
 }
 
 export function receiveForwardReply(
@@ -75,22 +86,22 @@ export function receiveForwardReply(
   const request = state.forwarded[place];
   self.note('raft.forward-answered', { node: self.id, leader: from, index, ...(request?.read && { form: 'read' }) });
   if (!request) return state;
-  if (request.read) return changed(state, { forwarded: state.forwarded.with(place, { ...request, index }) });
+  if (request.read) return stateWith(state, { forwarded: state.forwarded.with(place, { ...request, index }) });
   if (index <= state.lastApplied) return state;
   notifyStateMachine(self, { kind: 'proposed', ref: request.ref, index, term });
-  return changed(state, { forwarded: state.forwarded.toSpliced(place, 1) });
+  return stateWith(state, { forwarded: state.forwarded.toSpliced(place, 1) });
 }
 
 /**
  * Sends a new leader the unsent requests and the open reads. A proposal is never sent twice, because it might be
  * applied twice.
  */
-function sendAgain(self: Process, state: State): State {
+function resendToNewLeader(self: Process, state: State): State {
   const isDue = (request: Forwarded): boolean => !request.isSent || (request.read && request.index === null);
-  const rest: State = changed(state, { forwarded: state.forwarded.filter((request) => !isDue(request)) });
+  const rest: State = stateWith(state, { forwarded: state.forwarded.filter((request) => !isDue(request)) });
   return state.forwarded.filter(isDue).reduce((after, request) => {
     if (after.role !== 'leader') return forwardOrHold(self, after, request);
-    if (request.read) return read(self, after, { ref: request.ref, from: null });
+    if (request.read) return handleRead(self, after, { ref: request.ref, from: null });
     // A single server commits at once, so the state machine has to learn the entry's index first.
     notifyStateMachine(self, {
       kind: 'proposed',
@@ -98,7 +109,7 @@ function sendAgain(self: Process, state: State): State {
       index: after.log.lastIndex + 1,
       term: after.currentTerm,
     });
-    return propose(self, after, request.data, undefined);
+    return proposeCommand(self, after, request.data, undefined);
   }, rest);
 }
 
@@ -106,7 +117,7 @@ function sendAgain(self: Process, state: State): State {
 export function continueForwarding(self: Process, before: State, now: State): State {
   const hasNewLeader =
     now.leaderId !== null && (now.leaderId !== before.leaderId || now.currentTerm !== before.currentTerm);
-  const state = hasNewLeader ? sendAgain(self, now) : now;
+  const state = hasNewLeader ? resendToNewLeader(self, now) : now;
   const oldest = self.monotonic - requestTimeout(self.config);
   const isReadable = ({ index }: Forwarded): boolean => index !== null && index <= state.lastApplied;
   const isOver = (request: Forwarded): boolean => isReadable(request) || request.since < oldest;
@@ -117,5 +128,5 @@ export function continueForwarding(self: Process, before: State, now: State): St
   }
   return over.length === 0
     ? state
-    : changed(state, { forwarded: state.forwarded.filter((request) => !isOver(request)) });
+    : stateWith(state, { forwarded: state.forwarded.filter((request) => !isOver(request)) });
 }

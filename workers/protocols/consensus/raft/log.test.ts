@@ -1,6 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { appendToLog, compactTo, emptyLog, entryAt, firstDifference, slice, truncateAfter, type Log } from './log.ts';
+import {
+  appendToLog,
+  compactTo,
+  emptyLog,
+  entryAt,
+  firstDifferingIndex,
+  sliceLog,
+  truncateAfter,
+  type Log,
+} from './log.ts';
 import type { Entry } from './state.ts';
 
 const entries = (count: number, term: number): Entry[] =>
@@ -16,7 +25,7 @@ function slowDifference(a: Log, b: Log): number {
 /** The entries of a log that no snapshot has replaced, and the term before them: what must be left of a plain list. */
 const content = (log: Log): unknown => ({
   snapshot: [log.snapshotIndex, log.snapshotTerm],
-  entries: slice(log, log.snapshotIndex + 1, log.lastIndex),
+  entries: sliceLog(log, log.snapshotIndex + 1, log.lastIndex),
   beyond: [entryAt(log, log.snapshotIndex), entryAt(log, log.lastIndex + 1)],
 });
 
@@ -70,13 +79,13 @@ describe('the first difference of two logs', () => {
           compactTo(a, Math.min(compactedA, a.lastIndex)),
           compactTo(b, Math.min(compactedB, b.lastIndex)),
         ];
-        expect(firstDifference(one, two)).toBe(slowDifference(one, two));
+        expect(firstDifferingIndex(one, two)).toBe(slowDifference(one, two));
       }),
     );
   });
   test('is after a log that was only appended to, and at what was overwritten', () => {
     const before = appendToLog(emptyLog, entries(70, 1));
-    expect(firstDifference(before, appendToLog(before, entries(3, 2)))).toBe(71);
-    expect(firstDifference(before, appendToLog(truncateAfter(before, 40), entries(3, 2)))).toBe(41);
+    expect(firstDifferingIndex(before, appendToLog(before, entries(3, 2)))).toBe(71);
+    expect(firstDifferingIndex(before, appendToLog(truncateAfter(before, 40), entries(3, 2)))).toBe(41);
   });
 });

@@ -100,7 +100,7 @@ export function compactTo(log: Log, index: number): Log {
 }
 
 /** At most `count` entries from `from` on. */
-export function slice(log: Log, from: number, count: number): readonly Entry[] {
+export function sliceLog(log: Log, from: number, count: number): readonly Entry[] {
   const end = Math.min(log.lastIndex, from + count - 1);
   // The usual slice is one entry, and an array that is pushed to would allocate room for seventeen.
   if (end === from) return [entryAt(log, from)!];
@@ -114,7 +114,7 @@ export function slice(log: Log, from: number, count: number): readonly Entry[] {
  * prefix of the other, the index after the shorter log. Logs that share a chunk also share all earlier chunks, so
  * comparing a log with its extension takes constant time.
  */
-export function firstDifference(a: Log, b: Log): number {
+export function firstDifferingIndex(a: Log, b: Log): number {
   const start = Math.max(a.snapshotIndex, b.snapshotIndex) + 1;
   const end = Math.min(a.lastIndex, b.lastIndex);
   let index = start;

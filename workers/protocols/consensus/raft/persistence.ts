@@ -6,14 +6,14 @@
 import type { Self } from '../../../core/model/protocol.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { changed, draftOf, type Config, type Disk, type Message, type State, type Timer } from './state.ts';
+import { stateWith, draftOfState, type Config, type Disk, type Message, type State, type Timer } from './state.ts';
 
 export type Process = Self<Config, Message, Timer>;
 
 /** A message on its way out. Background: heartbeats, what repeats with them, and their answers. */
 export type Outgoing = State['outbox'][number];
 
-export function send(self: Process, state: State, to: NodeId, message: Message, background = false): State {
+export function sendWhenSynced(self: Process, state: State, to: NodeId, message: Message, background = false): State {
   if (self.config.syncDelay > 0) return sendAll(self, state, [{ to, message, background }]);
   self.send(to, message, undefined, background);
   return state;
@@ -21,7 +21,7 @@ export function send(self: Process, state: State, to: NodeId, message: Message, 
 
 export function sendAll(self: Process, state: State, messages: readonly Outgoing[]): State {
   if (self.config.syncDelay > 0) {
-    const waiting = draftOf(state);
+    const waiting = draftOfState(state);
     waiting.outbox = state.outbox.concat(messages);
     return waiting;
   }
@@ -46,7 +46,7 @@ export function persistAndFlush(self: Process, before: State, after: State): Sta
   if (!sameDisk(before, after)) {
     self.persist(diskOf(self, after), syncDelay === 0);
     if (syncDelay > 0 && !before.syncing) self.setTimer('sync', syncDelay, true);
-    if (syncDelay > 0 && !after.syncing) state = changed(after, { syncing: true });
+    if (syncDelay > 0 && !after.syncing) state = stateWith(after, { syncing: true });
   }
   return state.syncing || state.outbox.length === 0 ? state : release(self, state);
 }
@@ -59,14 +59,14 @@ export function handleDiskSynced(self: Process, state: State): State {
     messages: state.outbox.length,
     delay: millisecondsOf(self.config.syncDelay),
   });
-  const done = draftOf(state);
+  const done = draftOfState(state);
   done.syncing = false;
   return release(self, done);
 }
 
 function release(self: Process, state: State): State {
   for (const { to, message, background } of state.outbox) self.send(to, message, undefined, background);
-  const released = draftOf(state);
+  const released = draftOfState(state);
   released.outbox = [];
   return released;
 }

@@ -20,13 +20,13 @@ import { receiveAppendEntries } from './append.ts';
 import { advanceCommit } from './commit.ts';
 import { tallyVotes, electionExpired, receiveRequestVoteReply, standNow } from './election.ts';
 import { meetHigherTerm, resetElectionTimer } from './follower.ts';
-import { continueForwarding, forward, receiveForward, receiveForwardReply } from './forwarding.ts';
+import { continueForwarding, forwardToLeader, receiveForward, receiveForwardReply } from './forwarding.ts';
 import { appendToLog, emptyLog } from './log.ts';
 import { changeMembers, continueCatchUp, followConfiguration, useCommitted } from './membership/configuration.ts';
 import { configurationAtStart } from './membership/members.ts';
 import { persistAndFlush, handleDiskSynced, type Process } from './persistence.ts';
-import { read, serveReads } from './reads.ts';
-import { announceCommit, heartbeatExpired, propose, receiveAppendEntriesReply } from './replication.ts';
+import { handleRead, serveReads } from './reads.ts';
+import { announceCommit, heartbeatExpired, proposeCommand, receiveAppendEntriesReply } from './replication.ts';
 import { raftMessageSize } from './size.ts';
 import { receiveInstallSnapshot } from './snapshots/install.ts';
 import { receiveInstallSnapshotReply } from './snapshots/send.ts';
@@ -232,13 +232,13 @@ function answer(self: Process, state: State, request: Request): State {
   const forwards = state.role !== 'leader' && self.config.like === 'etcd';
   switch (request.kind) {
     case 'propose':
-      if (forwards) return forward(self, state, request.ref, false, request.data);
-      return propose(self, state, request.data, request.ref);
+      if (forwards) return forwardToLeader(self, state, request.ref, false, request.data);
+      return proposeCommand(self, state, request.data, request.ref);
     case 'campaign':
       return standNow(self, state);
     case 'read':
-      if (forwards && !request.unchecked) return forward(self, state, request.ref, true, null);
-      return read(self, state, { ref: request.ref, from: null }, request.unchecked);
+      if (forwards && !request.unchecked) return forwardToLeader(self, state, request.ref, true, null);
+      return handleRead(self, state, { ref: request.ref, from: null }, request.unchecked);
     case 'transfer':
       return transferLeadership(self, state, request.to);
     case 'snapshot':

@@ -3,16 +3,16 @@ import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { termAt } from './log.ts';
-import { send, type Process } from './persistence.ts';
-import { isQuorum, neededOf, reachedByMajority, tallyOf, withTally } from './membership/quorum.ts';
+import { sendWhenSynced, type Process } from './persistence.ts';
+import { isQuorum, tallyOfOwnVote, reachedByMajority, tallyOf, withTally } from './membership/quorum.ts';
 import { beginRound } from './replication.ts';
-import { changed, draftOf, type PendingRead, type Reader, type State } from './state.ts';
+import { stateWith, draftOfState, type PendingRead, type Reader, type State } from './state.ts';
 
 /** A read that waits until the leader knows what is committed: it has no round of heartbeats yet. */
 const NO_ROUND = 0;
 
 /** Handles a read request of the state machine. */
-export function read(self: Process, state: State, reader: Reader, unchecked = false): State {
+export function handleRead(self: Process, state: State, reader: Reader, unchecked = false): State {
   const { ref, from } = reader;
   if (state.role !== 'leader') {
     self.note('raft.read-refused', { node: self.id, leader: state.leaderId, term: state.currentTerm });
@@ -27,7 +27,7 @@ export function read(self: Process, state: State, reader: Reader, unchecked = fa
       commitIndex: state.commitIndex,
       committedTerm: termAt(state.log, state.commitIndex) ?? 0,
     });
-    return changed(state, { reads: [...state.reads, { ref, from, index: 0, round: NO_ROUND }] });
+    return stateWith(state, { reads: [...state.reads, { ref, from, index: 0, round: NO_ROUND }] });
   }
   if (self.config.reads === 'lease') {
     const left = leaseEnd(self, state) - self.monotonic;
@@ -38,7 +38,9 @@ export function read(self: Process, state: State, reader: Reader, unchecked = fa
 
 /** A follower answers its read itself, once it has applied the read index. */
 function allow(self: Process, state: State, { ref, from }: Reader, index: number): State {
-  if (from !== null) return send(self, state, from, { kind: 'ForwardReply', term: state.currentTerm, id: ref, index });
+  if (from !== null) {
+    return sendWhenSynced(self, state, from, { kind: 'ForwardReply', term: state.currentTerm, id: ref, index });
+  }
   notifyStateMachine(self, { kind: 'readable', ref });
   return state;
 }
@@ -55,9 +57,9 @@ function startReadIndex(self: Process, state: State, readers: readonly Reader[])
   const round = state.round + 1;
   self.note(
     'raft.read-index',
-    withTally({ node: self.id, index: state.commitIndex, round }, neededOf(self, state.configuration)),
+    withTally({ node: self.id, index: state.commitIndex, round }, tallyOfOwnVote(self, state.configuration)),
   );
-  const asking = draftOf(state);
+  const asking = draftOfState(state);
   asking.reads = state.reads.concat(
     readers.map(({ ref, from }): PendingRead => ({ ref, from, index: state.commitIndex, round })),
   );
@@ -70,7 +72,7 @@ export function serveReads(self: Process, state: State): State {
   const waiting = state.reads.filter(({ round }) => round === NO_ROUND);
   if (waiting.length > 0 && hasCommittedOwn(state)) {
     const reads = state.reads.filter(({ round }) => round !== NO_ROUND);
-    return serveReads(self, startReadIndex(self, changed(state, { reads }), waiting));
+    return serveReads(self, startReadIndex(self, stateWith(state, { reads }), waiting));
   }
   const ready = state.reads.filter((pending) => isReady(self, state, pending));
   if (ready.length === 0) return state;
@@ -81,7 +83,7 @@ export function serveReads(self: Process, state: State): State {
     self.note('raft.read', withTally({ node: self.id, index, round, lastApplied: state.lastApplied }, answered));
     after = allow(self, after, pending, index);
   }
-  const served = draftOf(after);
+  const served = draftOfState(after);
   served.reads = state.reads.filter((pending) => !ready.includes(pending));
   return served;
 }

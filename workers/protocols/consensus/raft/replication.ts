@@ -6,12 +6,12 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { advanceCommit } from './commit.ts';
 import { becomeFollower } from './follower.ts';
-import { appendToLog, slice, termAt } from './log.ts';
-import { progressOf } from './membership/members.ts';
+import { appendToLog, sliceLog, termAt } from './log.ts';
+import { progressOfFollowers } from './membership/members.ts';
 import { sendAll, hasUnsyncedWrites, type Outgoing, type Process } from './persistence.ts';
-import { isQuorum, neededOf, tallyOf, votesOf, withTally } from './membership/quorum.ts';
+import { isQuorum, tallyOfOwnVote, tallyOf, votesOf, withTally } from './membership/quorum.ts';
 import { snapshotLength, installSnapshot } from './snapshots/compaction.ts';
-import { changed, draftOf, type Entry, type Message, type Progress, type State } from './state.ts';
+import { stateWith, draftOfState, type Entry, type Message, type Progress, type State } from './state.ts';
 
 type AppendEntries = Extract<Message, { kind: 'AppendEntries' }>;
 type Reply = Extract<Message, { kind: 'AppendEntriesReply' }>;
@@ -23,18 +23,18 @@ type Reply = Extract<Message, { kind: 'AppendEntriesReply' }>;
 export function becomeLeader(self: Process, state: State): State {
   self.note('raft.leader', { node: self.id, term: state.currentTerm, ...votesOf(self, state) });
   self.clearTimer('election');
-  const leading: State = changed(state, {
+  const leading: State = stateWith(state, {
     role: 'leader',
     leaderId: self.id,
     votes: [],
     round: 0,
     rounds: [],
-    progress: progressOf(self, state, []),
+    progress: progressOfFollowers(self, state, []),
   });
   const log = self.config.noOp ? appendToLog(leading.log, [{ term: leading.currentTerm, kind: 'no-op' }]) : leading.log;
   self.setTimer('heartbeat', self.config.heartbeatInterval, true);
   const syncing = log === state.log ? state.syncing : hasUnsyncedWrites(self, state);
-  return advanceCommit(self, beginRound(self, changed(leading, { log, syncing }), 'election'));
+  return advanceCommit(self, beginRound(self, stateWith(leading, { log, syncing }), 'election'));
 }
 
 /** Sends heartbeats, which also repeat the unacknowledged entries. */
@@ -57,7 +57,7 @@ export function heartbeatExpired(self: Process, state: State): State {
  */
 export function beginRound(self: Process, state: State, reason: 'election' | 'heartbeat' | 'read'): State {
   const since = self.monotonic - self.config.electionTimeoutMin;
-  const begun = draftOf(state);
+  const begun = draftOfState(state);
   begun.round = state.round + 1;
   begun.rounds = appended(
     state.rounds.filter(({ at }) => at > since),
@@ -100,7 +100,7 @@ function loseQuorum(self: Process, state: State): State {
 }
 
 /** If command received from client: append entry to local log; it is answered when it has been applied. */
-export function propose(self: Process, state: State, data: Json, ref: string | undefined): State {
+export function proposeCommand(self: Process, state: State, data: Json, ref: string | undefined): State {
   if (state.role !== 'leader' || state.transferTo !== null) {
     const { leaderId: leader, transferTo: to, currentTerm: term } = state;
     if (to === null) self.note('raft.propose-refused', { node: self.id, leader, term });
@@ -112,7 +112,7 @@ export function propose(self: Process, state: State, data: Json, ref: string | u
   const { lastIndex: index } = after.log;
   self.note(
     'raft.propose',
-    withTally({ node: self.id, index, term: after.currentTerm }, neededOf(self, after.configuration)),
+    withTally({ node: self.id, index, term: after.currentTerm }, tallyOfOwnVote(self, after.configuration)),
   );
   if (ref !== undefined) notifyStateMachine(self, { kind: 'proposed', ref, index, term: after.currentTerm });
   return after;
@@ -120,7 +120,7 @@ export function propose(self: Process, state: State, data: Json, ref: string | u
 
 /** Appends an entry to the leader's log, and sends it on. */
 export function appendOwn(self: Process, state: State, entry: Entry): State {
-  const longer = draftOf(state);
+  const longer = draftOfState(state);
   longer.log = appendToLog(state.log, [entry]);
   longer.syncing = hasUnsyncedWrites(self, state);
   return advanceCommit(self, replicate(self, longer, 'news'));
@@ -142,7 +142,7 @@ function replicate(self: Process, state: State, reason: 'election' | 'heartbeat'
     if (reason === 'commit' && follower.probing) return follower;
     return putMessage(self, state, follower, messages, reason === 'heartbeat');
   });
-  const sent = draftOf(state);
+  const sent = draftOfState(state);
   sent.progress = progress;
   return sendAll(self, sent, messages);
 }
@@ -179,13 +179,13 @@ function appendEntriesAfter(self: Process, state: State, prevLogIndex: number, p
     leaderId: self.id,
     prevLogIndex,
     prevLogTerm,
-    entries: slice(state.log, prevLogIndex + 1, self.config.entriesMax),
+    entries: sliceLog(state.log, prevLogIndex + 1, self.config.entriesMax),
     leaderCommit: state.commitIndex,
     round: state.round,
   };
 }
 
-/** Copies a progress record key by key, like `draftOf`, because this runs for every entry and follower. */
+/** Copies a progress record key by key, like `draftOfState`, because this runs for every entry and follower. */
 function withNextIndex(
   { server, matchIndex, heardAt, round, snapshotOffset, probing }: Progress,
   nextIndex: number,
@@ -328,7 +328,7 @@ function placeOf({ progress }: State, server: NodeId): number {
 function withProgress(state: State, place: number, follower: Progress): State {
   const progress = state.progress.slice();
   progress[place] = follower;
-  const known = draftOf(state);
+  const known = draftOfState(state);
   known.progress = progress;
   return known;
 }

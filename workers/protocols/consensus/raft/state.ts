@@ -229,7 +229,7 @@ export type Draft = { -readonly [Field in keyof State]: State[Field] };
  * A copy to be changed. It is written out key by key because this is done for every message, and spreading costs ten
  * times as much.
  */
-export function draftOf(state: State): Draft {
+export function draftOfState(state: State): Draft {
   return {
     currentTerm: state.currentTerm,
     votedFor: state.votedFor,
@@ -260,9 +260,9 @@ export function draftOf(state: State): Draft {
 }
 
 /**
- * A copy of the state with some fields changed. All states are built by `draftOf`, so they share one hidden class in
+ * A copy of the state with some fields changed. All states are built by `draftOfState`, so they share one hidden class in
  * V8; a spread would create a new class and slow down every later read.
  */
-export function changed(state: State, fields: Partial<State>): Draft {
-  return Object.assign(draftOf(state), fields);
+export function stateWith(state: State, fields: Partial<State>): Draft {
+  return Object.assign(draftOfState(state), fields);
 }

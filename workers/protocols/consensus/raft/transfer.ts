@@ -1,11 +1,11 @@
 /** Leadership transfer (dissertation, section 3.10): the target is brought up to date and told to stand at once. */
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { campaign } from './election.ts';
+import { startElection } from './election.ts';
 import { requestTimeout } from './forwarding.ts';
 import { isVoter } from './membership/members.ts';
-import { send, type Process } from './persistence.ts';
-import { changed, type Config, type State } from './state.ts';
+import { sendWhenSynced, type Process } from './persistence.ts';
+import { stateWith, type Config, type State } from './state.ts';
 
 /** The leader takes no more proposals until the target leads, or an election timeout has passed. */
 export function transferLeadership(self: Process, state: State, to: NodeId): State {
@@ -26,7 +26,7 @@ export function transferLeadership(self: Process, state: State, to: NodeId): Sta
     behind: state.log.lastIndex - matchIndex,
     limit: millisecondsOf(electionTimeoutMax),
   });
-  return changed(state, { transferTo: to });
+  return stateWith(state, { transferTo: to });
 }
 
 function matchIndexOf({ progress }: State, server: NodeId): number | undefined {
@@ -49,7 +49,7 @@ export function continueTransfer(self: Process, before: State, state: State): St
   const { transferTo: to } = state;
   if (to === null || !isReady(state) || isReady(before)) return state;
   self.note('raft.timeout-now-sent', { node: self.id, to, term: state.currentTerm, lastIndex: state.log.lastIndex });
-  return send(self, changed(state, { timeoutNowSent: true }), to, {
+  return sendWhenSynced(self, stateWith(state, { timeoutNowSent: true }), to, {
     kind: 'TimeoutNow',
     term: state.currentTerm,
     leaderId: self.id,
@@ -65,7 +65,7 @@ export function transferExpired(self: Process, state: State): State {
     term: state.currentTerm,
     limit: millisecondsOf(self.config.electionTimeoutMax),
   });
-  return changed(state, { transferTo: null });
+  return stateWith(state, { transferTo: null });
 }
 
 /** The target acts as if its election timer had elapsed. Voters grant this election even though they have a leader. */
@@ -75,7 +75,7 @@ export function receiveTimeoutNow(self: Process, state: State, from: NodeId, ter
     self.note('raft.timeout-now-late', { node: self.id, from, term, currentTerm: state.currentTerm, ...form });
     return state;
   }
-  return campaign(self, state, 'transfer');
+  return startElection(self, state, 'transfer');
 }
 
 /**
@@ -102,7 +102,7 @@ export function stopLeading(self: Process, state: State): State {
     return state;
   }
   self.setTimer('stop', stopTimeout(self.config));
-  const stopping = changed(state, { isStopping: true });
+  const stopping = stateWith(state, { isStopping: true });
   return state.transferTo === null
     ? transferLeadership(self, stopping, best[self.random(best.length)]!.server)
     : stopping;

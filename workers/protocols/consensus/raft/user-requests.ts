@@ -7,7 +7,7 @@ import type { Request } from './state.ts';
 const isLeader = ({ role }: View): boolean => role === 'leader';
 const server = { name: 'server', kind: 'node' } as const;
 
-function ask(
+function defineAsk(
   id: Request['kind'],
   fields: Ask['fields'],
   offered: Ask['offered'],
@@ -17,21 +17,24 @@ function ask(
 }
 
 export const raftAsks: readonly Ask[] = [
-  ask(
+  defineAsk(
     'propose',
     [{ name: 'data', kind: 'text' }],
     () => true,
     ({ data = '' }) => ({ kind: 'propose', data }),
   ),
-  ask(
+  defineAsk(
     'campaign',
     [],
     (view) => !isLeader(view),
     () => ({ kind: 'campaign' }),
   ),
-  ask('transfer', [{ name: 'to', kind: 'node' }], isLeader, ({ to = '' }) => ({ kind: 'transfer', to })),
-  ask('add-server', [server], isLeader, (values) => ({ kind: 'add-server', server: values['server'] ?? '' })),
-  ask('remove-server', [server], isLeader, (values) => ({ kind: 'remove-server', server: values['server'] ?? '' })),
+  defineAsk('transfer', [{ name: 'to', kind: 'node' }], isLeader, ({ to = '' }) => ({ kind: 'transfer', to })),
+  defineAsk('add-server', [server], isLeader, (values) => ({ kind: 'add-server', server: values['server'] ?? '' })),
+  defineAsk('remove-server', [server], isLeader, (values) => ({
+    kind: 'remove-server',
+    server: values['server'] ?? '',
+  })),
 ];
 
 /** A request as text, with its kind and its subject: `propose x ← 3`. */

@@ -2,8 +2,8 @@
 import type { NodeId } from '../../../core/model/topology.ts';
 import { becomeFollower, hasJustHeard, meetHigherTerm, promiseOf, resetElectionTimer } from './follower.ts';
 import { lastTerm } from './log.ts';
-import { send, type Process } from './persistence.ts';
-import { changed, type Message, type State } from './state.ts';
+import { sendWhenSynced, type Process } from './persistence.ts';
+import { stateWith, type Message, type State } from './state.ts';
 
 type RequestVote = Extract<Message, { kind: 'RequestVote' }>;
 
@@ -16,9 +16,14 @@ export function receiveRequestVote(self: Process, state: State, from: NodeId, me
   self.note(refusal ?? (after.votedFor === null ? 'raft.vote' : 'raft.vote-again'), argsOf(self, after, message));
   if (voteGranted) {
     resetElectionTimer(self);
-    after = changed(becomeFollower(self, after, message.term, after.leaderId), { votedFor: message.candidateId });
+    after = stateWith(becomeFollower(self, after, message.term, after.leaderId), { votedFor: message.candidateId });
   }
-  return send(self, after, from, { kind: 'RequestVoteReply', term: after.currentTerm, voteGranted, preVote: false });
+  return sendWhenSynced(self, after, from, {
+    kind: 'RequestVoteReply',
+    term: after.currentTerm,
+    voteGranted,
+    preVote: false,
+  });
 }
 
 /**
@@ -41,7 +46,7 @@ function defend(self: Process, state: State, from: NodeId, message: RequestVote)
   const args = { node: self.id, for: from, term: message.term, currentTerm: state.currentTerm };
   if (state.role === 'leader') self.note('raft.vote-refused-leading', args);
   else self.note('raft.vote-refused-leader', { ...args, ...promiseOf(self, state) });
-  return send(self, state, from, {
+  return sendWhenSynced(self, state, from, {
     kind: 'RequestVoteReply',
     term: state.currentTerm,
     voteGranted: false,
@@ -51,11 +56,17 @@ function defend(self: Process, state: State, from: NodeId, message: RequestVote)
 
 /** Grants a Pre-Vote if the server would grant a vote in that term. The state does not change. */
 function answerPreVote(self: Process, state: State, from: NodeId, message: RequestVote): State {
-  const then = message.term > state.currentTerm ? changed(state, { currentTerm: message.term, votedFor: null }) : state;
+  const then =
+    message.term > state.currentTerm ? stateWith(state, { currentTerm: message.term, votedFor: null }) : state;
   const refusal = whyNot(self, then, message);
   self.note(refusal ?? 'raft.pre-vote', argsOf(self, then, message));
   const term = refusal === null ? message.term : state.currentTerm;
-  return send(self, state, from, { kind: 'RequestVoteReply', term, voteGranted: refusal === null, preVote: true });
+  return sendWhenSynced(self, state, from, {
+    kind: 'RequestVoteReply',
+    term,
+    voteGranted: refusal === null,
+    preVote: true,
+  });
 }
 
 /**

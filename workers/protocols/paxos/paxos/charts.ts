@@ -64,7 +64,7 @@ function withMark(
   ].slice(-MARKS_MAX);
 }
 
-const begin: Step = ({ ballots, begun }, { majority }, time) => ({
+const recordBallotStart: Step = ({ ballots, begun }, { majority }, time) => ({
   ballots: ballots + 1,
   majority: Number(majority),
   begun: [...(begun.length < BALLOTS_SHOWN ? begun : begun.slice(BALLOTS_SHOWN / 2)), time],
@@ -110,8 +110,8 @@ const refuse: Step = (stairs, said, time) => {
 };
 
 const steps = new Map<string, Step>([
-  ['paxos.prepare', begin],
-  ['paxos.prepare-again', begin],
+  ['paxos.prepare', recordBallotStart],
+  ['paxos.prepare-again', recordBallotStart],
   ['paxos.promise', promise],
   ['paxos.promise-accepted', promise],
   ['paxos.ask', gather],

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { stateOf, isEventOf, configOf } from '../../shared/folds/access.ts';
 import { paxos } from './protocol.ts';
-import { majorityOf } from './roles.ts';
+import { acceptorMajority } from './roles.ts';
 import type { State } from './state.ts';
 
 const CHANGES = ['start', 'receive', 'timer', 'request'] as const;
@@ -126,7 +126,7 @@ const chosenStays: Invariant<Ballots> = {
     const now = { ballot, value: accepted.value, by: [...(before?.by ?? []), node] };
     const all = [...ballots.accepted.filter((known) => known !== before), now];
     const config = configOf(paxos, worldView, node)!;
-    const majority = majorityOf({
+    const majority = acceptorMajority({
       config,
       peers: worldView.nodes.filter((other) => worldView.config(other, 'paxos') !== undefined),
       bug: () => false,

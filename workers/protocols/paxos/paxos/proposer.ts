@@ -4,7 +4,7 @@
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { acceptProposal, persistAcceptor, reportedProposal } from './acceptor.ts';
-import { acceptorsOf, ballotAbove, majorityOf, activeProposersOf, type Process } from './roles.ts';
+import { acceptorsOf, ballotAbove, acceptorMajority, activeProposersOf, type Process } from './roles.ts';
 import type { Message, Proposal, ServerState, ProposedValue } from './state.ts';
 
 /** The most times that the backoff doubles. */
@@ -15,7 +15,7 @@ function sendToOthers(self: Process, nodes: readonly NodeId[], message: Message)
 }
 
 /** Starts proposing a value, unless the proposer already has one or knows the outcome. */
-export function propose(self: Process, state: ServerState, wish: ProposedValue): ServerState {
+export function proposeValue(self: Process, state: ServerState, wish: ProposedValue): ServerState {
   const [proposer] = activeProposersOf(self);
   if (proposer !== undefined && !activeProposersOf(self).includes(self.id)) {
     self.note('paxos.hand-on', { node: self.id, to: proposer, value: wish.value });
@@ -40,7 +40,7 @@ export function sendPrepare(self: Process, state: ServerState): ServerState {
     was: state.ballot,
     value: state.wish!.value,
     attempt: begun.attempts,
-    majority: majorityOf(self),
+    majority: acceptorMajority(self),
     acceptors: acceptors.length,
   });
   sendToOthers(self, acceptors, { kind: 'Prepare', ballot });
@@ -74,7 +74,7 @@ function countPromise(self: Process, state: ServerState, from: NodeId, accepted:
   const promises = acceptorsOf(self).flatMap((node) =>
     heard.has(node) ? [{ from: node, accepted: heard.get(node)! }] : [],
   );
-  const majority = majorityOf(self);
+  const majority = acceptorMajority(self);
   const after: ServerState = { ...state, promises };
   if (promises.length === majority && state.promises.length < majority) return sendAccept(self, after);
   if (from !== self.id) {
@@ -104,7 +104,7 @@ function sendAccept(self: Process, state: ServerState): ServerState {
     node: self.id,
     ballot,
     promises: promises.length,
-    majority: majorityOf(self),
+    majority: acceptorMajority(self),
     from: promises.map(({ from }) => from),
     value: wish.value,
   };
@@ -129,7 +129,7 @@ function countAcceptance(self: Process, state: ServerState, from: NodeId): Serve
   const accepts = acceptorsOf(self).filter((node) => node === from || state.accepts.includes(node));
   const { ballot } = state;
   const wish = state.wish!;
-  const majority = majorityOf(self);
+  const majority = acceptorMajority(self);
   const after: ServerState = { ...state, accepts };
   if (accepts.length < majority) {
     if (from !== self.id) {

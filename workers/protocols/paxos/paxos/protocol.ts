@@ -12,7 +12,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { receiveAtClient, startClient } from './client.ts';
-import { learnChosenValue, onAccepted, onPromise, onRefused, sendPrepare, propose } from './proposer.ts';
+import { learnChosenValue, onAccepted, onPromise, onRefused, sendPrepare, proposeValue } from './proposer.ts';
 import { acceptorsOf, type Process } from './roles.ts';
 import type { Config, Disk, Message, Request, ServerState, State, Timer } from './state.ts';
 import { paxosService } from '../../../wire/codecs/services/consensus-services.ts';
@@ -66,7 +66,7 @@ function receiveAtServer(self: Process, state: ServerState, from: NodeId, messag
   if (state.chosen) return answerWithOutcome(self, state, from, message);
   switch (message.kind) {
     case 'Propose':
-      return propose(self, state, message.wish);
+      return proposeValue(self, state, message.wish);
     case 'Prepare':
       return onPrepare(self, state, from, message.ballot);
     case 'Promise':
@@ -100,7 +100,7 @@ export const paxos: Protocol<Config, State, Message, Timer, Request> = {
     state.role === 'client' || state.chosen || state.wish === null ? state : sendPrepare(self, state),
   request(self, state, { value }) {
     if (state.role === 'client') return state;
-    if (!state.chosen) return propose(self, state, { value, client: null });
+    if (!state.chosen) return proposeValue(self, state, { value, client: null });
     self.note('paxos.over', { node: self.id, value, chosen: state.accepted!.wish.value });
     return state;
   },

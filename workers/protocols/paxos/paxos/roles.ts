@@ -26,7 +26,7 @@ export function activeProposersOf(self: Pick<Process, 'config' | 'peers'>): read
 }
 
 /** More than half of the acceptors: any two such sets share a member. */
-export function majorityOf(self: Pick<Process, 'config' | 'peers' | 'bug'>): number {
+export function acceptorMajority(self: Pick<Process, 'config' | 'peers' | 'bug'>): number {
   const half = acceptorsOf(self).length >> 1;
   return self.bug('majority-floor-half') ? Math.max(1, half) : half + 1;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sheetOf } from '../../../core/model/sheet.ts';
+import { scenarioForDrawing } from '../../../core/model/sheet.ts';
 import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
 import { registry } from '../../registry.ts';
 
@@ -7,7 +7,11 @@ test.each([
   [['a', 'b'], ['too-few-replicas']],
   [['a', 'b', 'c'], []],
 ])('section 4.3: recovery needs a majority of the others, so the replicas %j give the warnings %j', (ids, codes) => {
-  const sheet = sheetOf('own', { en: '', zh: '' }, { nodes: ids.map((id) => ({ id, label: id })), links: [] });
+  const sheet = scenarioForDrawing(
+    'own',
+    { en: '', zh: '' },
+    { nodes: ids.map((id) => ({ id, label: id })), links: [] },
+  );
   const scenario = { ...sheet, processes: [{ protocol: 'viewstamped', nodes: 'all', config: {} } as const] };
   expect(warningsOf(scenario, registry).map((warning) => writtenWarning(warning).code)).toEqual(codes);
 });

@@ -11,7 +11,7 @@ import { sameLinks } from './lsa.ts';
 import type { Process } from './neighbours.ts';
 import { originateOthers } from './origination/network-and-summary-lsas.ts';
 import { areaStatesOf } from './area-states.ts';
-import { expire, linkChanged, receive, request, start } from './router.ts';
+import { expireAtRouter, linkChanged, receiveAtRouter, requestAtRouter, startRouter } from './router.ts';
 import { cheaperOf, buildRoutingTable } from './routes/summaries.ts';
 import type { LinkDescription, Message, Request, State, Timer } from './state.ts';
 
@@ -71,7 +71,7 @@ function areaIndexOfLink(state: State, link: LinkId | null): number {
 export function startIn(self: Process): State {
   const areas = areasOf(self.config, self.id);
   const parts = areas.map((area): State => {
-    const part = start(new AreaProcess(self, area, () => undefined), area);
+    const part = startRouter(new AreaProcess(self, area, () => undefined), area);
     return areas.length > 1 ? { ...part, isBorder: true } : part;
   });
   if (!parts[0]!.passive) self.installRoutes(emptyTable());
@@ -80,16 +80,18 @@ export function startIn(self: Process): State {
 }
 
 export function receiveIn(self: Process, state: State, from: NodeId, message: Message, link: LinkId | null): State {
-  if (state.passive) return receive(self, state, from, message, link);
+  if (state.passive) return receiveAtRouter(self, state, from, message, link);
   const index = areaIndexOfLink(state, link);
-  return index < 0 ? state : within(self, state, index, (process, part) => receive(process, part, from, message, link));
+  return index < 0
+    ? state
+    : within(self, state, index, (process, part) => receiveAtRouter(process, part, from, message, link));
 }
 
 export function expireIn(self: Process, state: State, timer: Timer): State {
   const { timer: name, area } = areaOfTimer(timer);
   const index =
     area === null ? areaIndexOfTimer(state, name) : areaStatesOf(state).findIndex((part) => part.area === area);
-  return index < 0 ? state : within(self, state, index, (process, part) => expire(process, part, name));
+  return index < 0 ? state : within(self, state, index, (process, part) => expireAtRouter(process, part, name));
 }
 
 /** A timer that names no area belongs to the area of its link, or to the first area if it names no link either. */
@@ -103,7 +105,7 @@ function inEach(self: Process, state: State, handle: (process: Process, part: St
 }
 
 export function requestIn(self: Process, state: State, asked: Request): State {
-  return inEach(self, state, (process, part) => request(process, part, asked));
+  return inEach(self, state, (process, part) => requestAtRouter(process, part, asked));
 }
 
 export function linksChangedIn(self: Process, state: State): State {

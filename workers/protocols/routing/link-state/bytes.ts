@@ -10,7 +10,7 @@ import { areaBetween, areasOf } from './areas.ts';
 import { MAX_LINK_METRIC } from './constants.ts';
 import { sequenceText } from './lsa.ts';
 import { areaStatesOf } from './area-states.ts';
-import { recordOf } from './records.ts';
+import { findLsaRecord } from './records.ts';
 import type { Config, Copy, Description, Group, Header, Lsa, Message, State } from './state.ts';
 
 type Packet = Carriage<State, Config>;
@@ -100,7 +100,7 @@ const heads = new WeakMap<Lsa, JsonObject>();
 function summaryOf(header: Header, packet: Packet): JsonObject {
   const { origin, sequence, age } = header;
   const known = areaStatesOf(packet.state)
-    .map(({ database }) => recordOf(database, origin)?.copy.lsa)
+    .map(({ database }) => findLsaRecord(database, origin)?.copy.lsa)
     .find((lsa) => lsa?.sequence === sequence && lsa.checksum === header.checksum);
   const head = headOf(header, age, packet);
   // A newer instance has replaced this one, so its content is unknown. The length is the least for its type (A.4).

@@ -11,7 +11,7 @@ const CHECKSUM_OFFSET = 16;
  * A router's checksum function. With the full exchange it sums the LSA's real bytes (12.1.7); with the brief exchange
  * it takes a sum of the same kind over text.
  */
-export function sumOf(self: Process): Sum {
+export function checksumFunction(self: Process): Sum {
   if (self.config.databaseExchange === 'brief') return sumOfText;
   const addressOf = (node: string): string => {
     const number = self.peers.indexOf(node) + 1;

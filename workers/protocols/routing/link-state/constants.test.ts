@@ -5,7 +5,7 @@ import { tableGet } from '../../../core/util/table.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { at, network, notes, run, stateOf, type Run } from '../testing/run.ts';
 import { compareInstances } from './lsa.ts';
-import { recordOf } from './records.ts';
+import { findLsaRecord } from './records.ts';
 import type { LinkDescription, State } from './state.ts';
 
 const pair = network([['a', 'b']]);
@@ -44,7 +44,7 @@ test('MinLSInterval: the next instance of an LSA comes 5 s after the last one at
 });
 
 test('MaxAge: an LSA that nobody refreshes is flushed at an age of 3600 s', () => {
-  const { learnt, copy } = recordOf(stateOf(run(pair, 19 * SECOND), 'a').database, 'b')!;
+  const { learnt, copy } = findLsaRecord(stateOf(run(pair, 19 * SECOND), 'a').database, 'b')!;
   const done = run(pair, 3700 * SECOND, [at(20 * SECOND, { kind: 'crash', node: 'b' })]);
   expect(timesOf(done, 'link-state.aged-out')).toEqual([learnt + (3600 - copy.age) * SECOND]);
 });

@@ -1,12 +1,12 @@
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { scheduleSpf } from './routes/backoff.ts';
-import { sumOf } from './checksum.ts';
+import { checksumFunction } from './checksum.ts';
 import { CHECK_AGE, MAX_AGE } from './constants.ts';
 import { flood, forgetFlushed } from './flood.ts';
 import { lsaCopy, isSound, olderBy, sameLinks, subjectOf } from './lsa.ts';
 import type { Process } from './neighbours.ts';
-import { eachRecord, recordOf, wholeSeconds, withRecords } from './records.ts';
+import { eachRecord, findLsaRecord, wholeSeconds, withRecords } from './records.ts';
 import { isSummary, summariesChanged } from './routes/summaries.ts';
 import type { Batch, Copy, Lsa, State } from './state.ts';
 
@@ -32,7 +32,7 @@ export function installLsas(self: Process, state: State, given: readonly Copy[])
   let summaries = false;
   let oldest = -1;
   for (const copy of copies) {
-    const before = recordOf(state.database, copy.lsa.origin)?.copy;
+    const before = findLsaRecord(state.database, copy.lsa.origin)?.copy;
     if (before) replaced.push(before.lsa);
     if (isSummary(copy.lsa)) summaries ||= matters(before, copy);
     else changed ||= matters(before, copy);
@@ -107,7 +107,7 @@ export function ageExpired(self: Process, state: State): State {
 export function corruptedSince(self: Process, { database, agesAt }: State, since: Nanoseconds): boolean {
   // If the oldest LSA is younger than CheckAge, all are.
   if (agesAt === null || agesAt - self.monotonic > (MAX_AGE - CHECK_AGE) * SECOND) return false;
-  const sum = sumOf(self);
+  const sum = checksumFunction(self);
   let found = false;
   eachRecord(database, ({ lsa, age }, learnt) => {
     const checks = (time: Nanoseconds): number => Math.floor((age + wholeSeconds(time - learnt)) / CHECK_AGE);

@@ -1,9 +1,9 @@
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { MAX_AGE, PACKET_MAX, TRANSMIT_DELAY } from './constants.ts';
-import { headerOf, lsaSize, olderBy, sharedList } from './lsa.ts';
+import { lsaHeader, lsaSize, olderBy, sharedList } from './lsa.ts';
 import { goesBack, tellShared } from './adjacency/multicast.ts';
 import {
-  exchanges,
+  takesPartInFlooding,
   isSynchronizing,
   neighbourOn,
   segmentOf,
@@ -64,7 +64,7 @@ export function flood(
   const copies = self.config.floodPacing > 0 ? null : leaving(self, [batch]);
   const toSegments = new Set<LinkId>();
   const neighbours = state.neighbours.map((before) => {
-    if (!exchanges(before)) return before;
+    if (!takesPartInFlooding(before)) return before;
     const { neighbour, unknown } = withoutAnswered(before, batch.copies);
     if (neighbour.link === except || unknown.length === 0) return neighbour;
     const rest = replaced.size === 0 ? neighbour : withoutListed(neighbour, ({ lsa }) => replaced.has(lsa.origin));
@@ -98,7 +98,7 @@ function floodSegments(
 
 /** How many interfaces a flood goes out of. */
 export function floodWidth(state: State, except: LinkId | null): number {
-  return state.neighbours.filter((neighbour) => neighbour.link !== except && exchanges(neighbour)).length;
+  return state.neighbours.filter((neighbour) => neighbour.link !== except && takesPartInFlooding(neighbour)).length;
 }
 
 /** Sends these LSAs to one neighbour. */
@@ -181,7 +181,7 @@ export function acknowledgeLater(self: Process, neighbour: Neighbour, copies: re
 }
 
 export function ackExpired(self: Process, state: State, neighbour: Neighbour): State {
-  const headers = new Array<Copy>().concat(...neighbour.acks).map(headerOf);
+  const headers = new Array<Copy>().concat(...neighbour.acks).map(lsaHeader);
   const segment = segmentOf(state, neighbour.shared?.over);
   if (segment) tellShared(self, segment, { kind: 'LinkStateAck', headers });
   else sendToNeighbour(self, neighbour, { kind: 'LinkStateAck', headers });

@@ -8,7 +8,7 @@ import { plainNode } from '../scenarios/build.ts';
 import { ring } from '../scenarios/ring.ts';
 import { at, metric, network, notes, received, ringOf, run, stateOf, violations, type Run } from '../testing/run.ts';
 import { INITIAL_SEQUENCE, MAX_AGE, MAX_LINK_METRIC, MAX_SEQUENCE } from './constants.ts';
-import { heldAt, recordOf } from './records.ts';
+import { heldAt, findLsaRecord } from './records.ts';
 
 function routeOf({ kernel }: Run, node: string, to: string) {
   return tableGet(kernel.worldView.routes(node), to);
@@ -17,7 +17,7 @@ function routeOf({ kernel }: Run, node: string, to: string) {
 const lsasOf = (done: Run, node: string) =>
   stateOf(done, node).database.chunks.flatMap(({ copies }) => copies.map(({ lsa }) => lsa));
 const sequenceOf = (done: Run, node: string, origin: string): number | undefined =>
-  recordOf(stateOf(done, node).database, origin)?.copy.lsa.sequence;
+  findLsaRecord(stateOf(done, node).database, origin)?.copy.lsa.sequence;
 
 describe('a ring of five, cost 10, link R1–R2 cut, as FRR 8.4.4 ran it', () => {
   const cut = 11 * SECOND;
@@ -536,7 +536,7 @@ test('whatever happens to a network, it comes to rest with agreeing databases an
 test('ages are reckoned from when an LSA was learnt, and never pass MaxAge', () => {
   const done = run(ringOf(3), 30 * SECOND);
   const { database } = stateOf(done, 'r0');
-  expect(recordOf(database, 'r1')?.copy.age).toBe(1);
-  expect(recordOf(database, 'r1')?.learnt).toBeLessThan(SECOND);
+  expect(findLsaRecord(database, 'r1')?.copy.age).toBe(1);
+  expect(findLsaRecord(database, 'r1')?.learnt).toBeLessThan(SECOND);
   expect([30, 5000].map((seconds) => heldAt(database, 'r1', seconds * SECOND)?.age)).toEqual([30, MAX_AGE]);
 });

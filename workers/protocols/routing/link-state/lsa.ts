@@ -20,7 +20,7 @@ export function compareInstances(a: Header, b: Header): number {
 /** Compares two copies like `compareInstances`, with a shortcut for young copies of the same LSA. */
 export function compareCopies(a: Copy, b: Copy): number {
   if (a.lsa === b.lsa && a.age < MAX_AGE_DIFF && b.age < MAX_AGE_DIFF) return 0;
-  return compareInstances(headerOf(a), headerOf(b));
+  return compareInstances(lsaHeader(a), lsaHeader(b));
 }
 
 /**
@@ -43,7 +43,7 @@ export function lsaCopy(lsa: Lsa, age: number): Copy {
 }
 
 /** An instance's header, which identifies it in lists and acknowledgements. */
-export function headerOf({ lsa, age }: Copy): Header {
+export function lsaHeader({ lsa, age }: Copy): Header {
   return age < 0 || age > SHARED_AGE_MAX ? newHeader(lsa, age) : (madeOf(lsa).headers[age] ??= newHeader(lsa, age));
 }
 
@@ -163,7 +163,7 @@ export function sequenceText(sequence: number): string {
 }
 
 /** A time in seconds for display, rounded to the millisecond. */
-export function secondsOf(time: Nanoseconds): number {
+export function roundedSeconds(time: Nanoseconds): number {
   return Math.round(time / MILLISECOND) / 1000;
 }
 

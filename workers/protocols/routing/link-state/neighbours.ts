@@ -19,7 +19,7 @@ export const nothingExchanged = {
 } as const;
 
 /** The initial record of a neighbour from which no Hello has come. */
-export function silent(face: Interface): Neighbour {
+export function unheardNeighbour(face: Interface): Neighbour {
   return {
     link: face.link,
     node: face.neighbour,
@@ -76,7 +76,7 @@ export function withNeighbour(state: State, neighbour: Neighbour): State {
 }
 
 /** Whether LSAs are flooded to the neighbour and accepted from it (13.3: Exchange or beyond). */
-export function exchanges(neighbour: Neighbour): boolean {
+export function takesPartInFlooding(neighbour: Neighbour): boolean {
   return isSynchronizing(neighbour) || neighbour.phase === 'Full';
 }
 

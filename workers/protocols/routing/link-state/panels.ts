@@ -7,7 +7,7 @@ import type { Version, View } from '../../../core/model/presentation/view.ts';
 import { forwardingPanel } from '../forwarding-panel.ts';
 import { eachTightEdge } from '../shortest-path/equal-cost.ts';
 import { linksMissing, sequenceText, subjectOf } from './lsa.ts';
-import { eachRecord, recordOf } from './records.ts';
+import { eachRecord, findLsaRecord } from './records.ts';
 import { areaStatesOf } from './area-states.ts';
 import { listedCount } from './retransmission.ts';
 import { previousRoutes, shortestPathTree } from './routes/spf.ts';
@@ -118,7 +118,7 @@ function databasePanel({ database, recent, area, isBorder }: State): Panel {
   if (database.size <= DATABASE_ROWS) eachRecord(database, (copy, learnt) => rows.push(row(copy, learnt)));
   else {
     for (let at = recent.length - 1; at >= 0; at--) {
-      const record = recordOf(database, recent[at]!);
+      const record = findLsaRecord(database, recent[at]!);
       if (record) rows.push(row(record.copy, record.learnt));
     }
   }
@@ -224,7 +224,7 @@ function versionsOf({ database, recent }: State): readonly Version[] {
   if (known) return known;
   const told = isLarge(database) ? recent.slice(-TOLD_OF_LARGE) : recent;
   const made = told.flatMap((origin) => {
-    const record = recordOf(database, origin);
+    const record = findLsaRecord(database, origin);
     return record ? [versionOf(record.copy.lsa)] : [];
   });
   learnt.set(recent, made);

@@ -16,7 +16,7 @@ import { IP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { refusesHello, shutDown } from './adjacency/hello.ts';
 import { expireIn, linksChangedIn, receiveIn, requestIn, startIn } from './border.ts';
 import { ospfPacketSize } from './lsa.ts';
-import { expire, linkChanged, receive, request, start } from './router.ts';
+import { expireAtRouter, linkChanged, receiveAtRouter, requestAtRouter, startRouter } from './router.ts';
 import type { Config, Message, Request, State, Timer } from './state.ts';
 
 /**
@@ -32,15 +32,15 @@ export const linkState: Protocol<Config, State, Message, Timer, Request> = {
   settling: (config) => 2 * config.helloInterval,
   size: ospfPacketSize,
 
-  start: (self) => (self.config.areas.length > 0 ? startIn(self) : start(self, undefined)),
+  start: (self) => (self.config.areas.length > 0 ? startIn(self) : startRouter(self, undefined)),
   receive(self, state, from, message, link) {
     if (message.kind === 'Hello' && !state.passive && refusesHello(self, message.by ?? from)) return state;
-    return (state.area === undefined ? receive : receiveIn)(self, state, from, message, link);
+    return (state.area === undefined ? receiveAtRouter : receiveIn)(self, state, from, message, link);
   },
   expire: (self, state, timer) =>
-    state.area === undefined ? expire(self, state, timer) : expireIn(self, state, timer),
+    state.area === undefined ? expireAtRouter(self, state, timer) : expireIn(self, state, timer),
   request: (self, state, asked) =>
-    state.area === undefined ? request(self, state, asked) : requestIn(self, state, asked),
+    state.area === undefined ? requestAtRouter(self, state, asked) : requestIn(self, state, asked),
   needsStop: ({ passive }) => !passive,
   stop: shutDown,
   told: (_self, state) => state,

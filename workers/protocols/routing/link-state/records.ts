@@ -1,7 +1,7 @@
 import { CHUNK_MAX } from '../../../core/util/table.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { headerOf, olderBy } from './lsa.ts';
+import { lsaHeader, olderBy } from './lsa.ts';
 import type { Batch, Copy, Database, DatabaseChunk, Header } from './state.ts';
 
 // The two searches run for every flooded LSA, so they are written out like those of `table.ts`.
@@ -31,7 +31,7 @@ function chunkOf({ chunks }: Database, origin: NodeId): DatabaseChunk | undefine
 }
 
 /** The database's copy of an origin's LSA, with the age that it had on arrival at `learnt`. */
-export function recordOf(
+export function findLsaRecord(
   database: Database,
   origin: NodeId,
 ): { readonly copy: Copy; readonly learnt: Nanoseconds } | undefined {
@@ -44,7 +44,7 @@ export function recordOf(
 
 /** The database's copy of an origin's LSA, with its current age. */
 export function heldAt(database: Database, origin: NodeId, now: Nanoseconds): Copy | undefined {
-  const record = recordOf(database, origin);
+  const record = findLsaRecord(database, origin);
   return record && olderBy(record.copy, wholeSeconds(now - record.learnt));
 }
 
@@ -62,7 +62,7 @@ export function eachRecord(database: Database, visit: (copy: Copy, learnt: Nanos
 /** The headers of all LSAs, with their current ages. */
 export function headersAt(database: Database, now: Nanoseconds): Header[] {
   const headers: Header[] = [];
-  eachRecord(database, (copy, learnt) => headers.push(headerOf(olderBy(copy, wholeSeconds(now - learnt)))));
+  eachRecord(database, (copy, learnt) => headers.push(lsaHeader(olderBy(copy, wholeSeconds(now - learnt)))));
   return headers;
 }
 

@@ -10,21 +10,35 @@ import { restartExchange, descriptionExpired, receiveDescription } from './adjac
 import { ackExpired, gatherExpired, receiveAck, resendExpired } from './flood.ts';
 import { deadExpired, helloExpired, receiveHello } from './adjacency/hello.ts';
 import { interfacesChanged } from './adjacency/interfaces.ts';
-import { secondsOf } from './lsa.ts';
+import { roundedSeconds } from './lsa.ts';
 import { answerRequest, requestExpired } from './adjacency/loading.ts';
-import { exchanges, neighbourOn, segmentOf, senderOver, silent, type Process } from './neighbours.ts';
-import { originate, restartSequence, scheduleOrigination } from './origination/router-lsa.ts';
-import { copyToAll, isShared, interfaceUp, receiveCandidacy, segmentsOf, waitExpired } from './adjacency/segments.ts';
+import {
+  takesPartInFlooding,
+  neighbourOn,
+  segmentOf,
+  senderOver,
+  unheardNeighbour,
+  type Process,
+} from './neighbours.ts';
+import { originateLsas, restartSequence, scheduleOrigination } from './origination/router-lsa.ts';
+import {
+  copyToAll,
+  isShared,
+  interfaceUp,
+  receiveCandidacy,
+  segmentInterfaces,
+  waitExpired,
+} from './adjacency/segments.ts';
 import { runSpf } from './routes/spf.ts';
 import type { Message, Request, Segment, State, Timer } from './state.ts';
 import { receiveUpdate } from './update.ts';
 
-export function start(self: Process, area: number | undefined): State {
-  const segments = segmentsOf(self);
+export function startRouter(self: Process, area: number | undefined): State {
+  const segments = segmentInterfaces(self);
   const begun: State = {
     id: self.id,
     ...(area !== undefined && { area }),
-    neighbours: self.links.filter((face) => !isShared(self, face)).map(silent),
+    neighbours: self.links.filter((face) => !isShared(self, face)).map(unheardNeighbour),
     ...(segments.length > 0 && { segments }),
     database: { size: 0, chunks: [] },
     fetched: { at: 0, origins: [] },
@@ -54,7 +68,13 @@ function isFromOtherArea(self: Process, { area }: State, sender: NodeId, segment
   return segment !== undefined && area !== undefined && areaBetween(self.config, sender, segment.network) !== area;
 }
 
-export function receive(self: Process, state: State, from: NodeId, message: Message, link: LinkId | null): State {
+export function receiveAtRouter(
+  self: Process,
+  state: State,
+  from: NodeId,
+  message: Message,
+  link: LinkId | null,
+): State {
   if (state.passive) {
     if (message.group) copyToAll(self, from, link, message, message.group);
     return state;
@@ -79,33 +99,35 @@ export function receive(self: Process, state: State, from: NodeId, message: Mess
     case 'DatabaseDescription':
       return receiveDescription(self, state, neighbour, message);
     case 'LinkStateRequest':
-      return !exchanges(neighbour) || answerRequest(self, state, neighbour, message.origins)
+      return !takesPartInFlooding(neighbour) || answerRequest(self, state, neighbour, message.origins)
         ? state
         : restartExchange(self, state, neighbour);
     // An LS Update before the exchange has begun is dropped, and the sender repeats it (section 13).
     case 'LinkStateUpdate':
-      return exchanges(neighbour) ? receiveUpdate(self, state, neighbour, message.lsas) : state;
+      return takesPartInFlooding(neighbour) ? receiveUpdate(self, state, neighbour, message.lsas) : state;
     case 'LinkStateAck':
-      return exchanges(neighbour) ? restartSequence(self, receiveAck(self, state, neighbour, message.headers)) : state;
+      return takesPartInFlooding(neighbour)
+        ? restartSequence(self, receiveAck(self, state, neighbour, message.headers))
+        : state;
   }
 }
 
 /** A router whose database is corrupt restarts the protocol (RFC 2328, section 14). */
 function beginAfresh(self: Process, state: State): State {
   self.note('link-state.corrupted', { node: self.id, interval: CHECK_AGE });
-  return { ...start(self, state.area), ...(state.isBorder && { isBorder: true }) };
+  return { ...startRouter(self, state.area), ...(state.isBorder && { isBorder: true }) };
 }
 
-export function expire(self: Process, state: State, timer: Timer): State {
+export function expireAtRouter(self: Process, state: State, timer: Timer): State {
   switch (timer) {
     case 'hello':
       return corruptedSince(self, state, self.monotonic - self.config.helloInterval)
         ? beginAfresh(self, state)
         : helloExpired(self, state);
     case 'originate':
-      return originate(self, state);
+      return originateLsas(self, state);
     case 'refresh':
-      self.note('link-state.refresh', { node: self.id, interval: secondsOf(LS_REFRESH_TIME) });
+      self.note('link-state.refresh', { node: self.id, interval: roundedSeconds(LS_REFRESH_TIME) });
       return scheduleOrigination(self, { ...state, stale: true }, 0);
     case 'age':
       return ageExpired(self, state);
@@ -136,7 +158,7 @@ export function expire(self: Process, state: State, timer: Timer): State {
   }
 }
 
-export function request(self: Process, state: State, { kind }: Request): State {
+export function requestAtRouter(self: Process, state: State, { kind }: Request): State {
   const withdrawn = kind === 'withdraw';
   if (withdrawn === state.withdrawn || state.passive) return state;
   self.note('link-state.withdrawn', { node: self.id, cost: MAX_LINK_METRIC, ...(!withdrawn && { form: 'back' }) });

@@ -2,11 +2,11 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { Recorder } from '../testing/recorder.ts';
 import { INITIAL_SEQUENCE, MAX_AGE, MAX_SEQUENCE } from './constants.ts';
-import { sumOf } from './checksum.ts';
-import { createLsa, headerOf } from './lsa.ts';
+import { checksumFunction } from './checksum.ts';
+import { createLsa, lsaHeader } from './lsa.ts';
 import { linkState } from './protocol.ts';
 import { linkStateDefaults } from './settings.ts';
-import { recordOf } from './records.ts';
+import { findLsaRecord } from './records.ts';
 import { listedCount } from './retransmission.ts';
 import type { Config, Copy, LinkDescription, Message, State, Timer } from './state.ts';
 
@@ -40,8 +40,8 @@ beforeEach(() => {
 
 /** Both neighbours acknowledge what m has sent. */
 function acknowledgeAll(): void {
-  const own = recordOf(state.database, 'm')!.copy;
-  for (const neighbour of ['x', 'y']) receive(neighbour, { kind: 'LinkStateAck', headers: [headerOf(own)] });
+  const own = findLsaRecord(state.database, 'm')!.copy;
+  for (const neighbour of ['x', 'y']) receive(neighbour, { kind: 'LinkStateAck', headers: [lsaHeader(own)] });
 }
 
 const toY: LinkDescription = { neighbour: 'y', link: 'y-z', cost: 7 };
@@ -51,7 +51,7 @@ const instance = (sequence: number, age = 1, links: readonly LinkDescription[] =
 });
 const update = (...lsas: Copy[]): Message => ({ kind: 'LinkStateUpdate', lsas });
 const kinds = (): string[] => self.takeSent().map(({ to, message }) => `${message.kind} to ${to}`);
-const held = (): number | undefined => recordOf(state.database, 'z')?.copy.lsa.sequence;
+const held = (): number | undefined => findLsaRecord(state.database, 'z')?.copy.lsa.sequence;
 
 test('an old Database packet begins the exchange anew, and the answer does not do the same to its sender', () => {
   receive('x', { kind: 'Database', headers: [], heard: false });
@@ -75,7 +75,7 @@ describe('a received LSA (RFC 2328, section 13)', () => {
     '(1) whichever single bit of its sequence number or of a cost is another one (%s exchange)',
     (databaseExchange) => {
       self.config = { ...self.config, databaseExchange };
-      const lsa = createLsa('z', 5, [toY], {}, sumOf(self));
+      const lsa = createLsa('z', 5, [toY], {}, checksumFunction(self));
       for (let bit = 0; bit < 31; bit++) {
         receive('x', update({ lsa: { ...lsa, sequence: lsa.sequence ^ (1 << bit) }, age: 1 }));
       }
@@ -183,16 +183,16 @@ describe('a received LSA (RFC 2328, section 13)', () => {
 
   test('13.1 and 14: one of age MaxAge takes the place of the same instance, is flooded, and forgotten when all have acknowledged', () => {
     receive('x', update(instance(5)));
-    receive('y', { kind: 'LinkStateAck', headers: [headerOf({ ...instance(5), age: 2 })] });
+    receive('y', { kind: 'LinkStateAck', headers: [lsaHeader({ ...instance(5), age: 2 })] });
     self.now += 2 * SECOND;
     kinds();
     receive('x', update(instance(5, MAX_AGE)));
     expect(kinds()).toEqual(['LinkStateUpdate to y']);
     expect(held()).toBe(5);
     // An acknowledgement that was meant for the instance before does not count (13.7).
-    receive('y', { kind: 'LinkStateAck', headers: [headerOf({ ...instance(5), age: 2 })] });
+    receive('y', { kind: 'LinkStateAck', headers: [lsaHeader({ ...instance(5), age: 2 })] });
     expect(held()).toBe(5);
-    receive('y', { kind: 'LinkStateAck', headers: [headerOf({ ...instance(5), age: MAX_AGE })] });
+    receive('y', { kind: 'LinkStateAck', headers: [lsaHeader({ ...instance(5), age: MAX_AGE })] });
     expect(held()).toBeUndefined();
   });
 
@@ -211,7 +211,7 @@ describe('a received LSA (RFC 2328, section 13)', () => {
     expect(self.takeNotes()).toContain('link-state.own-newer');
     self.now = self.timers.get('originate')!;
     state = linkState.expire!(self, state, 'originate');
-    expect(recordOf(state.database, 'm')!.copy.lsa.sequence).toBe(INITIAL_SEQUENCE + 42);
+    expect(findLsaRecord(state.database, 'm')!.copy.lsa.sequence).toBe(INITIAL_SEQUENCE + 42);
   });
 
   test('13.3: LSAs that come in one update are flooded on in one update an interface', () => {
@@ -251,14 +251,14 @@ describe('retransmission (RFC 2328 13.6)', () => {
       state = linkState.expire!(self, state, 'resend:m-y');
       expect(kinds()).toEqual(['LinkStateUpdate to y']);
     }
-    receive('y', { kind: 'LinkStateAck', headers: [headerOf({ ...instance(5), age: 2 })] });
+    receive('y', { kind: 'LinkStateAck', headers: [lsaHeader({ ...instance(5), age: 2 })] });
     expect(self.timers.has('resend:m-y')).toBe(false);
     expect(listedCount(state.neighbours[1]!)).toBe(0);
   });
 
   test('an acknowledgement of another instance does not count (13.7)', () => {
     receive('x', update(instance(5)));
-    receive('y', { kind: 'LinkStateAck', headers: [headerOf({ ...instance(4), age: 2 })] });
+    receive('y', { kind: 'LinkStateAck', headers: [lsaHeader({ ...instance(4), age: 2 })] });
     expect(listedCount(state.neighbours[1]!)).toBe(1);
   });
 
@@ -305,7 +305,7 @@ describe('flooding in paces', () => {
 });
 
 describe('while databases are exchanged (RFC 2328, sections 10 and 13)', () => {
-  const headers = [headerOf(instance(5))];
+  const headers = [lsaHeader(instance(5))];
 
   /** x has told m that it has z's LSA, and was asked for it. */
   beforeEach(() => {

@@ -1,6 +1,6 @@
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { sumOf } from './checksum.ts';
+import { checksumFunction } from './checksum.ts';
 import { MAX_AGE, MAX_SEQUENCE, MIN_LS_ARRIVAL, TRANSMIT_DELAY } from './constants.ts';
 import { floodInstalled, installLsas, originsOf } from './database.ts';
 import { acknowledgeLater, floodWidth, forgetFlushed, updateListTimers } from './flood.ts';
@@ -9,18 +9,18 @@ import { continueLoading } from './adjacency/loading.ts';
 import {
   advertiserOf,
   compareCopies,
-  headerOf,
+  lsaHeader,
   isSound,
   linksMissing,
   olderBy,
   sequenceText,
   subjectOf,
 } from './lsa.ts';
-import { acknowledges } from './adjacency/multicast.ts';
+import { whichToAcknowledge } from './adjacency/multicast.ts';
 import { isSynchronizing, sendToNeighbour, withNeighbour, type Process } from './neighbours.ts';
-import { heldAt, recordOf, wholeSeconds } from './records.ts';
+import { heldAt, findLsaRecord, wholeSeconds } from './records.ts';
 import { isRequested, withoutAnswered } from './adjacency/requests.ts';
-import { outbid, restartSequence } from './origination/router-lsa.ts';
+import { supersedeOwnLsa, restartSequence } from './origination/router-lsa.ts';
 import { withoutListed } from './retransmission.ts';
 import type { Copy, Lsa, Neighbour, OtherType, State } from './state.ts';
 
@@ -52,7 +52,7 @@ type Verdict =
 const KNOWN_TYPES: ReadonlySet<OtherType> = new Set<OtherType>(['network', 'summary']);
 
 /** The verdicts whose LSAs get a delayed acknowledgement (13.5, table 19). */
-const acknowledged: { readonly [which in ReturnType<typeof acknowledges>]: readonly Verdict[] } = {
+const acknowledged: { readonly [which in ReturnType<typeof whichToAcknowledge>]: readonly Verdict[] } = {
   newer: ['newer', 'own', 'crossed'],
   all: ['newer', 'own', 'crossed', 'implied'],
   none: [],
@@ -64,9 +64,9 @@ const REQUESTED: ReadonlySet<Verdict> = new Set<Verdict>(['newer', 'early', 'own
 function judge(self: Process, state: State, copy: Copy): Verdict {
   if (self.bug('flood-without-sequence')) return 'newer';
   const { lsa, age } = copy;
-  if (!isSound(lsa, sumOf(self))) return 'damaged';
+  if (!isSound(lsa, checksumFunction(self))) return 'damaged';
   if (lsa.other && !KNOWN_TYPES.has(lsa.other.type)) return 'unknown-type';
-  const record = recordOf(state.database, lsa.origin);
+  const record = findLsaRecord(state.database, lsa.origin);
   if (!record) {
     if (age === MAX_AGE && !state.neighbours.some(isSynchronizing)) return 'unknown-flushed';
     return advertiserOf(lsa) === self.id ? 'own' : 'newer';
@@ -122,7 +122,7 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
     return found.size === 1 ? copies : copies.filter((_copy, index) => wanted.includes(verdicts[index]!)).slice();
   };
   const newer = those('newer');
-  const before = newer[0] && recordOf(state.database, newer[0].lsa.origin)?.copy.lsa;
+  const before = newer[0] && findLsaRecord(state.database, newer[0].lsa.origin)?.copy.lsa;
   noteUpdate(self, state, neighbour, copies, verdicts, newer, before ?? null);
 
   const installed = installLsas(self, state, newer);
@@ -135,7 +135,7 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
     acknowledgeLater(
       self,
       updateListTimers(self, neighbour, left),
-      those(...acknowledged[acknowledges(state, neighbour)]),
+      those(...acknowledged[whichToAcknowledge(state, neighbour)]),
     ),
   );
   if (neighbour.exchange) after = { ...after, fetched: fetchedAfter(self, state, neighbour, newer) };
@@ -153,13 +153,13 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
   }
   after = floodInstalled(self, { ...installed, state: after }, neighbour.link);
 
-  const direct = those('same', 'unknown-flushed').map(headerOf);
+  const direct = those('same', 'unknown-flushed').map(lsaHeader);
   if (direct.length > 0) sendToNeighbour(self, neighbour, { kind: 'LinkStateAck', headers: direct });
   const back = those('older').map(({ lsa }) =>
     olderBy(heldAt(state.database, lsa.origin, self.monotonic)!, TRANSMIT_DELAY),
   );
   if (back.length > 0) sendToNeighbour(self, neighbour, { kind: 'LinkStateUpdate', lsas: back });
-  for (const copy of those('own')) after = outbid(self, after, copy, neighbour.node);
+  for (const copy of those('own')) after = supersedeOwnLsa(self, after, copy, neighbour.node);
   return restartSequence(self, forgetFlushed(continueLoading(self, after)));
 }
 
@@ -168,7 +168,8 @@ function shortestStand(self: Process, { database, fetched }: State, replaced: re
   const flooded = replaced.filter(({ origin }) => !fetched.origins.includes(origin));
   return flooded.length === 0
     ? null
-    : self.monotonic - flooded.reduce((latest, { origin }) => Math.max(latest, recordOf(database, origin)!.learnt), 0);
+    : self.monotonic -
+        flooded.reduce((latest, { origin }) => Math.max(latest, findLsaRecord(database, origin)!.learnt), 0);
 }
 
 /** Records the LSAs that arrived on request. MinLSArrival applies only to flooded ones. */
@@ -205,7 +206,7 @@ function noteUpdate(
   if (first) return noteLearnt(self, state, neighbour, newer, first, before);
   const index = verdicts.findIndex((verdict) => verdict === 'early' || verdict === 'older' || verdict === 'damaged');
   const lsa = copies[Math.max(0, index)]!.lsa;
-  const mine = recordOf(state.database, lsa.origin)?.copy.lsa.sequence ?? lsa.sequence;
+  const mine = findLsaRecord(state.database, lsa.origin)?.copy.lsa.sequence ?? lsa.sequence;
   const numbers = {
     ...args,
     origin: subjectOf(lsa),

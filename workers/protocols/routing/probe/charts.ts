@@ -2,8 +2,8 @@
 import type { ChartFold, Track } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import { joinNames } from '../../../core/util/names.ts';
-import { newest, none, pairs, withNewest, type Newest } from '../../../core/util/newest.ts';
-import { senderOf } from '../../../core/model/packet.ts';
+import { newest, none, newestPairs, withNewest, type Newest } from '../../../core/util/newest.ts';
+import { senderOfPacket } from '../../../core/model/packet.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isEventOf } from '../../shared/folds/access.ts';
@@ -53,7 +53,7 @@ function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): See
   const { input, node, time, effects } = event;
   if (input.kind === 'intervention') return { ...seen, action: { at: time, number: seen.sent } };
   if (input.kind === 'drop') {
-    if (input.to !== seen.to || senderOf(input.packet, isNode) !== seen.from) return seen;
+    if (input.to !== seen.to || senderOfPacket(input.packet, isNode) !== seen.from) return seen;
     return {
       ...seen,
       lost: seen.lost + 1,
@@ -99,7 +99,7 @@ function trackOf(
       : { key: 'probe.way.found', args: name },
     sums: [{ key: 'probe.way.sum', args: { lost, sent, part: Math.round((1000 * lost) / sent) / 10 } }],
     lanes: [
-      { kind: 'values', name: { key: 'probe.lane.delay' }, unit: 'time', marks: pairs(arrivals) },
+      { kind: 'values', name: { key: 'probe.lane.delay' }, unit: 'time', marks: newestPairs(arrivals) },
       { kind: 'marks', name: { key: 'probe.lane.lost' }, look: 'lost', marks: newest(losses) },
     ],
     figures: [

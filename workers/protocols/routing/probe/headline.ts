@@ -1,13 +1,13 @@
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Observed } from '../../../core/model/headline.ts';
-import { originalOf } from '../../../core/model/packet.ts';
+import { originalPacketId } from '../../../core/model/packet.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { timedByNotes } from '../../shared/folds/headline.ts';
 
 function arrive(work: AccountDraft, _args: NoteArgs, { event: { input } }: Observed): void {
   if (input.kind !== 'receive') return;
   work.deliver(input.packet);
-  work.deliver(originalOf(input.packet));
+  work.deliver(originalPacketId(input.packet));
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 import type { ChartFold, Lane, Track, Timed, TrackFigure } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import { newest, none, pairs, withNewest, type Newest } from '../../../core/util/newest.ts';
+import { newest, none, newestPairs, withNewest, type Newest } from '../../../core/util/newest.ts';
 import { millisecondsOf, MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { emptyHistogram, percentile, withSample, type Histogram } from '../../../core/model/histogram.ts';
@@ -219,7 +219,7 @@ function latencyTracks({ latencies, took }: Seen): readonly Track[] {
     kind: 'values',
     name: { key: 'leadership.lane.latency' },
     unit: 'time',
-    marks: pairs(took),
+    marks: newestPairs(took),
     levels: [
       { name: 'p50', value: median },
       { name: 'p99', value: p99 },

@@ -3,7 +3,7 @@
  * answer and the next request. Times are by the clock that the caller reads as `now`.
  */
 import { SECOND, TIME_MAX, type Nanoseconds } from '../../../core/model/time.ts';
-import { timeOf, type Traced } from '../../../core/model/trace.ts';
+import { tracedTime, type Traced } from '../../../core/model/trace.ts';
 import { variate, zipfRank, type Distribution } from '../variates.ts';
 import { arrivalGap, timeAfterRequests, type Drawing, type Pattern, type RatePoint, type Source } from './arrivals.ts';
 import type { Timing } from './calls.ts';
@@ -34,7 +34,7 @@ export function tracedRequest(
 function nextTraced({ trace, start, catchesUp }: Replay, { begun, place, clients, since }: Client) {
   for (let made = begun; ; made++) {
     const entry = trace[made * clients + place];
-    const due = entry === undefined ? null : start + timeOf(entry);
+    const due = entry === undefined ? null : start + tracedTime(entry);
     if (due === null || catchesUp || due >= since) return { due, begun: made };
   }
 }

@@ -1,6 +1,6 @@
 /** The builder of all built-in scenarios. A family's `scenarios/build.ts` adds only its own network and processes. */
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
-import { LINKS, parametersOf, type linkSettings, type ParameterDraft } from '../../../core/model/parameter.ts';
+import { LINKS, completeParameters, type linkSettings, type ParameterDraft } from '../../../core/model/parameter.ts';
 import type { Bounds, Fact } from '../../../core/model/presentation/lesson.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { SCENARIO_VERSION, type Scenario } from '../../../core/model/scenario.ts';
@@ -30,7 +30,7 @@ export function scenarioOf(
   return {
     version: SCENARIO_VERSION,
     seed: 1,
-    parameters: parametersOf(parameters, draft.processes, byName),
+    parameters: completeParameters(parameters, draft.processes, byName),
     workload: [],
     interventions: [],
     bugs: [],

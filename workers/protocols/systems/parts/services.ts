@@ -4,7 +4,7 @@ import { callSettings } from './calls.ts';
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
-import { timeOf, type Traced } from '../../../core/model/trace.ts';
+import { tracedTime, type Traced } from '../../../core/model/trace.ts';
 import type { RatePoint } from '../../shared/requests/arrivals.ts';
 import { raftOn, raftSettings } from '../../consensus/public.ts';
 import { serviceSettings } from '../service/settings.ts';
@@ -81,7 +81,7 @@ function loadSettings(part: Part): JsonObject {
     ...(curve && { curve: curve.map(({ at, rate }) => ({ at, rate: scale * rate })) }),
     ...(trace && {
       trace: trace
-        .toSorted((a, b) => timeOf(a) - timeOf(b))
+        .toSorted((a, b) => tracedTime(a) - tracedTime(b))
         .map((each) => (typeof each === 'number' ? sooner(each) : { ...each, time: sooner(each.time) })),
     }),
   };

@@ -1,6 +1,6 @@
 /** The balancer of `balance` as a part: behind another balancer, and in front of instances that come and go. */
 import type { NodeId } from '../../../core/model/topology.ts';
-import { reopened, weightOf } from '../../balancing/balance/balancer/available.ts';
+import { updateAvailableServers, serverWeight } from '../../balancing/balance/balancer/available.ts';
 import { receiveAtBalancer, reconfigureBalancer, startBalancer } from '../../balancing/balance/balancer/balancer.ts';
 import { admitWaiting } from '../../balancing/balance/balancer/forwarding.ts';
 import type { BalancerState } from '../../balancing/balance/state.ts';
@@ -8,16 +8,18 @@ import type { Message, Process } from './state.ts';
 
 /** A server that its control plane has taken out has the weight 0. */
 function listAbsent({ config }: Process, { servers }: BalancerState): readonly NodeId[] {
-  return servers.flatMap(({ server, weight, index }) => (weight === 0 && weightOf(config, index) > 0 ? server : []));
+  return servers.flatMap(({ server, weight, index }) =>
+    weight === 0 && serverWeight(config, index) > 0 ? server : [],
+  );
 }
 
 function withoutServers(self: Process, state: BalancerState, absent: readonly NodeId[]): BalancerState {
   const servers = state.servers.map((known) => {
-    const weight = absent.includes(known.server) ? 0 : weightOf(self.config, known.index);
+    const weight = absent.includes(known.server) ? 0 : serverWeight(self.config, known.index);
     return weight === known.weight ? known : { ...known, weight, since: self.now };
   });
   const isSame = servers.every((known, index) => known === state.servers[index]);
-  return isSame ? state : admitWaiting(self, reopened(self, state, { ...state, servers }));
+  return isSame ? state : admitWaiting(self, updateAvailableServers(self, state, { ...state, servers }));
 }
 
 export function startBalancerPart(self: Process): BalancerState {

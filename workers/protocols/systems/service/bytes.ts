@@ -1,7 +1,14 @@
 /** HTTP/1.1, as `balance` writes it. A database's answer names its connection, and the caller gives that back. */
 import { headerLength, balanceMessageSize as sizeOfHttp } from '../../balancing/balance/size.ts';
 import type { MessageBytes } from '../../../core/model/bytes.ts';
-import { fieldsOfHead, headOf, lengthAsText, lengthOfHead, encoded, type Head } from '../../balancing/balance/codec.ts';
+import {
+  fieldsOfHead,
+  httpHead,
+  lengthAsText,
+  lengthOfHead,
+  percentEncode,
+  type Head,
+} from '../../balancing/balance/codec.ts';
 import type { ControlMessage, Message } from './state.ts';
 
 const isControl = (message: Message): message is ControlMessage =>
@@ -13,12 +20,12 @@ function headWith(message: Exclude<Message, { kind: 'Reset' }>): Head {
   }
   if (isControl(message)) {
     const { kind, ...fields } = message;
-    const headers = [['X-Data', encoded(JSON.stringify(fields))] as const];
+    const headers = [['X-Data', percentEncode(JSON.stringify(fields))] as const];
     return { start: ['POST', `/${kind.toLowerCase()}`, 'HTTP/1.1'], headers: [['Host', 'service'], ...headers] };
   }
-  const head = headOf(message);
+  const head = httpHead(message);
   if (message.kind !== 'Response' || message.connection === undefined) return head;
-  const location = message.primary === undefined ? [] : [['X-Primary', encoded(message.primary)] as const];
+  const location = message.primary === undefined ? [] : [['X-Primary', percentEncode(message.primary)] as const];
   return { start: head.start, headers: [...head.headers, ['X-Connection', message.connection], ...location] };
 }
 
@@ -31,7 +38,7 @@ export function sizeOf(message: Message): number {
   const size = sizeOfHttp(message);
   if (message.kind !== 'Response' || message.connection === undefined) return size;
   const { connection, primary } = message;
-  const location = primary === undefined ? 0 : headerLength('X-Primary') + encoded(primary).length;
+  const location = primary === undefined ? 0 : headerLength('X-Primary') + percentEncode(primary).length;
   return size + headerLength('X-Connection') + lengthAsText(connection) + location;
 }
 

@@ -4,7 +4,7 @@ import type { Chart, ChartFold, ChartLine } from '../../../core/model/presentati
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
-import { timeOf } from '../../balancing/balance/checks/metrics.ts';
+import { durationInNote } from '../../balancing/balance/checks/metrics.ts';
 
 type Measure = 'done' | 'failed' | 'delay' | 'calls';
 
@@ -57,7 +57,7 @@ function followed(before: Table<Series>, { effects, time }: TapeEvent): Table<Se
     if (effect.key === 'service.call') all = sampled(all, 'calls', part, time);
     else if (effect.key === 'service.fail') all = sampled(all, 'failed', '', time);
     else if (effect.key === 'service.done') {
-      all = sampled(sampled(all, 'done', '', time), 'delay', part, time, timeOf(effect.args, 'took'));
+      all = sampled(sampled(all, 'done', '', time), 'delay', part, time, durationInNote(effect.args, 'took'));
     }
   }
   return all;

@@ -4,7 +4,7 @@ import type { ChartFold, Waterfall, WaterfallSpan } from '../../../core/model/pr
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import type { Publish } from '../../shared/layers/application.ts';
-import { timeOf } from '../../balancing/balance/checks/metrics.ts';
+import { durationInNote } from '../../balancing/balance/checks/metrics.ts';
 import { messageTrace } from './trace.ts';
 
 type Span = Omit<WaterfallSpan, 'depth'> & { readonly id: string; readonly parent: string };
@@ -79,7 +79,7 @@ function ended(before: Traces, name: string, time: Nanoseconds, hasFailed: boole
 function worked(value: Traces, args: NoteArgs, time: Nanoseconds): Traces {
   const message = tableGet(value.messages, String(args['trace']));
   const [name, parent] = [String(args['node']), String(args['parent'])];
-  const arrived = time - timeOf(args, 'waited');
+  const arrived = time - durationInNote(args, 'waited');
   const leaf = (kind: Span['kind'], from: Nanoseconds, until: Nanoseconds): Span => ({
     id: 'leaf',
     parent,
@@ -89,7 +89,7 @@ function worked(value: Traces, args: NoteArgs, time: Nanoseconds): Traces {
     until,
     failed: false,
   });
-  const work = leaf('work', time, time + timeOf(args, 'takes'));
+  const work = leaf('work', time, time + durationInNote(args, 'takes'));
   const own = arrived < time ? [leaf('queue', arrived, time), work] : [work];
   if (!message) return withSpans(value, String(args['trace']), ...own);
   const carried: Span = {
@@ -151,7 +151,7 @@ function noted(value: Traces, key: string, args: NoteArgs, event: TapeEvent): Tr
         args['form'] !== undefined && args['form'] !== 'miss' && args['form'] !== 'cancelled',
       );
     case 'service.pool': {
-      const [parent, from] = [String(args['parent']), time - timeOf(args, 'waited')];
+      const [parent, from] = [String(args['parent']), time - durationInNote(args, 'waited')];
       return withSpans(value, name, {
         id: 'leaf',
         parent,

@@ -1,5 +1,5 @@
 /** A case as a scenario file, with every setting at its default. */
-import { wayOf } from '../../../../core/kernel/network.ts';
+import { linksOfFlow } from '../../../../core/kernel/network.ts';
 import { seedKey } from '../../../../core/kernel/draws.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { JsonObject } from '../../../../core/util/json.ts';
@@ -47,7 +47,7 @@ function runSeed(given: Case, seed: number): Outcome {
   const struckMs = Math.floor(1000 * (WARM_UP[given.network.protocol] + (PERIOD * (seed + 0.5)) / SEEDS));
   const kernel = bareKernel(scenarioOf(given, seed, struckMs));
   const { world } = kernel;
-  const way = (source: number, destination: number) => wayOf(world, seedKey(seed), { source, destination });
+  const way = (source: number, destination: number) => linksOfFlow(world, seedKey(seed), { source, destination });
   const countHops = (): number => (way(0, 1) && way(1, 0)?.length) ?? 0;
   while (kernel.step(struckMs * MILLISECOND - 1));
   const hopsBefore = countHops();

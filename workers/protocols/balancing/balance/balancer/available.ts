@@ -16,7 +16,7 @@ type Process = Self<BalancerConfig, Message, Timer>;
 /** Envoy's default `overprovisioning_factor`, in percent. */
 const OVERPROVISIONING = 140;
 
-export function weightOf({ weights }: Pick<BalancerConfig, 'weights'>, index: number): number {
+export function serverWeight({ weights }: Pick<BalancerConfig, 'weights'>, index: number): number {
   return weights.length === 0 ? 1 : (weights[index] ?? 0);
 }
 
@@ -64,7 +64,11 @@ export function availability(
 }
 
 /** Updates the available servers. If the servers or their weights have changed, some policies restart their round. */
-export function reopened(self: Pick<Process, 'config'>, before: BalancerState, after: BalancerState): BalancerState {
+export function updateAvailableServers(
+  self: Pick<Process, 'config'>,
+  before: BalancerState,
+  after: BalancerState,
+): BalancerState {
   const now = availability(self, after);
   const weights = ({ servers }: BalancerState): readonly number[] => now.open.map((index) => servers[index]!.weight);
   const isAsBefore = isSameSequence(now.open, before.open) && isSameSequence(weights(before), weights(after));
@@ -121,7 +125,7 @@ export function hasLimits({ requestsMax, serverLimits }: BalancerConfig): boolea
  * Whether a server is below its limit of concurrent requests. A retry that waits for the same server still counts
  * against that limit.
  */
-export function hasRoom(
+export function serverHasRoom(
   { requestsMax, serverLimits }: BalancerConfig,
   { index, active, bound, backlog }: Known,
 ): boolean {

@@ -4,7 +4,7 @@ import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { numberMapFirst, numberMapRemove, numberMapSet } from '../../../../core/util/number-map.ts';
 import { balancerWith, knownWith } from '../copies.ts';
 import type { Backlog, BalancerConfig, BalancerState, Known, Message, PendingRetry, Timer } from '../state.ts';
-import { hasRoom } from './available.ts';
+import { serverHasRoom } from './available.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
@@ -58,7 +58,7 @@ export function nextInBacklogs(config: BalancerConfig, state: BalancerState): { 
     if (backlog.size > 0 && !healthy && !state.panic && config.retryAt === 'other') {
       return { from: index, to: ANY_SERVER };
     }
-    if (!hasRoom(config, known)) continue;
+    if (!serverHasRoom(config, known)) continue;
     const isOlder = firstPlace(state.backlog) < firstPlace(backlog);
     const takesCommon = isOlder && state.open.includes(index) && hasLookedAt(known, state.backlog);
     if (takesCommon || backlog.size > 0) return { from: takesCommon ? ANY_SERVER : index, to: index };

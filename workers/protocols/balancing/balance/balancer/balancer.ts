@@ -15,11 +15,11 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { observeLatency } from '../../policies/peak-ewma.ts';
 import { policyOf } from '../../policies/policies.ts';
 import { addBootedServers, reconfigureScale, startScale, syncScale } from './autoscale.ts';
-import { availability, syncPolicyMembers, reopened, weightOf } from './available.ts';
+import { availability, syncPolicyMembers, updateAvailableServers, serverWeight } from './available.ts';
 import { nextBacklogTimeout, planBacklogTimeout, takeFromBacklog } from './backlog.ts';
 import { connectLimit, handshakeWith, planHandshake } from './connecting.ts';
 import { countAttempt, reviewFails } from './fails.ts';
-import { failedAt, sendAgain } from './retries.ts';
+import { failedAt, sendDueRetries } from './retries.ts';
 import { failures, ownStatuses, type ConnectionFailure } from '../programs.ts';
 import { policyIn } from './choosing.ts';
 import { copyBalancer, copyKnown, knownWith } from '../copies.ts';
@@ -73,13 +73,13 @@ export function reconfigureBalancer(self: Process, state: BalancerState): Balanc
   const scale = reconfigureScale(self, state.scale);
   const servers = state.servers.map((known, index) => ({
     ...known,
-    weight: weightOf(self.config, index),
+    weight: serverWeight(self.config, index),
     isBackup: self.config.backups.includes(known.server),
   }));
   const policy = policyIn(self);
   const memory = policy === state.policy ? state.memory : policyOf(policy).initial(servers.length);
   const placing = reconfigureKeyAssignment(self, state.placing);
-  const reconfigured = reopened(self, state, { ...state, policy, memory, scale, servers, placing });
+  const reconfigured = updateAvailableServers(self, state, { ...state, policy, memory, scale, servers, placing });
   return admitWaiting(
     self,
     servers.reduce((after, { index }) => reviewFails(self, after, index), reconfigured),
@@ -129,15 +129,15 @@ export function expireAtBalancer(self: Process, state: BalancerState, timer: Tim
     case 'timeout':
       return admitWaiting(self, overdue(self, state));
     case 'retry':
-      return sendAgain(self, state);
+      return sendDueRetries(self, state);
     case 'health':
       return admitWaiting(self, closeDownConnections(self, state, checkAll(self, state)));
     case 'sweep':
       return sweepOutliers(self, state);
     case 'scale':
-      return reopened(self, state, syncScale(self, state));
+      return updateAvailableServers(self, state, syncScale(self, state));
     case 'boot':
-      return admitWaiting(self, reopened(self, state, addBootedServers(self, state)));
+      return admitWaiting(self, updateAvailableServers(self, state, addBootedServers(self, state)));
     case 'backlog':
       return expireBacklogs(self, state);
     default:

@@ -3,7 +3,7 @@ import type { Self } from '../../../../core/model/protocol.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import { findCandidate, type Choice, type PolicyId, type Pool } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
-import { hasLimits, hasRoom, serversAt } from './available.ts';
+import { hasLimits, serverHasRoom, serversAt } from './available.ts';
 import { isHashing } from './key-assignment.ts';
 import type { PendingRetry, BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
 
@@ -28,14 +28,14 @@ export function goesByKey(policy: PolicyId): boolean {
 /** The servers that a request may go to, and the pool that they are taken from. */
 export type Offer = { readonly candidates: readonly Known[]; readonly pool: Pool };
 
-export function offerFor(self: Process, state: BalancerState, { history }: PendingRetry): Offer {
+export function eligibleServers(self: Process, state: BalancerState, { history }: PendingRetry): Offer {
   const { config } = self;
   const { servers: all, policy, spare } = state;
   const last = history?.tried.at(-1) ?? -1;
   const isUntried = config.retryAt === 'untried' && last >= 0;
   const skipsFull = hasLimits(config) && !(config.queueWhenFull && goesByKey(policy));
   const takes = (known: Known): boolean =>
-    (!skipsFull || (hasRoom(config, known) && known.backlog.size === 0)) &&
+    (!skipsFull || (serverHasRoom(config, known) && known.backlog.size === 0)) &&
     // Once a request has been to a backup, nginx looks at backups only.
     (!isUntried || (!history!.tried.includes(known.index) && (known.isBackup || !all[last]!.isBackup)));
   const open = serversAt(self, all, state.open);
@@ -54,7 +54,7 @@ export function offerFor(self: Process, state: BalancerState, { history }: Pendi
  * Chooses among the offered servers: by the sticky session, or else by the policy.
  * @returns null if no server can be chosen
  */
-export function chosenFrom(self: Process, state: BalancerState, asked: PendingRetry, offer: Offer): Chosen | null {
+export function chooseServer(self: Process, state: BalancerState, asked: PendingRetry, offer: Offer): Chosen | null {
   return (
     stickyChoice(self, state, asked, offer) ??
     (offer.candidates.length > 0 ? chosenBy(self, state, asked, offer) : null)

@@ -7,7 +7,7 @@ import type { Self } from '../../../../core/model/protocol.ts';
 import { SECOND } from '../../../../core/model/time.ts';
 import { balancerWith, knownWith } from '../copies.ts';
 import type { BalancerConfig, BalancerState, Fails, Message, Timer } from '../state.ts';
-import { reopened } from './available.ts';
+import { updateAvailableServers } from './available.ts';
 import type { Chosen } from './choosing.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
@@ -51,7 +51,7 @@ function withFails(self: Process, state: BalancerState, index: number, changes: 
     self.clearTimer(`resume:${index}`);
     self.note('balance.resume', fails.count === 0 ? { ...about, form: 'answered' } : about);
   }
-  return reopened(self, state, balancerWith(state, { servers }));
+  return updateAvailableServers(self, state, balancerWith(state, { servers }));
 }
 
 /** Checks a server's suspension again after time has passed or the settings have changed. */

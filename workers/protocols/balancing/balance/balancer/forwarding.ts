@@ -8,9 +8,9 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { withDecayedLatency } from '../../policies/peak-ewma.ts';
 import { policyOf } from '../../policies/policies.ts';
 import { ownStatuses } from '../programs.ts';
-import { hasRoom } from './available.ts';
+import { serverHasRoom } from './available.ts';
 import { addToBacklog, ANY_SERVER, nextInBacklogs, planBacklogTimeout, takeFromBacklog } from './backlog.ts';
-import { chosenFrom, offerFor, type Chosen } from './choosing.ts';
+import { chooseServer, eligibleServers, type Chosen } from './choosing.ts';
 import { beginConnecting, handshakeWith } from './connecting.ts';
 import { countChoice } from './fails.ts';
 import { balancerWith, copyBalancer, copyKnown, knownWith } from '../copies.ts';
@@ -32,10 +32,10 @@ type Process = Self<BalancerConfig, Message, Timer>;
 /** Rate limiting by a token bucket: a request without a token gets 429. */
 export function admitByTokenBucket(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { rateLimit, rateBurst } = self.config;
-  if (rateLimit === 0) return dispatch(self, state, asked);
+  if (rateLimit === 0) return dispatchRequest(self, state, asked);
   const { bucket, granted } = takeToken(state.bucket, self.now, rateLimit, rateBurst);
   const after = { ...state, bucket };
-  if (granted) return dispatch(self, after, asked);
+  if (granted) return dispatchRequest(self, after, asked);
   self.note('balance.limit', { node: self.id, client: asked.client, request: asked.request, limit: rateLimit });
   return replyToClient(self, after, asked, 429, '', 0);
 }
@@ -46,7 +46,7 @@ function roomOf({ config: { connectionsMax } }: Process): number {
 }
 
 /** Forwards a request, unless the circuit breaker's limits make it wait or refuse it. */
-export function dispatch(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
+export function dispatchRequest(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { pendingMax } = self.config;
   if (state.underway.size + state.connecting.size < roomOf(self) || asked.staysAt !== undefined) {
     return sendOn(self, state, asked);
@@ -100,17 +100,17 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
     const servers = state.servers.with(staysAt, knownWith(known, { bound: known.bound - 1 }));
     return forward(self, balancerWith(state, { servers }), asked, choiceOfServer(state, staysAt, 'same'));
   }
-  const offer = offerFor(self, state, asked);
-  const choice = chosenFrom(self, state, asked, offer);
+  const offer = eligibleServers(self, state, asked);
+  const choice = chooseServer(self, state, asked, offer);
   const { candidates, pool } = offer;
   if (!choice) {
-    const isFull = config.queueWhenFull && pool.open.some((one) => !hasRoom(config, state.servers[one.index]!));
+    const isFull = config.queueWhenFull && pool.open.some((one) => !serverHasRoom(config, state.servers[one.index]!));
     if (!isFull) return refuseForNoServer(self, state, asked, candidates.length);
     // HAProxy does not search for a server while other requests are queued.
     const passed = state.backlog.size > 0 ? undefined : policyOf(state.policy).passOver?.(state.memory, pool);
     return addToBacklog(self, balancerWith(state, { memory: passed ?? state.memory }), asked, ANY_SERVER);
   }
-  if (config.queueWhenFull && !hasRoom(config, state.servers[choice.server]!)) {
+  if (config.queueWhenFull && !serverHasRoom(config, state.servers[choice.server]!)) {
     return addToBacklog(self, balancerWith(state, { memory: choice.state }), asked, choice.server);
   }
   return countChoice(self, forward(self, state, asked, choice, candidates), choice);

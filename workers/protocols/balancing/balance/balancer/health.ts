@@ -5,7 +5,7 @@
 import type { Self } from '../../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { emptyNumberMap } from '../../../../core/util/number-map.ts';
-import { isEjected, reopened, weightOf } from './available.ts';
+import { isEjected, updateAvailableServers, serverWeight } from './available.ts';
 import { handshakeWith } from './connecting.ts';
 import { noFails } from './fails.ts';
 import { readmitServer } from './outliers.ts';
@@ -21,7 +21,7 @@ export function knowsNothing(config: BalancerConfig, index: number, now: Nanosec
   return {
     index,
     server: config.servers[index]!,
-    weight: weightOf(config, index),
+    weight: serverWeight(config, index),
     active: 0,
     picked: 0,
     queue: 0,
@@ -67,7 +67,7 @@ export function checkAll(self: Process, state: BalancerState): BalancerState {
     self.send(server, { kind: 'HealthCheck', number }, undefined, true);
   }
   planChecks(self, self.now, servers);
-  return reopened(self, state, { ...state, servers, checks: number, checkedAt: self.now });
+  return updateAvailableServers(self, state, { ...state, servers, checks: number, checkedAt: self.now });
 }
 
 function planCheck(self: Process, { index, checked, check }: Known): void {
@@ -100,7 +100,7 @@ export function checkFailed(self: Process, state: BalancerState, index: number):
   const ended = { ...failed(self, known, index), checked: 0, check: { ...known.check, at: self.now } };
   planCheck(self, ended);
   const after = { ...state, servers: state.servers.with(index, ended) };
-  return ended.healthy === known.healthy ? after : reopened(self, state, after);
+  return ended.healthy === known.healthy ? after : updateAvailableServers(self, state, after);
 }
 
 function failed(self: Process, known: Known, index: number): Known {
@@ -145,5 +145,5 @@ export function checkAnswered(
     changes: state.changes + 1,
     servers: state.servers.with(index, isPardoned ? readmitServer(self, after, 'balance.readmit') : after),
   };
-  return isBack || isPardoned ? reopened(self, state, heard) : heard;
+  return isBack || isPardoned ? updateAvailableServers(self, state, heard) : heard;
 }

@@ -4,7 +4,7 @@
  */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import { isEjected, reopened } from './available.ts';
+import { isEjected, updateAvailableServers } from './available.ts';
 import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
@@ -63,7 +63,7 @@ function eject(self: Process, state: BalancerState, index: number, errors: numbe
     (config.ejectTime * known.ejections < Math.max(EJECTION_TIME_MAX, config.ejectTime) + config.ejectTime ? 1 : 0);
   const time = timeFor(config, ejections);
   self.note('balance.eject', { ...said, seconds: time / SECOND, times: ejections });
-  return reopened(self, state, {
+  return updateAvailableServers(self, state, {
     ...state,
     servers: servers.with(index, { ...known, ejections, ejectedUntil: now + time }),
   });
@@ -94,5 +94,5 @@ export function sweepOutliers(self: Process, state: BalancerState): BalancerStat
       : known;
   });
   planSweep(self, now, servers);
-  return reopened(self, state, { ...state, servers, sweptAt: now });
+  return updateAvailableServers(self, state, { ...state, servers, sweptAt: now });
 }

@@ -16,7 +16,7 @@ import type {
 } from '../state.ts';
 import { goesByKey } from './choosing.ts';
 import { countAttempt } from './fails.ts';
-import { dispatch, replyToClient } from './forwarding.ts';
+import { dispatchRequest, replyToClient } from './forwarding.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
@@ -129,12 +129,12 @@ function planRetry(self: Process, { again }: BalancerState): void {
   if (again[0]) self.setTimer('retry', Math.max(0, again[0].due - self.now));
 }
 
-export function sendAgain(self: Process, state: BalancerState): BalancerState {
+export function sendDueRetries(self: Process, state: BalancerState): BalancerState {
   const due = state.again.slice(
     0,
     partitionPoint(state.again, (again) => again.due <= self.now),
   );
   const waiting = balancerWith(state, { again: state.again.slice(due.length) });
   planRetry(self, waiting);
-  return due.reduce((current, again) => dispatch(self, current, again), waiting);
+  return due.reduce((current, again) => dispatchRequest(self, current, again), waiting);
 }

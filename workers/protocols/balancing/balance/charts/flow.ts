@@ -4,7 +4,7 @@ import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { LATELY } from './latency.ts';
-import { latest, slicesAt, slicesOf, type Slices } from './slices.ts';
+import { latestSlices, slicesAt, slicesOf, type Slices } from './slices.ts';
 
 /** The request counts of one time slice; `inFlight` is the peak. */
 type Slice = { readonly arrived: number; readonly done: number; readonly dropped: number; readonly inFlight: number };
@@ -125,7 +125,7 @@ export function failedLatelyMetric(
     name,
     ...record,
     read(value, worldView) {
-      const { slices } = latest(slicesTo(value, worldView.time), worldView.time, LATELY);
+      const { slices } = latestSlices(slicesTo(value, worldView.time), worldView.time, LATELY);
       const failed = slices.reduce((total, { dropped }) => total + dropped, lost(worldView, worldView.time - LATELY));
       const ended = slices.reduce((total, { done }) => total + done, failed);
       return ended === 0 ? null : (100 * failed) / ended;

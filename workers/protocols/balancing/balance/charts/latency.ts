@@ -10,7 +10,7 @@ import {
   withSample,
   type Histogram,
 } from '../../../../core/model/histogram.ts';
-import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
+import { latestSlices, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
 
 type Latencies = Slices<Histogram>;
 
@@ -114,7 +114,7 @@ export const recentLatencyChart: ChartFold<Latencies> = {
     const chart = percentilesOf(
       'latency-lately',
       { key: 'balance.chart.latency-lately', args: { seconds } },
-      merged(latest(value, time, LATELY).slices),
+      merged(latestSlices(value, time, LATELY).slices),
     );
     return { charts: [{ ...chart, seconds, failed: FAILED_LATELY }], warnings: [] };
   },
@@ -140,6 +140,6 @@ export function recentLatencyMetric(name: string, percent: number): Metric<Laten
   return {
     name,
     ...latencyRecord,
-    read: (value, { time }) => inMilliseconds(merged(latest(value, time, LATELY).slices), percent),
+    read: (value, { time }) => inMilliseconds(merged(latestSlices(value, time, LATELY).slices), percent),
   };
 }

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
-import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
+import { latestSlices, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
 import type { ServerState } from '../state.ts';
 
 /** One time slice, by server index: the peak queue length, and the requests sent there. */
@@ -183,7 +183,7 @@ function overloadedIn(
   time: Nanoseconds,
   worldView: WorldView,
 ): readonly Overload[] {
-  const { from, slices } = latest(all, time, window);
+  const { from, slices } = latestSlices(all, time, window);
   const seconds = (time - from) / SECOND;
   const gets = slices.reduce((sum, { picks }) => mergedCounts(sum, picks, plus), noCounts);
   return names.flatMap((node, index) => {

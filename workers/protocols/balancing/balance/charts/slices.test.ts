@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { latest, slicesAt, slicesOf, type Slices } from './slices.ts';
+import { latestSlices, slicesAt, slicesOf, type Slices } from './slices.ts';
 
 const slicing = {
   fresh: (): readonly number[] => [],
@@ -45,8 +45,8 @@ test('the latest slices hold the whole span, and begin at most one slice before 
     Array.from({ length: 1000 }, (_item, index) => index * MILLISECOND),
     64,
   );
-  const { from, slices: some } = latest(slices, 999 * MILLISECOND, 100 * MILLISECOND);
+  const { from, slices: some } = latestSlices(slices, 999 * MILLISECOND, 100 * MILLISECOND);
   expect(from).toBe(896 * MILLISECOND);
   expect(some.flat()[0]).toBe(896 * MILLISECOND);
-  expect(latest(slices, 999 * MILLISECOND, SECOND).from).toBe(0);
+  expect(latestSlices(slices, 999 * MILLISECOND, SECOND).from).toBe(0);
 });

@@ -46,7 +46,7 @@ function coarser<Slice>({ step, past, current }: Slices<Slice>, { merged }: Slic
 }
 
 /** The slices that hold the last `span` before `time`, and when the first of them begins. */
-export function latest<Slice>(
+export function latestSlices<Slice>(
   { step, past, current }: Slices<Slice>,
   time: Nanoseconds,
   span: Nanoseconds,

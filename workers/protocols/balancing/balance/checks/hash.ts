@@ -2,7 +2,7 @@
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
-import { isPolicyAlone, weightOf } from '../balancer/available.ts';
+import { isPolicyAlone, serverWeight } from '../balancer/available.ts';
 import { countAt, isSameSequence, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
@@ -121,8 +121,8 @@ function placedAt(
   let { gained, lost } = before;
   for (let index = 0; index < servers.length; index++) {
     const change =
-      (open.includes(index) ? weightOf({ weights }, index) : 0) -
-      (before.open.includes(index) ? weightOf(before, index) : 0);
+      (open.includes(index) ? serverWeight({ weights }, index) : 0) -
+      (before.open.includes(index) ? serverWeight(before, index) : 0);
     if (change > 0) gained = withCount(gained, index, event);
     if (change < 0) lost = withCount(lost, index, event);
   }

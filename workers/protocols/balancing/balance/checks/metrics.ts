@@ -51,7 +51,8 @@ function inSystem(requests: Requests): number {
   return requests.arrived - requests.done - dropped(requests);
 }
 
-export const timeOf = (args: NoteArgs, slot: string): Nanoseconds => Math.round(Number(args[slot]) * MILLISECOND);
+export const durationInNote = (args: NoteArgs, slot: string): Nanoseconds =>
+  Math.round(Number(args[slot]) * MILLISECOND);
 
 function followed(before: Requests, event: TapeEvent): Requests {
   let { arrived, done, drops, retries } = before;
@@ -126,8 +127,8 @@ function worked(before: Work, event: TapeEvent): Work {
     const { key, args } = effect;
     if (key === 'balance.served') {
       served += 1;
-      waitSum += timeOf(args, 'waited');
-      busySum += timeOf(args, 'busy');
+      waitSum += durationInNote(args, 'waited');
+      busySum += durationInNote(args, 'busy');
     } else if (key === 'balance.pick') {
       const server = Number(args['server']);
       picks = withCount(picks, server, countAt(picks, server) + 1);

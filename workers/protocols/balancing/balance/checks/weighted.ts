@@ -4,7 +4,7 @@ import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
 import { commonDivisor } from '../../policies/policy.ts';
-import { isPolicyAlone, weightOf } from '../balancer/available.ts';
+import { isPolicyAlone, serverWeight } from '../balancer/available.ts';
 import { countAt, isSameSequence, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
@@ -46,7 +46,7 @@ export const weightedCounts: Invariant<Table<Cycle>> = {
       cycle = chosen(cycle, server);
       if (cycle.cycle === 0 || cycle.made < cycle.cycle) continue;
       const wrong = cycle.open.find(
-        (index) => countAt(cycle.counts, index) * sumOf(cycle) !== weightOf(cycle, index) * cycle.cycle,
+        (index) => countAt(cycle.counts, index) * sumOf(cycle) !== serverWeight(cycle, index) * cycle.cycle,
       );
       if (wrong !== undefined) {
         broken({
@@ -54,7 +54,7 @@ export const weightedCounts: Invariant<Table<Cycle>> = {
           target: config.servers[wrong] ?? null,
           counted: countAt(cycle.counts, wrong),
           picks: cycle.cycle,
-          expected: (weightOf(cycle, wrong) * cycle.cycle) / sumOf(cycle),
+          expected: (serverWeight(cycle, wrong) * cycle.cycle) / sumOf(cycle),
         });
       }
       cycle = restarted(cycle);
@@ -102,7 +102,7 @@ function mayJudge(config: Config, servers: BalancerState['servers']): boolean {
 }
 
 function sumOf(cycle: Pick<Cycle, 'open' | 'weights'>): number {
-  return cycle.open.reduce((sum, index) => sum + weightOf(cycle, index), 0);
+  return cycle.open.reduce((sum, index) => sum + serverWeight(cycle, index), 0);
 }
 
 /**
@@ -110,7 +110,7 @@ function sumOf(cycle: Pick<Cycle, 'open' | 'weights'>): number {
  * interleaves by rounds; 0 if the policy has no cycle.
  */
 function lengthOf({ policy, open, weights }: Cycle): number {
-  const each = open.map((index) => weightOf({ weights }, index));
+  const each = open.map((index) => serverWeight({ weights }, index));
   if (!weighted.includes(policy) || each.some((weight) => !Number.isInteger(weight))) return 0;
   const divisor = policy === 'interleaved-wrr' ? 1 : each.reduce(commonDivisor, 0);
   const sum = each.reduce((total, weight) => total + weight, 0);

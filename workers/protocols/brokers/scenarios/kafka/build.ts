@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../../../core/util/json.ts';
-import { parameterOf, type ParameterDraft } from '../../../../core/model/parameter.ts';
+import { completeParameter, type ParameterDraft } from '../../../../core/model/parameter.ts';
 import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId, Topology } from '../../../../core/model/topology.ts';
@@ -41,7 +41,8 @@ const forBoth: readonly ParameterDraft[] = [
   })),
   ...['prefetch', 'no-ack', 'heartbeat', 'confirms'].flatMap(
     (config) =>
-      parameterOf({ sets: [{ protocol: 'rabbitmq', config }] }, [], new Map([['rabbitmq', rabbitmqSettings]])) ?? [],
+      completeParameter({ sets: [{ protocol: 'rabbitmq', config }] }, [], new Map([['rabbitmq', rabbitmqSettings]])) ??
+      [],
   ),
 ];
 

@@ -4,7 +4,16 @@ import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/uti
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { configOf, diskLostBy } from '../../../shared/folds/access.ts';
 import { raft } from '../protocol.ts';
-import { changedServer, DISK_CHANGES, isNew, nobody, ofServer, serversIn, withServer, type ByServer } from './seen.ts';
+import {
+  changedServer,
+  DISK_CHANGES,
+  isNew,
+  nobody,
+  ofServer,
+  runningServers,
+  withServer,
+  type ByServer,
+} from './seen.ts';
 
 /** "At most one leader can be elected in a given term." The value holds each term's leader. */
 const electionSafety: Invariant<Table<NodeId>> = {
@@ -23,7 +32,7 @@ const electionSafety: Invariant<Table<NodeId>> = {
     return leaders;
   },
   wrong(worldView) {
-    const leaders = serversIn(worldView).filter(({ state }) => state.role === 'leader');
+    const leaders = runningServers(worldView).filter(({ state }) => state.role === 'leader');
     for (const [at, { node, state }] of leaders.entries()) {
       const other = leaders.slice(at + 1).find((each) => each.state.currentTerm === state.currentTerm);
       if (other) return { node: other.node, other: node, term: state.currentTerm };

@@ -4,8 +4,8 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { stateOf } from '../../../shared/folds/access.ts';
 import { isSame, nothing, valueAt, withValue, type ByIndex } from '../../../shared/folds/by-index.ts';
 import { raft } from '../protocol.ts';
-import { changedServer, DISK_CHANGES, nobody, ofServer, serversIn, withServer, type ByServer } from './seen.ts';
-import { entryAt, firstDifference, termAt, type Log } from '../log.ts';
+import { changedServer, DISK_CHANGES, nobody, ofServer, runningServers, withServer, type ByServer } from './seen.ts';
+import { entryAt, firstDifferingIndex, termAt, type Log } from '../log.ts';
 import type { Entry, State } from '../state.ts';
 
 /**
@@ -27,7 +27,7 @@ const leaderAppendOnly: Invariant<readonly Led[]> = {
     const { currentTerm: term, log } = state;
     if (before?.term === term) {
       if (before.log === log) return leaders;
-      const index = firstDifference(before.log, log);
+      const index = firstDifferingIndex(before.log, log);
       if (index <= before.log.lastIndex) broken({ node: event.node, term, index });
     }
     const led: Led = { node: event.node!, term, log };
@@ -55,7 +55,11 @@ const logMatching: Invariant<Matching> = {
     if (!state || before === state.log) return value;
     const { log } = state;
     let next = known;
-    for (let index = before ? firstDifference(before, log) : log.snapshotIndex + 1; index <= log.lastIndex; index++) {
+    for (
+      let index = before ? firstDifferingIndex(before, log) : log.snapshotIndex + 1;
+      index <= log.lastIndex;
+      index++
+    ) {
       const entry = entryAt(log, index)!;
       const previousTerm = termAt(log, index - 1) ?? 0;
       const there = valueAt(next, index);
@@ -144,7 +148,7 @@ const stateMachineSafety: Invariant<ByIndex<Applied>> = {
     return applied;
   },
   wrong(worldView) {
-    const servers = serversIn(worldView);
+    const servers = runningServers(worldView);
     for (const [at, { node, state }] of servers.entries()) {
       for (const other of servers.slice(at + 1)) {
         for (let index = 1; index <= Math.min(state.lastApplied, other.state.lastApplied); index++) {

@@ -26,7 +26,7 @@ export function changedServer(event: TapeEvent, worldView: WorldView): State | n
 }
 
 /** All servers that run. */
-export function serversIn(worldView: WorldView): readonly { readonly node: NodeId; readonly state: State }[] {
+export function runningServers(worldView: WorldView): readonly { readonly node: NodeId; readonly state: State }[] {
   return worldView.nodes.flatMap((node) => {
     const state = stateOf(raft, worldView, node);
     return state ? [{ node, state }] : [];

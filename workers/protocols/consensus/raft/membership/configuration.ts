@@ -6,11 +6,11 @@ import { millisecondsOf } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { becomeFollower } from '../follower.ts';
 import { termAt } from '../log.ts';
-import { configurationAt, isVoter, progressOf } from './members.ts';
+import { configurationAt, isVoter, progressOfFollowers } from './members.ts';
 import type { Process } from '../persistence.ts';
-import { quorumGroups, majorityOf } from './quorum.ts';
+import { quorumGroups, majoritySize } from './quorum.ts';
 import { appendOwn, sendTo } from '../replication.ts';
-import { changed, type Configuration, type Request, type State } from '../state.ts';
+import { stateWith, type Configuration, type Request, type State } from '../state.ts';
 
 export type Change = Extract<
   Request,
@@ -98,7 +98,7 @@ function differences(before: Configuration, after: Configuration): number {
  */
 function catchUpNext(self: Process, state: State, waiting: readonly NodeId[], goal: Configuration): State {
   const [server, ...others] = waiting;
-  if (server === undefined) return beginChange(self, changed(state, { catchingUp: null }), goal);
+  if (server === undefined) return beginChange(self, stateWith(state, { catchingUp: null }), goal);
   const catchingUp = {
     server,
     round: 1,
@@ -115,8 +115,8 @@ function catchUpNext(self: Process, state: State, waiting: readonly NodeId[], go
     target: catchingUp.target,
     limit: millisecondsOf(self.config.electionTimeoutMin),
   });
-  const next: State = changed(state, { catchingUp });
-  return sendTo(self, changed(next, { progress: progressOf(self, next, state.progress) }), server);
+  const next: State = stateWith(state, { catchingUp });
+  return sendTo(self, stateWith(next, { progress: progressOfFollowers(self, next, state.progress) }), server);
 }
 
 /**
@@ -152,12 +152,12 @@ export function continueCatchUp(self: Process, state: State): State {
       target: next.target,
       limit: args.limit,
     });
-    return changed(state, { catchingUp: next });
+    return stateWith(state, { catchingUp: next });
   }
   if (!isOver && took <= catchUpRounds * electionTimeoutMax) return state;
   self.note('raft.catch-up-failed', args);
-  const next: State = changed(state, { catchingUp: null });
-  return changed(next, { progress: progressOf(self, next, progress) });
+  const next: State = stateWith(state, { catchingUp: null });
+  return stateWith(next, { progress: progressOfFollowers(self, next, progress) });
 }
 
 /** Whether the server has answered since that time. A server that is down has not caught up, even with an empty log. */
@@ -182,7 +182,7 @@ function appendConfiguration(self: Process, state: State, configuration: Configu
     term: state.currentTerm,
     voters,
     servers: voters.length,
-    majority: majorityOf(self, voters),
+    majority: majoritySize(self, voters),
     ...(usesAtOnce ? {} : { form: 'later' }),
   };
   if (votersOld.length > 0) {
@@ -190,11 +190,11 @@ function appendConfiguration(self: Process, state: State, configuration: Configu
       ...args,
       votersOld,
       serversOld: votersOld.length,
-      majorityOld: majorityOf(self, votersOld),
+      majorityOld: majoritySize(self, votersOld),
     });
   } else self.note('raft.configuration', args);
-  const used: State = usesAtOnce ? changed(state, { configuration, configurationIndex: index }) : state;
-  const next: State = changed(used, { progress: progressOf(self, used, state.progress) });
+  const used: State = usesAtOnce ? stateWith(state, { configuration, configurationIndex: index }) : state;
+  const next: State = stateWith(used, { progress: progressOfFollowers(self, used, state.progress) });
   const appended = appendOwn(self, next, { term: state.currentTerm, kind: 'configuration', configuration });
   const fresh = next.progress.filter(({ server }) => !state.progress.some((known) => known.server === server));
   return fresh.reduce((sent, { server }) => sendTo(self, sent, server), appended);
@@ -231,6 +231,6 @@ export function followConfiguration(self: Process, state: State): State {
  */
 export function useCommitted(self: Process, before: State, state: State): State {
   if (state.commitIndex === before.commitIndex || !self.bug('configuration-at-commit')) return state;
-  const used: State = changed(state, configurationAt(self, state.log, state.snapshot, state.commitIndex));
-  return used.role === 'leader' ? changed(used, { progress: progressOf(self, used, state.progress) }) : used;
+  const used: State = stateWith(state, configurationAt(self, state.log, state.snapshot, state.commitIndex));
+  return used.role === 'leader' ? stateWith(used, { progress: progressOfFollowers(self, used, state.progress) }) : used;
 }

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { entryAt, type Log } from '../log.ts';
 import type { Process } from '../persistence.ts';
-import { majorityOf } from './quorum.ts';
+import { majoritySize } from './quorum.ts';
 import type { Config, Configuration, Draft, Progress, Snapshot, State } from '../state.ts';
 
 /** The configuration with which the cluster was founded: it stands before the first entry of the log. */
@@ -51,11 +51,11 @@ function using(self: Process, state: Draft, standing: Standing): Draft {
     was: state.configurationIndex,
     voters,
     servers: voters.length,
-    majority: majorityOf(self, voters),
+    majority: majoritySize(self, voters),
   };
   if (standing.configurationIndex < state.configurationIndex) self.note('raft.configuration-back', args);
   else if (votersOld.length > 0) {
-    self.note('raft.joint-used', { ...args, votersOld, majorityOld: majorityOf(self, votersOld) });
+    self.note('raft.joint-used', { ...args, votersOld, majorityOld: majoritySize(self, votersOld) });
   } else self.note('raft.configuration-used', args);
   return Object.assign(state, standing);
 }
@@ -66,7 +66,7 @@ export function configurationAtStart(self: Process, log: Log, snapshot: Snapshot
 }
 
 /** All members: voters first, then learners. */
-export function membersOf({ voters, votersOld, learners }: Configuration): readonly NodeId[] {
+export function allMembers({ voters, votersOld, learners }: Configuration): readonly NodeId[] {
   if (votersOld.length === 0 && learners.length === 0) return voters;
   return [...new Set([...voters, ...votersOld, ...learners])];
 }
@@ -89,12 +89,12 @@ export function mayCampaign({ configuration, configurationIndex, commitIndex }: 
  * The leader's progress record for each other member and each server that is catching up: the known one, or else a
  * new one (paper, Figure 2, "Volatile state on leaders").
  */
-export function progressOf(
+export function progressOfFollowers(
   self: Process,
   { configuration, log, catchingUp }: State,
   known: readonly Progress[],
 ): readonly Progress[] {
-  const members = membersOf(configuration);
+  const members = allMembers(configuration);
   const servers = catchingUp === null ? members : [...new Set([...members, ...catchingUp.goal.voters])];
   const initial = (server: NodeId): Progress => ({
     server,

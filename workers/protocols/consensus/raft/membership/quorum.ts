@@ -5,7 +5,7 @@ import type { Process } from '../persistence.ts';
 import type { Configuration, State } from '../state.ts';
 
 /** ⌊n / 2⌋ + 1 of n voters. */
-export function majorityOf(self: Pick<Process, 'bug'>, voters: readonly NodeId[]): number {
+export function majoritySize(self: Pick<Process, 'bug'>, voters: readonly NodeId[]): number {
   const half = voters.length >> 1;
   return self.bug('majority-floor-half') ? Math.max(1, half) : half + 1;
 }
@@ -21,7 +21,7 @@ export function isQuorum(
   configuration: Configuration,
   has: (server: NodeId) => boolean,
 ): boolean {
-  return quorumGroups(configuration).every((voters) => countOf(voters, has) >= majorityOf(self, voters));
+  return quorumGroups(configuration).every((voters) => countOf(voters, has) >= majoritySize(self, voters));
 }
 
 function countOf(voters: readonly NodeId[], has: (server: NodeId) => boolean): number {
@@ -38,7 +38,7 @@ export function reachedByMajority(
 ): number {
   let reached = Infinity;
   for (const voters of quorumGroups(configuration)) {
-    reached = Math.min(reached, descending(voters, numberOf)[majorityOf(self, voters) - 1] ?? 0);
+    reached = Math.min(reached, descending(voters, numberOf)[majoritySize(self, voters) - 1] ?? 0);
   }
   return reached;
 }
@@ -71,13 +71,13 @@ export function tallyOf(
   { voters, votersOld }: Configuration,
   has: (server: NodeId) => boolean,
 ): Tally {
-  const tally = { count: countOf(voters, has), majority: majorityOf(self, voters), servers: voters.length };
+  const tally = { count: countOf(voters, has), majority: majoritySize(self, voters), servers: voters.length };
   if (votersOld.length === 0) return tally;
   return {
     ...tally,
     form: 'joint',
     countOld: countOf(votersOld, has),
-    majorityOld: majorityOf(self, votersOld),
+    majorityOld: majoritySize(self, votersOld),
     serversOld: votersOld.length,
   };
 }
@@ -94,7 +94,7 @@ export function withTally(args: { [slot: string]: NoteArgs[string] }, tally: Tal
 }
 
 /** A tally with only this server's vote, for a note that says how many votes are needed. */
-export function neededOf(self: Pick<Process, 'bug' | 'id'>, configuration: Configuration): Tally {
+export function tallyOfOwnVote(self: Pick<Process, 'bug' | 'id'>, configuration: Configuration): Tally {
   return tallyOf(self, configuration, (server) => server === self.id);
 }
 

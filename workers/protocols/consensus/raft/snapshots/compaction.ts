@@ -8,7 +8,7 @@ import { jsonSize } from '../../../shared/packets/json-size.ts';
 import { compactTo, termAt } from '../log.ts';
 import { configurationAt } from '../membership/members.ts';
 import type { Process } from '../persistence.ts';
-import { changed, type Message, type Snapshot, type State } from '../state.ts';
+import { stateWith, type Message, type Snapshot, type State } from '../state.ts';
 
 /**
  * Asks the state machine for a snapshot when the log has grown by the threshold since the last one; without a state
@@ -53,7 +53,7 @@ export function takeSnapshot(self: Process, state: State, index: number, data: J
   const progress = state.progress.map((follower) =>
     follower.snapshotOffset === null ? follower : { ...follower, snapshotOffset: null },
   );
-  return changed(state, { snapshot, log: compactTo(log, index), progress });
+  return stateWith(state, { snapshot, log: compactTo(log, index), progress });
 }
 
 const sizes = new WeakMap<Snapshot, number>();

@@ -4,8 +4,8 @@ import { notifyStateMachine } from '../../../shared/layers/replicated-log.ts';
 import { hearLeader } from '../append.ts';
 import { compactTo, logAfterSnapshot, termAt } from '../log.ts';
 import { configurationAt } from '../membership/members.ts';
-import { send, type Process } from '../persistence.ts';
-import { changed, type Message, type Snapshot, type State } from '../state.ts';
+import { sendWhenSynced, type Process } from '../persistence.ts';
+import { stateWith, type Message, type Snapshot, type State } from '../state.ts';
 
 type InstallSnapshot = Extract<Message, { kind: 'InstallSnapshot' }>;
 
@@ -74,7 +74,7 @@ function receiveChunk(
   // 4. Reply and wait for more data chunks if done is false.
   if (!done) {
     self.note('raft.snapshot-chunk', { node: self.id, leader: from, index: lastIncludedIndex, bytes, offset: there });
-    const waiting = changed(following, { arriving: { term: message.term, lastIncludedIndex, offset: there } });
+    const waiting = stateWith(following, { arriving: { term: message.term, lastIncludedIndex, offset: there } });
     return reply(self, waiting, from, { lastIncludedIndex, offset: there, done, round });
   }
   return reply(self, install(self, following, from, message), from, { lastIncludedIndex, offset: there, done, round });
@@ -105,7 +105,7 @@ function install(self: Process, state: State, leader: NodeId, message: InstallSn
   });
   // 8. Reset state machine using snapshot contents (and load snapshot's cluster configuration).
   notifyStateMachine(self, { kind: 'restore', index, data });
-  return changed(state, {
+  return stateWith(state, {
     snapshot,
     log,
     ...configurationAt(self, log, snapshot, log.lastIndex),
@@ -121,5 +121,5 @@ type Answer = Pick<
 >;
 
 function reply(self: Process, state: State, to: NodeId, answer: Answer): State {
-  return send(self, state, to, { kind: 'InstallSnapshotReply', term: state.currentTerm, ...answer });
+  return sendWhenSynced(self, state, to, { kind: 'InstallSnapshotReply', term: state.currentTerm, ...answer });
 }

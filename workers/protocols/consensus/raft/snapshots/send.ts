@@ -6,7 +6,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Process } from '../persistence.ts';
 import { sendTo } from '../replication.ts';
 import { snapshotLength } from './compaction.ts';
-import { changed, type Message, type Progress, type Snapshot, type State } from '../state.ts';
+import { stateWith, type Message, type Progress, type Snapshot, type State } from '../state.ts';
 
 type Reply = Extract<Message, { kind: 'InstallSnapshotReply' }>;
 
@@ -63,7 +63,7 @@ function finishSnapshotTransfer(self: Process, state: State, follower: Progress,
 }
 
 function withProgress(state: State, follower: Progress): State {
-  return changed(state, {
+  return stateWith(state, {
     progress: state.progress.map((other) => (other.server === follower.server ? follower : other)),
   });
 }

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { becomeFull, breakOff } from './adjacency.ts';
 import { pushTo } from '../flood.ts';
-import { compareInstances, headerOf, olderBy, secondsOf } from '../lsa.ts';
+import { compareInstances, lsaHeader, olderBy, roundedSeconds } from '../lsa.ts';
 import { isWaiting, neighbourOn, sendToNeighbour, withNeighbour, type Process } from '../neighbours.ts';
 import { eachRecord, headersAt, wholeSeconds } from '../records.ts';
 import { listedOrigins } from '../retransmission.ts';
@@ -35,7 +35,7 @@ export function databaseExpired(self: Process, state: State, neighbour: Neighbou
   self.note('link-state.database-again', {
     node: self.id,
     neighbour: neighbour.node,
-    wait: secondsOf(self.config.retransmitInterval),
+    wait: roundedSeconds(self.config.retransmitInterval),
   });
   sendDatabase(self, state, neighbour);
   return state;
@@ -80,7 +80,7 @@ function recordsLacking(self: Process, state: State, headers: readonly Header[],
     const header = theirs.get(copy.lsa.origin);
     if (
       listed.has(copy.lsa.origin) ||
-      (header && compareInstances(headerOf(olderBy(copy, wholeSeconds(self.monotonic - learnt))), header) <= 0)
+      (header && compareInstances(lsaHeader(olderBy(copy, wholeSeconds(self.monotonic - learnt))), header) <= 0)
     ) {
       return;
     }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../../../core/model/time.ts';
 import { at, network, notes, ringOf, run, stateOf, violations, type Run } from '../../testing/run.ts';
 import { INITIAL_SEQUENCE } from '../constants.ts';
-import { recordOf } from '../records.ts';
+import { findLsaRecord } from '../records.ts';
 import type { Message, NeighbourPhase } from '../state.ts';
 
 const full = { databaseExchange: 'full' };
@@ -100,7 +100,7 @@ describe('the database exchange (RFC 2328, 10)', () => {
       at(20 * SECOND, { kind: 'restart', node: 'r2' }),
     ]);
     expect(notes(done, 'link-state.request').map(({ node }) => node)).toContain('r2');
-    expect(recordOf(stateOf(done, 'r0').database, 'r2')?.copy.lsa.sequence).toBe(INITIAL_SEQUENCE + 1);
+    expect(findLsaRecord(stateOf(done, 'r0').database, 'r2')?.copy.lsa.sequence).toBe(INITIAL_SEQUENCE + 1);
     expect(violations(done)).toEqual([]);
   });
 });

@@ -8,7 +8,7 @@ import { breakOff } from './adjacency.ts';
 import { MAX_AGE, PACKET_USUAL } from '../constants.ts';
 import { pushTo } from '../flood.ts';
 import { continueLoading } from './loading.ts';
-import { compareInstances, DESCRIPTION_EMPTY, headerOf, LSA_HEADER, secondsOf } from '../lsa.ts';
+import { compareInstances, DESCRIPTION_EMPTY, lsaHeader, LSA_HEADER, roundedSeconds } from '../lsa.ts';
 import { isWaiting, neighbourOn, sendToNeighbour, withNeighbour, type Process } from '../neighbours.ts';
 import { eachRecord, headersAt, heldAt } from '../records.ts';
 import type { Copy, Description, Exchange, Header, Neighbour, State } from '../state.ts';
@@ -52,7 +52,7 @@ export function descriptionExpired(self: Process, state: State, neighbour: Neigh
   self.note('link-state.database-again', {
     node: self.id,
     neighbour: neighbour.node,
-    wait: secondsOf(self.config.retransmitInterval),
+    wait: roundedSeconds(self.config.retransmitInterval),
   });
   sendDescription(self, neighbour);
   return state;
@@ -173,7 +173,7 @@ function acceptDescription(
 
 function isNewer(self: Process, state: State, header: Header): boolean {
   const held = heldAt(state.database, header.origin, self.monotonic);
-  return !held || compareInstances(header, headerOf(held)) > 0;
+  return !held || compareInstances(header, lsaHeader(held)) > 0;
 }
 
 /** ExchangeDone (10.3): requests the LSAs that we lack. */

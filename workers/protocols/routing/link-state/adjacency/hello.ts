@@ -1,5 +1,5 @@
 import { breakOff } from './adjacency.ts';
-import { secondsOf } from '../lsa.ts';
+import { roundedSeconds } from '../lsa.ts';
 import { tellShared } from './multicast.ts';
 import {
   overShared,
@@ -10,7 +10,7 @@ import {
   type Process,
 } from '../neighbours.ts';
 import { electOn } from './segments.ts';
-import { synchronize } from './synchronize.ts';
+import { beginDatabaseExchange } from './synchronize.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { areaStatesOf } from '../area-states.ts';
 import { haveSameTimers } from '../settings.ts';
@@ -42,7 +42,7 @@ export function helloExpired(self: Process, state: State): State {
   const count = heard.length + segments.length;
   self.setTimer('hello', self.config.helloInterval, true);
   if (count > 0) {
-    self.note('link-state.hello-sent', { node: self.id, count, interval: secondsOf(self.config.helloInterval) });
+    self.note('link-state.hello-sent', { node: self.id, count, interval: roundedSeconds(self.config.helloInterval) });
   }
   return state;
 }
@@ -57,10 +57,10 @@ export function refusesHello(self: Process, sender: NodeId): boolean {
   self.note('link-state.hello-mismatch', {
     node: self.id,
     neighbour: sender,
-    hello: secondsOf(self.config.helloInterval),
-    dead: secondsOf(self.config.deadInterval),
-    theirHello: secondsOf(theirs.helloInterval),
-    theirDead: secondsOf(theirs.deadInterval),
+    hello: roundedSeconds(self.config.helloInterval),
+    dead: roundedSeconds(self.config.deadInterval),
+    theirHello: roundedSeconds(theirs.helloInterval),
+    theirDead: roundedSeconds(theirs.deadInterval),
   });
   return true;
 }
@@ -98,13 +98,18 @@ export function receiveHello(self: Process, state: State, neighbour: Neighbour, 
     return withNeighbour(state, heard);
   }
   if (down) sendHello(self, heard);
-  return synchronize(self, state, heard);
+  return beginDatabaseExchange(self, state, heard);
 }
 
 export function deadExpired(self: Process, state: State, neighbour: Neighbour): State {
   const { deadInterval } = self.config;
   const silence = self.monotonic - (neighbour.heard ?? 0);
-  const args = { node: self.id, neighbour: neighbour.node, silence: secondsOf(silence), dead: secondsOf(deadInterval) };
+  const args = {
+    node: self.id,
+    neighbour: neighbour.node,
+    silence: roundedSeconds(silence),
+    dead: roundedSeconds(deadInterval),
+  };
   if (silence < deadInterval) {
     self.note('link-state.hello-missing', args);
     self.setTimer(`dead:${neighbour.link}`, deadInterval - silence);

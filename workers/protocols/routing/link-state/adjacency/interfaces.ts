@@ -1,8 +1,8 @@
 import { breakOff } from './adjacency.ts';
 import { sendHello, sendHelloToAll } from './hello.ts';
-import { neighbourOn, segmentOf, silent, withNeighbour, type Process } from '../neighbours.ts';
+import { neighbourOn, segmentOf, unheardNeighbour, withNeighbour, type Process } from '../neighbours.ts';
 import { scheduleOrigination } from '../origination/router-lsa.ts';
-import { isShared, interfaceDown, interfaceUp, segmentsOf, withSegment } from './segments.ts';
+import { isShared, interfaceDown, interfaceUp, segmentInterfaces, withSegment } from './segments.ts';
 import type { Neighbour, State } from '../state.ts';
 
 /** Handles interfaces that were added or removed, lost or regained carrier, or changed their cost. */
@@ -17,7 +17,7 @@ export function interfacesChanged(self: Process, state: State): State {
   after = {
     ...after,
     neighbours: [
-      ...faces.map((face) => neighbourOn(after, face.link) ?? { ...silent(face), carrier: false }),
+      ...faces.map((face) => neighbourOn(after, face.link) ?? { ...unheardNeighbour(face), carrier: false }),
       ...onSegments,
     ],
   };
@@ -51,7 +51,7 @@ export function interfacesChanged(self: Process, state: State): State {
  */
 function segmentsChanged(self: Process, state: State): State {
   let after = state;
-  const faces = segmentsOf(self);
+  const faces = segmentInterfaces(self);
   for (const segment of state.segments ?? []) {
     if (!faces.some(({ link }) => link === segment.link)) after = interfaceDown(self, after, segment);
   }

@@ -21,12 +21,12 @@ export function continueLoading(self: Process, state: State): State {
     if (requests.length === 0) {
       self.clearTimer(`request:${link}`);
       after = becomeFull(self, after, neighbour);
-    } else if (asked === 0) after = ask(self, after, neighbour);
+    } else if (asked === 0) after = sendLsRequest(self, after, neighbour);
   }
   return after;
 }
 
-function ask(self: Process, state: State, neighbour: Neighbour): State {
+function sendLsRequest(self: Process, state: State, neighbour: Neighbour): State {
   const exchange = neighbour.exchange!;
   const origins = exchange.requests.slice(0, REQUESTS_MAX).map(({ origin }) => origin);
   self.note('link-state.request', {

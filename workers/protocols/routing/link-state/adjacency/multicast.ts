@@ -1,5 +1,5 @@
 /** Multicast on a shared segment: one packet reaches several routers (RFC 2328, sections 13.3 and 13.5). */
-import { exchanges, overShared, segmentOf, type Process } from '../neighbours.ts';
+import { takesPartInFlooding, overShared, segmentOf, type Process } from '../neighbours.ts';
 import type { Neighbour, Packet, Segment, State } from '../state.ts';
 
 /**
@@ -25,12 +25,12 @@ export function goesBack({ part }: Segment, { node, shared }: Neighbour): boolea
  * acknowledges it implicitly. The backup acknowledges only LSAs from the designated router, including those that were
  * implied acknowledgements.
  */
-export function acknowledges(state: State, neighbour: Neighbour): 'newer' | 'all' | 'none' {
+export function whichToAcknowledge(state: State, neighbour: Neighbour): 'newer' | 'all' | 'none' {
   const segment = segmentOf(state, neighbour.shared?.over);
   if (!segment) return 'newer';
   if (segment.part === 'Backup') return neighbour.node === segment.designated ? 'all' : 'none';
   const isSentBack =
     goesBack(segment, neighbour) &&
-    overShared(state, segment.link).some((other) => other.node !== neighbour.node && exchanges(other));
+    overShared(state, segment.link).some((other) => other.node !== neighbour.node && takesPartInFlooding(other));
   return isSentBack ? 'none' : 'newer';
 }

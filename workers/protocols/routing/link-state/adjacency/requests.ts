@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { compareInstances, headerOf } from '../lsa.ts';
+import { compareInstances, lsaHeader } from '../lsa.ts';
 import type { Copy, Neighbour } from '../state.ts';
 
 /**
@@ -16,7 +16,7 @@ export function withoutAnswered(
   const answered = new Set<NodeId>();
   const unknown = copies.filter((copy) => {
     const header = wanted.get(copy.lsa.origin);
-    const order = header ? compareInstances(headerOf(copy), header) : 1;
+    const order = header ? compareInstances(lsaHeader(copy), header) : 1;
     if (header && order >= 0) answered.add(header.origin);
     return order > 0;
   });

@@ -4,7 +4,7 @@ import { tableGet } from '../../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { designatedRouter } from '../../scenarios/designated-router.ts';
 import { at, network, notes, received, run, stateOf, violations, type Run } from '../../testing/run.ts';
-import { recordOf } from '../records.ts';
+import { findLsaRecord } from '../records.ts';
 import type { Message } from '../state.ts';
 
 const phases = (done: Run, node: string): string[] =>
@@ -36,14 +36,14 @@ describe('five routers on a shared segment (RFC 2328, sections 9 and 10.4)', () 
 
   test('12.4.2: the designated router tells who is on the segment, and 12.4.1.2: everybody names it in the own link', () => {
     const { database } = stateOf(done, 'R1');
-    expect(recordOf(database, 'LAN R5')?.copy.lsa.links.map(({ neighbour }) => neighbour)).toEqual([
+    expect(findLsaRecord(database, 'LAN R5')?.copy.lsa.links.map(({ neighbour }) => neighbour)).toEqual([
       'R1',
       'R2',
       'R3',
       'R4',
       'R5',
     ]);
-    expect(recordOf(database, 'R1')?.copy.lsa.links).toEqual([
+    expect(findLsaRecord(database, 'R1')?.copy.lsa.links).toEqual([
       { neighbour: 'LAN', link: 'R1-LAN', cost: 10, designated: 'R5' },
     ]);
   });
@@ -69,7 +69,7 @@ describe('five routers on a shared segment (RFC 2328, sections 9 and 10.4)', () 
       'R5 LAN AllSPFRouters',
     ]);
     for (const node of ['R2', 'R3', 'R4', 'R5']) {
-      expect(recordOf(stateOf(changed, node).database, 'R1')?.copy.lsa.links[0]?.cost).toBe(30);
+      expect(findLsaRecord(stateOf(changed, node).database, 'R1')?.copy.lsa.links[0]?.cost).toBe(30);
     }
     expect(notes(changed, 'link-state.resend')).toEqual([]);
     expect(violations(changed)).toEqual([]);
@@ -139,7 +139,7 @@ describe('when the designated router dies', () => {
   test('12.4.2: when it comes back it is not designated, and takes back what it said as such', () => {
     const back = run(designatedRouter, 44 * SECOND, [at(26 * SECOND, { kind: 'restart', node: 'R5' })]);
     expect(stateOf(back, 'R5').segments).toMatchObject([{ part: 'DROther', designated: 'R4', backup: 'R3' }]);
-    for (const node of ['R1', 'R5']) expect(recordOf(stateOf(back, node).database, 'LAN R5')).toBeUndefined();
+    for (const node of ['R1', 'R5']) expect(findLsaRecord(stateOf(back, node).database, 'LAN R5')).toBeUndefined();
     expect(violations(back)).toEqual([]);
   });
 });

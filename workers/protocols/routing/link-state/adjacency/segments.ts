@@ -10,13 +10,13 @@ import {
   neighbourOn,
   overShared,
   segmentOf,
-  silent,
+  unheardNeighbour,
   resetInactivityTimer,
   withNeighbour,
   type Process,
 } from '../neighbours.ts';
 import { scheduleOrigination } from '../origination/router-lsa.ts';
-import { synchronize } from './synchronize.ts';
+import { beginDatabaseExchange } from './synchronize.ts';
 import type { Group, Neighbour, Packet, Segment, State } from '../state.ts';
 
 /** A segment's switch floods a multicast packet to all other nodes, whether or not they listen. */
@@ -33,7 +33,7 @@ export function isShared(self: Process, { neighbour }: Interface): boolean {
 }
 
 /** Our interfaces to shared segments; those without carrier are down. */
-export function segmentsOf(self: Process): Segment[] {
+export function segmentInterfaces(self: Process): Segment[] {
   return self.links
     .filter((face) => isShared(self, face))
     .map(({ link, neighbour: network, cost }) => ({
@@ -84,7 +84,7 @@ export function receiveCandidacy(
   const { neighbours, priority = 0, designated = null, backup = null } = packet;
   const link = `${segment.link} ${from}`;
   const known = neighbourOn(state, link);
-  const before = known ?? silent({ link, neighbour: from, cost: segment.cost, up: true });
+  const before = known ?? unheardNeighbour({ link, neighbour: from, cost: segment.cost, up: true });
   const heard: Neighbour = {
     ...before,
     heard: self.monotonic,
@@ -137,7 +137,7 @@ function isAdjacent(self: Process, { designated, backup }: Segment, { node }: Ne
 /** AdjOK? (10.3): an adjacency begins where there should be one, and ends where there should be none. */
 function reviewAdjacency(self: Process, state: State, neighbour: Neighbour): State {
   const should = isAdjacent(self, segmentOf(state, neighbour.shared!.over)!, neighbour);
-  if (neighbour.phase === '2-Way') return should ? synchronize(self, state, neighbour) : state;
+  if (neighbour.phase === '2-Way') return should ? beginDatabaseExchange(self, state, neighbour) : state;
   return should || !isHeardBothWays(neighbour) ? state : breakOff(self, state, neighbour, '2-Way');
 }
 

@@ -4,7 +4,7 @@ import type { Process } from '../neighbours.ts';
 import type { Neighbour, State } from '../state.ts';
 
 /** Begins the database exchange with a neighbour: the full or the brief one, as configured. */
-export function synchronize(self: Process, state: State, neighbour: Neighbour): State {
+export function beginDatabaseExchange(self: Process, state: State, neighbour: Neighbour): State {
   return self.config.databaseExchange === 'full'
     ? beginExchange(self, state, neighbour)
     : beginBriefExchange(self, state, neighbour);

@@ -6,10 +6,10 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { isEventOf, stateOf } from '../../../shared/folds/access.ts';
 import { MAX_AGE, MIN_LS_ARRIVAL } from '../constants.ts';
 import { subjectOf } from '../lsa.ts';
-import { exchanges } from '../neighbours.ts';
+import { takesPartInFlooding } from '../neighbours.ts';
 import { areaStatesOf } from '../area-states.ts';
 import { linkState } from '../protocol.ts';
-import { recordOf } from '../records.ts';
+import { findLsaRecord } from '../records.ts';
 import type { Copy, Learnt, State } from '../state.ts';
 
 /** The LSAs that a router receives in an LS Update. */
@@ -27,7 +27,7 @@ function installedAt(
   const { node, time } = event;
   const state = node !== null && updateIn(event) ? stateOf(linkState, worldView, node) : undefined;
   // The event installed nothing if the router's newest LSA was learnt at an earlier time.
-  return state?.last && recordOf(state.database, state.last.lsa.origin)?.learnt === time
+  return state?.last && findLsaRecord(state.database, state.last.lsa.origin)?.learnt === time
     ? { node: node!, state, last: state.last }
     : null;
 }
@@ -47,7 +47,7 @@ const floodedOnce: Invariant = {
     if (!installed) return value;
     const { node, state, last } = installed;
     for (const before of last.replaced) {
-      const now = recordOf(state.database, before.origin)?.copy;
+      const now = findLsaRecord(state.database, before.origin)?.copy;
       // With equal sequence numbers, the higher checksum is newer, and then the instance of age MaxAge (13.1).
       if (!now || now.lsa.sequence > before.sequence) continue;
       if (now.lsa.sequence === before.sequence && (now.lsa.checksum > before.checksum || now.age === MAX_AGE)) continue;
@@ -114,7 +114,7 @@ const awaitsAcknowledgement: Invariant = {
       const neighbour = neighbours?.find(({ link }) => link === effect.link);
       const [first] = message.lsas;
       // An adjacency that ends in the same event awaits no acknowledgement.
-      if (!first || !neighbour || !exchanges(neighbour)) continue;
+      if (!first || !neighbour || !takesPartInFlooding(neighbour)) continue;
       if (neighbour.sent.lists.findLast((copies) => copies.some(({ lsa }) => lsa === first.lsa))) continue;
       broken({ node, neighbour: neighbour.node, origin: subjectOf(first.lsa) });
       break;

@@ -3,13 +3,13 @@
  * routes of other areas (12.4.3).
  */
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { sumOf } from '../checksum.ts';
+import { checksumFunction } from '../checksum.ts';
 import { INITIAL_SEQUENCE, LS_REFRESH_TIME, MAX_AGE, MIN_LS_INTERVAL } from '../constants.ts';
 import { floodInstalled, installLsas } from '../database.ts';
 import { forgetFlushed } from '../flood.ts';
 import { advertiserOf, lsaCopy, createLsa, lsaName, sameLinks, sequenceText } from '../lsa.ts';
 import { overShared, type Process } from '../neighbours.ts';
-import { eachRecord, recordOf } from '../records.ts';
+import { eachRecord, findLsaRecord } from '../records.ts';
 import type { Copy, LinkDescription, Lsa, OtherType, Segment, State } from '../state.ts';
 
 /** The content of a network-LSA or summary-LSA about one node. */
@@ -95,7 +95,7 @@ function originOf(self: Process, about: NodeId): string {
  */
 function restate(self: Process, state: State, about: NodeId, { type, links }: Statement, again: boolean): Copy | null {
   const origin = originOf(self, about);
-  const record = recordOf(state.database, origin);
+  const record = findLsaRecord(state.database, origin);
   const isFresh = record && record.copy.age < MAX_AGE && self.monotonic - record.learnt < LS_REFRESH_TIME / 2;
   if (isFresh && !again && sameLinks(record.copy.lsa.links, links)) return null;
   const earliest = record && !again ? record.learnt + MIN_LS_INTERVAL : 0;
@@ -108,7 +108,7 @@ function restate(self: Process, state: State, about: NodeId, { type, links }: St
     record ? record.copy.lsa.sequence + 1 : INITIAL_SEQUENCE,
     links,
     { ...state, other: { type, about, by: self.id } },
-    sumOf(self),
+    checksumFunction(self),
   );
   const args = { node: self.id, network: about, sequence: sequenceText(lsa.sequence) };
   if (type === 'network') self.note('link-state.network', { ...args, links: links.length });

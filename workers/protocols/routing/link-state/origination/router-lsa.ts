@@ -1,13 +1,13 @@
 /** Originates and flushes our own LSAs (RFC 2328, sections 12.4 and 13.4). */
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { sumOf } from '../checksum.ts';
+import { checksumFunction } from '../checksum.ts';
 import { INITIAL_SEQUENCE, LS_REFRESH_TIME, MAX_AGE, MAX_SEQUENCE, MIN_LS_INTERVAL } from '../constants.ts';
 import { floodInstalled, installLsas } from '../database.ts';
 import { floodWidth, forgetFlushed } from '../flood.ts';
-import { lsaCopy, createLsa, linksMissing, sameLinks, secondsOf, sequenceText } from '../lsa.ts';
+import { lsaCopy, createLsa, linksMissing, sameLinks, roundedSeconds, sequenceText } from '../lsa.ts';
 import { describeLinks, type Process } from '../neighbours.ts';
 import { originateOthers, othersAreSaid } from './network-and-summary-lsas.ts';
-import { recordOf } from '../records.ts';
+import { findLsaRecord } from '../records.ts';
 import type { Copy, State } from '../state.ts';
 
 /** Schedules a new instance of our LSA after `delay`, or later if MinLSInterval requires it. */
@@ -17,9 +17,9 @@ export function scheduleOrigination(self: Process, state: State, delay: number):
   const earliest = state.originatedAt === null ? 0 : state.originatedAt + MIN_LS_INTERVAL - self.monotonic;
   if (delay <= 0 && earliest <= 0) {
     self.clearTimer('originate');
-    return originate(self, state);
+    return originateLsas(self, state);
   }
-  if (earliest > delay) self.note('link-state.originate-wait', { node: self.id, wait: secondsOf(earliest) });
+  if (earliest > delay) self.note('link-state.originate-wait', { node: self.id, wait: roundedSeconds(earliest) });
   self.setTimer('originate', Math.max(delay, earliest));
   return state;
 }
@@ -27,23 +27,24 @@ export function scheduleOrigination(self: Process, state: State, delay: number):
 /** Whether our LSAs in the database are up to date. */
 function areOwnLsasCurrent(state: State): boolean {
   return (
-    sameLinks(recordOf(state.database, state.id)?.copy.lsa.links ?? [], describeLinks(state)) && othersAreSaid(state)
+    sameLinks(findLsaRecord(state.database, state.id)?.copy.lsa.links ?? [], describeLinks(state)) &&
+    othersAreSaid(state)
   );
 }
 
 /** Makes a new instance of our router-LSA (12.4.1) if it would say something new, installs and floods it. */
-export function originate(self: Process, state: State): State {
+export function originateLsas(self: Process, state: State): State {
   return originateOthers(self, originateRouter(self, state));
 }
 
 function originateRouter(self: Process, state: State): State {
   const links = describeLinks(state);
-  const before = recordOf(state.database, self.id)?.copy;
+  const before = findLsaRecord(state.database, self.id)?.copy;
   if (state.flushed.includes(self.id)) return state;
   if (!state.stale && (before ? sameLinks(before.lsa.links, links) : links.length === 0)) return state;
   if (state.sequence === MAX_SEQUENCE) return flushOwn(self, state, before);
   const sequence = state.sequence === null ? INITIAL_SEQUENCE : state.sequence + 1;
-  const lsa = createLsa(self.id, sequence, links, state, sumOf(self));
+  const lsa = createLsa(self.id, sequence, links, state, checksumFunction(self));
   self.setTimer('refresh', LS_REFRESH_TIME, true);
   const next: State = { ...state, sequence, stale: false, originatedAt: self.monotonic };
   noteOrigination(self, next, before, links.length);
@@ -90,15 +91,15 @@ function flushOwn(self: Process, state: State, before: Copy | undefined): State 
 
 /** Once our flushed LSA is forgotten, its sequence numbers begin anew. */
 export function restartSequence(self: Process, state: State): State {
-  if (state.sequence !== MAX_SEQUENCE || !state.stale || recordOf(state.database, self.id)) return state;
-  return originate(self, { ...state, sequence: null });
+  if (state.sequence !== MAX_SEQUENCE || !state.stale || findLsaRecord(state.database, self.id)) return state;
+  return originateLsas(self, { ...state, sequence: null });
 }
 
 /**
  * Handles an instance of our own LSA from before a restart: our next instance must have a higher sequence number
  * (13.4).
  */
-export function outbid(self: Process, state: State, copy: Copy, from: NodeId): State {
+export function supersedeOwnLsa(self: Process, state: State, copy: Copy, from: NodeId): State {
   if (copy.lsa.other) return originateOthers(self, installLsas(self, state, [copy]).state, copy.lsa);
   self.note('link-state.own-newer', { node: self.id, from, sequence: sequenceText(copy.lsa.sequence) });
   return scheduleOrigination(self, { ...state, sequence: copy.lsa.sequence, stale: true }, self.config.originateDelay);

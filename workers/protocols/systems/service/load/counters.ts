@@ -7,7 +7,7 @@ import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { joinNames } from '../../../../core/util/names.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { stateOf } from '../../../shared/folds/access.ts';
-import { timeOf } from '../../../balancing/balance/checks/metrics.ts';
+import { durationInNote } from '../../../balancing/balance/checks/metrics.ts';
 import { service } from '../protocol.ts';
 import { accrued } from './utilisation.ts';
 
@@ -77,14 +77,14 @@ const BATCH = 256;
 type Draft<Value> = { -readonly [Key in keyof Value]: Value[Key] };
 type Change = (counts: Draft<NodeCounts>, args: NoteArgs, input: Input) => void;
 const refuse: Change = (counts) => counts.refused++;
-const end: Change = (counts, args) => (counts.took += timeOf(args, 'took'));
+const end: Change = (counts, args) => (counts.took += durationInNote(args, 'took'));
 
 const changes = new Map<string, Change>([
   [
     'service.work',
     (counts, args) => {
-      counts.waited += timeOf(args, 'waited');
-      counts.worked += timeOf(args, 'takes');
+      counts.waited += durationInNote(args, 'waited');
+      counts.worked += durationInNote(args, 'takes');
     },
   ],
   ['service.answer', (counts) => counts.done++],
@@ -107,7 +107,7 @@ const changes = new Map<string, Change>([
       if (form === 'error' && input.kind === 'timer') counts.erred++;
     },
   ],
-  ['service.pool', (counts, args) => (counts.pooled += timeOf(args, 'waited'))],
+  ['service.pool', (counts, args) => (counts.pooled += durationInNote(args, 'waited'))],
   ['service.done', end],
   ['service.fail', end],
   ['service.load', (counts, { percent }) => (counts.peak = Math.max(counts.peak, Number(percent) / 100))],
