@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import type { NoteArgs, TapeEvent } from '../core/model/event.ts';
 import type { HeadlineFigures } from '../core/model/headline.ts';
-import { builtinScenarios } from './registry.ts';
+import { applySettings } from '../io/scenarios/settings.ts';
+import { builtinScenarios, registry } from './registry.ts';
 import { run } from './routing/testing/run.ts';
 
 type Pair = {
@@ -256,4 +257,15 @@ test('the throughput of a connection counts from the first byte sent: ten segmen
 
 test('a broadcast storm loses the messages that come after it has filled the links', () => {
   expect(reportAt('message-storm', 0.25).headline.state).toBe('failing');
+});
+
+test('a cancelled call is no failure, and an expired stream fails at its deadline', () => {
+  expect(reportAt('message-cancellation', 2)).toMatchObject({ headline: { offered: 0, state: 'idle' }, outages: [] });
+  expect(reportAt('message-stream', 3).headline).toMatchObject({ state: 'failing', since: 0.6e9 });
+});
+
+test('a response with the status 400 is a failure', () => {
+  const post = builtinScenarios.find(({ id }) => id === 'message-post')!;
+  const { kernel } = run(applySettings(post, { set: post.opening.beside! }, registry), 1e9);
+  expect(kernel.folds.report(kernel.world, 1e9)!.headline).toMatchObject({ done: 1, failed: 1 });
 });

@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import { nativeDigest } from '../../cli/commands/execution.ts';
 import { behavioursOf } from '../../core/kernel/folds.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
+import type { WorkReport } from '../../core/model/headline.ts';
 import { compareAddresses } from '../../core/model/intervention.ts';
 import { firstViolations, type ViolationPlace } from '../../core/model/invariant.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
@@ -28,7 +29,10 @@ export type Pin = Outcome & {
 };
 
 /** @throws Error where the run stops itself */
-export function runToHorizon(scenario: Scenario, registry: Registry): { outcome: Outcome; isSettled: boolean } {
+export function runToHorizon(
+  scenario: Scenario,
+  registry: Registry,
+): { outcome: Outcome; isSettled: boolean; report: WorkReport } {
   const interventions = scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
   const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions });
   const digest = nativeDigest();
@@ -43,7 +47,7 @@ export function runToHorizon(scenario: Scenario, registry: Registry): { outcome:
     losses: world.losses.length,
     metrics: folds.metricValues(world),
   };
-  return { outcome, isSettled: kernel.settled };
+  return { outcome, isSettled: kernel.settled, report: folds.report(world, scenario.horizon)! };
 }
 
 /** Below the top level the order of keys counts: requests and interventions stand on the tape as they are written. */

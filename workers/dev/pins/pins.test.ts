@@ -12,6 +12,59 @@ const failing: { readonly [id: string]: readonly string[] } = {
   'maelstrom-lost-message': ['maelstrom.valid', 'maelstrom.strictly-valid'],
 };
 
+/** The scenarios with an outage that no intervention precedes: from a load, a setting or a program's own act. */
+const failsByItself = new Set([
+  'application-damaged-pieces',
+  'application-layers',
+  'balance-health-flapping',
+  'balance-unequal',
+  'broker-expiry',
+  'broker-full-queue',
+  'broker-rabbitmq-memory-alarm',
+  'broker-rabbitmq-pipeline',
+  'broker-rabbitmq-vhosts',
+  'broker-replay',
+  'broker-slow-joiner',
+  'broker-slow-subscriber',
+  'broker-unroutable',
+  'coordination-fencing',
+  'message-deadline',
+  'message-refused',
+  'message-storm',
+  'message-stream',
+  'paxos-two-proposers',
+  'raft-joint',
+  'raft-lease-chaos',
+  'raft-membership',
+  'raft-transfer',
+  'system-cache-stampede',
+  'system-late-autoscaler',
+  'system-scale-out',
+]);
+
+/** The scenarios whose outage lasts to the horizon. Every other one recovers, and has to say so. */
+const neverRecovers = new Set([
+  'balance-health-flapping',
+  'balance-unequal',
+  'broker-consumer-protocol',
+  'broker-lag',
+  'broker-rabbitmq-memory-alarm',
+  'broker-rebalance',
+  'broker-stuck-request',
+  'broker-unclean-election',
+  'broker-unroutable',
+  'broker-zeromq-linger',
+  'commit-blocked',
+  'message-deadline',
+  'message-storm',
+  'message-stream',
+  'paxos-two-proposers',
+  'raft-disruptive',
+  'raft-lease',
+  'system-metastable',
+  'system-scale-out',
+]);
+
 test('no scenario is removed or renamed: links name it by its id', () => {
   expect(builtinScenarios.map(({ id }) => id)).toEqual(expect.arrayContaining(pinnedIds()));
 });
@@ -32,6 +85,14 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
     // In the other families, a client may go on asking to the end.
     const mustSettle = scenario.family === 'routing' && !failing[id];
     expect(mustSettle && !run.isSettled).toBe(false);
+  });
+
+  test('raises no alarm without a cause, and ends its outages unless it shows one that lasts', () => {
+    const { outages } = run.report;
+    expect({
+      failsByItself: outages.some(({ cause }) => cause === null),
+      neverRecovers: outages.some(({ to }) => to === null),
+    }).toEqual({ failsByItself: failsByItself.has(id), neverRecovers: neverRecovers.has(id) });
   });
 
   test.each(Object.entries(pin?.earlier ?? {}))(

@@ -9,7 +9,7 @@ import { causeOfTrouble } from './trouble.ts';
 type Request = {
   readonly at: number;
   readonly end?: number;
-  readonly how?: 'fail' | 'timeOut';
+  readonly how?: 'fail' | 'timeOut' | 'withdraw';
   readonly group?: string;
 };
 
@@ -79,6 +79,17 @@ function read(
 }
 
 describe('no false alarm', () => {
+  test('a request that its client cancels counts for nothing, unless it was overdue by then', () => {
+    const cancelled = (wait: number) => steady((at) => (isIn(at, 2, 3) ? { how: 'withdraw', end: at + wait } : null));
+    expect(read(cancelled(MILLISECOND), 10 * SECOND)).toMatchObject({ offered: 900, done: 900, outages: [] });
+    expect(read(cancelled(SECOND), 10 * SECOND)).toMatchObject({ offered: 1000, failed: 100 });
+  });
+
+  test('a group whose last requests have failed is stalled only while more keep coming', () => {
+    const requests = steady((at) => (at >= 9 * SECOND ? { how: 'fail' } : null));
+    expect([10, 12].map((seconds) => read(requests, seconds * SECOND).state)).toEqual(['stalled', 'failing']);
+  });
+
   const cases = [0.1, 0.5, 0.85].flatMap((load) => [1, 4, 100].map((servers) => ({ load, servers })));
   test.each(cases)(
     '$servers servers at a load of $load have no outage, with work from 1 ms to 10 s',
@@ -170,14 +181,15 @@ describe('a stall', () => {
 });
 
 describe('a partial failure is one outage, and never healthy meanwhile', () => {
-  test.each<[string, string, (at: number) => Partial<Request>]>([
-    ['refused', 'failing', () => ({ how: 'fail' })],
-    ['timed out', 'failing', (at) => ({ how: 'timeOut', end: at + 40 * MILLISECOND })],
-    ['lost', 'falling-behind', () => NEVER],
-  ])('where every tenth request is %s', (_how, state, change) => {
+  // A refusal begins the outage when it comes, and a wait when it began.
+  test.each<[string, string, number, (at: number) => Partial<Request>]>([
+    ['refused', 'failing', 2005 * MILLISECOND, () => ({ how: 'fail' })],
+    ['timed out', 'failing', 2 * SECOND, (at) => ({ how: 'timeOut', end: at + 40 * MILLISECOND })],
+    ['lost', 'falling-behind', 2 * SECOND, () => NEVER],
+  ])('where every tenth request is %s', (_how, state, from, change) => {
     const requests = steady((at, number) => (isIn(at, 2, 6) && number % 10 === 0 ? change(at) : null));
     for (let until = 3; until < 6; until += 0.37) expect(read(requests, Math.round(until * SECOND)).state).toBe(state);
-    expect(read(requests, 10 * SECOND)).toMatchObject({ state: 'healthy', outages: [{ from: 2 * SECOND }] });
+    expect(read(requests, 10 * SECOND)).toMatchObject({ state: 'healthy', outages: [{ from }] });
   });
 
   test('also where a failure is known only long after later requests have succeeded', () => {

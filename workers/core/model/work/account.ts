@@ -157,6 +157,21 @@ export class AccountDraft {
     this.#fail(key, false);
   }
 
+  /** Nobody wants the unit any more, so it counts as never offered. One that was overdue by then has failed. */
+  withdraw(key: string): void {
+    const units = this.#find(key);
+    if (!units || units.bad) return this.fail(key);
+    this.#tally(units.group).withdraw(units);
+    this.#account.open = tableRemove(this.#account.open, key);
+  }
+
+  /** The unit is refused for want of a leader. Before the first election that is no failure: its client asks again. */
+  refuse(key: string): void {
+    const units = this.#find(key);
+    if (units && this.#tally(units.group).isStarting) this.withdraw(key);
+    else this.fail(key);
+  }
+
   /** The unit has failed, and counts in the delay with the time that it has waited. */
   timeOut(key: string): void {
     this.#fail(key, true);

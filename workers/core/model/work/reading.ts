@@ -74,7 +74,9 @@ export function readAccount(account: Account, rules: AccountRules, time: Nanosec
   const open = new Map<string, Units[]>(groups.map(({ group }) => [group, []]));
   for (const units of tableValues(draft.finish().open)) open.get(units.group)!.push(units);
   const { agreement } = account;
-  if (agreement && agreement.value !== null) for (const group of groups) group.draft.assumeRecovery(agreement.since);
+  if (agreement && agreement.value !== null) {
+    for (const group of groups) group.draft.assumeRecovery(agreement.since, agreement.on === 'decision');
+  }
   const lasting = outageOfAgreement(account, time);
   return {
     time,

@@ -163,6 +163,12 @@ export class TallyDraft {
     return overdueLimit(this.tally, this.#moment.now, this.#moment.faults.at(-1)?.time ?? 0);
   }
 
+  /** Whether the time for elections and connections still runs, with nothing served and no intervention. */
+  get isStarting(): boolean {
+    const { now, faults } = this.#moment;
+    return this.tally.served === 0 && faults.length === 0 && now < this.tally.allowance.startup;
+  }
+
   get state(): WorkState {
     const { trouble, done } = this.tally;
     if (!trouble?.isOutage || this.#isOver(trouble)) {
@@ -211,9 +217,15 @@ export class TallyDraft {
 
   /** The open units have reached the point where they are counted in other groups. */
   passOn(units: Units): void {
+    this.withdraw(units);
+    this.#serve(units);
+  }
+
+  /** The open units count as never offered. */
+  withdraw(units: Units): void {
     this.#close(units, units.count);
     this.#countOffered(units.since, -units.count);
-    this.#serve(units);
+    this.tally.offersUnserved = Math.max(0, this.tally.offersUnserved - 1);
   }
 
   /** `count` of the open units have failed. */
@@ -224,7 +236,7 @@ export class TallyDraft {
     this.#close(units, count);
     this.#countFailed(since, count);
     if (hasTimedOut || bad) tally.delays = withDelay(tally.delays, now - since, count);
-    if (!bad) this.#countBad(since, count);
+    if (!bad) this.#countBad(since, count, hasTimedOut ? since : now);
     const verdict = bad ?? { at: now, trouble: tally.troubles };
     this.#correctOutage(verdict, count, bad ? -count : 0);
     const trouble = this.#lastingTrouble(verdict);
@@ -263,11 +275,12 @@ export class TallyDraft {
   /**
    * For a reading only: a new leader or a decision ends an unbroken run of bad units, once a unit is done and none is
    * open. A run with little work may never have enough good ones to prove it.
+   * @param isFinal no unit follows, so none has to be done: an abort ends a transaction's wait too
    */
-  assumeRecovery(agreedAt: Nanoseconds): void {
+  assumeRecovery(agreedAt: Nanoseconds, isFinal: boolean): void {
     const { trouble, pending, servedAt } = this.tally;
-    if (!trouble || trouble.from >= agreedAt || (servedAt ?? 0) < agreedAt) return;
-    if (trouble.good + trouble.unanswered + trouble.waiting + pending.size === 0) this.#endTrouble(trouble);
+    if (!trouble || trouble.from >= agreedAt || trouble.good + trouble.waiting + pending.size > 0) return;
+    if (isFinal || (trouble.unanswered === 0 && (servedAt ?? 0) >= agreedAt)) this.#endTrouble(trouble);
   }
 
   #beginSlot(): void {
@@ -317,20 +330,27 @@ export class TallyDraft {
     return !isDraining && (tableFirst(this.tally.pending)?.value.since ?? Infinity) >= provedSince;
   }
 
+  /** A group without waiting or new units is not stalled: it has nothing to do. */
   #isStalled(trouble: Trouble): boolean {
     const { servedAt } = this.tally;
     return (
       isUnanswered(trouble) &&
+      (trouble.waiting > 0 || !this.#isQuietFor(STALLED_PAUSES)) &&
       (servedAt === null ||
         this.#moment.now - servedAt > Math.max(this.limit, STALLED_PAUSES * (trouble.latePause ?? 0)))
     );
   }
 
   get #isIdle(): boolean {
+    return this.#isQuietFor(IDLE_GAPS);
+  }
+
+  /** Whether nothing is pending, and nothing was offered or served for a window and this many mean gaps. */
+  #isQuietFor(gaps: number): boolean {
     const { pending, offered, firstOfferedAt, lastOfferedAt, servedAt } = this.tally;
     const gap = (lastOfferedAt - firstOfferedAt) / Math.max(1, offered - 1);
     const quiet = this.#moment.now - Math.max(lastOfferedAt, servedAt ?? 0);
-    return pending.size === 0 && quiet > Math.max(this.#moment.window, IDLE_GAPS * gap);
+    return pending.size === 0 && quiet > Math.max(this.#moment.window, gaps * gap);
   }
 
   get #age(): number {
@@ -419,13 +439,14 @@ export class TallyDraft {
     trouble.provedSince ??= this.#moment.now;
   }
 
-  #countBad(since: Nanoseconds, count: number): TroubleDraft {
-    const trouble = (this.tally.trouble ??= this.#beginTrouble(since));
+  /** @param wrongFrom when the units began to go wrong: their offer if they waited too long, or else their failure */
+  #countBad(since: Nanoseconds, count: number, wrongFrom = since): TroubleDraft {
+    const trouble = (this.tally.trouble ??= this.#beginTrouble(since, wrongFrom));
     countBad(trouble, since, count);
     return trouble;
   }
 
-  #beginTrouble(since: Nanoseconds): TroubleDraft {
+  #beginTrouble(since: Nanoseconds, wrongFrom: Nanoseconds): TroubleDraft {
     const { backlog, served, outages, allowance, usual } = this.tally;
     const { now, faults, window } = this.#moment;
     const began = this.#isGrowing ? Math.min(since, backlog.calm.time) : since;
@@ -433,7 +454,8 @@ export class TallyDraft {
     const destroying = faults.findLast(({ time, isRepair }) => time === now && !isRepair);
     const cause = destroying ?? causeOfTrouble(faults, began, began + slowestUsual(allowance, usual));
     const isExplained = cause !== null && !cause.isRepair && since - cause.time <= Math.max(this.limit, window);
-    const from = Math.max(began, cause?.time ?? 0, outages.at(-1)?.outage.to ?? 0);
+    const first = isExplained || this.#isGrowing ? began : wrongFrom;
+    const from = Math.max(first, cause?.time ?? 0, outages.at(-1)?.outage.to ?? 0);
     this.tally.troubles++;
     return beginTrouble(from, cause, isExplained || served === 0);
   }

@@ -32,6 +32,8 @@ const slowReader = zeromqScenario({
   consumers: ['recorder', 'phone'],
   config: {
     pattern: 'PUB/SUB',
+    // After the subscriptions have arrived: the slow joiner has a scenario of its own.
+    publishFrom: 100 * MILLISECOND,
     publishRate: 20,
     messages: 200,
     messageBytes: 10_000,

@@ -28,7 +28,8 @@ export const commitHeadline: Headline<boolean> = {
     const isCommitted = phases.every((phase) => phase === 'committed');
     if (isCommitted || hasRefusal) work.deliver(TRANSACTION);
     else work.timeOut(TRANSACTION);
-    work.agree('decision', isCommitted ? 'commit' : 'abort');
+    const isSplit = !isCommitted && phases.includes('committed');
+    if (!isSplit) work.agree('decision', isCommitted ? 'commit' : 'abort');
     return hasRefusal;
   },
 };

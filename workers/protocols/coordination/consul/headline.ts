@@ -28,7 +28,7 @@ export const consulHeadline = timedByNotes({
     const { node, input, effects } = event;
     if (input.kind === 'receive' && input.message.kind === 'Answer' && input.message.client === node) {
       const key = keyOf(node, input.message.number);
-      if (input.message.status === 'NO_LEADER') work.fail(key);
+      if (input.message.status === 'NO_LEADER') work.refuse(key);
       else work.deliver(key);
     }
     for (const effect of effects) {

@@ -9,6 +9,7 @@ export const callsHeadline = timedByNotes({
     'calls.call': (work, { node, call }) => work.request(keyOf(node, call)),
     'calls.end'(work, { node, call, status }) {
       if (status === 'OK') work.deliver(keyOf(node, call));
+      else if (status === 'CANCELLED') work.withdraw(keyOf(node, call));
       else if (status === 'DEADLINE_EXCEEDED') work.timeOut(keyOf(node, call));
       else work.fail(keyOf(node, call));
     },

@@ -1,5 +1,13 @@
+import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { keyOf, longestSetting, timedByNotes } from '../../shared/folds/headline.ts';
 import { grpcSettings } from './settings.ts';
+
+function endOpenMessages(work: AccountDraft, isCancelled: boolean): void {
+  for (const key of work.openKeys(null)) {
+    if (isCancelled) work.withdraw(key);
+    else work.lose(key);
+  }
+}
 
 /** The messages of a stream, from their sending to the end of their handling. */
 export const grpcHeadline = timedByNotes({
@@ -8,8 +16,10 @@ export const grpcHeadline = timedByNotes({
   notes: {
     'grpc.send': (work, { node, number }) => work.send(keyOf(node, number)),
     'grpc.handled': (work, { peer, number }) => work.deliver(keyOf(peer, number)),
-    'grpc.end'(work, { form }) {
-      if (form === 'failed') for (const key of work.openKeys(null)) work.lose(key);
+    'grpc.end'(work, { status }) {
+      if (status !== 'OK') endOpenMessages(work, status === 'CANCELLED');
     },
+    // The server sends on until it learns of the end. Its note has a form unless the client has cancelled.
+    'grpc.stop': (work, { form }) => endOpenMessages(work, form === undefined),
   },
 });

@@ -6,7 +6,10 @@ export const httpHeadline = timedByNotes({
   notes: {
     'http.look-up': (work, { node, path }) => work.request(keyOf(node, path)),
     'http.get': (work, { node, path }) => work.request(keyOf(node, path)),
-    'http.done': (work, { node, path }) => work.deliver(keyOf(node, path)),
+    'http.done'(work, { node, path, form }) {
+      if (form === 'refused') work.fail(keyOf(node, path));
+      else work.deliver(keyOf(node, path));
+    },
     'http.unresolved': (work, { node, path }) => work.fail(keyOf(node, path)),
     'http.broken': (work, { node, path, form }) => {
       if (form === undefined) return;

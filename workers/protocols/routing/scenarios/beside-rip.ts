@@ -48,7 +48,8 @@ export const besideRip = routingScenario({
   ).map(([a, b]) => link(a, b, { latency: 20 * MILLISECOND })),
   processes: [
     { protocol: 'link-state', nodes: 'all', config: {} },
-    { protocol: 'probe', nodes: 'all', config: { from: 'A', to: 'B', interval: 200 * MILLISECOND } },
+    // RIP needs two seconds for its first routes, and only the cut shall lose probes.
+    { protocol: 'probe', nodes: 'all', config: { from: 'A', to: 'B', start: 5 * SECOND, interval: 200 * MILLISECOND } },
   ],
   parameters: [
     {

@@ -20,5 +20,6 @@ parts:
   cache: { is: cache, keys: 1, ttl: 2s, coalescing: false, calls: db }
   db: { is: database, connections: 4, work: 250ms, distribution: constant }
 links: { latency: 5ms }
+overdueAfter: 1s
 until: 13s
 opening: { time: 3500ms, speed: 0.2 }

@@ -9,13 +9,13 @@ export const topics = kafkaScenario({
     en: {
       title: 'Kafka topics: one replica for clicks, three for payments',
       watch:
-        'The topic payments has three replicas of its own; clicks has the brokers’ default of one. b1 leads both, and loses power before it has flushed. Once it is fenced, b2 leads payments, and none is missing. The clicks wait until b1 is back, and those that the slow consumer had not fetched are lost.',
+        'The topic payments has three replicas of its own; clicks has the brokers’ default of one. b1 leads both, and loses power before it has flushed. Once it is fenced, b2 leads payments, and none is missing. The clicks that the slow consumer had not fetched are lost. A dead machine closes no connection, so the clients go on only at about 35 s.',
       try: 'Set default.replication.factor to 3, and compare the messages lost.',
     },
     zh: {
       title: 'Kafka 多主题：付款三副本，点击日志单副本',
       watch:
-        '主题 payments 单独设了三个副本，clicks 沿用 broker 默认的一个。两者的领导者都是 b1，它还没刷盘就断电了。b1 被隔离后，payments 由 b2 接手，一条不少；clicks 却要等 b1 回来，较慢的消费者还没拉取的点击全丢了。',
+        '主题 payments 单独设了三个副本，clicks 沿用 broker 默认的一个。两者的领导者都是 b1，它还没刷盘就断电了。b1 被隔离后，payments 由 b2 接手，一条不少；较慢的消费者还没拉取的点击却全丢了。断电的机器不会关闭连接，所以客户端到 35 s 左右才恢复。',
       try: '把 default.replication.factor 改成 3，再比较丢失的消息。',
     },
   },
@@ -42,6 +42,6 @@ export const topics = kafkaScenario({
     happens('power failure', 6 * SECOND, { kind: 'crash', node: 'b1', disk: 'synced' }),
     happens('restart', 22 * SECOND, { kind: 'restart', node: 'b1' }),
   ],
-  horizon: 45 * SECOND,
+  horizon: 55 * SECOND,
   opening: { time: 5800 * MILLISECOND, speed: 0.5 },
 });

@@ -10,13 +10,13 @@ export const sensors = mqttScenario({
     en: {
       title: 'MQTT QoS: sensors on a bad network',
       watch:
-        'Two sensors publish over links that lose packets, and a screen subscribes. From 5 s to 9 s the screen has no network. With QoS 0, what was sent to it in that time is lost.',
+        'Two sensors publish over links that lose packets, and a screen subscribes. From 5 s to 9 s the screen has no network, and it connects again at 11 s. With QoS 0, what was published until then is lost.',
       try: 'Run it again with QoS 1, then with QoS 2: nothing is lost any more. Count the packets needed for each message.',
     },
     zh: {
       title: 'MQTT QoS：弱网里的传感器',
       watch:
-        '两个传感器通过有丢包的链路发布消息，一块屏幕订阅这些消息。5 s 到 9 s 之间，屏幕没有网络。QoS 为 0 时，这段时间发给它的消息都丢了。',
+        '两个传感器通过有丢包的链路发布消息，一块屏幕订阅这些消息。5 s 到 9 s 之间，屏幕没有网络，到 11 s 才重新连上。QoS 为 0 时，这期间发布的消息都丢了。',
       try: '改用 QoS 1 再运行一次，然后用 QoS 2：消息不再丢失。数一数每条消息需要多少个报文。',
     },
   },
