@@ -5,6 +5,7 @@ import react from '@vitejs/plugin-react';
 import { normalizePath, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import type { TestSequencer, TestSpecification } from 'vitest/node';
+import { gzippedFiles } from './workers/dev/tools/gzipped.js';
 import { helpPages } from './workers/dev/tools/help.js';
 import { keptOffline } from './workers/dev/tools/offline.js';
 import { prefetching } from './workers/dev/tools/prefetch.js';
@@ -41,13 +42,15 @@ function strictPolicy(): Plugin {
 
 /**
  * A module that takes all files of a kind (`import.meta.glob`) changes with those files. Vitest sees that only where
- * the call has no type.
+ * the call has no type. Nor does it see the file behind a `?gzip` import.
  */
 function globsAnew(): Plugin {
   return {
     name: 'netsplit:globs-anew',
     configureVitest: ({ experimental_defineCacheKeyGenerator: decide }) =>
-      decide(({ sourceCode }) => (sourceCode.includes('import.meta.glob') ? false : undefined)),
+      decide(({ id, sourceCode }) =>
+        sourceCode.includes('import.meta.glob') || id.includes('?gzip') ? false : undefined,
+      ),
   };
 }
 
@@ -166,6 +169,7 @@ export default defineConfig({
   plugins: [
     globsAnew(),
     plainExports(),
+    gzippedFiles(),
     react(),
     prefetch.emit,
     strictPolicy(),
@@ -177,7 +181,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [shortFormOnDemand(), licenses.collect, prefetch.collect],
+    plugins: () => [shortFormOnDemand(), gzippedFiles(), licenses.collect, prefetch.collect],
     // Safari runs a worker's entry a second time when a chunk imports it, so the entry holds nothing that chunks share.
     rolldownOptions: {
       output: {

@@ -2,7 +2,7 @@ import { geoConicEqualArea, geoEqualEarth, geoMercator, geoPath, type GeoProject
 import type { MultiPoint, Polygon, Position } from 'geojson';
 import { feature } from 'topojson-client';
 import type { GeometryCollection, Topology } from 'topojson-specification';
-import atlasAddress from 'world-atlas/land-50m.json?url';
+import atlasAddress from 'world-atlas/land-50m.json?gzip-asset';
 import type { GeographicPosition } from '../../../workers/core/model/topology.ts';
 import { flatteningFor, MAP_HEIGHT, MAP_WIDTH, type Flattening } from '../layout/geographic.ts';
 import { inSlices } from '../layout/time-slices.ts';
@@ -59,7 +59,9 @@ let loading: Promise<readonly Polygon[]> | null = null;
 
 /** The atlas is data, not script: it comes beside the page and is read once. */
 function loadPolygons(): Promise<readonly Polygon[]> {
-  loading ??= fetch(atlasAddress).then(async (response) => polygonsOf(await response.json()));
+  loading ??= fetch(atlasAddress).then(async ({ body }) =>
+    polygonsOf(await new Response(body?.pipeThrough(new DecompressionStream('gzip'))).json()),
+  );
   loading.catch(() => {
     loading = null;
   });

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import path from 'node:path';
+import { gzippedFiles } from './gzipped.js';
 import { output, root, stampOf, writeWhole } from './sources.js';
 
 /**
@@ -59,7 +60,7 @@ export async function bundled(name) {
     publicDir: false,
     logLevel: 'error',
     // The chunks that the library loads must not import from Node, as `require` and fflate's entry for Node would.
-    plugins: isPublished ? [esmExternalRequirePlugin({ external: [/^node:/, ...builtinModules] })] : [],
+    plugins: [gzippedFiles(), isPublished && esmExternalRequirePlugin({ external: [/^node:/, ...builtinModules] })],
     resolve: { alias: { fflate: 'fflate/browser' } },
     ssr: { noExternal: standsAlone ? true : [] },
     build: {

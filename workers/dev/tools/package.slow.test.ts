@@ -9,6 +9,7 @@ import { ring } from '../../io/code/testing/ring.ts';
 import { documentedCommands, writeReadersFiles } from '../docs/testing/examples.ts';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
+const checkout = path.join(import.meta.dirname, '../../..');
 const folder = mkdtempSync(path.join(os.tmpdir(), 'netsplit-package-'));
 const program = path.join(folder, 'node_modules/netsplit/workers/cli/netsplit.js');
 const netsplit = (...args: string[]) =>
@@ -25,7 +26,7 @@ function npm(cwd: string, ...args: string[]): string {
 }
 
 beforeAll(() => {
-  npm(path.join(import.meta.dirname, '../../..'), 'pack', '--pack-destination', folder);
+  npm(checkout, 'pack', '--pack-destination', folder);
   writeFileSync(path.join(folder, 'package.json'), '{"private":true}');
   // Offline: what the package needs is in it.
   npm(folder, 'install', '--offline', `./${readdirSync(folder).find((name) => name.endsWith('.tgz'))}`);
@@ -125,11 +126,20 @@ test('it serves the page until it is interrupted; a taken port is said in one li
   expect(await once(server, 'exit')).toEqual([0, null]);
 });
 
-test.each(['README.md', 'README.zh-CN.md'])('every link of its %s leads to a file that it has', (name) => {
+test('every link of its documents leads to a file that it has', () => {
   const installed = path.join(folder, 'node_modules/netsplit');
-  const links = [...readFileSync(path.join(installed, name), 'utf8').matchAll(/\]\((?!https:)([^)#]+)/g)];
-  expect(links.length).toBeGreaterThan(15);
-  expect(links.map((match) => match[1]!).filter((file) => !existsSync(path.join(installed, file)))).toEqual([]);
+  const documents = readdirSync(installed).filter((name) => name.endsWith('.md'));
+  const linked = documents.flatMap((name) =>
+    [...readFileSync(path.join(installed, name), 'utf8').matchAll(/\]\((?!https?:)([^)#]+)/g)].map(([, to]) =>
+      path.join(installed, to!),
+    ),
+  );
+  expect(linked.length).toBeGreaterThan(40);
+  expect(linked.filter((file) => !existsSync(file))).toEqual([]);
+});
+
+test('packing leaves the README of the checkout as it was', () => {
+  expect(readFileSync(path.join(checkout, 'README.md'), 'utf8')).toContain('](docs/pictures/raft.gif)');
 });
 
 describe('the commands in the documents run as they are written, with fewer seeds', () => {

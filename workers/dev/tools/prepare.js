@@ -11,4 +11,6 @@ if (path.relative(root, typedIn).startsWith('..') || path.isAbsolute(path.relati
   await builtPage();
   await bundled('netsplit');
   (await import('./library.js')).writeDeclarations();
+  // npm packs its own clone of a git address without `prepack`. A checkout that is installed by its path stays as it is.
+  if (root.split(path.sep).includes('_cacache')) (await import('./packed-links.js')).rewriteLinks();
 }

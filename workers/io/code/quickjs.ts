@@ -1,5 +1,6 @@
 /** QuickJS in WebAssembly, for code that nobody has vouched for: no input, no output, no clock, and limits. */
-import wasm from 'quickjs-wasi/quickjs.wasm?url&inline';
+import { gunzipSync } from 'fflate';
+import wasm from 'quickjs-wasi/quickjs.wasm?gzip';
 import { bytesOf } from './data-address.ts';
 import { withWatchdog } from './watched-module.ts';
 
@@ -12,4 +13,4 @@ export const POLLS_MAX = 1000;
 let compiled: Promise<WebAssembly.Module> | undefined;
 
 export const compiledQuickJs = (): Promise<WebAssembly.Module> =>
-  (compiled ??= WebAssembly.compile(withWatchdog(bytesOf(wasm))));
+  (compiled ??= WebAssembly.compile(withWatchdog(gunzipSync(bytesOf(wasm)))));

@@ -1,4 +1,4 @@
-/** Vite gives a file's text, or its bytes as a `data:` address. */
+/** Vite gives a file's text, or its gzipped bytes as a `data:` address (`workers/dev/tools/gzipped.js`). */
 declare module '*.ts?raw' {
   const text: string;
   export default text;
@@ -11,7 +11,7 @@ declare module '*.js?raw' {
   const text: string;
   export default text;
 }
-declare module '*.wasm?url&inline' {
+declare module '*?gzip' {
   const address: string;
   export default address;
 }

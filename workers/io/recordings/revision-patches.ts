@@ -1,8 +1,9 @@
 /** What only an old link needs, in a module of its own so that it is loaded only then. */
-import earlier from '../../protocols/revisions/earlier.json' with { type: 'json' };
+import { gunzipSync, strFromU8 } from 'fflate';
+import earlier from '../../protocols/revisions/earlier.json?gzip';
+import { bytesOf } from '../code/data-address.ts';
 import type { Patches } from './revisions.ts';
 
 export { applyPatch } from 'rfc6902';
 
-// TypeScript widens the `op` of a JSON module to `string`.
-export const patches = earlier as Patches;
+export const patches = JSON.parse(strFromU8(gunzipSync(bytesOf(earlier)))) as Patches;
