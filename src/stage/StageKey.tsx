@@ -6,14 +6,7 @@ import { sessionNames } from '../run/state/session-names.ts';
 import { Glyph } from '../base/protocols/Glyph.tsx';
 import { lazyComponent } from '../base/ui/lazy-component.tsx';
 import { PHONE } from '../base/ui/useMedia.ts';
-import {
-  glyphOf,
-  marksOf,
-  messageName,
-  visibleMessageOf,
-  appearanceOf,
-  isAlgorithm,
-} from '../base/protocols/appearance.ts';
+import { glyphOf, marksOf, messageName, visibleMessageOf, appearanceOf } from '../base/protocols/appearance.ts';
 import type { MessageGlyph, MessageMarks } from '../../workers/core/model/presentation/appearance.ts';
 import type { EventChunk } from '../../workers/service/contract.ts';
 import type { Session } from '../run/state/types.ts';
@@ -171,7 +164,7 @@ function NodeKey(): ReactNode {
 
 /** Kinds of messages that have been met of a run so far, apart from those of them with nothing in them. */
 type Seen = {
-  readonly kinds: ReadonlySet<string>;
+  readonly kinds: ReadonlyMap<string, MessageGlyph>;
   readonly empty: ReadonlySet<string>;
   readonly replies: ReadonlySet<string>;
   readonly refused: ReadonlySet<string>;
@@ -179,7 +172,7 @@ type Seen = {
   readonly news: boolean;
 };
 
-const nothing: Seen = { kinds: new Set(), empty: new Set(), replies: new Set(), refused: new Set(), news: false };
+const nothing: Seen = { kinds: new Map(), empty: new Set(), replies: new Set(), refused: new Set(), news: false };
 
 /** Follows the chunks: a kind that never occurs, or is hidden, needs no line. */
 function useSeen(session: Session): Seen {
@@ -214,7 +207,7 @@ function useSeen(session: Session): Seen {
 }
 
 function withChunk(before: Seen, chunk: EventChunk, hidden: readonly string[] | undefined): Seen {
-  const kinds = new Set(before.kinds);
+  const kinds = new Map(before.kinds);
   const empty = new Set(before.empty);
   const replies = new Set(before.replies);
   const refused = new Set(before.refused);
@@ -222,10 +215,11 @@ function withChunk(before: Seen, chunk: EventChunk, hidden: readonly string[] | 
   const meet = (message: EventChunk['opening']['flights'][number]['message'], process: string): void => {
     if (!isPacketShown({ message, process }, hidden)) return;
     const kind = `${visibleMessageOf(message, process).process} ${messageName(message, process)}`;
-    const isEmpty = marksOf(message, process).small === true && !glyphOf(message, process).hollow;
-    (isEmpty ? empty : kinds).add(kind);
+    const glyph = glyphOf(message, process);
+    if (marksOf(message, process).small === true && !glyph.hollow) empty.add(kind);
+    else kinds.set(kind, glyph);
     news ||= carriedOf(process, message).length > 0;
-    if (glyphOf(message, process).hollow) replies.add(kind);
+    if (glyph.hollow) replies.add(kind);
     if (marksOf(message, process).refused) refused.add(messageName(message, process));
   };
   for (const { message, process } of chunk.opening.flights) meet(message, process);
@@ -261,13 +255,17 @@ function laneLinesOf(lines: readonly KeyLine[], { refused }: Seen): readonly Key
 
 const UNDECLARED_MAX = 6;
 
-/** The first kinds that have been met of a protocol that declares none. */
+/** The first looks that have been met of a protocol that declares no kinds, each named by its two latest kinds. */
 function undeclaredLinesOf(process: string, kinds: Seen['kinds']): readonly KeyLine[] {
-  return [...kinds]
-    .filter((name) => name.startsWith(`${process} `))
+  const looks = new Map<string, { readonly glyph: MessageGlyph; readonly names: readonly string[] }>();
+  for (const [name, glyph] of kinds) {
+    if (!name.startsWith(`${process} `)) continue;
+    const look = JSON.stringify(glyph);
+    looks.set(look, { glyph, names: [...(looks.get(look)?.names.slice(-1) ?? []), name.slice(process.length + 1)] });
+  }
+  return [...looks.values()]
     .slice(0, UNDECLARED_MAX)
-    .map((name) => name.slice(process.length + 1))
-    .map((kind) => ({ process, kind, glyph: glyphOf(kind, process), marks: plain }));
+    .map(({ glyph, names }) => ({ process, kind: names.join(', '), glyph, marks: plain }));
 }
 
 /**
@@ -283,8 +281,11 @@ function linesOf(session: Session, { kinds, empty }: Seen, cluster: boolean): re
     (a, b) => Number(appearanceOf(a)?.streams ?? false) - Number(appearanceOf(b)?.streams ?? false),
   );
   for (const protocol of protocols) {
-    if (isAlgorithm(protocol)) lines.set(protocol, undeclaredLinesOf(protocol, kinds));
-    for (const [kind, glyph] of Object.entries(appearanceOf(protocol)?.glyphs ?? {})) {
+    const { glyphs = {}, recorded } = appearanceOf(protocol) ?? {};
+    const declared = Object.entries(glyphs);
+    // The look of a captured packet does not follow from its kind.
+    if (declared.length === 0 && !recorded) lines.set(protocol, undeclaredLinesOf(protocol, kinds));
+    for (const [kind, glyph] of declared) {
       const look = JSON.stringify(glyph);
       const name = `${protocol} ${kind}`;
       const met = [...(kinds.has(name) ? [empty.has(name) ? bars : plain] : []), ...(empty.has(name) ? [small] : [])];

@@ -31,7 +31,12 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
         </Cell>
       ))}
       {subject ? (
-        <Cell session={session} id="state" state={only?.now?.state} title={text('headline.open-story')}>
+        <Cell
+          session={session}
+          id="state"
+          state={only?.report ? verdictOf(only.report, only, subject, text).look : undefined}
+          title={text('headline.open-story')}
+        >
           <span className="figurename">
             {text('headline.state')} <small>{text('headline.now')} </small>
           </span>

@@ -109,7 +109,7 @@ function drawChips(logs: readonly Queue[], groupOf: (log: Queue) => Group, first
  */
 function drawLed(
   group: Group,
-  { name, says, cells, length }: Queue,
+  { name, says, cells, length, readable = length }: Queue,
   row: Row,
   isRoomy: boolean,
   committed: number | undefined,
@@ -136,8 +136,9 @@ function drawLed(
   const isDone = (offset = Infinity): boolean => offset < (committed ?? 0);
   if (committed !== undefined && below > 0 && shown.length > 0) {
     const left = leftOf(shown.filter(({ offset }) => isDone(offset)).length) - GAP / 2;
-    const line = { left, right: leftOf(shown.length) - GAP, middle: middle + (height + LINE) / 2 + 1, height: LINE };
-    drawLag(group.append('g').attr('class', 'lag'), committed, length, line, row.left - PAD);
+    const right = leftOf(shown.filter(({ offset = 0 }) => offset < readable).length) - GAP;
+    const line = { left, right, middle: middle + (height + LINE) / 2 + 1, height: LINE };
+    drawLag(group.append('g').attr('class', 'lag'), committed, readable, line, row.left - PAD);
   }
   shown.forEach(({ text, state, offset }, at) => {
     const left = leftOf(at);
@@ -157,7 +158,7 @@ function drawLed(
   });
 }
 
-/** A triangle at the committed offset, and a bracket from there to the end of the log. Words end at `edge`. */
+/** A triangle at the committed offset, and a bracket from there to the last readable record. Words end at `edge`. */
 function drawLag(group: Group, committed: number, end: number, { left, right, middle }: Row, edge: number): void {
   const write = (text: string, x: number, anchor: string) =>
     group

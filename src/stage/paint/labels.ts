@@ -24,7 +24,9 @@ const BASELINE = 4;
 function badness(box: Box, { boxes, segments, width, height }: Obstacles): number {
   let bad = 0;
   for (const other of boxes) bad += overlap(box, other) * 0.8;
-  for (const [a, b] of segments) bad += lengthInside(box, a, b);
+  // A link through several lines, such as a log, spoils more than one that crosses a word.
+  const lines = Math.max(1, (2 * box.halfHeight) / LINE);
+  for (const [a, b] of segments) bad += lengthInside(box, a, b) * lines * lines;
   const outside =
     Math.max(0, box.halfWidth - box.x) +
     Math.max(0, box.x + box.halfWidth - width) +

@@ -212,7 +212,7 @@ function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark
       .attr('class', 'code2')
       .attr('x', Math.min(12 - box.halfWidth, Math.max(2 - box.halfWidth, -textWidth(spec.label, 13, true) / 2)))
       .attr('y', Math.min(4.5, 19 - box.halfHeight))
-      .text(spec.label);
+      .text(badge === '' ? spec.label : `${spec.label} · ${badge}`);
     return;
   }
   if (outline === 'box') {

@@ -8,7 +8,7 @@ import { termNameOf, termOf } from '../../base/protocols/appearance.ts';
 import type { Appearance } from './appearance.ts';
 import type { VersionSpread } from './version-spread.ts';
 import type { Block } from './block.ts';
-import { roleOf, roleText } from './roles.ts';
+import { leadingBelow, roleOf, roleText } from './roles.ts';
 import { describeDrawn, statusOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
 import type { NodeWords } from './accessible-names.ts';
@@ -195,7 +195,12 @@ export class NodeAppearances {
       line: at?.up ? lineText(at) : '',
       drawn: at?.up ? describeDrawn(at, this.appearance.names) : [],
       out,
-      badge: node.outline === 'disc' ? (this.appearance.badgeOf(id) ?? '') : '',
+      badge:
+        node.outline === 'disc'
+          ? (this.appearance.badgeOf(id) ?? '')
+          : node.outline === 'frame'
+            ? leadingBelow(at)
+            : '',
       links: node.links.length,
       cuts,
     };

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Ring, View } from '../../../workers/core/model/presentation/view.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
-import { appearanceOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf, kindOf } from '../../base/protocols/appearance.ts';
 
 /** What a node plays, and how that is drawn. */
 export type NodeRole = { readonly name: string; readonly appearance: RoleAppearance };
@@ -25,6 +25,17 @@ export function roleOf(at: NodeAt | undefined): NodeRole | null {
   if (!at || !found || name === undefined) return null;
   const appearance = appearanceOf(found.process)?.roles?.[name] ?? plainAppearance;
   return { name: appearance.look === 'open' && isOutside(at.spec.id, found.view) ? 'non-member' : name, appearance };
+}
+
+/**
+ * The role of a node that leads in a layer below its own, as a Consul server does in Raft; otherwise empty. A broker's
+ * Raft is left out, because its partitions have leaders of their own.
+ */
+export function leadingBelow(at: NodeAt | undefined): string {
+  const role = roleOf(at);
+  const own = at?.processes.findLast((each) => kindOf(each));
+  const isBelow = own && own.view.role === undefined && !appearanceOf(own.process)?.seenThrough;
+  return isBelow && role?.appearance.leads ? roleText(role.name) : '';
 }
 
 /** A role's name, in the words of its protocol. */

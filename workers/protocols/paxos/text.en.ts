@@ -1,5 +1,5 @@
 /** Words that its protocols share. */
 export const texts = {
   'ask.field.command': 'command',
-  'metric.longestSilenceMs': 'Longest time without a decision (ms)',
+  'metric.longestSilenceMs': 'Longest gap in decisions (ms)',
 } as const;

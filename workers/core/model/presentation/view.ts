@@ -145,6 +145,8 @@ export type Queue = {
   readonly look?: 'solid' | 'open' | 'hatched';
   /** A replica of a log. Its leader's cells are the newest records, with their keys; a follower has none. */
   readonly isLog?: true;
+  /** The offset up to which a log can be read, and up to which its readers' lag counts. Default: its length. */
+  readonly readable?: number;
   /** The position of each reader, as the number of cells before that position. */
   readonly readers?: readonly { readonly name: string; readonly after: number }[];
   /** A short status beside the queue. */

@@ -43,7 +43,8 @@ function saysOf({ attempts, lost, deadAt, group, keeper }: Copy, several: Severa
   if (lost) {
     const refusal = refusals.get(lost.reason);
     if (refusal) return [{ key: `broker.delivery.${refusal}`, args: { node: lost.node } }];
-    const key = several.groups && group !== '' ? 'broker.delivery.lost-for' : 'broker.delivery.lost';
+    const key =
+      several.groups && group !== '' && group !== lost.node ? 'broker.delivery.lost-for' : 'broker.delivery.lost';
     return [{ key, args: { node: lost.node, group } }];
   }
   if (deadAt !== null) return [{ key: 'broker.delivery.dead' }];

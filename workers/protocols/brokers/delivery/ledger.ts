@@ -19,6 +19,7 @@ import type { PacketId } from '../../../core/model/packet.ts';
 import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
 import { numberKey } from '../../shared/streams/message-id.ts';
 import { diskLostBy } from '../../shared/folds/access.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 import { sharedStep } from '../../shared/folds/shared-step.ts';
 import { attemptWith, copyWith, ledgerWith } from './changes.ts';
 import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flying } from './in-flight.ts';
@@ -274,7 +275,9 @@ function published(ledger: Ledger, args: NoteArgs, event: TapeEvent): Ledger {
     published: ledger.published + 1,
     unhandled: withPublished(ledger.unhandled, name, args, event.time),
   });
-  return sure === false ? flown(after, name, packetWith(event, name), event) : after;
+  // Where the sender has made each group's copy already, the copies fly, and each lands by its own name.
+  const isCopied = notesOf(event, 'broker.store').some((copy) => copy['origin'] === node && copy['number'] === number);
+  return sure === false && !isCopied ? flown(after, name, packetWith(event, name), event) : after;
 }
 
 /** It was sent, and will not be sent again. */

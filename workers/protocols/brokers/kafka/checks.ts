@@ -247,7 +247,10 @@ function subscriptions(worldView: WorldView, broker: NodeId): ReadonlyMap<string
   return groups;
 }
 
-/** The high watermark less the committed offset, over all groups and the partitions that they read. */
+/**
+ * The high watermark less the committed offset, over all groups and the partitions that they read. It is unknown while
+ * a broker is down and a group has no coordinator: the group's offsets may be on that broker alone.
+ */
 export const consumerLag: Metric = {
   name: 'consumerLag',
   on: [],
@@ -257,7 +260,12 @@ export const consumerLag: Metric = {
     const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
     const [any] = brokers;
     if (!any) return null;
-    return [...subscriptions(worldView, any.id)]
+    const groups = [...subscriptions(worldView, any.id)];
+    const isCoordinated = ([group]: (typeof groups)[number]): boolean =>
+      brokers.some((broker) => tableGet(broker.groups, group));
+    const isBrokerDown = configOf(kafka, worldView, any.id)!.brokers.some((node) => !brokerAt(worldView, node));
+    if (isBrokerDown && !groups.every(isCoordinated)) return null;
+    return groups
       .flatMap(([group, topics]) => partitionsIn(any.metadata, topics).map((each) => lagOf(brokers, group, each)))
       .reduce((sum, each) => sum + each, 0);
   },

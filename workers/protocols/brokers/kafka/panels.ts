@@ -72,6 +72,7 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
       cells,
       isLog: true,
       length: replica.log.end,
+      readable: replica.highWatermark,
       look: looks[how],
       says: { key: `kafka.says.${how}` },
     });

@@ -109,7 +109,7 @@ export const texts = {
   'metric.operationsFailed': 'Operations without effect',
   'metric.operationsUnknown': 'Operations of unknown outcome',
   'metric.operationLatencyMeanMs': 'Mean latency of operations (ms)',
-  'metric.operationGapMaxMs': 'Longest time without an answer (ms)',
+  'metric.operationGapMaxMs': 'Longest gap in answers (ms)',
   'metric.operationLatencyP99Ms': '99th percentile of latency (ms)',
   'metric.operationRetries': 'Requests asked again',
   'metric.linearizabilityUnknown': 'Keys that the linearizability check could not decide',

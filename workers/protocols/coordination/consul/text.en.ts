@@ -111,7 +111,7 @@ export const texts = {
   'rule.consul-trusts-the-leader': 'Before a consistent read the leader asks a majority',
   'rule.consul-no-lock-delay': 'Locks of an ended session are held back for a while',
   'metric.lookups': 'Times the service was looked up',
-  'metric.refusedWithoutLeader': 'Requests refused without a leader',
+  'metric.refusedWithoutLeader': 'Refused without a leader',
   'setting.consul.mode': 'read mode: default asks the leader, consistent also a majority, stale any server',
   'setting.consul.check': 'kind of health check: the agent probes the service, or the service reports within a TTL',
   'setting.consul.checkInterval': 'interval or TTL of the health check',

@@ -29,7 +29,7 @@ export const texts = {
   'grpc.end.sentence': '<n>{node}</n> learns the status of its call: <b>{status}</b>.',
   'grpc.end.sentence_failed': 'The call of <n>{node}</n> ends with an error: <b>{status}</b>.',
   'grpc.end.why': '<v>after {took} ms</v>with <b>{got}</b> {got:message|messages}, still valid',
-  'grpc.stop.sentence': '<n>{peer}</n> has cancelled the call: <n>{node}</n> stops, and discards what it has not sent.',
+  'grpc.stop.sentence': '<n>{peer}</n> has given the call up: <n>{node}</n> stops, and discards what it has not sent.',
   'grpc.stop.sentence_expired':
     'The deadline has passed on <n>{node}</n>: it ends the call without waiting for a cancellation.',
   'grpc.stop.sentence_broken': 'The connection to <n>{peer}</n> is broken: <n>{node}</n> ends the call.',

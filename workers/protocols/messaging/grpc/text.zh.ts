@@ -25,7 +25,7 @@ export const texts = {
   'grpc.end.sentence': '<n>{node}</n> 得知这次调用的状态：<b>{status}</b>。',
   'grpc.end.sentence_failed': '<n>{node}</n> 的调用以失败告终，状态为 <b>{status}</b>。',
   'grpc.end.why': '<v>{took} ms 后</v>已收到 <b>{got}</b> 条消息，它们仍然有效',
-  'grpc.stop.sentence': '<n>{peer}</n> 取消了调用：<n>{node}</n> 停止处理，并丢弃尚未发出的消息。',
+  'grpc.stop.sentence': '<n>{peer}</n> 放弃了调用：<n>{node}</n> 停止处理，并丢弃尚未发出的消息。',
   'grpc.stop.sentence_expired': '<n>{node}</n> 上的截止时间已到：它不等对方取消，自行结束调用。',
   'grpc.stop.sentence_broken': '到 <n>{peer}</n> 的连接已断开，<n>{node}</n> 结束调用。',
   'grpc.stop.why': '<v>已发送</v>= <b>{sent}</b> 条消息；丢弃 <b>{unsent}</b> 条',

@@ -179,7 +179,7 @@ export const texts = {
   'metric.messageCopies': 'Copies sent over a link',
   'metric.messagesWanted': 'Deliveries wanted',
   'metric.messagesDelivered': 'Deliveries',
-  'metric.messagesOnTheWay': 'Pending deliveries',
+  'metric.messagesOnTheWay': 'Deliveries in flight',
   'metric.messagesAgain': 'Delivered again',
   'metric.messageDelayMeanMs': 'Mean delay (ms)',
   'metric.messageDelayMaxMs': 'Largest delay (ms)',
