@@ -57,6 +57,6 @@ describe('what does not fit is said as before a run', () => {
   test('what fits is silent', () => {
     expect(misfit(tableSize, 65_537, 'it')).toBeNull();
     expect(misfit(weights, [0, 9], 'it')).toBeNull();
-    expect(misfit({ name: 'sticky', type: 'boolean', default: false, sets: [] }, true, 'it')).toBeNull();
+    expect(misfit({ type: 'boolean' }, true, 'it')).toBeNull();
   });
 });

@@ -1,6 +1,6 @@
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { Parameter } from '../../../workers/core/model/scenario.ts';
-import { validateValue, formatMisfitArgs } from '../../../workers/core/model/setting.ts';
+import { validateValue, formatMisfitArgs, type Range } from '../../../workers/core/model/setting.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { parseFieldValue, showValue } from '../../run/settings/values.ts';
@@ -11,20 +11,18 @@ export function itemParameter({ list: _list, counts: _counts, ...rest }: Paramet
   return rest;
 }
 
-/** A value as it stands in its field: what is shown can be typed back. */
-export function showSetting(parameter: Parameter, value: Json): string {
-  if (Array.isArray(value)) return value.map((item: Json) => showSetting(parameter, item)).join(', ');
-  return parameter.type === 'duration' && typeof value === 'number'
-    ? formatDuration(value)
-    : showValue(parameter, value);
+/** Formats a value for its input field, so that `readSetting` can parse the text again. */
+export function showSetting(range: Range, value: Json): string {
+  if (Array.isArray(value)) return value.map((item: Json) => showSetting(range, item)).join(', ');
+  return range.type === 'duration' && typeof value === 'number' ? formatDuration(value) : showValue(range, value);
 }
 
 /**
  * Why a value does not fit, said with the name that stands beside its field; null where it does.
  * @param name how the setting is called
  */
-export function misfit(parameter: Parameter, value: Json, name: string): Sentence | null {
-  const wrong = validateValue(parameter, value, name, null);
+export function misfit(range: Range, value: Json, name: string): Sentence | null {
+  const wrong = validateValue(range, value, name, null);
   if (!wrong) return null;
   // What is no value of the type stands in the field as it was typed, without quotes.
   const typed = Array.isArray(value) ? (value as readonly Json[]).find((item) => typeof item === 'string') : value;
@@ -36,11 +34,11 @@ export function misfit(parameter: Parameter, value: Json, name: string): Sentenc
 
 /** Reads what was typed for a setting. @returns the value, or what is wrong with it */
 export function readSetting(
-  parameter: Parameter,
+  range: Range,
   typed: string,
   name: string,
 ): { readonly value: Json } | { readonly wrong: Sentence } {
-  const value = parseFieldValue(parameter, typed);
-  const wrong = misfit(parameter, value, name);
+  const value = parseFieldValue(range, typed);
+  const wrong = misfit(range, value, name);
   return wrong ? { wrong } : { value };
 }

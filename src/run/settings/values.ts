@@ -1,16 +1,16 @@
 import type { Json } from '../../../workers/core/util/json.ts';
-import type { Parameter } from '../../../workers/core/model/scenario.ts';
+import type { Range } from '../../../workers/core/model/setting.ts';
 import { parseDuration, writeDuration } from '../../../workers/core/model/time.ts';
 import type { Traced } from '../../../workers/core/model/trace.ts';
 
 /** Formats a value for its input field, so that `parseFieldValue` can parse the text again. */
-export function showValue(parameter: Parameter, value: Json): string {
+export function showValue(range: Range, value: Json): string {
   if (Array.isArray(value)) {
-    return parameter.type === 'trace'
+    return range.type === 'trace'
       ? showTrace(value as readonly Traced[])
-      : value.map((item: Json) => showOne(parameter, item)).join(', ');
+      : value.map((item: Json) => showOne(range, item)).join(', ');
   }
-  return showOne(parameter, value);
+  return showOne(range, value);
 }
 
 /** A trace as text: a list of times, or a table if its requests have more fields. */
@@ -29,7 +29,7 @@ function quoted(field: string): string {
   return /[",;\n\t#]|^\s|\s$/.test(field) ? `"${field.replaceAll('"', '""')}"` : field;
 }
 
-function showOne({ type }: Parameter, value: Json): string {
+function showOne({ type }: Range, value: Json): string {
   if (type === 'duration' && typeof value === 'number') return writeDuration(value);
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
 }
@@ -37,14 +37,12 @@ function showOne({ type }: Parameter, value: Json): string {
 /**
  * Parses a field's text. Text that does not fit the type is passed on, so that the simulator reports what it expected.
  */
-export function parseFieldValue(parameter: Parameter, typed: string): Json {
-  if (parameter.list && typed.trim() === '') return [];
-  return parameter.list
-    ? typed.split(',').map((item) => readOne(parameter, item.trim()))
-    : readOne(parameter, typed.trim());
+export function parseFieldValue(range: Range, typed: string): Json {
+  if (range.list && typed.trim() === '') return [];
+  return range.list ? typed.split(',').map((item) => readOne(range, item.trim())) : readOne(range, typed.trim());
 }
 
-function readOne({ type }: Parameter, typed: string): Json {
+function readOne({ type }: Range, typed: string): Json {
   switch (type) {
     case 'integer':
     case 'number': {

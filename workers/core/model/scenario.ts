@@ -2,7 +2,7 @@ import type { InEachLanguage } from './presentation/language.ts';
 import type { Suggestion } from './presentation/suggestion.ts';
 import type { AddressedIntervention } from './intervention.ts';
 import type { Json, JsonObject } from '../util/json.ts';
-import type { Range } from './setting.ts';
+import type { Range, SettingOf } from './setting.ts';
 import type { Nanoseconds } from './time.ts';
 import type { NodeId, Topology } from './topology.ts';
 
@@ -31,10 +31,12 @@ export type ProcessSpec = {
   readonly cluster?: string;
 };
 
-/** A value that `--set NAME=VALUE` and the settings dialog can change before a run. */
-export type Parameter = Range & {
+/**
+ * A setting as a scenario offers it to `--set NAME=VALUE` and the settings dialog: with a name, and with where its value
+ * goes. Range and default come from the protocol's declaration unless the scenario overrides them (`completeParameter`).
+ */
+export type Parameter = SettingOf<Range> & {
   readonly name: string;
-  readonly default: Json;
   /**
    * The settings that receive the parameter's value. With `places`, the value names nodes, and the protocol's process
    * moves to those nodes.

@@ -51,9 +51,14 @@ export type Fields = { readonly [name: string]: Shape & { readonly optional?: tr
 /** Bounds that depend on another setting. `because` names that setting for the error message. */
 export type Bounds = { readonly minimum?: number; readonly maximum?: number; readonly because: string };
 
-/** A setting of a protocol: its allowed values and its default. The default always counts as valid. */
-export type Setting = Shape & {
-  readonly default: Json;
+/**
+ * The one description of a setting: its allowed values, and its default, which always counts as valid. Protocols and
+ * parts declare settings this way, and a scenario offers them this way (`Parameter`).
+ */
+export type SettingOf<Values extends Shape> = Values & { readonly default: Json };
+
+/** A setting of a protocol or a part, with the rules that apply only there. */
+export type Setting = SettingOf<Shape> & {
   /** The setting cannot be changed during a run. */
   readonly fixed?: true;
   /** Added after a release. At its default it is left off the tape, so that earlier recordings keep their digests. */
