@@ -1,6 +1,6 @@
-import { curveMonotoneX, line as path } from 'd3-shape';
 import type { ReactNode } from 'react';
 import { formatDuration } from '../../../base/i18n/format.ts';
+import { linePath } from '../../../base/ui/line-path.ts';
 import { formatAmount } from '../amounts.ts';
 import { hueOfRun, ofKind, withRun, type ChartGroup, type Letter } from '../groups.ts';
 import { LABEL_HEIGHT, labelWidth, type ChartSize } from '../dimensions.ts';
@@ -19,7 +19,7 @@ const ROOMY = 240;
  */
 const USUAL: readonly number[] = [10e6, 1e9];
 
-/** How long so many per cent took at most, on a logarithmic scale: A in squares, B, or the only run, in discs. */
+/** Percentiles on a logarithmic scale. Run A is marked with squares; run B, or a single run, with discs. */
 export function PercentilesChart({ group, size }: { readonly group: ChartGroup; readonly size: ChartSize }): ReactNode {
   const runs = ofKind(group, 'percentiles');
   const unit = runs[0]?.chart.unit ?? 'time';
@@ -30,11 +30,11 @@ export function PercentilesChart({ group, size }: { readonly group: ChartGroup; 
   const x = percentScale([left, right]);
   // Nothing is at the foot, where a logarithm has no place for it.
   const heightOf = (value: number): number => y(Math.max(value, y.domain()[0]!));
-  const draw = path<{ readonly percent: number; readonly value: number }>()
-    .curve(curveMonotoneX)
-    .digits(1)
-    .x(({ percent }) => x(percent))
-    .y(({ value }) => heightOf(value));
+  const draw = (points: readonly { readonly percent: number; readonly value: number }[]): string =>
+    linePath(
+      points.map(({ percent, value }) => [x(percent), heightOf(value)]),
+      'straight',
+    );
   const ends = runs.flatMap(({ letter, run, chart }) => {
     const last = chart.points.at(-1);
     return last ? [{ letter, run, value: last.value }] : [];
@@ -69,7 +69,7 @@ export function PercentilesChart({ group, size }: { readonly group: ChartGroup; 
         ))}
       {runs.map(({ letter, chart }) => (
         <g key={letter} className={hueOfRun(letter)}>
-          <path className={`${letter === 'A' ? 'ca' : 'cb'} main`} d={draw(chart.points) ?? undefined} />
+          <path className={`${letter === 'A' ? 'ca' : 'cb'} main`} d={draw(chart.points)} />
           {chart.points
             .filter(({ percent }) => named.includes(percent))
             .map(({ percent, value }) => (
