@@ -15,8 +15,8 @@ import { mistakeOf, probesOf, type Result, type Runner, type Trace } from '../..
 /** How the threads of a hunt or a sweep learn which file the user has named. */
 const NAMED = 'netsplit: the named algorithm';
 
-// oxlint-disable-next-line typescript/no-explicit-any -- whatever the file exports; its definition is checked later
-type Exports = { default?: any };
+/** The definition is not validated yet: `describe` of its runner does that. */
+type Exports = { default?: netsplit.ProtocolDefinition<unknown, unknown, unknown> };
 
 /** `netsplit` is this program, installed or not. The file's own files may be TypeScript too, and packages are Node's. */
 function run({ body, file }: Compiled, trace: Trace, loaded: Map<string, Exports>): Exports {
@@ -36,7 +36,7 @@ function run({ body, file }: Compiled, trace: Trace, loaded: Map<string, Exports
 function load(compiled: Compiled): Result<Runner> {
   const trace = { line: 0, loops: 0 };
   try {
-    return { value: directRunner(guarded(() => run(compiled, trace, new Map())).default, trace) };
+    return { value: directRunner(guarded(() => run(compiled, trace, new Map())).default!, trace) };
   } catch (error) {
     if (error instanceof InputError || !(error instanceof Error)) throw error;
     const mistake = mistakeOf(error, trace);

@@ -224,9 +224,8 @@ function selfOf({ input, known, random }: Call, bugs: object, trace: Trace, doin
 }
 
 /** @param guarded runs a function of the algorithm, with whatever the environment needs around it */
-export function createRunner(
-  // oxlint-disable-next-line typescript/no-explicit-any -- states and messages are checked as the handlers return them
-  definition: ProtocolDefinition<any, any, any>,
+export function createRunner<State, Message, Request>(
+  definition: ProtocolDefinition<State, Message, Request>,
   trace: Trace = { line: 0, loops: 0 },
   guarded: <Value>(run: () => Value, self?: Self) => Value = (run) => run(),
 ): Runner {
@@ -269,7 +268,8 @@ export function createRunner(
         });
         return Object.fromEntries(results);
       }),
-    show: (what, value) => attempt(() => JSON.parse(JSON.stringify(definition[what]!(value)) ?? 'null')),
+    show: (what, value) =>
+      attempt(() => JSON.parse(JSON.stringify(definition[what]!(value as State & Message)) ?? 'null')),
   };
 }
 
