@@ -46,7 +46,7 @@ const meanings: { readonly [setting: string]: string } = {
   requestInterval: 'time between two requests of a client',
   requestTimeout: 'how long a client waits for an answer before it asks the next server',
   sessions: 'whether a repeated request is recognised and applied only once',
-  loop: 'closed: the next request follows an answer; open: requests come whatever is under way',
+  loop: 'closed: the next request follows an answer; open: requests come however many are in flight',
   servers: 'how many servers there are',
   clients: 'how many clients there are',
   backoff:

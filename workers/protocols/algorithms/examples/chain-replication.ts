@@ -80,7 +80,7 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Chain replication: in at the head, confirmed by the tail', zh: '链式复制：链头写入，链尾确认' },
     watch: {
-      en: 'A write passes down the chain, so whatever the tail has, all servers have. s2 crashes at 500 ms; s1 then sends to s3, and the client repeats the write that was under way.',
+      en: 'A write passes down the chain, so whatever the tail has, all servers have. s2 crashes at 500 ms; s1 then sends to s3, and the client repeats the write that was in flight.',
       zh: '写入沿着链逐台传递，所以链尾有的数据，每台服务器都有。s2 在 500 ms 时崩溃，s1 改发给 s3，客户端重发途中丢失的那次写入。',
     },
     try: {

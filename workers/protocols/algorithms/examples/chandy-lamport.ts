@@ -42,7 +42,7 @@ export default defineProtocol<State, Message>({
   table: ({ balance, snapshot }) => ({
     balance,
     recorded: snapshot?.balance ?? null,
-    'under way': snapshot?.inTransit ?? null,
+    'in flight': snapshot?.inTransit ?? null,
   }),
   arrows: ({ snapshot }) => ({ 'awaits a marker from': snapshot?.open ?? null }),
   role: ({ snapshot }) => (snapshot ? (snapshot.open.length > 0 ? 'recording' : 'done') : null),
@@ -66,7 +66,7 @@ export default defineProtocol<State, Message>({
   texts: {
     balance: { en: 'balance', zh: '余额' },
     recorded: { en: 'recorded', zh: '已记录' },
-    'under way': { en: 'under way', zh: '在途' },
+    'in flight': { en: 'in flight', zh: '在途' },
     'awaits a marker from': { en: 'awaits a marker from', zh: '等待对方的标记' },
     recording: { en: 'Recording', zh: '记录中' },
     records: {
@@ -74,7 +74,7 @@ export default defineProtocol<State, Message>({
       zh: '{node} 记下余额 {balance}，并发出标记。',
     },
     'in transit': {
-      en: 'The {amount} from {from} were under way at the snapshot, so {node} adds them.',
+      en: 'The {amount} from {from} were in flight at the snapshot, so {node} adds them.',
       zh: '{from} 转来的 {amount} 在快照时还在途中，{node} 把它计入快照。',
     },
     'the snapshot has all the money': { en: 'The snapshot has all the money', zh: '快照里的钱一分不少' },
@@ -83,11 +83,11 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Chandy–Lamport: a snapshot while money moves', zh: 'Chandy–Lamport：转账不停，照样拍快照' },
     watch: {
-      en: 'Three banks with 100 each keep transferring. A marker on each channel divides before from after; the balances and what was under way add up to 300.',
+      en: 'Three banks with 100 each keep transferring. A marker on each channel divides before from after; the balances and what was in flight add up to 300.',
       zh: '三家银行各有 100，不停地互相转账。每条通道上的标记把消息分成快照之前和之后；各家余额加上在途的金额，正好是 300。',
     },
     try: {
-      en: 'Leave what is under way out of the snapshot: how much money is missing?',
+      en: 'Leave what is in flight out of the snapshot: how much money is missing?',
       zh: '快照不记录途中的转账：会少多少钱？',
     },
     suggestion: {

@@ -17,7 +17,7 @@ export const balanceBugs: readonly BugSwitch[] = [
   { name: 'errors-ignored', rule: 'Envoy, outlier detection: consecutive errors eject a server' },
   {
     name: 'no-retry-budget',
-    rule: 'Envoy, retry budget: retries under way are at most a part of the requests under way',
+    rule: 'Envoy, retry budget: retries in flight are at most a part of the requests in flight',
   },
   {
     name: 'hash-modulo-n',
@@ -71,7 +71,7 @@ function changeOf(key: string, args: NoteArgs): number {
 
 const retryBudget: Invariant = {
   name: 'balance.retry-budget',
-  source: 'Envoy, circuit breakers, retry_budget: 20 % of the requests under way, and 3 in any case',
+  source: 'Envoy, circuit breakers, retry_budget: 20 % of the requests in flight, and 3 in any case',
   sense: 'always',
   on: ['balance.retry'],
   initial: null,

@@ -290,7 +290,7 @@ export const texts = {
   'balance.line.ready': 'ready',
   'metric.latencyLatelyP50Ms': 'Median latency, last 3 s (ms)',
   'metric.latencyLatelyP99Ms': '99th percentile of latency, last 3 s (ms)',
-  'metric.failedLatelyPercent': 'Failed, of the requests that ended in the last 3 s (%)',
+  'metric.failedLatelyPercent': 'Error rate in the last 3 s (%)',
   'metric.requestsWaiting': 'Requests waiting at the servers',
   'metric.requestsWaitingMean': 'Requests waiting at the servers, on average over time',
   'metric.requestsLostWithServer': 'In the system, but lost when a server crashed',

@@ -84,7 +84,7 @@ function accounted(holdings: Holdings): Invariant<Audit> {
     vanished.filter((copy) => !tableGet(explained, copyKey(copy)));
   return {
     name: 'broker.accounted',
-    source: 'published = refused + under way + stored + handled + superseded + lost',
+    source: 'published = refused + in flight + stored + handled + superseded + lost',
     sense: 'always',
     on: [...recorded, ...removals],
     initial: { ledger: noLedger, explained: emptyTable(), wait: 0 },

@@ -18,7 +18,7 @@ export const patternsBugs: readonly BugSwitch[] = [
     name: 'order-ignored',
     rule: 'Birman, Schiper and Stephenson 1991, section 5.1: a message is held back until those that belong before it are there',
   },
-  { name: 'window-ignored', rule: 'RFC 9293, section 3.8.6: a sender has no more under way than its window' },
+  { name: 'window-ignored', rule: 'RFC 9293, section 3.8.6: a sender has no more in flight than its window' },
 ];
 
 /** By receiver: which messages it has handled. */

@@ -32,7 +32,7 @@ function countUnderway(before: Table<number>, { effects, node }: TapeEvent): Tab
 
 const conservation: Invariant<Table<number>> = {
   name: 'service.conservation',
-  source: 'Flow conservation: arrived = done + failed + under way',
+  source: 'Flow conservation: arrived = done + failed + in flight',
   sense: 'always',
   on: ['service.request', 'service.done', 'service.fail', 'intervention'],
   initial: emptyTable(),
