@@ -35,7 +35,7 @@ function paceOf({ edit, facts }: BranchInfo, before: Scenario): Partial<SessionS
 }
 
 /**
- * The edit of the initial network that an action amounts to, if any: a change of topology, or on a sheet a new source
+ * The edit of the initial network that an action amounts to, if any: a change of topology, or in a drawing a new source
  * node.
  */
 function drawingOf(action: Intervention, { runs, parameters, source }: Scenario): Drawing | null {

@@ -31,7 +31,7 @@ export type JudgedExpectation = {
 export const EXPECTATIONS_MAX = 100;
 export const EXPECTATION_LENGTH_MAX = 160;
 
-/** A number, a percentage, a duration for a figure in ms, a rate for one per second, or a state. */
+/** Parses the right side of an expectation: a number, a percentage, a duration, a rate or a state. */
 function parseBound(text: string, figure: string): number | string | null {
   if (figure === 'state') return workStates.find((state) => state === text) ?? null;
   const [, digits, unit] = /^(\d+(?:\.\d+)?|\.\d+) ?(.*)$/.exec(text) ?? [];

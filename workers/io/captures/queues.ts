@@ -31,11 +31,13 @@ export class Queues {
     const connection = sender === 'client' ? `${src} ${srcPort}` : `${dst} ${dstPort}`;
     return messages.flatMap((message) => {
       const channel = `${connection} ${JSON.stringify(message.fields?.['channel'] ?? 0)}`;
-      return sender === 'client' ? this.#asked(message, channel) : this.#told(message, channel);
+      return sender === 'client'
+        ? this.#applyClientMethod(message, channel)
+        : this.#applyBrokerMethod(message, channel);
     });
   }
 
-  #asked(message: Named, channel: string): readonly Move[] {
+  #applyClientMethod(message: Named, channel: string): readonly Move[] {
     const queue = textOf(argument(message, 'queue'));
     switch (message.name) {
       case 'exchange.declare':
@@ -62,7 +64,7 @@ export class Queues {
       case 'basic.ack':
       case 'basic.reject':
       case 'basic.nack':
-        return this.#settled(message, channel);
+        return this.#settleDeliveries(message, channel);
       default:
         return [];
     }
@@ -88,7 +90,7 @@ export class Queues {
     return { queue, message, does: 'put' };
   }
 
-  #told(message: Named, channel: string): readonly Move[] {
+  #applyBrokerMethod(message: Named, channel: string): readonly Move[] {
     if (message.name === 'basic.consume-ok') {
       const consumer = this.#consumers.get(channel);
       if (consumer) this.#consumers.set(`${channel} ${textOf(argument(message, 'consumer_tag'))}`, consumer);
@@ -109,7 +111,7 @@ export class Queues {
     return [{ queue, message: number, does: noAck ? 'take' : 'hand' }];
   }
 
-  #settled(message: Named, channel: string): readonly Move[] {
+  #settleDeliveries(message: Named, channel: string): readonly Move[] {
     const tag = Number(argument(message, 'delivery_tag'));
     const isMeant = (given: Given): boolean =>
       given.channel === channel &&

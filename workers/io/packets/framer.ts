@@ -25,7 +25,7 @@ export class Framer {
   readonly #ttl: number;
   readonly #reads: boolean;
   /** Packets on their way, by name: what later hops show again, and what an arrival means. */
-  readonly #underway = new Map<PacketId, Underway>();
+  readonly #inFlight = new Map<PacketId, Underway>();
   /** The protocols that send reliable messages, and their lost packets, whose bytes are sent again. */
   readonly #reliable: ReadonlySet<string>;
   readonly #lost = new Map<PacketId, Sent>();
@@ -47,36 +47,38 @@ export class Framer {
     const alteration = alterationIn(event);
     if (alteration) this.#alter(alteration, event);
     if (input.kind === 'drop') this.#keepLost(input.packet);
-    if (input.kind === 'receive') this.#underway.get(input.packet)?.sent.arrived();
+    if (input.kind === 'receive') this.#inFlight.get(input.packet)?.sent.arrived();
     for (const effect of event.effects) {
       if (effect.kind === 'added-node') this.addresses.add(effect.node.id);
       if (effect.kind === 'configured') {
         this.#writer.configs.set(effect.process, { ...this.#writer.configs.get(effect.process), ...effect.set });
       }
       if (effect.kind === 'lost') this.#keepLost(effect.packet);
-      if (effect.kind === 'flight') yield* this.#copy(event, effect.packet);
+      if (effect.kind === 'flight') yield* this.#framesOfDuplicate(event, effect.packet);
       if (effect.kind !== 'send') continue;
-      yield* input.kind === 'hop' ? this.#again(event, effect, input.ttl) : this.#first(event, effect);
+      yield* input.kind === 'hop'
+        ? this.#framesOfLaterHop(event, effect, input.ttl)
+        : this.#framesOfFirstHop(event, effect);
     }
     if (input.kind !== 'receive' && input.kind !== 'drop') return;
-    this.#underway.delete(input.packet);
+    this.#inFlight.delete(input.packet);
     this.#writer.carriedMessages.deliver(input.packet);
   }
 
   #keepLost(packet: PacketId): void {
-    const sent = this.#underway.get(packet)?.sent;
+    const sent = this.#inFlight.get(packet)?.sent;
     if (sent && this.#reliable.has(sent.process)) this.#lost.set(packet, sent);
-    this.#underway.delete(packet);
+    this.#inFlight.delete(packet);
   }
 
   /** Where the event that was taken last has altered a packet: what takes the place of that packet's last frame. */
   alteredBy(event: TapeEvent): Frame | null {
     const alteration = alterationIn(event);
-    return (alteration && this.#underway.get(alteration.packet)?.frame) ?? null;
+    return (alteration && this.#inFlight.get(alteration.packet)?.frame) ?? null;
   }
 
   #alter(alteration: Alteration, { effects: [effect] }: TapeEvent): void {
-    const underway = this.#underway.get(alteration.packet);
+    const underway = this.#inFlight.get(alteration.packet);
     if (alteration.kind === 'change') this.#writer.isTampered = true;
     if (!underway) return;
     const { ttl } = underway;
@@ -87,7 +89,7 @@ export class Framer {
         bytes: damagedBytes(frame.bytes, [alteration]),
         damages: [...(frame.damages ?? []), alteration],
       };
-      this.#underway.set(frame.packet, { ...underway, frame: damaged });
+      this.#inFlight.set(frame.packet, { ...underway, frame: damaged });
     } else if (effect?.kind === 'flight') {
       const send = { ...underway.send, message: effect.message, bytes: effect.bytes };
       const sent = { ...underway.sent, ...underway.sent.rewrite(send.message) };
@@ -102,28 +104,31 @@ export class Framer {
         isChecked,
         changed: true,
       };
-      this.#underway.set(frame.packet, { sent, send, ttl, frame: changed });
+      this.#inFlight.set(frame.packet, { sent, send, ttl, frame: changed });
     }
   }
 
-  #first(event: TapeEvent, send: Send): readonly Frame[] {
+  #framesOfFirstHop(event: TapeEvent, send: Send): readonly Frame[] {
     const bytes = this.#writer.entries.get(event.process ?? '')?.bytes;
     this.hasLeftOut ||= !bytes && send.flight !== null;
     if (!bytes) return [];
     if ('captured' in bytes) return this.#captured(event, send, bytes);
     if ('stream' in bytes) {
-      return this.#show(event, send, this.#writer.writeSegment(event, send, bytes), this.#ttl, this.#reads);
+      return this.#putOnLink(event, send, this.#writer.writeSegment(event, send, bytes), this.#ttl, this.#reads);
     }
     const lost = this.#lost.get(send.again ?? '');
     if (lost) {
       this.#lost.delete(send.again!);
-      return this.#show(event, send, lost, this.#ttl);
+      return this.#putOnLink(event, send, lost, this.#ttl);
     }
     const side = this.#writer.sideOf(event, send, bytes);
     if (send.link === null) this.#writer.writeCarried(event, send, bytes, side);
     return send.flight === null
       ? []
-      : [...side.openings, ...this.#show(event, send, this.#writer.writeMessage(event, send, bytes, side), this.#ttl)];
+      : [
+          ...side.openings,
+          ...this.#putOnLink(event, send, this.#writer.writeMessage(event, send, bytes, side), this.#ttl),
+        ];
   }
 
   /** Which messages a segment has, as whoever captures it would find out. */
@@ -178,28 +183,28 @@ export class Framer {
   }
 
   /** Puts a packet on a link. @param reads whether it is a segment whose messages are to be found out */
-  #show(event: TapeEvent, send: Send, sent: Sent, ttl: number, reads = false): readonly Frame[] {
+  #putOnLink(event: TapeEvent, send: Send, sent: Sent, ttl: number, reads = false): readonly Frame[] {
     if (send.flight === null) return [];
     const unread = this.#writer.writeFrame(event, send, sent, ttl);
     const frame = reads ? this.#read(unread) : unread;
-    this.#underway.set(send.packet, { sent, send, ttl, frame });
+    this.#inFlight.set(send.packet, { sent, send, ttl, frame });
     return [frame];
   }
 
   /** A later hop. An analyser would take a TCP segment's second frame for a retransmission, so segments get none. */
-  #again(event: TapeEvent, send: Send, ttl: number): readonly Frame[] {
-    const sent = this.#underway.get(send.packet)?.sent;
-    return sent && sent.envelope.ip.protocol !== TCP ? this.#show(event, send, sent, ttl) : [];
+  #framesOfLaterHop(event: TapeEvent, send: Send, ttl: number): readonly Frame[] {
+    const sent = this.#inFlight.get(send.packet)?.sent;
+    return sent && sent.envelope.ip.protocol !== TCP ? this.#putOnLink(event, send, sent, ttl) : [];
   }
 
   /** The frame of a copy, when it is made. Its name is that of its original with one more number. */
-  #copy({ event, time, input }: TapeEvent, packet: PacketId): readonly Frame[] {
+  #framesOfDuplicate({ event, time, input }: TapeEvent, packet: PacketId): readonly Frame[] {
     const isOfPause = input.kind === 'wait' || input.kind === 'resume';
     const isMade = input.kind === 'intervention' ? input.intervention.do.kind === 'duplicate' : !isOfPause;
-    const original = isMade ? this.#underway.get(originalPacketId(packet)) : undefined;
+    const original = isMade ? this.#inFlight.get(originalPacketId(packet)) : undefined;
     if (!original) return [];
     const frame: Frame = { ...original.frame, event, time, packet, copied: true };
-    this.#underway.set(packet, { ...original, send: { ...original.send, packet }, frame });
+    this.#inFlight.set(packet, { ...original, send: { ...original.send, packet }, frame });
     return [frame];
   }
 }

@@ -29,7 +29,7 @@ export type KeyAssignment = {
 
 /** What travels with a request from service to service. A balancer passes it on unchanged. */
 export type RequestContext = {
-  /** Names the user's request that caused this one. */
+  /** The trace id: identifies the end user's request that caused this request. */
   readonly trace: string;
   readonly write: boolean;
   /** How long the caller will wait; 0: for ever. */

@@ -18,7 +18,7 @@ type Row = Extract<Panel, { kind: 'table' }>['rows'][number];
 
 /** Rows of the database that are shown at once; of a larger one, those learnt last. */
 const DATABASE_ROWS = 64;
-/** Links of one LSA that are written out. */
+/** The most links of one LSA that a panel lists. */
 const LINKS_SHOWN = 8;
 
 /** Memoises a panel by the object that it shows, so that events that leave the object unchanged share one panel. */
