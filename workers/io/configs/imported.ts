@@ -3,6 +3,7 @@
  * the names: so no password, key or address of a file reaches the scenario, and with it a link or a saved file.
  */
 import type { JsonObject } from '../../core/util/json.ts';
+import { RESERVED_NAMES } from '../text/validate.ts';
 
 export type Imported = {
   /** A scenario in the short form, without its texts. */
@@ -21,7 +22,7 @@ export function freeName(wanted: string, taken: Set<string>): string {
       .replace(/-(\d+)$/, '_$1')
       .slice(0, 60) || '_';
   let name = plain;
-  for (let number = 2; taken.has(name); number++) name = `${plain}_${number}`;
+  for (let number = 2; taken.has(name) || RESERVED_NAMES.includes(name); number++) name = `${plain}_${number}`;
   taken.add(name);
   return name;
 }

@@ -28,11 +28,11 @@ const countAt = (value: Json | undefined, ...path: readonly string[]): number | 
 function listResources(document: Json): readonly Resource[] {
   if (!isObject(document)) return [];
   if (Array.isArray(document['items'])) return listAt(document, 'items').flatMap(listResources);
-  const [kind, name] = [textAt(document, 'kind'), textAt(document, 'metadata', 'name')];
+  const [kind, name] = [textAt(document, 'kind'), textAt(document, 'metadata', 'name') ?? ''];
   const namespace = textAt(document, 'metadata', 'namespace') ?? '';
   // What a Deployment has made stands for nothing of its own.
   const isOwned = listAt(document, 'metadata', 'ownerReferences').length > 0 && /^(Pod|ReplicaSet)$/.test(kind ?? '');
-  return kind && name && !isOwned ? [{ kind, name, namespace, body: document }] : [];
+  return kind && !isOwned ? [{ kind, name, namespace, body: document }] : [];
 }
 
 const findPod = ({ kind, body }: Resource): Json | undefined =>
@@ -172,8 +172,11 @@ export function importKubernetes(text: string): Imported {
   if (resources.length > RESOURCES_MAX) {
     throw fileError('config.resources', { count: resources.length, maximum: RESOURCES_MAX });
   }
-  const leftOut = resources.flatMap(({ kind }) => (READ_KINDS.includes(kind) ? [] : kind));
-  const cluster = new Cluster(resources);
+  const leftOut = resources.flatMap(({ kind, name }) => {
+    if (!READ_KINDS.includes(kind)) return kind;
+    return name ? [] : `${kind} (metadata.name)`;
+  });
+  const cluster = new Cluster(resources.filter(({ name }) => name));
   const workloads = cluster.workloads.map((workload) => readWorkload(workload, cluster, leftOut));
   const imported = importContainers([...readIngresses(cluster), ...workloads]);
   return { ...imported, leftOut: [...imported.leftOut, ...leftOut, 'resources'] };

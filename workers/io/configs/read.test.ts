@@ -240,6 +240,27 @@ test('workloads become parts, which call the Services that their variables and C
   });
 });
 
+test.each(['__proto__', 'constructor', 'prototype'])('a workload may be called %s', async (name) => {
+  const document = await documentOf('shop.yaml', workload('Deployment', name, { image: 'shop/web' }));
+  expect(document?.['parts']).toMatchObject({ users: { calls: `${name}_2` }, [`${name}_2`]: { is: 'service' } });
+});
+
+test.each(['*', '!', '>'])('an error names the line of a password that begins with %s, and not the password', (sign) =>
+  expect(open('shop.yaml', `apiVersion: v1\nkind: Secret\nstringData:\n  key: ${sign}${SECRET}`)).rejects.toThrow(
+    new RegExp(`^(?!.*${SECRET}).*Line 4`, 's'),
+  ),
+);
+
+test('manifests that were copied from a web page, with no-break spaces, give the same parts', async () => {
+  const copied = manifests.replaceAll(': ', ':\u00a0').replaceAll('\n  ', '\n\u00a0 ');
+  expect(await documentOf('shop.yaml', copied)).toEqual(await documentOf('shop.yaml', manifests));
+});
+
+test('a workload without a name is listed as left out', async () => {
+  const document = await documentOf('shop.yaml', `${manifests}\n---\nkind: Pod\nmetadata: { generateName: job- }`);
+  expect(document).toHaveProperty('imported.leftOut', expect.arrayContaining(['Pod (metadata.name)']));
+});
+
 test('a label corrects a guessed role', async () => {
   const text = `services:
   dashboard: { image: grafana/grafana, labels: { netsplit.role: service }, depends_on: [store, debug] }

@@ -66,6 +66,11 @@ test.each([nginxLog, caddyLog])('an access log with durations gives endpoints wi
   expect(JSON.stringify(model)).not.toContain('hunter2');
 });
 
+test.each(['"-"', '""', 'null'])('a first request with the duration %s is left out of its log', async (missing) => {
+  const model = await fit('access.log', caddyLog.replace('"duration":0.02', `"duration":${missing}`));
+  expect(documentOf(model)['parts']).toMatchObject({ server: { endpoints: { 'GET /': [{ work: { min: '20ms' } }] } } });
+});
+
 test('manifests give the model of a recording its instances', async () => {
   const manifest = (name: string): string =>
     `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: ${name} }\nspec: { replicas: 4 }`;

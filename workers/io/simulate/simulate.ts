@@ -7,6 +7,7 @@ import type { NodeId, NodeSpec } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { expandShort } from '../scenarios/short/expand.ts';
 import { fileError } from '../text/file-error.ts';
+import { RESERVED_NAMES } from '../text/validate.ts';
 import { brokerSetting } from './broker.ts';
 import { compared } from './compare.ts';
 import { grouped } from './messages.ts';
@@ -26,7 +27,7 @@ function partNames(hosts: readonly NodeSpec[]): (host: NodeId) => string {
     labels.set(id, own).set(producerOf(id), producerOf(own)).set(balancerBefore(id), balancerBefore(own));
   }
   const names = new Map<NodeId, string>();
-  const taken = new Set(['all', '']);
+  const taken = new Set(['all', '', ...RESERVED_NAMES]);
   return (host) => {
     if (names.has(host)) return names.get(host)!;
     const plain = (labels.get(host) ?? host).replace(/[/#+*\s]+/g, '-').slice(0, 60);

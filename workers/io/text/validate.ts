@@ -23,7 +23,7 @@ export function list<const Item extends v.GenericSchema>(item: Item, maximum: nu
 }
 
 /** The names under which a value would reach into JavaScript's own objects. */
-const reserved = ['__proto__', 'constructor', 'prototype'];
+export const RESERVED_NAMES: readonly string[] = ['__proto__', 'constructor', 'prototype'];
 
 function isJson(value: unknown, depth = 0): value is Json {
   if (depth > 200) return false;
@@ -35,7 +35,7 @@ function isJson(value: unknown, depth = 0): value is Json {
 
 function isJsonObject(value: unknown, depth = 0): value is JsonObject {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
-  return Object.entries(value).every(([name, item]) => !reserved.includes(name) && isJson(item, depth + 1));
+  return Object.entries(value).every(([name, item]) => !RESERVED_NAMES.includes(name) && isJson(item, depth + 1));
 }
 
 export const json = v.custom<Json>((value) => isJson(value), key('value.json'));

@@ -14,7 +14,7 @@ function readDuration(entry: Json): number {
     ['duration_ms', MILLISECOND],
     ['duration', unit],
   ] as const;
-  return units.map(([key, size]) => size * Number(valueOf(entry, [key]))).find(Number.isFinite) ?? NaN;
+  return units.map(([key, size]) => size * Number(valueOf(entry, [key]) || NaN)).find(Number.isFinite) ?? NaN;
 }
 
 function readRequest(line: string) {
@@ -38,15 +38,16 @@ function readRequest(line: string) {
   };
 }
 
-/** Whether the first request says how long it took. */
+/** Whether one of the first requests says how long it took. */
 export function hasDurations(text: string): boolean {
-  const [first] = linesOf(text, 5).filter((line) => !/^\s*(#|$)/.test(line));
-  try {
-    return Number.isFinite(readRequest(first ?? '').duration);
-  } catch {
-    // Its JSON is broken.
-    return false;
-  }
+  return linesOf(text, 20).some((line) => {
+    try {
+      return Number.isFinite(readRequest(line).duration);
+    } catch {
+      // Its JSON is broken.
+      return false;
+    }
+  });
 }
 
 /** Requests without a time are left out, and counted among the spans that are. @throws InputError */

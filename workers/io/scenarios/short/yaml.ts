@@ -109,13 +109,15 @@ export function parseYaml(text: string): { readonly document: Document; readonly
 }
 
 /** The documents between the lines `---`. @throws InputError */
-export function parseYamlDocuments(text: string): readonly Json[] {
+export function parseYamlDocuments(written: string): readonly Json[] {
+  const text = withPlainSpaces(written);
   return parseAllDocuments(checkLength(text), PARSING).map((document) => readDocument(document, text));
 }
 
 function readDocument(document: Document, text: string): Json {
   const syntax = (message: string, from: number, to: number): Located => ({
-    error: new ShortError('short.syntax', { message }),
+    // After a colon the library quotes the text, which may be a password that begins with `*`, `!` or `>`.
+    error: new ShortError('short.syntax', { message: message.replace(/(?<=\S): .*/s, '') }),
     from,
     to,
   });
@@ -129,7 +131,8 @@ function readDocument(document: Document, text: string): Json {
   } catch (error) {
     // An alias without an anchor, or aliases that multiply the document.
     if (!(error instanceof Error)) throw error;
-    throw new TextError(text, [syntax(error.message, Math.max(0, text.search(/\*\w/)), 0)]);
+    const alias = `*${error.message.split(': ')[1] ?? ''}`;
+    throw new TextError(text, [syntax(error.message, Math.max(0, text.indexOf(alias)), 0)]);
   }
 }
 

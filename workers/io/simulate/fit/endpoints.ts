@@ -1,6 +1,7 @@
 /** The endpoints of a service with their steps, from the requests that a trace shows it to handle. */
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { RESERVED_NAMES } from '../../text/validate.ts';
 import type { Call } from '../calls.ts';
 import { grouped, mean, median, rounded } from '../messages.ts';
 import { fitTimes, writeTime } from './times.ts';
@@ -22,14 +23,17 @@ function findBreak({ call, made }: Visit): number {
   return at < 0 ? Infinity : at;
 }
 
+function nameEndpoint({ arrow, span }: Call): string {
+  const name = arrow === 'consumes' ? MESSAGES : span!.endpoint.replaceAll(';', ',').trim().slice(0, 60) || '/';
+  return RESERVED_NAMES.includes(name) ? `${name}()` : name;
+}
+
 /**
  * The endpoint of each request. Shares of single calls cannot say that calls come together or not at all, so an
  * endpoint at which traces begin is divided by the ways that its requests take.
  */
 export function assignEndpoints(visits: readonly Visit[]): ReadonlyMap<Call, string> {
-  const byName = grouped(visits, ({ call }) =>
-    call.arrow === 'consumes' ? MESSAGES : call.span!.endpoint.replaceAll(';', ',').trim().slice(0, 60) || '/',
-  );
+  const byName = grouped(visits, ({ call }) => nameEndpoint(call));
   const busiest = new Set(
     [...byName]
       .sort(([, a], [, b]) => b.length - a.length)
