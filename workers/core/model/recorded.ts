@@ -80,6 +80,13 @@ export function splitSettingName(name: string): readonly [part: string, setting:
   return [name.slice(0, dot), name.slice(dot + 1)];
 }
 
+/** The parts at which nearly all recorded requests waited, so that their workers and times of work are rough. */
+export function listOverloadedParts(document: JsonObject): readonly string[] {
+  return listRecorded(document, 'workers').flatMap(({ name, overloaded }) =>
+    overloaded === true ? splitSettingName(textIn(name))[0] : [],
+  );
+}
+
 /** The current sizes of the document's worker and connection pools. Pools of removed parts are left out. */
 export function listPoolSizes(document: JsonObject): readonly PoolSize[] {
   return listRecorded(document, 'workers').flatMap(({ name, value: fitted, atLeast, given }): PoolSize | [] => {

@@ -110,7 +110,7 @@ The real system and the model get the same Poisson arrivals at the other loads. 
 
 ${summaryOf(results, 'prediction')}
 
-The recorded cases are fresh ones (seeds 1011 to 1020), which were first compared after the fitting was finished. Each real figure is one run of 1,000 to 3,000 requests with random
+The recorded cases are fresh ones (seeds 1011 to 1020), which were first compared after the fitting was finished; later changes of the fitting were checked against them. Each real figure is one run of 1,000 to 3,000 requests with random
 times of work, so it varies by chance too. Near saturation, an error of a few percent in a measured time becomes one of tens of percent in the delay. The real systems run with real-time priority.
 The largest miss (seed 1017) comes from an assumption: a service's workers are free during its calls, which its trace does not show, and the model holds them. Set \`blocking: false\` for such a service.
 In seed 1018 the model saturates 3% too early, and so has too long a tail at high loads.

@@ -1,6 +1,11 @@
 /** The key `recorded`: how a scenario that was made of a capture or a trace compares with it. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
-import { listPoolSizes, listUnansweredParts, type PoolSize } from '../../../core/model/recorded.ts';
+import {
+  listPoolSizes,
+  listOverloadedParts,
+  listUnansweredParts,
+  type PoolSize,
+} from '../../../core/model/recorded.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { itemsOf, objectOf } from './reader.ts';
 
@@ -35,12 +40,16 @@ const endpoint = {
   misses: { type: 'boolean', optional: true },
 } as const;
 
-/** A number of workers is inferred from queueing, or else assumed, and then the recording shows `atLeast` so many. `given`: it was confirmed. */
+/**
+ * A number of workers is inferred from queueing, or else assumed, and then the recording shows `atLeast` so many.
+ * `given`: it was confirmed. `overloaded`: nearly all recorded requests waited.
+ */
 const workers = {
   name: { type: 'text' },
   value: { type: 'integer' },
   atLeast: { type: 'integer', optional: true },
   given: { type: 'boolean', optional: true },
+  overloaded: { type: 'boolean', optional: true },
 } as const;
 
 /** So many `of` the calls to a part have failed without a sign of it. */
@@ -120,6 +129,7 @@ export function recordedWarnings(document: JsonObject): readonly ProtocolWarning
   return [
     ...listUnansweredParts(document).map((args) => ({ key: 'warning.unanswered', args }) as const),
     ...endpointWarnings(listOf(endpoints).map(objectOf)),
+    ...naming('warning.overloaded-recording', listOverloadedParts(document)),
     ...poolWarnings(listPoolSizes(document)),
     ...listOf(compared).map(comparisonOf),
     ...GUESSES.filter((guess) => listOf(guessed).includes(guess)).map(

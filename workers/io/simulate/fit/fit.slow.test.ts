@@ -54,7 +54,10 @@ test('a model made at 40% utilisation finds the workers, and predicts the delay 
   const model = modelOf(recording);
   expect(model.source!.document).toMatchObject({
     parts: { back: { workers: 3 }, front: { endpoints: { browse: [{}], 'buy/{id}': [{}, { call: 'back/pay' }] } } },
-    recorded: { endpoints: expect.not.arrayContaining([expect.objectContaining({ misses: true })]) },
+    recorded: {
+      endpoints: expect.not.arrayContaining([expect.objectContaining({ misses: true })]),
+      workers: expect.arrayContaining([{ name: 'back.workers', value: 3 }]),
+    },
   });
   const { kernel } = runOf(applySettings(model, { set: { scale: 2, until: 300e9 } }, registry));
   const predicted = kernel.folds.report(kernel.world)!.groups.find(({ name }) => name === 'front/buy/{id}')!;
@@ -85,6 +88,24 @@ test('of two requests that come together, the one that waits for a worker may en
     }),
   ).flat();
   expect(modelOf({ spans }).source!.document).toMatchObject({ parts: { front: { workers: 2, blocking: true } } });
+});
+
+test('an overloaded service keeps its workers, and the model says that they are rough', () => {
+  // Four workers of 100 ms serve 40 requests a second, and get 60.
+  const model = modelOf(record(180, 900, 4));
+  expect(model.source!.document).toMatchObject({ parts: { back: { workers: 4 } } });
+  expect(warningsOf(model, registry)).toContainEqual({
+    key: 'warning.overloaded-recording',
+    args: { names: ['back'] },
+  });
+});
+
+test('a service and a span may have the names that JavaScript reserves', () => {
+  const span = { id: 'a', name: 'constructor', kind: 'SERVER', localEndpoint: { serviceName: 'prototype' } };
+  const spans = [1, 2].map((at) => ({ ...span, traceId: String(at), timestamp: 1e15 + 1e6 * at, duration: 1000 }));
+  expect(modelOf({ spans }).source!.document).toMatchObject({
+    parts: { prototype_2: { endpoints: { 'constructor()': [{}] } } },
+  });
 });
 
 type Outcome = { readonly waited: number; readonly failed?: true; readonly instance?: string; readonly work?: number };
@@ -139,6 +160,16 @@ test('requests that a timeout has ended are no endpoint of their own, and the mo
   expect(model).toHaveProperty('parts.front.endpoints', {
     post: [expect.anything(), { call: 'pay/post', timeout: '100ms' }, { call: 'mail/post' }],
   });
+  expect(model).toHaveProperty(
+    'recorded.endpoints',
+    expect.arrayContaining([
+      expect.objectContaining({
+        name: 'pay/post',
+        recorded: expect.objectContaining({ failed: 30 }),
+        simulated: expect.objectContaining({ failed: expect.closeTo(30, -1) }),
+      }),
+    ]),
+  );
   expect(model.warnings.filter(({ key }) => /unanswered|misses/.test(key))).toEqual([]);
 });
 

@@ -114,7 +114,8 @@ export class TraceModel {
     const needed = count + countHeld(listUnanswered(this.#visits.get(host)!));
     const value = Math.max(sum(pooled), isInferred ? count : Math.min(WORKERS_MAX, Math.max(4, 2 * needed)));
     const atLeast = !isInferred && { atLeast: Math.max(count, sum(pooled)) };
-    this.workers.push({ name: `${this.#nameOf(host)}.${setting}`, value, ...atLeast });
+    const overloaded = isInferred && known.isOverloaded === true && { overloaded: true };
+    this.workers.push({ name: `${this.#nameOf(host)}.${setting}`, value, ...atLeast, ...overloaded });
     const pool = this.#pools.get(host)?.size;
     if (pool) this.workers.push({ name: `${this.#nameOf(host)}.pool`, value: pool });
     return { [setting]: value, ...(isBlocking && { blocking: true }), ...(pool && { pool }) };

@@ -15,6 +15,8 @@ export type Workers = {
   readonly count: number;
   readonly isInferred: boolean;
   readonly isBlocking: boolean;
+  /** The queue hardly ever emptied. Then few workers that are fast look much like many that are slow. */
+  readonly isOverloaded?: boolean;
   /** Within the spans, and before them. */
   readonly waits: Waits;
   readonly waitsBefore: Waits;
@@ -29,6 +31,8 @@ const TOLERANCE = 0.05;
 const [CONVINCING, RULED_OUT] = [7, -4];
 /** Fewer requests that have waited may be chance. */
 const WAITING_MIN = 3;
+/** At an overloaded part, this share of the requests waits, besides the first that each worker takes. */
+const OVERLOADED = 0.95;
 
 /** A time for which a request needs a worker. `lead` is the part of it in which it may have waited for one. */
 type Job = Pick<Visit, 'start' | 'lead' | 'end'> & {
@@ -106,23 +110,68 @@ function weighEvidence(jobs: readonly Job[], waits: ReadonlyMap<Job, Nanoseconds
   return sum(ofKinds);
 }
 
+/**
+ * The logarithm of how likely these times are under their own distribution, up to a constant. The density at a time is
+ * taken from the distance between its neighbours (Vasicek's estimate of entropy), so no shape is assumed.
+ */
+function estimateLikelihood(times: readonly Nanoseconds[], slack: Nanoseconds): number {
+  const sorted = times.toSorted((a, b) => a - b);
+  const reach = Math.ceil(Math.sqrt(sorted.length));
+  const blur = 1 + (slack * reach) / sorted.length;
+  const timeAt = (at: number): Nanoseconds => sorted[Math.max(0, Math.min(sorted.length - 1, at))]!;
+  return -sum(sorted.map((_, at) => Math.log(timeAt(at + reach) - timeAt(at - reach) + blur)));
+}
+
+/**
+ * How much likelier all times are as waits and work than as work alone, as a logarithm. `weighEvidence` notices a few
+ * waits sooner, but it takes the work as given, and so also credits a queue that only shortens every time.
+ */
+function weighFit(jobs: readonly Job[], waits: ReadonlyMap<Job, Nanoseconds>, slack: Nanoseconds): number {
+  const ofKinds = [...grouped(jobs, ({ kind }) => kind).values()].map((own) => {
+    const [leads, works] = [own.map(({ lead }) => lead), own.map((job) => job.lead - (waits.get(job) ?? 0))];
+    return estimateLikelihood(works, slack) - estimateLikelihood(leads, slack);
+  });
+  return sum(ofKinds);
+}
+
+/** The waits of the jobs for so many workers; null if one does not fit into its span. */
+function findWaits(
+  instances: readonly (readonly Job[])[],
+  count: number,
+  slack: Nanoseconds,
+): ReadonlyMap<Job, Nanoseconds> | null {
+  const ordered = instances.map((jobs) => orderTies(jobs, slack));
+  const freeAt = assignWorkers(ordered, count, ({ start, lead }) => start + lead + slack);
+  if (!freeAt) return null;
+  const waiting = [...freeAt].filter(([{ start }, free]) => free > start);
+  return new Map(waiting.map(([job, free]) => [job, Math.min(job.lead, free - job.start)]));
+}
+
 /** The numbers of workers under which the waits fit into the spans, up to the first under which nobody waits. */
 function listPossible(visits: readonly Visit[], isBlocking: boolean) {
   const jobs = isBlocking ? visits.map(asOneJob) : listSplitJobs(visits);
-  const slack = TOLERANCE * mean(visits.map(({ lead }) => lead))!;
-  const instances = [...grouped(jobs, ({ visit }) => visit.instance).values()].map((own) => orderTies(own, slack));
+  const instances = [...grouped(jobs, ({ visit }) => visit.instance).values()];
+  const leading = jobs.filter(({ isTail }) => !isTail);
+  const findSlack = (waits?: ReadonlyMap<Job, Nanoseconds>): Nanoseconds =>
+    TOLERANCE * mean(leading.map((job) => job.lead - (waits?.get(job) ?? 0)))!;
+  const widest = findSlack();
   const possible = [];
   for (let count = 1; count <= TRIED_MAX && possible.at(-1)?.waits.size !== 0; count++) {
-    const freeAt = assignWorkers(instances, count, ({ start, lead }) => start + lead + slack);
-    if (!freeAt) continue;
-    const waiting = [...freeAt].filter(([{ start }, free]) => free > start);
-    const ofJobs = new Map(waiting.map(([job, free]) => [job, Math.min(job.lead, free - job.start)]));
+    const rough = findWaits(instances, count, widest);
+    if (!rough) continue;
+    // The slack is a share of the work alone: one that grew with the queue would let any order pass for one worker's.
+    const slack = findSlack(rough);
+    const ofJobs = findWaits(instances, count, slack);
+    if (!ofJobs) continue;
     const waits = new Map<Visit, Nanoseconds>();
     for (const [{ visit }, wait] of ofJobs) waits.set(visit, (waits.get(visit) ?? 0) + wait);
     const tails = new Map(
       jobs.filter(({ isTail }) => isTail).map((job) => [job.visit, job.lead - (ofJobs.get(job) ?? 0)]),
     );
-    possible.push({ count, isBlocking, waits, tails, evidence: weighEvidence(jobs, ofJobs, slack) });
+    const [evidence, fit] = [weighEvidence(jobs, ofJobs, slack), weighFit(jobs, ofJobs, slack)];
+    // Where most jobs would have waited, too few show the work by itself for the evidence to be trusted alone.
+    if (2 * ofJobs.size > jobs.length && fit < RULED_OUT) continue;
+    possible.push({ count, isBlocking, waits, tails, evidence, fit });
   }
   return possible;
 }
@@ -163,8 +212,11 @@ export function inferWorkers(visits: readonly Visit[]): Workers {
   const held = listPossible(visits, calls);
   const [best] = [...held, ...(calls ? listPossible(visits, false) : [])]
     .filter(({ waits, evidence }) => waits.size >= WAITING_MIN && evidence > CONVINCING)
-    .toSorted((a, b) => b.evidence - a.evidence);
-  if (best) return { ...plain, ...best };
+    .toSorted((a, b) => b.fit - a.fit);
+  if (best) {
+    const isOverloaded = best.waits.size >= OVERLOADED * (visits.length - best.count * instances.length);
+    return { ...plain, ...best, isOverloaded };
+  }
   const count = held.find(({ evidence }) => evidence > RULED_OUT)?.count ?? countMostAtOnce(instances, 0);
   return { ...plain, count, isInferred: false };
 }

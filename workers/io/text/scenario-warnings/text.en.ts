@@ -22,6 +22,8 @@ export const texts = {
     'This model misses its own recording by more than 20% at {names}. Do not rely on its predictions there.',
   'warning.unanswered':
     '{count} of {of} calls to {name} failed with no sign that it handled them: it may have been down or out of reach. The model spreads these failures over the whole run. To predict a healthy system, record a healthy period.',
+  'warning.overloaded-recording':
+    'At {names}, nearly all recorded requests waited in a queue. That shows the throughput, but the number of workers and the times of work only roughly. To predict a lower load, record one.',
   'warning.compared-endpoint': '{name}, recorded | simulated: p50 {p50}, p99 {p99}, requests {count}, failed {failed}.',
   'warning.assumed-workers':
     'The recording shows no limit for these, so they are assumed: {assumed}. They decide how much load the system takes: set the real numbers. A worker is taken to wait for its calls (“blocking”).',
