@@ -1,19 +1,31 @@
 // From a capture to a system that can be changed.
+import type { FileChooser, Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
 import { button, openGallery, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
+
+type Files = Parameters<FileChooser['setFiles']>[0];
+
+async function simulate(page: Page, recording: Files): Promise<void> {
+  await openGallery(page);
+  const chooser = page.waitForEvent('filechooser');
+  await button(page, 'Open a file').click();
+  await (await chooser).setFiles(recording);
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await button(page, 'Simulate this setting').click();
+}
+
+async function openPrediction(page: Page, trace: Files): Promise<Locator> {
+  await simulate(page, trace);
+  await button(page, 'Compare and predict').click(WORK);
+  return page.getByRole('dialog');
+}
 
 test(
   'a capture is simulated with each host in its role, beside its own rates and latencies',
   { tag: '@journey' },
   async ({ page }) => {
-    await openGallery(page);
-    const chooser = page.waitForEvent('filechooser');
-    await button(page, 'Open a file').click();
-    await (await chooser).setFiles('workers/io/fixtures/recorded/three-hosts.pcap');
-    const open = page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true });
-    await open.click();
-    await button(page, 'Simulate this setting').click();
+    await simulate(page, 'workers/io/fixtures/recorded/three-hosts.pcap');
     await expect(page.getByRole('row', { name: /^10\.1\.0\.4\// })).toContainText(/22(\.\d)?ms \| 22(\.\d)?ms/, WORK);
     await expect(
       page
@@ -25,14 +37,7 @@ test(
 );
 
 test('a trace gives a prediction, which asks for the number that it rests on', async ({ page }) => {
-  await openGallery(page);
-  const chooser = page.waitForEvent('filechooser');
-  await button(page, 'Open a file').click();
-  await (await chooser).setFiles('workers/io/fixtures/models/trace-narrow-spread.json');
-  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
-  await button(page, 'Simulate this setting').click();
-  await button(page, 'Compare and predict').click(WORK);
-  const dialog = page.getByRole('dialog');
+  const dialog = await openPrediction(page, 'workers/io/fixtures/models/trace-narrow-spread.json');
   await expect(dialog.getByRole('row', { name: /^p99 149 ms/ })).toBeVisible();
   await expect(dialog).toContainText('This rests on assumed numbers of workers', WORK);
   await isAccessible(page);
@@ -45,16 +50,47 @@ test('a trace gives a prediction, which asks for the number that it rests on', a
   await expect(dialog).not.toContainText('This rests on assumed');
 });
 
-test('workers that a trace cannot tell from blocking ones are freed by a switch', async ({ page }) => {
-  await openGallery(page);
-  const chooser = page.waitForEvent('filechooser');
-  await button(page, 'Open a file').click();
-  await (await chooser).setFiles('workers/io/fixtures/models/trace-two-routes.json');
-  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
-  await button(page, 'Simulate this setting').click();
-  await button(page, 'Compare and predict').click(WORK);
-  const dialog = page.getByRole('dialog');
-  await dialog.getByRole('switch', { name: /^shop blocks in calls/ }).click();
-  await expect(dialog.getByRole('switch', { name: /^shop blocks in calls/ })).not.toBeChecked(WORK);
+test('workers that a trace cannot tell from blocking ones are freed by a switch, which raises the limit', async ({
+  page,
+}) => {
+  const dialog = await openPrediction(page, 'workers/io/fixtures/models/trace-two-routes.json');
+  for (const part of ['shop', 'stock', 'pay']) await dialog.getByLabel(`${part}.workers`).fill('4');
+  await dialog.getByLabel('Highest acceptable p99').fill('1000');
+  await page.keyboard.press('Enter');
+  // Every second request holds one of shop's workers for two calls of 100 ms: at most 40 requests a second.
+  await expect(dialog).toContainText(/with 3\d[.\d]* requests per second done.*shop gives way first/, WORK);
   await expect(dialog.getByRole('switch', { name: /blocks in calls/ })).toHaveCount(1);
+  const blocking = dialog.getByRole('switch', { name: /^shop blocks in calls/ });
+  await blocking.click();
+  // Now it holds only one of each callee's, for 100 ms: at most 80.
+  await expect(dialog).toContainText(/with [67]\d[.\d]* requests per second done.*(stock|pay) gives way first/, WORK);
+  await expect(blocking).not.toBeChecked();
+});
+
+test('too few workers are put down to blocking only at a service that makes calls', async ({ page }) => {
+  const spans = [0, 10, 20].flatMap((ms) => {
+    const span = { traceId: String(ms + 1), name: 'get', kind: 'SERVER', timestamp: 1e15 + 1000 * ms, duration: 1e5 };
+    return [
+      { ...span, id: 'a', localEndpoint: { serviceName: 'shop' } },
+      { ...span, id: 'b', parentId: 'a', localEndpoint: { serviceName: 'stock' } },
+    ];
+  });
+  const buffer = Buffer.from(JSON.stringify(spans));
+  const dialog = await openPrediction(page, { name: 'trace.json', mimeType: 'application/json', buffer });
+  const [shop, stock] = [dialog.getByLabel('shop.workers'), dialog.getByLabel('stock.workers')];
+  await shop.fill('1');
+  await stock.fill('1');
+  await page.keyboard.press('Enter');
+  await expect(shop).toHaveAccessibleName(/requests at once\. .* do not block in calls\.$/, WORK);
+  await expect(stock).toHaveAccessibleName(/requests at once\.$/);
+});
+
+test('in a small window the downloads stay beside the metric, and no finding is squeezed', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 500 });
+  const dialog = await openPrediction(page, 'workers/io/fixtures/models/trace-two-routes.json');
+  const download = (await dialog.getByRole('button', { name: 'Download SVG' }).boundingBox())!;
+  const metric = (await dialog.getByRole('combobox', { name: 'Metric' }).boundingBox())!;
+  expect(download.y).toBeLessThan(metric.y + metric.height);
+  const finding = dialog.getByText('The recording has fewer than 100 requests');
+  expect(await finding.evaluate((line) => line.scrollHeight - line.clientHeight)).toBe(0);
 });

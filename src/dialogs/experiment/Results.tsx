@@ -81,18 +81,20 @@ export function Results({ experiment, open, scrollsIntoView = false }: Props): R
       </p>
       <div className="experimenttools">
         <MetricChoice metrics={metrics} metric={metric} choose={setMetric} />
-        <button
-          type="button"
-          className="btn ghost"
-          onClick={() => save(sweepCsv(plan.axes, runs, metrics), 'text/csv', 'csv')}
-        >
-          <Icon name="save" />
-          {text('experiment.csv')}
-        </button>
-        <button type="button" className="btn ghost" onClick={saveSvg}>
-          <Icon name="save" />
-          {text('experiment.svg')}
-        </button>
+        <div className="experimentdownloads">
+          <button
+            type="button"
+            className="btn ghost"
+            onClick={() => save(sweepCsv(plan.axes, runs, metrics), 'text/csv', 'csv')}
+          >
+            <Icon name="save" />
+            {text('experiment.csv')}
+          </button>
+          <button type="button" className="btn ghost" onClick={saveSvg}>
+            <Icon name="save" />
+            {text('experiment.svg')}
+          </button>
+        </div>
       </div>
       <Curves chart={chart} setLog={setLog} chosen={chosen} choose={choose}>
         {point && point.runs.length > 0 ? (

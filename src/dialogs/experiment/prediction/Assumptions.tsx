@@ -80,8 +80,10 @@ type FieldProps = {
   readonly type: (value: string) => void;
 };
 
-function PoolSizeField({ size: { name, value, origin, atLeast }, matters, typed, type }: FieldProps): ReactNode {
+function PoolSizeField({ size, matters, typed, type }: FieldProps): ReactNode {
   const text = useText();
+  const { name, value, origin, atLeast, isBlocking } = size;
+  const tooFew = isBlocking === null ? 'prediction.too-few' : 'prediction.too-few-to-block';
   return (
     <label className={matters ? 'pick predictionpool matters' : 'pick predictionpool'}>
       <b>{name}</b>
@@ -96,7 +98,7 @@ function PoolSizeField({ size: { name, value, origin, atLeast }, matters, typed,
       <span className={`origin ${origin}`}>
         {origin === 'assumed' ? text('prediction.at-least', { atLeast }) : text(`prediction.origin.${origin}`)}
       </span>
-      {atLeast !== null && value < atLeast ? <span>{text('prediction.too-few', { atLeast })}</span> : null}
+      {atLeast !== null && value < atLeast ? <span>{text(tooFew, { atLeast })}</span> : null}
       {matters ? <span>{text('prediction.matters')}</span> : null}
     </label>
   );

@@ -3,6 +3,7 @@ import { pointsOf } from '../../../../workers/analysis/sweep/report/points.ts';
 import {
   CURVE_PERCENTS,
   listEndpoints,
+  listOverloadedParts,
   listUnansweredParts,
   type EndpointFigures,
 } from '../../../../workers/core/model/recorded.ts';
@@ -48,7 +49,10 @@ export function RecordedBesideSimulated({ document }: { readonly document: JsonO
   const text = useText();
   const endpoints = listEndpoints(document);
   const missed = endpoints.flatMap(({ name, misses }) => (misses ? name : []));
-  const unanswered = listUnansweredParts(document).map((part) => part.name);
+  const cautions = [
+    ['prediction.unanswered', listUnansweredParts(document).map((part) => part.name)],
+    ['prediction.overloaded', listOverloadedParts(document)],
+  ] as const;
   const [chosen, choose] = useState(missed[0]);
   const [log, setLog] = useState<boolean | null>(null);
   const { name, recorded, simulated } = endpoints.find((endpoint) => endpoint.name === chosen) ?? endpoints[0]!;
@@ -66,9 +70,13 @@ export function RecordedBesideSimulated({ document }: { readonly document: JsonO
           ? text('prediction.misses', { names: missed })
           : text(isJudged ? 'prediction.matches' : 'prediction.short')}
       </p>
-      {unanswered.length > 0 ? (
-        <p className="experimentfinding experimentcaution">{text('prediction.unanswered', { names: unanswered })}</p>
-      ) : null}
+      {cautions.map(([key, names]) =>
+        names.length > 0 ? (
+          <p key={key} className="experimentfinding experimentcaution">
+            {text(key, { names })}
+          </p>
+        ) : null,
+      )}
       <div className="experimenttools">
         <label className="pick">
           {text('prediction.endpoint')}

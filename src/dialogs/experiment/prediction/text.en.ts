@@ -7,6 +7,8 @@ export const texts = {
   'prediction.misses': 'The model misses its recording by more than 20% at {names}. Do not rely on it there.',
   'prediction.unanswered':
     'Some calls to {names} failed with no sign of being handled. The model has these failures at every load: to predict a healthy system, record a healthy period.',
+  'prediction.overloaded':
+    'At {names}, nearly all recorded requests waited in a queue. That shows the throughput, but the number of workers and the times of work only roughly. To predict a lower load, record one.',
   'prediction.endpoint': 'Endpoint',
   'prediction.recorded': 'recorded',
   'prediction.simulated': 'simulated',
@@ -19,7 +21,8 @@ export const texts = {
   'prediction.p99': 'Highest acceptable p99 (ms)',
   'prediction.pools': 'Workers and connections per instance',
   'prediction.at-least': 'assumed; at least {atLeast}',
-  'prediction.too-few':
+  'prediction.too-few': 'The recording shows {atLeast} requests at once.',
+  'prediction.too-few-to-block':
     'The recording shows {atLeast} requests at once. Fewer workers can serve them only if they do not block in calls.',
   'prediction.blocking': '{part} blocks in calls (off for Node.js or Go)',
   'prediction.matters': 'The limit depends on this. What is the real number?',

@@ -6,6 +6,8 @@ export const texts = {
   'prediction.misses': '模型在 {names} 上与记录相差超过 20%，这些接口的预测不可靠。',
   'prediction.unanswered':
     '对 {names} 的部分调用失败，且没有被处理的迹象。模型在任何负载下都会有这些失败；要预测系统正常时的表现，请改用正常时段的记录。',
+  'prediction.overloaded':
+    '记录中发往 {names} 的请求几乎都排过队。由此能看出吞吐量，但线程数和处理时间只是粗略的估计。要预测较低负载下的表现，请改用低负载时段的记录。',
   'prediction.endpoint': '接口',
   'prediction.recorded': '记录',
   'prediction.simulated': '模拟',
@@ -18,7 +20,8 @@ export const texts = {
   'prediction.p99': '可接受的 p99 上限（ms）',
   'prediction.pools': '每个实例的线程数和连接数',
   'prediction.at-least': '假设值，至少为 {atLeast}',
-  'prediction.too-few': '记录中曾同时处理 {atLeast} 个请求。线程数少于此值，说明调用下游时不占用线程。',
+  'prediction.too-few': '记录中曾同时处理 {atLeast} 个请求。',
+  'prediction.too-few-to-block': '记录中曾同时处理 {atLeast} 个请求。线程数少于此值，说明调用下游时不占用线程。',
   'prediction.blocking': '{part} 调用时占用线程（Node.js、Go 请关闭）',
   'prediction.matters': '负载上限取决于这个值，请填入真实数值。',
   'prediction.origin.measured': '实测',
