@@ -332,6 +332,7 @@ export class StagePicture {
       lifted: this.lifted,
       viewOf: this.viewOf,
       matching: state.filter?.packets ?? null,
+      texts: lettering.costs,
     });
     if (!isApart) return;
     const onCrack = this.over.drawPills(pills, lettering.obstacles);

@@ -98,8 +98,10 @@ function say(spoken: readonly Spoken[], session: Session, names: RunNames): Pair
   const lead = leadOf(spoken, session);
   const event = lead?.topic.event;
   if (!event) return { sentences: [{ run: null, line: withoutStep(lead?.topic) }], whys: [], weight: 0 };
+  const within = session.store.getState().info.subject?.window;
   const told = spoken.flatMap(({ run, topic }): EventOfRun[] => {
-    const counterpart = run === lead.run ? event : counterpartOf(event, topic.chunk, run.session.player.playhead.event);
+    const counterpart =
+      run === lead.run ? event : counterpartOf(event, topic.chunk, run.session.player.playhead.event, within);
     return counterpart
       ? [
           {

@@ -71,6 +71,10 @@ describe('the counterpart of an event', () => {
     expect(counterpartOf(picked(5, 8), chunk, 0)).toBeNull();
   });
 
+  test('is recent', () => {
+    expect([50, 49].map((within) => counterpartOf(picked(5, 7), chunk, 3, within)?.event)).toEqual([0, undefined]);
+  });
+
   test('is the same action at the same time', () => {
     expect(counterpartOf(crashed(9), chunk, 3)?.event).toBe(3);
     expect(counterpartOf({ ...crashed(9), time: 71 }, chunk, 3)).toBeNull();

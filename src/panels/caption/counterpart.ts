@@ -31,13 +31,15 @@ function isSameAction(a: TapeEvent, b: TapeEvent): boolean {
 /**
  * The other run's latest event up to `last` that is the same intervention, or has a note about the same thing; null
  * where there is none.
+ * @param within how much earlier it may be: the caption speaks of it as of the present
  */
-export function counterpartOf(event: TapeEvent, chunk: EventChunk, last: number): TapeEvent | null {
+export function counterpartOf(event: TapeEvent, chunk: EventChunk, last: number, within = Infinity): TapeEvent | null {
   const own = heaviestNote(event)?.note;
   const from = last - chunk.opening.event - 1;
   for (let at = from; at >= Math.max(0, from - LOOKED_AT); at--) {
     const other = chunk.events[at];
     if (!other) continue;
+    if (other.time < event.time - within) return null;
     const note = heaviestNote(other)?.note;
     if (isSameAction(event, other) || (own && note && isAboutTheSame(own, note))) return other;
   }

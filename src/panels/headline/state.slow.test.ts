@@ -49,7 +49,7 @@ test.each([
   ['routing-flapping-link', 30, /^Healthy: 4 outages, the last from 25 s/],
   ['commit-three-phase', 2, /outage from 0.052 s to 0.67 s · decided at .*abort/],
   ['paxos-gap', 0.27, /^Healthy: outage from 0.065 s to 0.258 s/],
-  ['raft-lease', 8, /1 failed · no more work is offered$/],
+  ['raft-lease', 8, /^Last work failed: 1 failed · no work is offered now$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {
   expect(verdictAt(id, seconds)).toMatch(verdict);
 });

@@ -19,15 +19,21 @@ export function shortInstant(time: Nanoseconds): string {
   return `${formatNumber(time / SECOND, time < 100 * SECOND ? 3 : 6)} s`;
 }
 
+/** Whether no work is open, and none was offered or has ended in the window. */
+function hasRunOut({ headline, groups }: WorkReport): boolean {
+  return [headline, ...groups].every(
+    ({ pending, overdue, recent }) => pending + overdue + recent.offered + recent.done + recent.failed === 0,
+  );
+}
+
 /** A protocol's own packets say nothing about its health: routers that count to infinity deliver them all. */
-function stateTitle(
-  { headline: { state, since, pending, done } }: WorkReport,
-  { unit }: HeadlineSubject,
-  text: Translate,
-): string {
+function stateTitle(report: WorkReport, { unit }: HeadlineSubject, text: Translate): string {
+  const { state, since, pending, done, agreement } = report.headline;
   if (unit === 'packets') return text('headline.no-users');
   if (isWell(state) && state !== 'healthy' && pending > 0 && done === 0) return text('headline.state.begins');
   if (isWell(state) || since === null) return text(`headline.state.${state}`);
+  // Without work nothing fails or stalls, and nothing proves a recovery.
+  if (agreement?.value !== null && hasRunOut(report)) return text('headline.state.ran-out');
   return text('headline.state.since', { state: text(`headline.state.${state}`), time: shortInstant(since) });
 }
 
@@ -88,12 +94,12 @@ function stateDetail(report: WorkReport, { unit, window }: HeadlineSubject, text
   const { state, agreement } = report.headline;
   const agreed = agreementLine(report, text);
   if (agreed && agreement?.value === null) return agreed;
-  const hasRunOut = [report.headline, ...report.groups].every(
-    ({ pending, overdue, recent }) => pending + overdue + recent.offered + recent.done + recent.failed === 0,
-  );
   const lines = isWell(state)
     ? [...pastLines(report, window, text), agreed]
-    : [troubleLine(report, text), agreement?.on === 'decision' ? agreed : hasRunOut && text('headline.run-out')];
+    : [
+        troubleLine(report, text),
+        agreement?.on === 'decision' ? agreed : hasRunOut(report) && text('headline.run-out'),
+      ];
   return lines.filter(Boolean).join(' · ') || uneventfulLine(report, text);
 }
 

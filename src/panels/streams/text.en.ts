@@ -1,6 +1,6 @@
 /** What the two strips of a connection say. */
 export const texts = {
-  'streams.none': 'This view needs two nodes whose only connection is to each other. There are none at this step.',
+  'streams.none': 'This view shows the open connection of two nodes that have no other. There is none at this step.',
   'streams.acknowledged': 'Acknowledged',
   'streams.flying': 'In flight',
   'streams.allowed': 'May be sent',

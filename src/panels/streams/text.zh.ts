@@ -1,6 +1,6 @@
 /** 连接两端的字节条上的文字。 */
 export const texts = {
-  'streams.none': '这里显示的是只与对方相连的两个节点，当前这一步没有这样的节点。',
+  'streams.none': '这里显示两个节点之间唯一且尚未关闭的连接，当前这一步没有这样的连接。',
   'streams.acknowledged': '已确认',
   'streams.flying': '在途',
   'streams.allowed': '可以发送',

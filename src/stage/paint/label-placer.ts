@@ -88,10 +88,15 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
   });
 }
 
-/** `80 ms`, or `80 ms / 5 ms` where the directions differ. The default goes without saying. */
+/** `80 ms`, `20–50 ms` with jitter, or `80 ms / 5 ms` where the directions differ. The default goes without saying. */
 function latencyText(directions: readonly LinkDirection[]): string {
   if (directions.every(({ latency }) => latency === defaultDirection.latency)) return '';
-  return [...new Set(directions.map(({ latency }) => formatDuration(latency)))].join(' / ');
+  const spans = directions.map(({ latency, jitter }) => {
+    const [least, most] = [formatDuration(latency), formatDuration(latency + jitter)];
+    // A common unit is written once.
+    return least === most ? least : `${least}–${most}`.replace(/(\s\S+)(–.*\1)$/, '$2');
+  });
+  return [...new Set(spans)].join(' / ');
 }
 
 function cracksKey(scene: Scene, appearance: Appearance): string {

@@ -26,13 +26,13 @@ function badness(box: Box, { boxes, segments, width, height }: Obstacles): numbe
   for (const other of boxes) bad += overlap(box, other) * 0.8;
   // A link through several lines, such as a log, spoils more than one that crosses a word.
   const lines = Math.max(1, (2 * box.halfHeight) / LINE);
-  for (const [a, b] of segments) bad += lengthInside(box, a, b) * lines * lines;
+  for (const [a, b] of segments) bad += lengthInside(box, a, b) * lines;
   const outside =
     Math.max(0, box.halfWidth - box.x) +
     Math.max(0, box.x + box.halfWidth - width) +
     Math.max(0, box.halfHeight - box.y) +
     Math.max(0, box.y + box.halfHeight - height);
-  return bad + outside * 24;
+  return bad + outside * 24 * lines;
 }
 
 type Candidate = LabelOffset & { readonly box: Box };

@@ -10,7 +10,16 @@ import { burstSpreader, type Shift } from './bursts.ts';
 import type { Colours } from './colours.ts';
 import type { Density } from './density.ts';
 import { GLYPHS_MAX } from '../layout/detail.ts';
-import { angleAt, distance, lengthOf, nearestOn, pointAt, straightCurve, type Point } from '../layout/geometry.ts';
+import {
+  angleAt,
+  distance,
+  lengthOf,
+  nearestOn,
+  pointAt,
+  straightCurve,
+  type Box,
+  type Point,
+} from '../layout/geometry.ts';
 import { carriedOf, outline } from './glyphs.ts';
 import { isRedundant } from '../scene/version-spread.ts';
 import type { LinkMark, Scene } from '../scene/scene.ts';
@@ -40,6 +49,8 @@ export type PacketOptions = {
   readonly lifted: ReadonlySet<LinkId>;
   /** Those that a filter shows: all others are dimmed. Without one, null. */
   readonly matching: ReadonlySet<PacketId> | null;
+  /** The words on links, which trails and bars pass behind. */
+  readonly texts: readonly { readonly place: Box }[];
 };
 
 /** How much is taken from packets that a filter leaves out. */
@@ -91,6 +102,7 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
       context.clearRect(0, 0, size.width, size.height);
       if (dense) density?.paint(context, colours);
       else places = drawFiltered(context, frame, scene, colours, options);
+      uncover(context, options.texts, places, scene.glyphRadius);
       drawTorn(context, frame.torn, scene, colours);
       if (options.held) drawHeld(context, options.held.at, scene.glyphRadius * 1.6, colours.cut);
       const chosen = options.selected === null ? undefined : places.find((place) => place.packet === options.selected);
@@ -99,6 +111,21 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
     at: (point, reach) => nearestPlace(places, point, reach),
     placeOf: (packet) => places.find((place) => place.packet === packet) ?? null,
   };
+}
+
+/** Wipes the words on links free, except where a packet itself stands on them. */
+function uncover(
+  context: CanvasRenderingContext2D,
+  texts: PacketOptions['texts'],
+  places: readonly Point[],
+  radius: number,
+): void {
+  for (const { place } of texts) {
+    const { x, y, halfWidth, halfHeight } = place;
+    const isOn = (at: Point): boolean =>
+      Math.abs(at.x - x) < halfWidth + radius && Math.abs(at.y - y) < halfHeight + radius;
+    if (!places.some(isOn)) context.clearRect(x - halfWidth, y - halfHeight, 2 * halfWidth, 2 * halfHeight);
+  }
 }
 
 /** Packets that a filter leaves out are drawn first, and then paled. */

@@ -73,11 +73,13 @@ export class AccessibleNames {
       !roleOf(at) &&
       !this.appearance.isLookedAt(id) &&
       at?.processes.some(({ view }) => view.ticket !== undefined);
-    const value =
-      at?.up && node.outline !== 'box' && !hasQueues && !isTold
-        ? statusOf(at, this.appearance.names) || (this.appearance.badgeOf(id) ?? '')
-        : '';
+    const value = at?.up && node.outline !== 'box' && !hasQueues && !isTold ? this.saidBy(at) : '';
     return text || value ? { text, value, block: null } : null;
+  }
+
+  /** A node's status, or else its badge, or else a role that stands out. */
+  private saidBy(at: NodeAt): string {
+    return statusOf(at, this.appearance.names) || (this.appearance.badgeOf(at.spec.id) ?? strikingRole(at) ?? '');
   }
 
   /** A role, with the log and a few words below it; on a small stage only a table, or a role that stands out. */

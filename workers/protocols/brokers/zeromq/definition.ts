@@ -20,7 +20,7 @@ export const zeromqDefinition = defineEntry({
   metrics: zeromqMetrics,
   charts: [zeromqAccounting.deliveries, publishedRate, handledRate],
   headline: zeromqAccounting.headline,
-  keyMetric: 'messagesStored',
+  keyMetric: 'messagesUnderWay',
   bugs: zeromqBugs,
   warnings: zeromqWarnings,
   lowerLayers: (_config, nodes) => [overTcp(nodes, 'zeromq')],

@@ -108,7 +108,8 @@ export const texts = {
   'commit.activity.held': 'voted yes',
   'commit.activity.waits': 'blocked',
   'commit.activity.lost': 'crash',
-  'commit.sum.locked': '<n>{node}</n> has held its locks for {until} − {voted} = <b>{locked} ms</b> after its vote',
+  'commit.sum.locked':
+    'By {until} ms, <n>{node}</n> had held its locks for {until} − {voted} = <b>{locked} ms</b> after its vote',
   'commit.lane': '{node}',
   'commit.track.free': 'No manager was blocked',
   'commit.track.blocked': 'Blocked for {blocked} ms',

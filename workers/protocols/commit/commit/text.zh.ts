@@ -85,7 +85,7 @@ export const texts = {
   'commit.activity.held': '已投赞成票',
   'commit.activity.waits': '被阻塞',
   'commit.activity.lost': '崩溃',
-  'commit.sum.locked': '<n>{node}</n> 投票后持锁 {until} − {voted} = <b>{locked} ms</b>',
+  'commit.sum.locked': '到 {until} ms 为止，<n>{node}</n> 投票后持锁 {until} − {voted} = <b>{locked} ms</b>',
   'commit.lane': '{node}',
   'commit.track.free': '没有资源管理器被阻塞',
   'commit.track.blocked': '阻塞了 {blocked} ms',

@@ -78,7 +78,7 @@ export const texts = {
   'http.timer.away.next': '{node} 关闭',
   'http.node.program': '程序',
   'http.says.files': '已完成的文件：{of} 个中的 {done} 个',
-  'http.says.answers': '{of} 个响应中 {ready} 个已就绪',
+  'http.says.answers': '{of} 个响应中 {ready} 个可以发送',
   'role.server': '服务器',
   'http.panel.answers': '进行中的响应',
   'http.panel.window': '连接的窗口：{window}',

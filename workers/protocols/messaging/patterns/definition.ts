@@ -6,7 +6,7 @@ import { patternsBugs, patternsInvariants, patternsMetrics } from './checks.ts';
 import { patternsView } from './panels.ts';
 import { patterns } from './protocol.ts';
 import { patternsPlacements } from './placement.ts';
-import { patternsSums } from './charts/sums.ts';
+import { deliveredAgain, patternsSums } from './charts/sums.ts';
 import { patternsWaiting } from './charts/waiting.ts';
 import { patternsRequests, patternsSettings } from './settings.ts';
 
@@ -17,7 +17,7 @@ export const patternsDefinition = defineEntry({
   requests: patternsRequests,
   invariants: patternsInvariants,
   metrics: patternsMetrics,
-  charts: [patternsActivity, patternsSums, patternsWaiting],
+  charts: [patternsActivity, patternsSums, patternsWaiting, deliveredAgain],
   bytes: patternsBytes,
   headline: patternsHeadline,
   keyMetric: 'messagesOnTheWay',

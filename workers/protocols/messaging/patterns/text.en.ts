@@ -180,6 +180,7 @@ export const texts = {
   'metric.messagesWanted': 'Deliveries wanted',
   'metric.messagesDelivered': 'Deliveries',
   'metric.messagesOnTheWay': 'Deliveries in flight',
+  'patterns.warning.again': '{count} delivered again',
   'metric.messagesAgain': 'Delivered again',
   'metric.messageDelayMeanMs': 'Mean delay (ms)',
   'metric.messageDelayMaxMs': 'Largest delay (ms)',

@@ -170,6 +170,7 @@ export const texts = {
   'metric.messagesWanted': '应送达的份数',
   'metric.messagesDelivered': '已送达的份数',
   'metric.messagesOnTheWay': '还在路上的份数',
+  'patterns.warning.again': '重复送达 {count} 次',
   'metric.messagesAgain': '重复送达',
   'metric.messageDelayMeanMs': '平均时延（ms）',
   'metric.messageDelayMaxMs': '最大时延（ms）',

@@ -49,4 +49,5 @@ test('the latest slices hold the whole span, and begin at most one slice before 
   expect(from).toBe(896 * MILLISECOND);
   expect(some.flat()[0]).toBe(896 * MILLISECOND);
   expect(latestSlices(slices, 999 * MILLISECOND, SECOND).from).toBe(0);
+  expect(latestSlices(slices, 3 * SECOND, SECOND).slices).toEqual([]);
 });

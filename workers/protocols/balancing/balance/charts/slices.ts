@@ -45,12 +45,12 @@ function coarser<Slice>({ step, past, current }: Slices<Slice>, { merged }: Slic
   return { step: step * 2, past: pairs, current: past.length % 2 === 0 ? current : merged(past.at(-1)!, current) };
 }
 
-/** The slices that hold the last `span` before `time`, and when the first of them begins. */
+/** The slices that hold the last `span` before `time`, and when the first of them begins; none if all are older. */
 export function latestSlices<Slice>(
   { step, past, current }: Slices<Slice>,
   time: Nanoseconds,
   span: Nanoseconds,
 ): { readonly from: Nanoseconds; readonly slices: readonly Slice[] } {
-  const first = Math.min(past.length, Math.max(0, Math.floor((time - span) / step)));
-  return { from: first * step, slices: [...past.slice(first), current] };
+  const first = Math.max(0, Math.floor((time - span) / step));
+  return { from: first * step, slices: [...past, current].slice(first) };
 }

@@ -9,13 +9,13 @@ export const sharedSubscription = mqttScenario({
     en: {
       title: 'MQTT: three workers share a subscription',
       watch:
-        'Each job goes to one of three workers, in turn. w2 crashes at 3 s. Its session persists, so the broker keeps every third job for it, although the others are idle.',
+        'Each job goes to one of three workers, in turn. w2 crashes at 3 s. Its session persists, so the broker keeps every third job for it, and gives none of these to the others.',
       try: 'Run it with clean sessions: now the others get all jobs, but those that w2 had not acknowledged are lost.',
     },
     zh: {
       title: 'MQTT：三个消费者共享订阅',
       watch:
-        '任务轮流发给三个消费者中的一个。w2 在 3 s 时崩溃，但它的会话还在，所以每三个任务仍有一个留给它，尽管另外两个有空。',
+        '任务轮流发给三个消费者中的一个。w2 在 3 s 时崩溃，但它的会话还在，所以每三个任务仍有一个留给它，不会转给另外两个。',
       try: '开启“清除会话”再运行：现在任务都归另外两个，但 w2 尚未确认的任务会丢失。',
     },
   },

@@ -75,3 +75,12 @@ export const patternsSums: ChartFold<Tally> = {
     return { charts: [], warnings: [], sums: [...measured, ...fixed] };
   },
 };
+
+export const deliveredAgain: ChartFold<Tally> = {
+  name: 'patterns.delivered-again',
+  ...tallied,
+  read: ({ again }) => ({
+    charts: [],
+    warnings: again > 0 ? [{ key: 'patterns.warning.again', args: { count: again } }] : [],
+  }),
+};
