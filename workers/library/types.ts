@@ -110,11 +110,11 @@ export type HuntResult = {
   readonly unknown: readonly ({ readonly seed: number } & Undecided)[];
   /** For each `sometimes`, the number of seeds that have reached it. */
   readonly sometimes?: { readonly [name: string]: number };
-  /** The faults and steps of `recording` that lead to the failure. */
+  /** The faults and steps of `recording` that lead to the failure, and the nodes' last states. */
   readonly story: readonly {
     readonly event: number;
     readonly time: number;
-    readonly kind: 'fault' | 'step' | 'violation';
+    readonly kind: 'fault' | 'step' | 'state' | 'violation';
     readonly text: string;
   }[];
   readonly halted: readonly {

@@ -6,7 +6,8 @@ import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import { fragileRegistry as registry, fragileScenario } from '../../dev/testing/fragile.ts';
 import { recorded } from './counterexample.ts';
 import { drawFaults } from './faults.ts';
-import { huntSeed, runOn, type Hunt, type Trial } from './hunt.ts';
+import { huntSeed, type Hunt } from './hunt.ts';
+import { runOn, type Trial } from './outcome.ts';
 import { fewest, shrink } from './shrink.ts';
 import { tellStory } from './story.ts';
 

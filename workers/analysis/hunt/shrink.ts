@@ -3,12 +3,13 @@
  * violation. Fewer are found by delta debugging (Zeller, Hildebrandt: "Simplifying and Isolating Failure-Inducing
  * Input", IEEE TSE 28(2), 2002: ddmin); simpler ones by trying what a person would write.
  */
-import { Kernel } from '../../core/kernel/kernel.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
 import { compareAddresses, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
-import type { Nanoseconds } from '../../core/model/time.ts';
-import { MILLISECOND, SECOND } from '../../core/model/time.ts';
-import { firstFailure, foldsToHunt, runOn, tryFaults, type Hunt, type Trial } from './hunt.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { Hunt } from './faulty-run.ts';
+import { withFewerFaults } from './fewer-faults.ts';
+import { Judge, together } from './judge.ts';
+import type { Trial } from './outcome.ts';
 
 /** A failure that was made small. `event` is that of the violation: the tape may end there. */
 export type Small = {
@@ -26,101 +27,12 @@ export type Small = {
 /** So many runs are enough: what is not small by then stays as it is. */
 export const RUNS_MAX = 600;
 
-type Place = { readonly event: number; readonly time: Nanoseconds; readonly args?: NoteArgs | undefined };
-
-/** Whether interventions still bring the violation about, at the cost of one run each. */
-class Judge {
-  runs = 0;
-  readonly #hunt: Hunt;
-  readonly #seed: number;
-  readonly #invariant: string;
-  readonly #runsMax: number;
-  /** Where the violation is with the best interventions so far. */
-  best: Place;
-
-  constructor(hunt: Hunt, seed: number, invariant: string, best: Place, runsMax: number) {
-    this.#hunt = hunt;
-    this.#seed = seed;
-    this.#invariant = invariant;
-    this.best = best;
-    this.#runsMax = runsMax;
-  }
-
-  place(added: readonly AddressedIntervention[]): Place | null {
-    if (this.runs >= this.#runsMax) return null;
-    this.runs++;
-    // A failure that comes far later than the best is not worth the wait.
-    const until = this.#hunt.scenario.expect ? Infinity : 2 * this.best.time + SECOND;
-    return violationIn(this.#hunt, this.#seed, this.#invariant, added, until);
-  }
-
-  /** Whether these still fail (with `sooner`: by fewer events than the best so far); if so they are the best. */
-  fails(added: readonly AddressedIntervention[], sooner = false): boolean {
-    const place = this.place(added);
-    if (!place || (sooner && place.event >= this.best.event)) return false;
-    this.best = place;
-    return true;
-  }
-}
-
-/**
- * Where the invariant is violated with these interventions besides those of the scenario; null where it is not, or
- * where another one is before it: then what goes wrong first is something else.
- */
-function violationIn(
-  { scenario, registry }: Hunt,
-  seed: number,
-  invariant: string,
-  added: readonly AddressedIntervention[],
-  until: Nanoseconds,
-): Place | null {
-  const kernel = new Kernel({
-    scenario,
-    seed,
-    registry,
-    interventions: together(scenario.interventions, added),
-    folds: foldsToHunt(scenario),
-  });
-  runOn(kernel, scenario.horizon, (world) => world.violations.length > 0 || world.time > until);
-  const failures = [...kernel.world.violations, firstFailure(kernel)];
-  return failures.find((failure) => failure?.invariant === invariant) ?? null;
-}
-
-function together(
-  own: readonly AddressedIntervention[],
-  added: readonly AddressedIntervention[],
-): AddressedIntervention[] {
-  return [...own, ...added].sort((a, b) => compareAddresses(a.at, b.at));
-}
-
-/** Runs that look for a plan with fewer faults. */
-const REPLANS = 60;
-
-/**
- * Aimed faults miss their moments once an earlier fault is taken away, so first the plan is made simpler: fewer rules,
- * an earlier beginning, and other luck.
- */
-function replan(hunt: Hunt, found: Trial): Trial {
-  let best = found;
-  for (let luck = 1; luck <= REPLANS; luck++) {
-    const { outcome, plan, faults } = best;
-    if (!plan || outcome.result !== 'violation' || faults.length <= 1) break;
-    const kept = plan.rules.filter((_rule, at) => plan.rules.length === 1 || at !== luck % (2 * plan.rules.length));
-    const rules = kept.map((rule) => ({ ...rule, most: Math.min(rule.most, faults.length - 1) }));
-    const simpler = { rules, from: luck % 3 === 0 ? plan.from : 0, luck };
-    const other = tryFaults(hunt, outcome.seed, simpler, { until: outcome.time });
-    const isSame = other.outcome.result === 'violation' && other.outcome.invariant === outcome.invariant;
-    if (isSame && other.faults.length < faults.length) best = other;
-  }
-  return best;
-}
-
-/** @param runsMax runs that it may take, besides those for a simpler plan */
+/** @param runsMax runs that it may take, besides the search for fewer faults */
 export function shrink(hunt: Hunt, trial: Trial, runsMax: number = RUNS_MAX): Small {
-  const { outcome, faults } = replan(hunt, trial);
-  if (outcome.result !== 'violation') throw new Error(`Seed ${outcome.seed} has nothing to shrink`);
-  const { seed, invariant, event, time, args } = outcome;
-  const judge = new Judge(hunt, seed, invariant, { event, time, args }, runsMax);
+  if (trial.outcome.result !== 'violation') throw new Error(`Seed ${trial.outcome.seed} has nothing to shrink`);
+  const { outcome, faults } = withFewerFaults(hunt, { ...trial, outcome: trial.outcome });
+  const { seed, invariant } = outcome;
+  const judge = new Judge(hunt, outcome, runsMax);
   const fewer = fewest(faults, (kept) => judge.fails(kept.flat()));
   // Any liveness property or expectation fails if a fault is never repaired, so for those a fault and its repair stay together.
   const sense =

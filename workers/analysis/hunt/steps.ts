@@ -1,6 +1,8 @@
 /** What a hunt can tell of a step without knowing its protocol. */
 import { findNode, processNamed, type ProcessRecord, type World } from '../../core/kernel/world.ts';
 import type { Effect, TapeEvent } from '../../core/model/event.ts';
+import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { LinkSpec } from '../../core/model/topology.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 
 export type Send = Extract<Effect, { readonly kind: 'send' }>;
@@ -22,7 +24,7 @@ export function kindOf(message: Json): string {
   return typeof kind === 'string' ? kind : '';
 }
 
-function processOf(world: World, { node, process }: TapeEvent): ProcessRecord {
+export function processOf(world: World, { node, process }: TapeEvent): ProcessRecord {
   return world.processes[processNamed(world, world.nodes[findNode(world, node!)]!, process!)!]!;
 }
 
@@ -40,28 +42,30 @@ export function roleAfter(world: World, event: TapeEvent): string {
   return (state !== undefined && entry.view.project(state).role) || '';
 }
 
-/** The shapes of steps that a seed's runs have had, and the pairs of them that have followed each other on a node. */
-export class Coverage {
+/** The shapes of the steps, and the lengths of the timers, that a seed's runs have had. */
+export class StepShapes {
   readonly #shapes = new Map<string, Shape>();
-  readonly #pairs = new Map<Shape | undefined, Set<Shape>>();
-  readonly #last = new Map<string | null, Shape>();
-  /** Grows when a run reaches something new. */
-  size = 0;
+  /** The length of each timer when it was last set. */
+  readonly #timers = new Map<string, Nanoseconds>();
 
-  get shapes(): readonly Shape[] {
+  get all(): readonly Shape[] {
     return [...this.#shapes.values()];
+  }
+
+  /** The timers below `limit` in ascending order, with a few round trips among them for a run without timers. */
+  timers(links: readonly LinkSpec[], limit: Nanoseconds): readonly Nanoseconds[] {
+    const latency = links.reduce((most, { directions }) => Math.max(most, directions[0].latency), MILLISECOND);
+    return [4 * latency, ...[...this.#timers.values()].filter((length) => length < limit)].sort((a, b) => a - b);
   }
 
   /** @param event a step of a process */
   add(world: World, event: TapeEvent): Shape {
-    const [shape, before] = [this.#shapeOf(world, event), this.#last.get(event.node)];
-    const followers = this.#pairs.get(before) ?? new Set();
-    if (!followers.has(shape)) {
-      this.#pairs.set(before, followers.add(shape));
-      this.size++;
+    for (const effect of event.effects) {
+      if (effect.kind !== 'timer' || effect.at === null || effect.at <= event.time) continue;
+      // Timers whose names differ only by a number, such as one for each request, count as one.
+      this.#timers.set(`${event.process} ${effect.timer.replace(/\d+/g, '')}`, effect.at - event.time);
     }
-    this.#last.set(event.node, shape);
-    return shape;
+    return this.#shapeOf(world, event);
   }
 
   #shapeOf(world: World, event: TapeEvent): Shape {

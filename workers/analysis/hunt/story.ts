@@ -1,19 +1,32 @@
-/** A failure as a story: its faults, and the few steps that lead to the violation. In English, for the command line. */
+/** A failure as a story: its faults, the few steps that lead to the violation, and the states in which it ends. */
 import type { Recording } from '../../core/contract/types.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
+import type { World } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
 import type { PacketId } from '../../core/model/packet.ts';
 import type { Registry } from '../../core/model/protocol.ts';
-import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import { explainViolation } from '../verdicts.ts';
-import { kindOf, roleAfter } from './steps.ts';
+import { FeatureReader } from './coverage.ts';
+import { roleAfter, StepShapes } from './steps.ts';
+import {
+  answerIn,
+  countsText,
+  faultText,
+  isPacketFault,
+  messageText,
+  sendsOf,
+  stateText,
+  stepText,
+  type ReplayedEvent,
+} from './story-text.ts';
 
 export type StoryLine = {
   readonly event: number;
   readonly time: Nanoseconds;
-  readonly kind: 'fault' | 'step' | 'violation';
+  readonly kind: 'fault' | 'step' | 'state' | 'violation';
   readonly text: string;
 };
 
@@ -21,125 +34,22 @@ export type StoryLine = {
 const STEPS_MAX = 16;
 /** More faults than these would hide the steps. */
 const FAULTS_MAX = 12;
-const CAUSES_MAX = 5;
-const TEXT_MAX = 100;
-const CHANGES_MAX = 6;
-const VALUE_MAX = 24;
+const CAUSES_MAX = 4;
+/** The states of more nodes than these are not told. */
+const STATES_MAX = 5;
 
-/** An event, the role that its process has taken in it, and the process's state before it, or before its crash. */
-type Told = TapeEvent & { readonly becomes: string | null; readonly before: Json | undefined };
-
-const shorten = (text: string): string => (text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text);
-const milliseconds = (time: Nanoseconds): string => `${Number((time / MILLISECOND).toPrecision(3))} ms`;
-const notesOf = ({ effects }: TapeEvent) => effects.filter((effect) => effect.kind === 'note');
-const sendsOf = ({ effects }: TapeEvent) => effects.filter((effect) => effect.kind === 'send');
-const isAnswer = (event: TapeEvent): boolean => notesOf(event).some(({ key }) => /^client\.(ok|fail|info)$/.test(key));
-
-/** `Vote {term: 2}` */
-function messageText(message: Json): string {
-  const kind = kindOf(message);
-  const fields = JSON.stringify(message, (key, value: Json) => (key === 'kind' && value === kind ? undefined : value));
-  const plain = fields
-    .replace(/"(\w+)":/g, '$1: ')
-    .replace(/,(?=\w+: )/g, ', ')
-    .replaceAll('"', '');
-  return shorten(plain === kind || plain === '{}' ? kind : `${kind} ${plain}`.trim());
-}
-
-function inputText({ input }: TapeEvent): string {
-  if (input.kind === 'receive') return `receives ${messageText(input.message)} from ${input.from}`;
-  if (input.kind === 'timer') return `has its timer ${input.timer} expire`;
-  if (input.kind === 'start') return input.reason === 'boot' ? 'starts' : 'starts again';
-  if (input.kind === 'request') return `is asked ${messageText(input.request)}`;
-  if (input.kind === 'told') return `handles ${messageText(input.data)}`;
-  return input.kind === 'link' ? `sees ${input.link} go ${input.up ? 'up' : 'down'}` : input.kind;
-}
-
-/** The fields that a step has changed. Of a long list only the length is told, and of a large object nothing. */
-function changesText({ before, state, becomes }: Told): readonly string[] {
-  if (!isObject(before) || !isObject(state)) return [];
-  const changes = Object.entries(state).flatMap(([field, now]) => {
-    const was = before[field] ?? null;
-    // The new role is told already.
-    if (becomes !== null && now === becomes) return [];
-    if (was === now || (typeof now === 'object' && JSON.stringify(was) === JSON.stringify(now))) return [];
-    const [old, fresh] = [was, now].map((value) => JSON.stringify(value).replaceAll('"', '')) as [string, string];
-    if (Math.max(old.length, fresh.length) <= VALUE_MAX) return `${field} ${old} → ${fresh}`;
-    return Array.isArray(was) && Array.isArray(now)
-      ? `${field} ${was.length === now.length ? 'changed' : `${was.length} → ${now.length} items`}`
-      : [];
-  });
-  return changes.length > 0 ? [changes.slice(0, CHANGES_MAX).join(', ')] : [];
-}
-
-function stepText(event: Told): string {
-  const notes = notesOf(event);
-  const outcome = notes.find(({ key }) => /^client\.(ok|fail|info)$/.test(key));
-  if (outcome) {
-    const { text, server, took } = outcome.args;
-    const how = { 'client.ok': 'is answered', 'client.fail': 'fails' }[outcome.key] ?? 'gives up';
-    return `${event.node} ${how}: ${String(text)} (by ${String(server)}, asked ${String(took)} ms before)`;
-  }
-  const sends = sendsOf(event);
-  const sent = [...new Set(sends.map(({ message }) => kindOf(message) || 'a message'))].join(', ');
-  return [
-    `${event.node} ${inputText(event)}`,
-    ...(event.becomes ? [`becomes ${event.becomes}`] : []),
-    ...changesText(event),
-    ...(event.effects.some(({ kind }) => kind === 'persist') ? ['writes to disk'] : []),
-    ...(sends.length > 0 ? [`sends ${sent} to ${[...new Set(sends.map(({ to }) => to))].join(', ')}`] : []),
-  ].join('; ');
-}
-
-const packetWords = { delay: 'delayed', drop: 'lost', duplicate: 'duplicated', hold: 'held back', release: 'let go' };
-
-type PacketFault = Extract<Intervention, { readonly kind: keyof typeof packetWords }>;
-
-const isPacketFault = (action: Intervention | null): action is PacketFault =>
-  action !== null && action.kind in packetWords;
 const faultOf = ({ input }: TapeEvent): Intervention | null =>
   input.kind === 'intervention' && input.applied ? input.intervention.do : null;
+const isWrite = ({ effects }: TapeEvent): boolean => effects.some(({ kind }) => kind === 'persist');
+const changesState = ({ before, state }: ReplayedEvent): boolean =>
+  before !== state && JSON.stringify(before) !== JSON.stringify(state);
 /** Whether a step receives this packet, or a copy of it. */
 const receives = ({ input }: TapeEvent, packet: PacketId): boolean =>
   input.kind === 'receive' && `${input.packet}.`.startsWith(`${packet}.`);
 
-/** @param named says which message a packet is */
-function faultText(action: Intervention, named: (packet: PacketId) => string): string {
-  switch (action.kind) {
-    case 'crash':
-      return `${action.node} crashes${action.disk === 'lost' ? ' and loses its disk' : ''}`;
-    case 'restart':
-    case 'pause':
-    case 'resume':
-      return `${action.node} ${action.kind}s`;
-    case 'cut':
-    case 'partition': {
-      const cuts = action.kind === 'cut' ? [action] : action.cuts;
-      return `cut: ${cuts.map(({ link, from }) => (from ? `${link} (only from ${from})` : link)).join(', ')}`;
-    }
-    case 'restore':
-      return `repaired: ${action.link}`;
-    case 'heal':
-      return `repaired: ${action.links.join(', ')}`;
-    case 'delay':
-      return `delayed by ${milliseconds(action.by)}: ${named(action.packet)}`;
-    case 'drop':
-    case 'duplicate':
-    case 'hold':
-    case 'release':
-      return `${packetWords[action.kind]}: ${named(action.packet)}`;
-    case 'set-link': {
-      const { latency, ...others } = action.set;
-      return `${action.link} gets ${latency === undefined ? messageText(others) : `a latency of ${milliseconds(latency)}`}`;
-    }
-    default:
-      return messageText(action);
-  }
-}
-
 /** For each plain field that a step has changed, the last two earlier steps of its process that changed it. */
-function earlierChanges(step: Told, steps: readonly Told[]): readonly Told[] {
-  const changes = ({ before, state }: Told, field: string): boolean =>
+function earlierChanges(step: ReplayedEvent, steps: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
+  const changes = ({ before, state }: ReplayedEvent, field: string): boolean =>
     isObject(before) && isObject(state) && before[field] !== state[field];
   const own = steps.filter(
     ({ event, node, process }) => event < step.event && node === step.node && process === step.process,
@@ -149,60 +59,91 @@ function earlierChanges(step: Told, steps: readonly Told[]): readonly Told[] {
     .flatMap(([field]) => own.filter((earlier) => changes(earlier, field)).slice(0, 2));
 }
 
-/** The numbers of the steps that may matter, the most telling first. */
-function rankSteps(events: readonly Told[], key: Json | undefined): readonly number[] {
-  const steps = events.filter(({ process }) => process !== null).reverse();
-  const last = steps[0];
-  const causes: Told[] = last ? [last] : [];
-  for (let at = last?.cause; typeof at === 'number' && causes.length < CAUSES_MAX; at = events[at]!.cause) {
-    // Before a timer, or between the layers of one node, little is left to explain.
-    if (causes.at(-1)!.input.kind === 'timer') break;
-    if (events[at]!.process !== null) causes.push(events[at]!);
+/** A step, and the steps that have caused it, back to a timer. */
+function causesOf(step: ReplayedEvent | undefined, events: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
+  const chain: ReplayedEvent[] = [];
+  for (let at = step; at && chain.length < CAUSES_MAX; at = at.cause === null ? undefined : events[at.cause]) {
+    if (at === step || at.feature !== null) chain.push(at);
+    if (at.input.kind === 'timer') break;
   }
-  const ofFaults = events.toReversed().flatMap(({ input, event }) => {
-    const action = input.kind === 'intervention' ? input.intervention.do : null;
-    if (action?.kind === 'crash') return steps.find((step) => step.event < event && step.node === action.node) ?? [];
-    if (action?.kind === 'restart') {
-      return steps.filter(
-        ({ cause, before, state }) => cause === event && JSON.stringify(before) !== JSON.stringify(state),
-      );
-    }
-    if (!action || !('packet' in action)) return [];
-    return steps.filter((step) => receives(step, action.packet));
-  });
-  const operations = steps.filter((step) => isAnswer(step) && notesOf(step).some(({ args }) => args['key'] === key));
-  const newRoles = steps.filter(({ becomes }) => becomes);
-  const writes = steps.filter(({ effects }) => effects.some(({ kind }) => kind === 'persist'));
-  const isOfClient = (step: Told): boolean => notesOf(step).some((note) => note.key === 'client.invoke');
-  const lastWrites = writes.filter(
-    (step) => !isOfClient(step) && writes.find(({ node }) => node === step.node) === step,
-  );
-  const ranked = [
-    causes,
-    operations.slice(0, 4),
-    newRoles.slice(0, 4),
-    ofFaults.slice(0, 6),
-    causes.flatMap((cause) => earlierChanges(cause, steps)),
-    lastWrites,
-    newRoles,
-    ofFaults,
-  ];
-  return [...new Set(ranked.flat().map(({ event }) => event))];
+  return chain;
 }
 
-/** Runs to the end of a recording, and keeps each event with what the story needs of it. */
-function replayEvents(kernel: Kernel, count: number): readonly Told[] {
-  const events: Told[] = [];
+/** The last step of a node before its crash, what its restart has changed, and the arrival of each packet that was hit. */
+function stepsHitByFaults(events: readonly ReplayedEvent[], steps: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
+  return events.toReversed().flatMap((event) => {
+    const action = faultOf(event);
+    if (action?.kind === 'crash') {
+      return steps.find((step) => step.event < event.event && step.node === action.node && isWrite(step)) ?? [];
+    }
+    if (action?.kind === 'restart') {
+      return steps.filter((step) => step.cause === event.event && changesState(step));
+    }
+    // A client's request reaches the algorithm through the step of another protocol.
+    const isArrival = (step: ReplayedEvent, packet: PacketId): boolean =>
+      receives(step, packet) || (step.input.kind === 'told' && receives(events[step.cause!]!, packet));
+    return action && 'packet' in action ? steps.filter((step) => isArrival(step, action.packet)) : [];
+  });
+}
+
+/** The operations on a key, the last first, with the last that has changed its value among the first three. */
+function operationsOn(key: Json | undefined, events: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
+  const all = events.filter((event) => key !== undefined && answerIn(event)?.args['key'] === key).reverse();
+  const writes = all.filter((event) => answerIn(event)!.key === 'client.ok' && answerIn(event)!.args['op'] !== 'get');
+  return [...new Set([...all.slice(0, 2), ...writes.slice(0, 2), ...all])];
+}
+
+/**
+ * The steps that may matter, the most telling first.
+ * @param usual the features of a run without faults
+ */
+function rankSteps(
+  events: readonly ReplayedEvent[],
+  key: Json | undefined,
+  usual: ReadonlySet<string | null>,
+): readonly ReplayedEvent[] {
+  const steps = events.filter(({ feature }) => feature !== null).reverse();
+  const causes = causesOf(
+    events.findLast(({ process }) => process !== null),
+    events,
+  );
+  const unusual = [...new Map(steps.toReversed().map((step) => [step.feature, step])).values()]
+    .filter(({ feature }) => !usual.has(feature))
+    .sort((a, b) => b.event - a.event);
+  const [newRoles, hit] = [steps.filter(({ becomes }) => becomes), stepsHitByFaults(events, steps)];
+  const changing = unusual.filter(changesState);
+  const allChanges = steps.filter((step) => step.before !== undefined && changesState(step));
+  const ranked = [
+    causes,
+    operationsOn(key, events).slice(0, 4),
+    hit.slice(0, 4),
+    changing.slice(0, 6),
+    newRoles.slice(0, 4),
+    steps.filter((step) => isWrite(step) && steps.find((last) => isWrite(last) && last.node === step.node) === step),
+    causes.flatMap((cause) => earlierChanges(cause, steps)),
+    newRoles.slice(0, 4).flatMap((step) => causesOf(step, events).slice(1, 2)),
+    hit,
+    changing,
+    newRoles,
+    // A short run is told whole.
+    allChanges.length <= STEPS_MAX ? allChanges : [],
+  ];
+  return [...new Set(ranked.flat())];
+}
+
+/** Runs until `isOver`, and keeps each event with what the story needs of it. */
+function replayEvents(kernel: Kernel, isOver: (world: World) => boolean): readonly ReplayedEvent[] {
+  const { world } = kernel;
+  const events: ReplayedEvent[] = [];
   const last = new Map<string, { readonly role: string; readonly state: Json | undefined }>();
+  const [reader, shapes] = [new FeatureReader(world), new StepShapes()];
   kernel.detail = { views: false, states: true };
-  for (let event; events.length < count && (event = kernel.step());) {
-    const [whose, role] = [
-      `${event.node} ${event.process}`,
-      event.process === null ? '' : roleAfter(kernel.world, event),
-    ];
-    const known = last.get(whose);
+  for (let event; !isOver(world) && (event = kernel.step());) {
+    const [whose, isStep] = [`${event.node} ${event.process}`, event.process !== null];
+    const [role, known] = [isStep ? roleAfter(world, event) : '', last.get(whose)];
     const isNew = role !== '' && role !== known?.role && event.input.kind !== 'start';
-    events.push({ ...event, becomes: isNew ? role.replace(/^own-/, '') : null, before: known?.state });
+    const [feature = null] = isStep ? reader.read(event, shapes.add(world, event)) : [];
+    events.push({ ...event, becomes: isNew ? role.replace(/^own-/, '') : null, before: known?.state, feature });
     last.set(whose, { role, state: event.state });
   }
   // Liveness, and what holds at rest, are judged after the last event.
@@ -210,7 +151,7 @@ function replayEvents(kernel: Kernel, count: number): readonly Told[] {
   return events;
 }
 
-function packetText(events: readonly Told[], id: PacketId): string {
+function packetText(events: readonly ReplayedEvent[], id: PacketId): string {
   for (const event of events) {
     const sent = sendsOf(event).find(({ packet }) => packet === id);
     if (sent) return `${messageText(sent.message)} from ${event.node} to ${sent.to}`;
@@ -218,17 +159,10 @@ function packetText(events: readonly Told[], id: PacketId): string {
   return `the packet ${id}`;
 }
 
-/** `messages: 5 delayed, 2 lost` */
-function countsText(faults: readonly PacketFault[]): string {
-  const words = faults.map(({ kind }) => packetWords[kind]);
-  const counts = [...new Set(words)].map((word) => `${words.filter((other) => other === word).length} ${word}`);
-  return `messages: ${counts.join(', ')}`;
-}
-
 /** Where faults are many, those on packets that no told step receives share one line between two steps. */
-function faultLines(events: readonly Told[], steps: readonly Told[]): readonly StoryLine[] {
+function faultLines(events: readonly ReplayedEvent[], steps: readonly ReplayedEvent[]): readonly StoryLine[] {
   const faults = events.filter((event) => faultOf(event));
-  const lines = new Map<Told | number, Told[]>();
+  const lines = new Map<ReplayedEvent | number, ReplayedEvent[]>();
   for (const fault of faults) {
     const action = faultOf(fault);
     const isCounted =
@@ -246,14 +180,26 @@ function faultLines(events: readonly Told[], steps: readonly Told[]): readonly S
   });
 }
 
+/** The last state of each node that is up, in the protocol of the last step. */
+function finalStates({ processes, nodes }: World, events: readonly ReplayedEvent[]): readonly string[] {
+  const protocol = events.findLast(({ feature }) => feature !== null)?.process;
+  const own = processes.filter(({ name }) => name === protocol);
+  return (own.length > STATES_MAX ? [] : own).flatMap(({ node, state }) =>
+    isObject(state) && stateText(state) ? `${nodes[node]!.spec.id}: ${stateText(state)}` : [],
+  );
+}
+
 /** @param recording ends at its violation */
 export function tellStory(recording: Recording, registry: Registry): StoryLine[] {
   const { scenario, seed, interventions } = recording;
-  const kernel = new Kernel({ scenario, seed, registry, interventions, folds: 'invariants' });
-  const events = replayEvents(kernel, recording.events);
+  const setup = { scenario, seed, registry, folds: 'invariants' } as const;
+  const [kernel, calm] = [new Kernel({ ...setup, interventions }), new Kernel({ ...setup, interventions: [] })];
+  const events = replayEvents(kernel, ({ event }) => event >= recording.events);
+  const usual = new Set(replayEvents(calm, ({ event }) => event >= recording.events).map(({ feature }) => feature));
   const [violation] = kernel.world.violations;
-  const chosen = new Set(rankSteps(events, violation?.args['key']).slice(0, STEPS_MAX));
-  const steps = events.filter(({ event }) => chosen.has(event));
+  const steps = rankSteps(events, violation?.args['key'], usual)
+    .slice(0, STEPS_MAX)
+    .sort((a, b) => a.event - b.event);
   const lines = [
     ...steps.map((step): StoryLine => ({ event: step.event, time: step.time, kind: 'step', text: stepText(step) })),
     ...faultLines(events, steps),
@@ -261,5 +207,9 @@ export function tellStory(recording: Recording, registry: Registry): StoryLine[]
   if (!violation) return lines;
   const { event, time, invariant } = violation;
   const sentence = explainViolation(violation, registry);
-  return [...lines, { event, time, kind: 'violation', text: sentence ? `${invariant}: ${sentence}` : invariant }];
+  return [
+    ...lines,
+    ...finalStates(kernel.world, events).map((text): StoryLine => ({ event, time, kind: 'state', text })),
+    { event, time, kind: 'violation', text: sentence ? `${invariant}: ${sentence}` : invariant },
+  ];
 }

@@ -49,7 +49,10 @@ const schema = object({
   recording: v.nullable(recordingSchema),
   /** What matters of that recording. */
   story: v.exactOptional(
-    list(object({ event: whole, time, kind: v.picklist(['fault', 'step', 'violation']), text: v.string() }), SEEDS_MAX),
+    list(
+      object({ event: whole, time, kind: v.picklist(['fault', 'step', 'state', 'violation']), text: v.string() }),
+      SEEDS_MAX,
+    ),
   ),
 });
 

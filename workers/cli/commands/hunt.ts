@@ -186,7 +186,7 @@ const STORY_LINES_MAX = 60;
 function storyText({ story = [], recording }: HuntResult, isShrunk: boolean): string {
   if (!recording || story.length === 0) return '';
   const left = story.length - STORY_LINES_MAX;
-  const marks = { fault: 'fault', step: '', violation: 'violated' };
+  const marks = { fault: 'fault', step: '', state: 'state', violation: 'violated' };
   const [first, ...rows] = story
     .slice(-STORY_LINES_MAX)
     .map(({ time, kind, text }) => [`${(time / SECOND).toFixed(4)} s`, marks[kind], text]);

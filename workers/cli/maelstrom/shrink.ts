@@ -9,7 +9,7 @@ import { nemesisOf } from '../../io/maelstrom/nemesis.ts';
 import { omitted } from '../../io/scenarios/short/reader.ts';
 import { configIn } from '../../protocols/maelstrom/maelstrom/settings.ts';
 import { programNetwork } from '../../protocols/maelstrom/maelstrom/state.ts';
-import { runOn, type Trial } from '../../analysis/hunt/hunt.ts';
+import { runOn, type Trial } from '../../analysis/hunt/outcome.ts';
 import { shrink } from '../../analysis/hunt/shrink.ts';
 import { registryOfTest, scenarioOfTest, type Test } from './test.ts';
 

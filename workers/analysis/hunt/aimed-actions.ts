@@ -1,0 +1,171 @@
+/** What an aimed fault can do to the node and the packets of a step. */
+import type { World } from '../../core/kernel/world.ts';
+import type { FaultKind } from '../../core/model/fault.ts';
+import type { Cut } from '../../core/model/intervention.ts';
+import { MICROSECOND, MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
+import { isolation, pause, type FaultAction, type Pair } from './faults.ts';
+import { nextTimerOf, type Send } from './steps.ts';
+
+/** A rule at the moment at which it acts. */
+type Aim = {
+  readonly world: World;
+  readonly process: string;
+  readonly node: NodeId;
+  readonly time: Nanoseconds;
+  readonly links: readonly LinkSpec[];
+  /** The packets that the step has put on those links, and one of them. */
+  readonly sends: readonly Send[];
+  readonly one: Send | undefined;
+  /** How long the fault lasts. */
+  readonly length: Nanoseconds;
+  /** The longest of the run's timers. */
+  readonly longest: Nanoseconds;
+  /** A fraction for each of the packets. */
+  readonly fraction: (packet: number) => number;
+};
+
+const lasting = ([breaks, mends]: Pair, length: Nanoseconds, after = 0): FaultAction[] => [
+  { do: breaks, after, mend: { after: length, do: mends } },
+];
+
+const crash = (node: NodeId, disk: 'kept' | 'synced' | 'lost'): Pair => [
+  { kind: 'crash', node, disk },
+  { kind: 'restart', node },
+];
+
+function cutting(cuts: readonly Cut[], length: Nanoseconds): FaultAction[] {
+  const links = cuts.map(({ link }) => link);
+  return cuts.length === 0
+    ? []
+    : lasting(
+        [
+          { kind: 'partition', cuts },
+          { kind: 'heal', links },
+        ],
+        length,
+      );
+}
+
+/** One direction of each of the node's links. */
+function oneWay({ node, links, length }: Aim, isOutward: boolean): FaultAction[] {
+  const own = links.filter(({ ends }) => ends.includes(node));
+  return cutting(
+    own.map(({ id, ends }) => ({ link: id, from: ends.find((end) => (end === node) === isOutward)! })),
+    length,
+  );
+}
+
+/** The time until the step's packets have left the node, or have arrived. */
+function until(moment: 'transmitEnd' | 'arrive', { sends, time }: Aim): Nanoseconds {
+  return 1 + Math.max(0, ...sends.map(({ flight }) => flight![moment] - time));
+}
+
+const delayed = ({ packet }: Send, by: Nanoseconds): FaultAction => ({ do: { kind: 'delay', packet, by } });
+const lost = ({ packet }: Send): FaultAction => ({ do: { kind: 'drop', packet } });
+const copied = ({ packet }: Send): FaultAction => ({ do: { kind: 'duplicate', packet } });
+
+/** The step's packets arrive when the first of their receivers has just timed out, so two nodes act at once. */
+function race({ world, process, time, sends, fraction }: Aim): FaultAction[] {
+  const due = Math.min(...sends.map(({ to }) => nextTimerOf(world, to, process)));
+  if (due === Infinity) return [];
+  return sends.map((send, at) =>
+    delayed(send, 1 + due - time + Math.floor(fraction(at) * (send.flight!.arrive - time))),
+  );
+}
+
+/** An old message is the last that its receiver hears of the node, so no newer one mends what the old one breaks. */
+function lastWord({ node, links, time, one, length, longest }: Aim): FaultAction[] {
+  if (!one) return [];
+  return [
+    delayed(one, length),
+    ...lasting(isolation(node, links), 4 * longest, 1 + one.flight!.arrive + length - time),
+  ];
+}
+
+/** Half of the packets are lost, so a majority is a bare one, and each time another. The rest is somewhat late. */
+function halve({ sends, length, fraction }: Aim): FaultAction[] {
+  const ranked = sends.map((send, at) => ({ send, rank: fraction(at) })).sort((a, b) => a.rank - b.rank);
+  return ranked.map(({ send, rank }, at) =>
+    at < sends.length >> 1 ? lost(send) : delayed(send, Math.ceil((length * (1 - rank)) / 4)),
+  );
+}
+
+type Action = {
+  readonly kinds: readonly FaultKind[];
+  readonly weight: number;
+  readonly act: (aim: Aim) => readonly FaultAction[];
+};
+
+/** What a rule may do, each with the kinds of fault that must be on for it. */
+export const actions = {
+  // The node has said what it had to say, and is back before anybody misses it.
+  bounce: {
+    kinds: ['crash'],
+    weight: 2,
+    act: (aim) => lasting(crash(aim.node, 'synced'), 100 * MICROSECOND, until('transmitEnd', aim)),
+  },
+  crashBeforeSending: { kinds: ['crash'], weight: 3, act: ({ node, length }) => lasting(crash(node, 'kept'), length) },
+  crashAfterSending: {
+    kinds: ['crash'],
+    weight: 1,
+    act: (aim) => lasting(crash(aim.node, 'kept'), aim.length, until('transmitEnd', aim)),
+  },
+  loseDisk: {
+    kinds: ['disk-lost'],
+    weight: 2,
+    act: (aim) => lasting(crash(aim.node, 'lost'), MILLISECOND, until('transmitEnd', aim)),
+  },
+  pause: { kinds: ['pause'], weight: 2, act: ({ node, length }) => lasting(pause(node), length) },
+  isolate: {
+    kinds: ['partition'],
+    weight: 3,
+    act: ({ node, links, length }) => lasting(isolation(node, links), length),
+  },
+  isolateAfterArrival: {
+    kinds: ['partition'],
+    weight: 1,
+    act: (aim) => lasting(isolation(aim.node, aim.links), aim.length, until('arrive', aim)),
+  },
+  // The node loses its peers, and keeps whoever has just spoken to it, such as a client.
+  cutReceivers: {
+    kinds: ['partition'],
+    weight: 2,
+    act: ({ sends, length }) =>
+      cutting(
+        [...new Set(sends.map(({ flight }) => flight!.link))].map((link) => ({ link })),
+        length,
+      ),
+  },
+  cutOne: {
+    kinds: ['cut'],
+    weight: 3,
+    act: ({ one, length }) => cutting(one ? [{ link: one.flight!.link }] : [], length),
+  },
+  mute: { kinds: ['one-way'], weight: 1, act: (aim) => oneWay(aim, true) },
+  deafen: { kinds: ['one-way'], weight: 1, act: (aim) => oneWay(aim, false) },
+  lose: { kinds: ['loss'], weight: 2, act: ({ one }) => (one ? [lost(one)] : []) },
+  halve: { kinds: ['loss', 'delay'], weight: 1, act: halve },
+  // As a change of priority in PCT (Burckhardt and others, ASPLOS 2010): all else overtakes what this step has sent.
+  delayAll: { kinds: ['delay'], weight: 2, act: ({ sends, length }) => sends.map((send) => delayed(send, length)) },
+  scatter: {
+    kinds: ['delay'],
+    weight: 1,
+    act: ({ sends, length, fraction }) =>
+      sends.flatMap((send, at) =>
+        fraction(at) < 0.5 ? [] : delayed(send, Math.ceil(length * (2 * fraction(at) - 1))),
+      ),
+  },
+  race: { kinds: ['delay'], weight: 2, act: race },
+  delayOne: { kinds: ['delay'], weight: 2, act: ({ one, length }) => (one ? [delayed(one, length)] : []) },
+  delayLong: { kinds: ['stale'], weight: 1, act: ({ one, length }) => (one ? [delayed(one, 4 * length)] : []) },
+  lastWord: { kinds: ['stale', 'partition'], weight: 2, act: lastWord },
+  copy: { kinds: ['duplicate'], weight: 1, act: ({ one }) => (one ? [copied(one)] : []) },
+  copyLate: {
+    kinds: ['duplicate'],
+    weight: 3,
+    act: ({ one, length }) => (one ? [copied(one), delayed(one, length)] : []),
+  },
+} satisfies { readonly [name: string]: Action };
+
+export type ActionName = keyof typeof actions;

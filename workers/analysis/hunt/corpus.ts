@@ -1,0 +1,65 @@
+/** The checkpoints from which a guided search goes on: for each feature, the one that has reached it with the fewest faults. */
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { Checkpoint } from './faulty-run.ts';
+import type { Shape } from './steps.ts';
+
+/** `depth` counts the runs with faults that have led to the step. */
+export type ReachedStep = { readonly event: TapeEvent; readonly shape: Shape; readonly depth: number };
+
+/** A step, and the checkpoint right after it. */
+export type Start = ReachedStep & { readonly checkpoint: Checkpoint };
+
+/** `reached` counts the runs that have had the feature, and `uses` those that have gone on from `start`. */
+export type Entry = { readonly feature: string; readonly start: Start; reached: number; uses: number };
+
+/** Checkpoints hold at most this many processes together, which bounds their memory. */
+const PROCESSES_MAX = 100_000;
+
+export class Corpus {
+  readonly #entries = new Map<string, Entry>();
+
+  get size(): number {
+    return this.#entries.size;
+  }
+
+  /**
+   * @param features those that a run has for the first time, after `faults` faults
+   * @param startHere makes a checkpoint of the present step
+   * @returns the first feature that no run has had before
+   */
+  add(features: readonly string[], faults: number, startHere: () => Start): string | undefined {
+    const unknown = features.find((feature) => !this.#entries.has(feature));
+    let start: Start | undefined;
+    for (const feature of features) {
+      const entry = this.#entries.get(feature);
+      if (entry) entry.reached++;
+      if (entry ? faults >= entry.start.checkpoint.rules.length : this.#isFull()) continue;
+      start ??= startHere();
+      this.#entries.set(feature, { feature, start, reached: entry?.reached ?? 1, uses: 0 });
+    }
+    return this.#isFull() ? undefined : unknown;
+  }
+
+  /**
+   * Keeps the checkpoint of the fault that has led to a feature. Further faults can then come between the two, such as an
+   * election while a delayed vote is in flight.
+   */
+  addEarlier(feature: string, start: Start): void {
+    this.#entries.set(`before ${feature}`, { feature, start, reached: 1, uses: 0 });
+  }
+
+  /** Draws an entry in proportion to its weight, and counts the use. */
+  pick(fraction: number, weigh: (entry: Entry) => number): Start | undefined {
+    const entries = [...this.#entries.values()];
+    let total = 0;
+    const bounds = entries.map((entry) => (total += weigh(entry)));
+    const entry = entries[bounds.findIndex((bound) => bound > fraction * total)];
+    if (entry) entry.uses++;
+    return entry?.start;
+  }
+
+  #isFull(): boolean {
+    const { value: first } = this.#entries.values().next();
+    return this.size * (first?.start.checkpoint.world.processes.length ?? 0) >= PROCESSES_MAX;
+  }
+}

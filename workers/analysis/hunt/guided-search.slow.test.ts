@@ -1,0 +1,54 @@
+// The guided search in the classic Raft.
+import { describe, expect, test } from 'vitest';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import { isRepaired } from '../../core/kernel/liveness.ts';
+import { survivableFaults } from '../../core/model/fault.ts';
+import raft from '../../dev/bench/classic/raft.ts';
+import { prepareScenario } from '../../library/scenario.ts';
+import type { Runnable } from '../../library/types.ts';
+import { GuidedSearch } from './guided-search.ts';
+import { huntSeed, type Hunt } from './hunt.ts';
+import { together } from './judge.ts';
+import { runOn, type Trial } from './outcome.ts';
+
+async function huntFor(bugs: readonly string[]): Promise<Hunt> {
+  return { ...(await prepareScenario(raft as Runnable<unknown>, { bugs })), faults: survivableFaults, effort: 5 };
+}
+
+function replay({ scenario, registry }: Hunt, { outcome: { seed }, faults }: Trial): Kernel {
+  return new Kernel({ scenario, seed, registry, interventions: together([], faults.flat()), folds: 'invariants' });
+}
+
+describe('a guided search', async () => {
+  const correct = await huntFor([]);
+  const trials = [...new GuidedSearch(correct, 1, 0).runs(5000)];
+
+  test('builds on earlier runs: some have more faults than one run adds', () => {
+    expect(Math.max(...trials.map(({ faults }) => faults.length))).toBeGreaterThan(6);
+  });
+
+  test('calls no run unknown because it has cut the run short', () => {
+    expect(new Set(trials.map(({ outcome }) => outcome.result))).toEqual(new Set(['fine']));
+  });
+
+  test('lets some runs go on until all is repaired', () => {
+    const repaired = trials.filter((trial) => {
+      const kernel = replay(correct, trial);
+      while (kernel.world.event < trial.outcome.events && kernel.step());
+      return trial.faults.length > 0 && isRepaired(kernel.world) && kernel.undecided.length === 0;
+    });
+    expect(repaired).not.toEqual([]);
+  });
+
+  test('finds failures that happen again when their faults are played from the start', async () => {
+    const hunt = await huntFor(['always-truncates']);
+    const failures = [1, 2, 3, 4].map((seed) => huntSeed(hunt, seed)).filter(({ aimedBy }) => aimedBy);
+    expect(failures).not.toEqual([]);
+    for (const trial of failures) {
+      const kernel = replay(hunt, trial);
+      runOn(kernel, hunt.scenario.horizon, ({ violations }) => violations.length > 0);
+      const { invariant, event, time } = kernel.world.violations[0]!;
+      expect(trial.outcome).toMatchObject({ result: 'violation', invariant, event, time });
+    }
+  });
+});

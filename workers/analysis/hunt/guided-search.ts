@@ -1,0 +1,190 @@
+/**
+ * Coverage-guided search, as fuzzers do it. A step with a new feature (`coverage.ts`) becomes a checkpoint. Each further
+ * run goes on from a checkpoint, adds a few aimed faults, and soon ends. So a bug that needs four faults does not wait
+ * until all four are drawn at once.
+ */
+import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { Aimer, drawRules, NUMBERS_A_RUN, type Rule } from './aimed-faults.ts';
+import { Corpus, type Entry, type ReachedStep, type Start } from './corpus.ts';
+import { FeatureReader } from './coverage.ts';
+import { Dice } from './faults.ts';
+import { FaultyRun, type Hunt } from './faulty-run.ts';
+import { outcomeOf, runOn, type Trial } from './outcome.ts';
+import { StepShapes } from './steps.ts';
+
+/** A known failure that is to be reached again with fewer faults. */
+export type Goal = {
+  readonly faultsMax: number;
+  /** For each feature of the failure, how near to the violation it has first appeared: 1 at most. */
+  readonly nearness: ReadonlyMap<string, number>;
+  /** The rules of its last faults. */
+  readonly rules: readonly Rule[];
+};
+
+/** The numbers that key the search's draws lie beyond those of random faults. */
+const FIRST_NUMBER = 1000;
+/** What a draw is for; apart from the draws of `drawRules`. */
+const Slot = { start: 100, repairs: 101, atStart: 102, faults: 103, repair: 1000 } as const;
+
+/** Setting a run up costs about as much as this many events. */
+const EVENTS_MIN = 30;
+/** A run is given up after this many events, and three times those of an ordinary run: its faults have caused a storm. */
+const STORM_EVENTS = 20_000;
+/** After its last fault a run goes on for at least this many events, and this part of the horizon. */
+const WATCHED_EVENTS = 100;
+const WATCHED_PART = 1 / 32;
+/** The share of all events for runs that go on to a verdict on liveness and expectations. */
+const FINISHING_SHARE = 0.2;
+/** By depth. Most features are shallow, and most bugs are not. */
+const DEPTH_WEIGHTS = [1, 1.5, 2.25, 3.4, 5];
+/** The nearness of a feature that the goal's failure does not have. */
+const NEARNESS_MIN = 0.0004;
+
+/** Prefers rare features, and checkpoints that were seldom used. */
+function weighNovelty({ start, reached, uses }: Entry): number {
+  const visits = reached + 2 * uses;
+  return DEPTH_WEIGHTS[Math.min(start.depth, DEPTH_WEIGHTS.length - 1)]! / (visits * visits);
+}
+
+/** Prefers checkpoints that are near the goal after few faults. */
+function weighNearness({ feature, start, uses }: Entry, { faultsMax, nearness }: Goal): number {
+  const faults = start.checkpoint.rules.length;
+  return faults > faultsMax ? 0 : (nearness.get(feature) ?? NEARNESS_MIN) / (1 + uses) / (1 + faults);
+}
+
+/** Lets the faults of a checkpoint last as drawn, ends them at once, or gives them other lengths. */
+function redrawRepairs(run: FaultyRun, dice: Dice, longestTimer: Nanoseconds): void {
+  const how = dice.fraction(Slot.repairs);
+  if (how < 0.3) return;
+  const most = how < 0.55 ? 0 : 4 * longestTimer;
+  const fractionOf = (fault: number): number =>
+    dice.fraction(Slot.repair + 2 * fault) * dice.fraction(Slot.repair + 2 * fault + 1);
+  // A restart that follows its crash at once stays so.
+  run.moveRepairs(MILLISECOND, (fault) => Math.floor(most * fractionOf(fault)));
+}
+
+export class GuidedSearch {
+  /** The events that the runs have computed. */
+  events = 0;
+  /** Without a goal, the search looks for anything new. */
+  goal: Goal | undefined;
+  readonly #hunt: Hunt;
+  readonly #seed: number;
+  readonly #stormEvents: number;
+  readonly #shapes = new StepShapes();
+  readonly #corpus = new Corpus();
+  #finishingEvents = 0;
+
+  /** @param usualEvents the length of an ordinary run */
+  constructor(hunt: Hunt, seed: number, usualEvents: number) {
+    this.#hunt = hunt;
+    this.#seed = seed;
+    this.#stormEvents = STORM_EVENTS + 3 * usualEvents;
+  }
+
+  /** The first run has no faults. The others spend `budget` events; without a goal, at most half of it without a new feature. */
+  *runs(budget: number): Generator<Trial, undefined> {
+    yield this.#runWithoutFaults();
+    const patience = this.goal ? budget : budget / 2;
+    for (let [run, spent, lastNew] = [0, 0, 0]; spent < Math.min(budget, lastNew + patience); run++) {
+      const [events, known, { goal }] = [this.events, this.#corpus.size, this];
+      const number = FIRST_NUMBER + run * NUMBERS_A_RUN;
+      const weigh = goal ? (entry: Entry) => weighNearness(entry, goal) : weighNovelty;
+      const start = this.#corpus.pick(new Dice(this.#seed, number).fraction(Slot.start), weigh);
+      if (!start) return;
+      yield this.#runFrom(start, number);
+      spent += Math.max(EVENTS_MIN, this.events - events);
+      if (this.#corpus.size > known) lastNew = spent;
+    }
+  }
+
+  /** Ends early once the run only repeats itself: when its second half has had no new feature. */
+  #runWithoutFaults(): Trial {
+    const run = new FaultyRun(this.#hunt, this.#seed);
+    const { world } = run.kernel;
+    let lastNew = run.lastIntervention;
+    for (const { event, newFeature } of this.#stepsOf(run, 0)) {
+      if (newFeature !== undefined) lastNew = Math.max(lastNew, event.time);
+      if (event.event > this.#stormEvents || event.time > Math.max(run.calm / 4, 2 * lastNew)) break;
+    }
+    this.events += world.event;
+    return { outcome: outcomeOf(run.kernel, 'cut'), faults: [] };
+  }
+
+  /** @param number keys the run's draws */
+  #runFrom(start: Start, number: number): Trial {
+    const run = new FaultyRun(this.#hunt, this.#seed, start.checkpoint);
+    const { world } = run.kernel;
+    const isStorm = (): boolean => world.event - start.event.event > this.#stormEvents;
+    this.#addFaults(run, start, number, isStorm);
+    const isFinished = this.#finishingEvents <= FINISHING_SHARE * this.events;
+    if (isFinished) this.#finish(run, () => isStorm() || world.violations.length > 0);
+    this.events += world.event - start.checkpoint.world.event;
+    const outcome = outcomeOf(run.kernel, isStorm() ? 'storm' : isFinished ? 'finished' : 'cut');
+    return { outcome, faults: run.faults, aimedBy: run.aimedBy };
+  }
+
+  /** @returns a function that aims the run's faults at a step, and tells whether one has begun there */
+  #prepareFaults(run: FaultyRun, start: Start, number: number): (step: ReachedStep) => boolean {
+    const [dice, { links }] = [new Dice(this.#seed, number), run.exposed.topology];
+    const timers = this.#shapes.timers(links, run.calm);
+    redrawRepairs(run, dice, timers.at(-1)!);
+    const first = dice.fraction(Slot.atStart) < 0.5 ? start.shape : undefined;
+    const material = { allowed: this.#hunt.faults, shapes: this.#shapes.all, first, known: this.goal?.rules ?? [] };
+    const aimer = new Aimer(this.#seed, drawRules(this.#seed, number, material), links, timers);
+    const most = Math.min(this.goal?.faultsMax ?? Infinity, run.rules.length + dice.pick(Slot.faults, [1, 2, 4, 6]));
+    return ({ event, shape }) => {
+      const left = most - run.rules.length;
+      const faults = left > 0 ? aimer.aim(run.kernel.world, event, shape).slice(0, left) : [];
+      for (const fault of faults) run.inject(fault);
+      return faults.length > 0;
+    };
+  }
+
+  /** Adds faults, and watches what comes of the last one. */
+  #addFaults(run: FaultyRun, start: Start, number: number, isStorm: () => boolean): void {
+    const aimAt = this.#prepareFaults(run, start, number);
+    const depth = start.depth + 1;
+    let last = start.event;
+    let afterFault = aimAt(start) ? { ...start, depth, checkpoint: run.checkpoint() } : undefined;
+    for (const { newFeature, ...step } of this.#stepsOf(run, depth)) {
+      if (afterFault && newFeature !== undefined) {
+        this.#corpus.addEarlier(newFeature, afterFault);
+        afterFault = undefined;
+      }
+      if (aimAt(step)) [last, afterFault] = [step.event, { ...step, checkpoint: run.checkpoint() }];
+      const { event, time } = step.event;
+      const isWatched = event - last.event > WATCHED_EVENTS && time - last.time > run.exposed.horizon * WATCHED_PART;
+      if (isWatched || isStorm()) return;
+    }
+  }
+
+  /** Repairs everything, and waits for the verdict on liveness; without such a check, for the horizon. */
+  #finish(run: FaultyRun, isOver: () => boolean): void {
+    const { world, folds } = run.kernel;
+    const before = world.event;
+    run.finishFaults(isOver);
+    runOn(
+      run.kernel,
+      folds.liveness.length > 0 ? run.lastIntervention + MILLISECOND : this.#hunt.scenario.horizon,
+      isOver,
+    );
+    this.#finishingEvents += world.event - before;
+  }
+
+  /** The run's further steps on nodes that faults may touch. Their features go into the corpus. */
+  *#stepsOf(run: FaultyRun, depth: number): Generator<ReachedStep & { readonly newFeature: string | undefined }> {
+    const { world } = run.kernel;
+    const reader = new FeatureReader(world);
+    for (let event = run.step(); event; event = run.step()) {
+      if (event.process === null || run.spared.has(event.node!)) continue;
+      const step = { event, shape: this.#shapes.add(world, event), depth };
+      const features = reader.readNew(event, step.shape);
+      const newFeature = this.#corpus.add(features, run.rules.length, () => ({
+        ...step,
+        checkpoint: run.checkpoint(),
+      }));
+      yield { ...step, newFeature };
+    }
+  }
+}

@@ -1,0 +1,79 @@
+/** Tells whether a failure still happens with other faults. */
+import type { HuntOutcome } from '../../core/contract/types.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { NoteArgs } from '../../core/model/event.ts';
+import { compareAddresses, type AddressedIntervention } from '../../core/model/intervention.ts';
+import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { foldsToHunt, type Hunt } from './faulty-run.ts';
+import { firstFailure, runOn, type Trial } from './outcome.ts';
+
+export type Failure = Trial & { readonly outcome: Extract<HuntOutcome, { readonly result: 'violation' }> };
+
+type Place = { readonly event: number; readonly time: Nanoseconds; readonly args?: NoteArgs };
+
+const placeOf = ({ event, time, args }: Place): Place => ({ event, time, ...(args && { args }) });
+
+/** Whether interventions still bring the violation about, at the cost of one run each. */
+export class Judge {
+  runs = 0;
+  readonly #hunt: Hunt;
+  readonly #seed: number;
+  readonly #invariant: string;
+  readonly #runsMax: number;
+  /** Where the violation is with the best interventions so far. */
+  best: Place;
+
+  constructor(hunt: Hunt, outcome: Failure['outcome'], runsMax: number) {
+    this.#hunt = hunt;
+    this.#seed = outcome.seed;
+    this.#invariant = outcome.invariant;
+    this.best = placeOf(outcome);
+    this.#runsMax = runsMax;
+  }
+
+  #place(added: readonly AddressedIntervention[]): Place | null {
+    if (this.runs >= this.#runsMax) return null;
+    this.runs++;
+    // A failure that comes far later than the best is not worth the wait.
+    const until = this.#hunt.scenario.expect ? Infinity : 2 * this.best.time + SECOND;
+    return violationIn(this.#hunt, this.#seed, this.#invariant, added, until);
+  }
+
+  /** Whether these still fail (with `sooner`: by fewer events than the best so far); if so they are the best. */
+  fails(added: readonly AddressedIntervention[], sooner = false): boolean {
+    const place = this.#place(added);
+    if (!place || (sooner && place.event >= this.best.event)) return false;
+    this.best = placeOf(place);
+    return true;
+  }
+}
+
+/**
+ * Where the invariant is violated with these interventions besides those of the scenario; null where it is not, or
+ * where another one is before it: then what goes wrong first is something else.
+ */
+function violationIn(
+  { scenario, registry }: Hunt,
+  seed: number,
+  invariant: string,
+  added: readonly AddressedIntervention[],
+  until: Nanoseconds,
+): Place | null {
+  const kernel = new Kernel({
+    scenario,
+    seed,
+    registry,
+    interventions: together(scenario.interventions, added),
+    folds: foldsToHunt(scenario),
+  });
+  runOn(kernel, scenario.horizon, (world) => world.violations.length > 0 || world.time > until);
+  const failures = [...kernel.world.violations, firstFailure(kernel)];
+  return failures.find((failure) => failure?.invariant === invariant) ?? null;
+}
+
+export function together(
+  own: readonly AddressedIntervention[],
+  added: readonly AddressedIntervention[],
+): AddressedIntervention[] {
+  return [...own, ...added].sort((a, b) => compareAddresses(a.at, b.at));
+}
