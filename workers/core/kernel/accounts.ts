@@ -1,6 +1,6 @@
 /**
- * A run's accounts of useful work (requests, messages, entries): one fold for each protocol that declares such work,
- * and the report of their figures.
+ * Counts a run's useful work (requests, messages, log entries). Each protocol that declares such work has an account, a
+ * reducer over the run's events, from which throughput, latency and outages are reported.
  */
 import type { TapeEvent } from '../model/event.ts';
 import {
@@ -31,14 +31,14 @@ import type { Json } from '../util/json.ts';
 import type { ClusterEntry } from './clusters.ts';
 import type { World } from './world.ts';
 
-/** The world after the event that is being folded. */
+/** Returns the simulation state just after the event that is being counted. */
 type Present = () => { readonly world: World; readonly worldView: WorldView };
 
 type Kept = { readonly account: Account; readonly memory: Json };
 
 /** The grace period in which the first requests may wait for elections, connections and subscriptions. */
 const STARTUP = 5 * SECOND;
-/** The least latency that is assumed for a unit of work, such as a request or a message. */
+/** The minimum expected latency of a request or message, used to decide when pending work is overdue. */
 const NEEDS_MIN = MILLISECOND;
 const WINDOWS_MIN = 5;
 const WINDOWS_USUAL = 100;
@@ -50,13 +50,19 @@ function roundedDown(time: Nanoseconds): Nanoseconds {
   return power * (time >= 5 * power ? 5 : time >= 2 * power ? 2 : 1);
 }
 
-/** The length of the trailing window: one second, unless the run would have too few windows, or too many. */
+/**
+ * The length of the sliding window for recent throughput and latency: one second, unless the run would then have too
+ * few windows, or too many.
+ */
 function windowOfScenario({ horizon }: Scenario): Nanoseconds {
   if (horizon < WINDOWS_MIN * SECOND) return roundedDown(horizon / WINDOWS_MIN);
   return Math.max(SECOND, roundedDown(horizon / WINDOWS_USUAL));
 }
 
-/** The highest layer that has useful work in a scenario, or that declares none and is measured by its packets. */
+/**
+ * The protocol whose work the live metrics show: the highest one, skipping any whose declared work does not occur in
+ * this scenario. A protocol that declares no work is measured by its packets.
+ */
 function topLayer(scenario: Scenario, entries: readonly ProtocolEntry[]): ProtocolEntry | undefined {
   return entries.findLast(({ headline }) => headline?.concerns?.(scenario) ?? true);
 }
@@ -76,7 +82,7 @@ function longestRoundTrip({ topology }: Scenario): Nanoseconds {
   return topology.links.reduce((longest, link) => Math.max(longest, roundTrip(link)), 0);
 }
 
-/** The fold that counts one protocol's useful work. */
+/** A reducer over events that counts one protocol's requests or messages as offered, done or failed. */
 export class AccountFold implements Fold<Kept> {
   readonly on: readonly string[];
   readonly initial: Kept;
@@ -98,8 +104,8 @@ export class AccountFold implements Fold<Kept> {
     this.headline = headline;
     this.#scenario = scenario;
     this.#present = present;
-    // A higher layer may take longer for a unit of work, as a service does for a broker's message, so the longest
-    // expected latency is used.
+    // The expected latency is the longest that any protocol states: a higher layer may add its own time, as a service
+    // does when it processes a broker's message.
     const needs = (group: string): Nanoseconds =>
       Math.max(0, ...entries.map((entry) => entry.headline?.needs?.(scenario, this.#nameOf(group)) ?? 0));
     this.#rules = {
@@ -137,7 +143,10 @@ export class AccountFold implements Fold<Kept> {
   }
 }
 
-/** Creates the accounts of a scenario's protocols. The account that the live metrics show comes first. */
+/**
+ * Creates the counters of useful work (requests, messages) for a scenario's protocols. The top protocol's counter,
+ * which the live metrics show, comes first.
+ */
 export function createAccounts(
   scenario: Scenario,
   entries: readonly ProtocolEntry[],
@@ -162,7 +171,7 @@ function recentFigures(groups: readonly GroupReading[], span: Nanoseconds): Rece
 }
 
 type Circumstances = {
-  /** The groups of work that count towards the live metrics. */
+  /** The readings, one per group of requests or messages, that are summed into the live metrics. */
   readonly counted: readonly GroupReading[];
   readonly time: Nanoseconds;
   readonly lastEventAt: Nanoseconds;
@@ -171,8 +180,8 @@ type Circumstances = {
 };
 
 /**
- * Reports a run's work. The figures come from the top layer's account; state, groups and outages also include the
- * accounts of lower layers.
+ * Reports how a run's requests or messages have fared. Throughput and latency come from the top protocol (`own`); the
+ * health state, the groups and the outages also include the lower protocols (`below`).
  */
 export function reportWork(
   own: AccountReading,
@@ -192,7 +201,8 @@ export function reportWork(
   });
   const highest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
   const overall = overallState(all);
-  // A message that no broker has routed yet may be for any group.
+  // A group's readings, plus those of the unnamed group (''): a message that no broker has routed yet may belong to any
+  // group.
   const partsOfGroup = (name: string): readonly GroupReading[] =>
     [own, ...below].flatMap(({ groups }) =>
       groups.some((group) => group.name === name)

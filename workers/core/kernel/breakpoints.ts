@@ -11,13 +11,13 @@ import { findNode, type ProcessRecord, type World } from './world.ts';
 
 type Sent = Extract<Effect, { readonly kind: 'send' | 'flight' }>;
 
-/** Tests sent packets against the world's breakpoints, and caches the parsed filters. */
+/** Tests sent packets against the active breakpoints, and caches the parsed filters. */
 export class Breakpoints {
   readonly #filters = new Map<string, Filter>();
 
   /**
-   * Holds the packets of an event that match a breakpoint.
-   * @returns the effects of holding them, each with a note that names the filter
+   * Freezes on its link each packet that this event has sent and that matches a breakpoint. @returns for each such
+   * packet, the hold effect and a log note that names the filter
    */
   hold(world: World, { process, input, effects }: Handled): readonly Effect[] {
     if (process === null || input.kind === 'hop') return [];

@@ -11,7 +11,7 @@ import type { ProcessSpec, Scenario } from '../model/scenario.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Json } from '../util/json.ts';
 
-/** A protocol, and its cluster where it has several. */
+/** A protocol's registry entry. If the protocol runs as several clusters, `nodes` lists the nodes of one cluster. */
 export type ClusterEntry = ProtocolEntry & { readonly nodes?: ReadonlySet<NodeId> };
 
 class Cluster {
@@ -69,7 +69,10 @@ class Cluster {
     };
   }
 
-  /** Folds with the same `step` function share one value, so each `step` is wrapped only once for a cluster. */
+  /**
+   * Wraps a reducer's `step` so that it sees only this cluster's events. The wrapper is cached, because reducers share
+   * one value only if their `step` is the same function.
+   */
   #stepOf(fold: Fold<Json>): Fold<Json>['step'] {
     const step = Reflect.get(fold, 'step');
     if (!this.#steps.has(step)) {
@@ -120,7 +123,10 @@ class Cluster {
 
 type Check = readonly [Invariant, Cluster];
 
-/** Merges the invariants of one name in all clusters into one, whose value has an entry for each cluster. */
+/**
+ * Merges the per-cluster copies of an invariant into a single invariant, whose state is an array with one element per
+ * cluster.
+ */
 function joinChecks(checks: readonly Check[]): Invariant<readonly Json[]> {
   const { name, source, sense, deadline } = checks[0]![0];
   const isAskedFor = ({ on }: Invariant, { input, effects }: TapeEvent): boolean =>

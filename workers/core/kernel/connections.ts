@@ -1,6 +1,6 @@
 /**
- * Reliable messages (`ProcessSpec.transport`): each message is one packet, and nothing is acknowledged. The kernel
- * knows what arrives and what is lost, and acts when the acknowledgements of Linux's TCP would have made a sender act.
+ * Reliable messaging (`ProcessSpec.transport`), a cheap model of TCP: each message is one packet, and no ACKs are sent.
+ * The kernel knows what arrives and what is lost, and retransmits at the time when Linux's TCP would have.
  */
 import { clockOf } from '../model/clock.ts';
 import type { ConnectionCounts } from '../model/packet.ts';
@@ -24,7 +24,7 @@ const SEGMENT = 1448;
 const INITIAL_WINDOW = 10 * SEGMENT;
 /** The most that Linux lets a receive buffer grow to (`tcp_rmem`). */
 const WINDOW_MAX = 33_554_432;
-/** The bounds of Linux's retransmission timeout: the least that is added to the round trip, and the longest wait. */
+/** Linux's retransmission timeout is at least the round trip plus TIMEOUT_MIN, and at most TIMEOUT_MAX. */
 const TIMEOUT_MIN = 200 * MILLISECOND;
 const TIMEOUT_MAX = 120 * SECOND;
 const DELAYED_ACK = 40 * MILLISECOND;
@@ -53,7 +53,7 @@ export function segmentsFor(bytes: number): number {
   return bytes <= SEGMENT ? 1 : Math.ceil(bytes / SEGMENT);
 }
 
-/** The peer of a socket's timer; −1 for a timer of the protocol itself. */
+/** The index of the peer node if the timer belongs to a socket; −1 if the protocol itself has set the timer. */
 export function peerOfTimer({ nodeIndices }: World, timer: string): number {
   return timer.startsWith(SOCKET_TIMER) ? nodeIndices.get(timer.slice(SOCKET_TIMER.length))! : -1;
 }
@@ -61,8 +61,8 @@ export function peerOfTimer({ nodeIndices }: World, timer: string): number {
 const timerName = (world: World, peer: number): string => SOCKET_TIMER + world.nodes[peer]!.spec.id;
 
 /**
- * Opens one end of a connection.
- * @param roundTrip 0 if the peer cannot be reached, which the first message then finds out
+ * Opens one end of a connection. @param roundTrip 0 if the peer is unreachable; the socket only learns that when its
+ * first message is lost
  */
 export function openSocket(world: World, process: number, peer: number, id: number, roundTrip: Nanoseconds): Socket {
   const socket: Socket = {
@@ -116,7 +116,7 @@ export function isDraining({ sockets }: ProcessRecord): boolean {
   return sockets !== null && [...sockets.values()].some(({ unsent, tries }) => unsent.size > 0 && tries <= 2);
 }
 
-/** Keeps a message until the socket's timer sends it. */
+/** Buffers a message in the socket, and sets the socket's timer to send it later. */
 export function keepUnsent(world: World, socket: Socket, packet: Packet): void {
   socket.unsent = numberMapSet(socket.unsent, packet.place!.number, packet);
   planSending(world, socket);
@@ -128,7 +128,7 @@ function sendingSocket(world: World, { sender, destination, place }: Packet): So
   return socket?.id === place!.connection ? socket : undefined;
 }
 
-/** A lost message is sent again. The loss of a reset, or of a link's duplicate, has no consequence. */
+/** Queues a lost message for retransmission. A lost reset, or a lost duplicate that a link made, is ignored. */
 export function noteLoss(world: World, packet: Packet): void {
   const socket = packet.place!.number > 0 && packet.copy === 0 && sendingSocket(world, packet);
   if (!socket) return;
@@ -164,7 +164,10 @@ function nextSendingAt(socket: Socket, first: Place, now: Nanoseconds): Nanoseco
   return Math.ceil(Math.max(now + roundTrip / 2, first.sentAt + 1.25 * roundTrip, freeAt));
 }
 
-/** Sets the socket's timer for the first unsent message, unless the timer expires sooner. */
+/**
+ * Schedules the socket's timer for when the first unsent message is due. A timer that is set for an earlier time keeps
+ * that time.
+ */
 export function planSending(world: World, socket: Socket): void {
   const first = numberMapFirst(socket.unsent);
   if (!first) return;
@@ -196,8 +199,8 @@ export function renewSocket(world: World, socket: Socket): void {
 export type SendingReason = 'waited' | 'gap' | 'timeout';
 
 /**
- * The socket's timer has expired.
- * @returns the reason, and the bytes that may be sent now; null if the sender gives the connection up
+ * Updates a socket's window and retry count when its timer expires. @returns why the socket sends, and how many bytes
+ * it may send now; null if the sender gives up on the connection
  */
 export function openWindow(world: World, socket: Socket): { reason: SendingReason; bytes: number } | null {
   const first = numberMapFirst(socket.unsent)!.place!;
@@ -226,8 +229,8 @@ export function openWindow(world: World, socket: Socket): { reason: SendingReaso
 export type Arrival = 'next' | 'early' | 'duplicate' | 'stale' | 'reset' | 'replaces' | 'refused';
 
 /**
- * Decides what becomes of a packet that has reached a running process, and tells the sender's socket.
- * @param isWayBackCut no acknowledgement would return, so the sender takes the packet for lost
+ * Classifies a packet that has reached a running process, and updates the sender's socket as an ACK would. @param
+ * isWayBackCut the reverse direction is cut, so no ACK would return and the sender treats the packet as lost
  */
 export function receiveOnSocket(
   world: World,

@@ -1,4 +1,4 @@
-/** Builds the initial world: nodes with their processes, links, and the scheduled requests. */
+/** Builds the initial simulation state: nodes with their processes, links, and the scheduled requests. */
 import { clockOf } from '../model/clock.ts';
 import type { Json } from '../util/json.ts';
 import type { ProtocolEntry, Registry } from '../model/protocol.ts';
@@ -22,8 +22,8 @@ function processesOn(setup: Setup, node: NodeId): readonly ProcessSpec[] {
 }
 
 /**
- * How long a run must do only background work to count as quiescent: the longest time that any of its processes
- * declares.
+ * How long a run must do only background work, such as heartbeats, to count as quiescent: the longest time that any of
+ * its processes declares.
  */
 export function settlingTime(world: World): Nanoseconds {
   return world.processes.reduce((longest, { entry, config }) => Math.max(longest, entry.protocol.settling(config)), 0);
@@ -48,7 +48,7 @@ export function addNode(world: World, setup: Setup, spec: NodeSpec): number {
     : createNode(world, setup, spec);
 }
 
-/** Sets `carrier` of each process whose messages another process of the same node carries, as TCP does. */
+/** Points each process's `carrier` at the transport process on the same node, such as TCP, that sends its messages. */
 function joinLayers(world: World, processes: readonly number[]): void {
   for (const carrier of processes) {
     const { entry, config } = world.processes[carrier]!;
@@ -163,7 +163,10 @@ export function addLink(world: World, spec: LinkSpec, carrier: boolean): number 
   return index;
 }
 
-/** The world before the first event: every process about to start, every known request in the event queue. */
+/**
+ * The simulation state before the first event: the start of every process and the scenario's requests are in the event
+ * queue.
+ */
 export function createWorld(setup: Setup, folds: readonly Json[]): World {
   const world: World = {
     time: 0,

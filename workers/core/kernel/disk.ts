@@ -23,7 +23,10 @@ export function syncDisk(process: ProcessRecord): void {
   process.writeBackAt = null;
 }
 
-/** Leaves on the disk what a crash leaves. */
+/**
+ * Applies a crash to a process's disk. `fate` decides whether all writes survive, only the synced ones, or the disk is
+ * lost.
+ */
 export function crashDisk(process: ProcessRecord, fate: DiskFate, now: Nanoseconds): void {
   if (fate === 'kept') return;
   writeBack(process, now);

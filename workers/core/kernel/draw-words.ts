@@ -20,7 +20,7 @@ function partWords({ nodes, nodeIndices }: World, part: number | string): DrawWo
   return node === undefined ? purposeWords(part) : nodes[node]!.words;
 }
 
-/** Hashes each part of the key `of` into the 64-bit hash `whose`. */
+/** Mixes each part of the composite key `of` into `whose`, the 64-bit hash of the random draw's owner. */
 export function drawWords(world: World, key: DrawWords, whose: DrawWords, of: DrawKey): DrawWords {
   let words = whose;
   for (const part of of) {
@@ -29,12 +29,15 @@ export function drawWords(world: World, key: DrawWords, whose: DrawWords, of: Dr
   return words;
 }
 
-/** The all-zero initial hash of a packet's key: `packetKeyOf` mixes in the link, the sender and the receiver. */
+/**
+ * The all-zero starting hash for a message's identity. It names no owner, because `packetKeyOf` adds the link, the
+ * sender and the receiver separately.
+ */
 const NOBODY: DrawWords = [0, 0];
 
 /**
- * The number that keys a packet's draws. Computed only for links with random behaviour, which most links
- * lack.
+ * The number that identifies a packet in random draws: its sequence number, or else a hash of the message's identity.
+ * Computed only on links with random behaviour, such as loss or jitter.
  */
 export function packetNumber(world: World, key: DrawWords, packet: Packet): number {
   if (packet.number !== null) return packet.number;

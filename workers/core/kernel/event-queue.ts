@@ -1,8 +1,8 @@
 import type { QueueEntry } from './world.ts';
 
 /**
- * The event queue: a binary heap ordered by (time, sequence). Entries are never changed once they are in, so a
- * keyframe copies the array and shares them.
+ * The event queue: a binary heap ordered by (time, sequence). Entries are immutable, so a snapshot copies only the
+ * array and shares the entries.
  */
 export class EventQueue {
   #heap: QueueEntry[];

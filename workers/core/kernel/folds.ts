@@ -1,4 +1,7 @@
-/** Invariants and metrics: folds over events, whose values are part of the world and so of every keyframe. */
+/**
+ * Runs invariants and metrics. Each is a fold (a reducer over events) whose value is stored in the simulation state,
+ * and so in every snapshot.
+ */
 import { splitIntoClusters } from './clusters.ts';
 import type { ChartFold, ChartReading } from '../model/presentation/chart.ts';
 import type { SystemFold, SystemLoad, SystemQuery } from '../model/presentation/system.ts';
@@ -32,7 +35,7 @@ import { isDirectionUsable, isUp, trafficOf } from './network.ts';
 import { trafficChart } from './traffic.ts';
 import { findLink, findNode, processNamed, type Packet, type ProcessRecord, type Setup, type World } from './world.ts';
 
-/** The read-only view of the world that invariants, metrics and charts are given. */
+/** The read-only view of the simulation state that invariants, metrics and charts are given. */
 export class KernelWorldView implements WorldView {
   readonly #world: World;
 
@@ -139,12 +142,15 @@ export function isOfRealProcesses(scenario: Scenario, registry: Registry): boole
   return protocolsOf(scenario, registry).some(({ isRecorded }) => isRecorded?.(scenario));
 }
 
-/** The `behaviour` of each protocol that a scenario runs, by its name. */
+/** The behaviour version of each protocol that a scenario runs, by protocol name. */
 export function behavioursOf(scenario: Scenario, registry: Registry): { readonly [protocol: string]: number } {
   return Object.fromEntries(protocolsOf(scenario, registry).map(({ protocol }) => [protocol.name, protocol.behaviour]));
 }
 
-/** The folds of a scenario, indexed by the inputs and notes that they subscribe to. */
+/**
+ * A scenario's invariants, metrics and charts: reducers over events, indexed by the input kinds and log-note keys that
+ * they subscribe to.
+ */
 export class Folds {
   readonly invariants: readonly Invariant[];
   readonly liveness: readonly Liveness[];
@@ -163,14 +169,17 @@ export class Folds {
     readonly protocol: string;
   }[];
   /**
-   * The first metric or chart of each shared fold. Metrics and charts with the same `on`, `initial` and `step` share
-   * one value.
+   * The distinct reducers behind the metrics and charts. Those with the same `on`, `initial` and `step` share one
+   * value, and are listed once.
    */
   readonly #records: readonly Fold<Json>[];
-  /** For each metric, each chart and each account, the index of its fold in `#records`. */
+  /** The index into `#records` of each metric's reducer, followed by those of the charts and of the work counters. */
   readonly #recordOf: readonly number[];
   readonly #interested = new Map<string, number[]>();
-  /** For each fold, the value of `#steps` at the fold's last run, so that a fold runs once for each event. */
+  /**
+   * For each reducer, the last event that it has processed (as a value of `#steps`), so that it never processes an
+   * event twice.
+   */
   readonly #seen: number[];
   #steps = 0;
   /** For each invariant, the callback that records a violation at the current event. */
@@ -198,7 +207,7 @@ export class Folds {
       invariant.within === undefined ? [] : [new Liveness(invariant, fold, scenario)],
     );
     this.metrics = measures ? measured.map(({ metric }) => metric) : [];
-    // Charts are listed from the highest layer down, and those of connections last.
+    // Charts are listed from the highest protocol layer down, and those of stream transports such as TCP last.
     const charted = entries
       .toReversed()
       .toSorted((a, b) => Number(a.view.streams ?? false) - Number(b.view.streams ?? false));
@@ -241,8 +250,8 @@ export class Folds {
   }
 
   /**
-   * Applies an event to the folds. A fold sees an event once, even if the fold subscribes to the input and to several
-   * notes.
+   * Feeds an event to the reducers that subscribe to it. Each reducer runs once, even if it matches both the event's
+   * input and several of its log notes.
    */
   step(world: World, event: TapeEvent, worldView: WorldView): void {
     if (this.#interested.size === 0) return;
@@ -257,8 +266,8 @@ export class Folds {
   }
 
   /**
-   * Applies an event to the folds that subscribe to `asked` (an input kind or a note key) and have not seen the event
-   * yet.
+   * Feeds an event to the reducers that subscribe to `asked` (an input kind or a log-note key) and have not seen the
+   * event yet.
    */
   #show(world: World, asked: string, event: TapeEvent, worldView: WorldView): void {
     const wanting = this.#interested.get(asked);
@@ -284,10 +293,7 @@ export class Folds {
     }
   }
 
-  /**
-   * Checks the invariants that apply at rest.
-   * @param time when the run became quiescent
-   */
+  /** Checks the invariants that must hold once the run is quiescent. @param time when the run became quiescent */
   settled(world: World, worldView: WorldView, time: Nanoseconds): void {
     for (const [index, invariant] of this.invariants.entries()) {
       const wrong = invariant.within === undefined && invariant.settled?.(worldView, world.folds[index]);
@@ -295,7 +301,7 @@ export class Folds {
     }
   }
 
-  /** Checks the liveness properties for the time until the next event. */
+  /** Records a violation for each liveness property that is false and whose deadline passes before the next event. */
   judgeLiveness(world: World, worldView: WorldView, nextTime: Nanoseconds): void {
     for (const property of this.liveness) {
       const time = property.violatedAt(world, nextTime);
@@ -312,8 +318,8 @@ export class Folds {
   }
 
   /**
-   * The checks that are neither violated nor known to hold.
-   * @param time until which the world stays as it is
+   * The checks that are neither violated nor known to hold. @param time the time up to which the simulation state is
+   * known not to change
    */
   undecided(world: World, time: Nanoseconds): readonly Undecided[] {
     return this.invariants.flatMap((invariant, index) => {
@@ -324,7 +330,10 @@ export class Folds {
     });
   }
 
-  /** For each case that some run should reach, the time at which this run first did, or null. */
+  /**
+   * For each "sometimes" assertion (a state that some run should reach), the time at which this run first reached it,
+   * or null.
+   */
   reached(world: World): { readonly [name: string]: Nanoseconds | null } {
     return Object.fromEntries(
       this.invariants.flatMap(({ name, sense }, index) =>
@@ -334,17 +343,17 @@ export class Folds {
   }
 
   /**
-   * The next deadline, counted from the last disturbance.
-   * @param passed the number of deadlines that have already passed
+   * The next of the invariants' deadlines for quiescence, as a duration since the last intervention or request. @param
+   * passed the number of deadlines that have already passed
    */
   deadlineAfter(passed: number): Nanoseconds {
     return this.#deadlines[passed]?.deadline ?? Infinity;
   }
 
   /**
-   * Records the violation of the next deadline: the invariant's protocol has not become quiescent in time.
-   * @param busy the protocol whose foreground work comes next
-   * @returns false, and records nothing, if that is another protocol or the deadline's extension lasts
+   * Records a violation because a protocol has not become quiescent by its invariant's deadline. @param busy the
+   * protocol that the next foreground event belongs to @returns false, and records nothing, if `busy` is not the
+   * invariant's protocol, or if the invariant has extended its deadline beyond now
    */
   overdue(world: World, worldView: WorldView, busy: string | null): boolean {
     const { invariant, deadline: usual, protocol } = this.#deadlines[world.overdue]!;
@@ -365,7 +374,10 @@ export class Folds {
     return Object.fromEntries(this.metrics.map(({ name }, index) => [name, read(index)]));
   }
 
-  /** Reads metrics by their index. They share one view of the world, and one reading of each account. */
+  /**
+   * Returns a function that reads a metric by its index. The metrics share one view of the simulation state, and each
+   * work counter is read only once.
+   */
   #metricReader(world: World, time: Nanoseconds): (index: number) => number | null {
     const worldView = new KernelWorldView(world);
     const readings: AccountReading[] = [];
@@ -384,7 +396,10 @@ export class Folds {
     return this.#accounts[index]!.read(this.#kept(world, index), time);
   }
 
-  /** Whether the live metrics also count this account: if they measure a broker, they include the other brokers. */
+  /**
+   * Whether a further cluster's work is added to the live metrics: when they count one broker cluster's messages, they
+   * count those of the other broker clusters too.
+   */
   #isCountedToo({ headline, entry }: AccountFold, index: number): boolean {
     return (
       index > 0 && entry?.nodes !== undefined && headline.unit === this.subject.unit && headline.countsBelow === true
@@ -413,12 +428,15 @@ export class Folds {
     return sumOutcomes(this.#countedGroups(world, time).map(({ whole }) => whole));
   }
 
-  /** What has become of the units that were offered in each window. Only for a run that computes metrics. */
+  /**
+   * The outcomes of the requests or messages, grouped by the time window in which they were offered. Only for a run
+   * that computes metrics.
+   */
   countsByWindow(world: World, time = world.time): readonly WorkCounts[] {
     return countByWindow(this.#countedGroups(world, time), this.subject.window, time);
   }
 
-  /** The load of a system's parts over a period; null in other scenarios. */
+  /** The load on each component of a modelled system over a period; null if the scenario models no such system. */
   system(world: World, period: SystemQuery['period'], report: WorkReport): SystemLoad | null {
     if (!this.#system) return null;
     const { time } = report.headline;
@@ -468,7 +486,7 @@ export class Folds {
     return this.report(world, time)?.headline ?? null;
   }
 
-  /** Reads all charts at the world's current time. */
+  /** Reads all charts at the current simulation time. */
   chartReading(world: World, worldView: WorldView): ChartReading {
     const readings = this.charts.map((chart, index) =>
       chart.read(this.#recorded(world, this.metrics.length + index), world.time, worldView),
@@ -491,15 +509,18 @@ export class Folds {
   }
 
   /**
-   * The current value of the fold behind a metric or chart.
-   * @param reader an index into the metrics, followed by the charts and the accounts
+   * The current value of the reducer behind a metric or chart. @param reader an index into the concatenation of
+   * metrics, charts and work counters
    */
   #recorded(world: World, reader: number): Json {
     return world.folds[this.invariants.length + this.#recordOf[reader]!]!;
   }
 }
 
-/** An exception in a check of a user's algorithm is reported as an error at its line, not as a violation. */
+/**
+ * Halts the run when a check in the user's own code throws, so that the exception is reported as an error at its line,
+ * not as a violation. Rethrows any other error.
+ */
 function haltAtMistake(world: World, error: unknown): void {
   if (!isMistake(error)) throw error;
   world.halt ??= { key: error.key, args: error.args };

@@ -25,7 +25,7 @@ import {
 } from './world.ts';
 import { CodeStopped } from '../model/fault.ts';
 
-/** The result of handling a queue entry: an event without number, time and cause. */
+/** The result of handling a queue entry: an event that still lacks its number, time and cause. */
 export type Handled = {
   readonly node: string | null;
   readonly process: number | null;
@@ -33,12 +33,12 @@ export type Handled = {
   readonly effects: readonly Effect[];
 };
 
-/** Whether an error is a mistake in a user's algorithm, which already has its message. */
+/** Whether an error comes from the user's own algorithm. Such an error carries the translation key of its message. */
 export function isMistake(error: unknown): error is Halt {
   return error instanceof Error && 'key' in error && 'args' in error && String(error.key).startsWith('code.');
 }
 
-/** Handles queue entries for one world: moves packets, and calls the protocols' handlers. */
+/** Handles the event queue's entries for one run: moves packets, and calls the protocols' handlers. */
 export class Handlers {
   readonly #world: World;
   readonly #key: DrawWords;
@@ -50,7 +50,6 @@ export class Handlers {
     this.#self = new ProcessSelf(setup, key, world);
   }
 
-  /** Handles the work of one queue entry. */
   handle(work: Work): Handled {
     switch (work.kind) {
       case 'transit':
@@ -102,15 +101,18 @@ export class Handlers {
     return { node: world.nodes[node]!.spec.id, process: index, input, effects };
   }
 
-  /** Tells a process that its connection has ended, in the cases in which no reset packet arrives. */
+  /**
+   * Delivers a synthetic reset to a process whose connection has ended without a reset packet, for example after too
+   * many timeouts.
+   */
   #reset(index: number, peer: number): Handled {
     const from = this.#world.nodes[peer]!.spec.id;
     return this.#call(index, { kind: 'receive', packet: '', from, link: null, message: RESET, bytes: 0, ...atOnce });
   }
 
   /**
-   * Closes the connections of a process that has ended.
-   * @param answers whether the operating system runs on, and resets them
+   * Closes the connections of a process that has ended. @param answers whether the operating system is still running,
+   * and so sends each peer a reset
    */
   closeConnections(index: number, answers: boolean): readonly Effect[] {
     const sockets = [...(this.#world.processes[index]!.sockets?.values() ?? [])];
@@ -240,7 +242,8 @@ export class Handlers {
       return this.#lose(transit, 'loss', null, transit.lossAt);
     }
     if (transit.stage === 'reach') {
-      // The cut is certainly still there: an intervention that moves or heals a cut replaces this queue entry.
+      // The packet has reached a cut in the link. The cut is still there: moving or healing it would have replaced this
+      // scheduled event.
       return this.#lose(transit, 'cut', null, link.cut[side]);
     }
     const receiver = link.ends[1 - side]!;

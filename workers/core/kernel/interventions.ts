@@ -1,6 +1,6 @@
 /**
- * Applies interventions to the world. Each process that an intervention starts or notifies gets an event of its own, at
- * the same instant.
+ * Applies interventions (crashes, link cuts and so on) to the simulation state. Each process that an intervention
+ * starts or notifies gets an event of its own, at the same instant.
  */
 import type { ClockError } from '../model/clock.ts';
 import type { Effect } from '../model/event.ts';
@@ -188,8 +188,8 @@ export class InterventionRunner {
   }
 
   /**
-   * Schedules the carrier check at both ends of a link, after the detection delay. Processes with `seesMap` are
-   * notified at once.
+   * After a link may have gone up or down, schedules a check of its state at both ends, after the detection delay.
+   * Processes that see the whole topology (`seesMap`) are notified at once.
    */
   #lightChanged(index: number): void {
     const world = this.#world;
@@ -265,7 +265,10 @@ export class InterventionRunner {
     this.effects.push({ kind: 'stopping', node: id, restarts: false });
   }
 
-  /** Ends a graceful stop. A node whose processes have all exited flushes its disk, and lets its last packets out. */
+  /**
+   * Ends a graceful stop. If the grace period has run out (`killed`), the node crashes; otherwise it syncs its disk,
+   * and the packets that it has queued are still sent.
+   */
   exit(index: number, killed: boolean): void {
     const node = this.#world.nodes[index]!;
     const { restarts } = node.shutdown!;

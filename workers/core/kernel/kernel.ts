@@ -1,6 +1,6 @@
 /**
- * The discrete-event simulator. Each call of `Kernel.step` handles one queue entry or one intervention, and returns one
- * event of the tape.
+ * The discrete-event simulator. Each call of `Kernel.step` handles one queue entry or one intervention, and returns the
+ * record of that event.
  */
 import type { Effect, TapeEvent } from '../model/event.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
@@ -22,12 +22,12 @@ import { passAlarm, sweepTimers } from './timers.ts';
 import { processView } from './views.ts';
 import { isRunning, type ProcessRecord, type QueueEntry, type Halt, type Setup, type World } from './world.ts';
 
-/** More events at one instant halt the run: the protocol is in a loop without a delay. */
+/** The run halts after this many events at one virtual instant, because a protocol must be looping without a delay. */
 export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
 
 /**
- * The limit of events at one instant for a user's algorithm, whose events take far longer. Only events that cause each
- * other count as a loop.
+ * The limit of events at one virtual instant for a user's own algorithm, whose events take far longer to compute. The
+ * run halts only if the events also form a long causal chain.
  */
 export const CODE_EVENTS_AT_ONE_INSTANT_MAX = 20_000;
 const CODE_CHAIN_MAX = 100;
@@ -38,7 +38,7 @@ const CODE_CHAIN_MAX = 100;
  */
 export const EVENT_QUEUE_MAX = 300_000;
 
-/** The optional fields that the kernel adds to events: the process's view, and its whole state. */
+/** Which optional fields the kernel adds to each event: the process's display data (`view`), and its whole state. */
 export type Detail = { readonly views: boolean; readonly states: boolean };
 
 const plain: Detail = { views: false, states: false };
@@ -51,11 +51,11 @@ export class Kernel {
   readonly worldView: KernelWorldView;
   detail: Detail = plain;
   /**
-   * The event and time at which the run first became quiescent after the last disturbance, if this kernel has computed
-   * that point.
+   * The event and time at which the run first became quiescent after the last intervention or request; null if this
+   * kernel has not simulated that point.
    */
   rest: { readonly event: number; readonly time: Nanoseconds } | null = null;
-  /** The protocol layer of the last computed event (`StepLayer`). */
+  /** The protocol layer that the last computed event belongs to, so that the page can skip events of hidden layers. */
   layer: StepLayer = null;
   readonly #handlers: Handlers;
   readonly #breakpoints = new Breakpoints();
@@ -87,8 +87,8 @@ export class Kernel {
   }
 
   /**
-   * The time at which the live metrics are read for a playhead: between this event and the next. If nothing more will
-   * happen, open work is stuck, and is read at the horizon.
+   * The time at which to read the live metrics: the playhead, clamped between the last event and the next. If no event
+   * is left, pending requests are stuck for good, and the metrics are read at the scenario's horizon.
    */
   readingTime(playhead = this.world.time): Nanoseconds {
     const { world, nextTime, folds, setup, halt } = this;
@@ -107,7 +107,10 @@ export class Kernel {
     return this.folds.undecided(this.world, this.nextTime ?? Infinity);
   }
 
-  /** Whether a liveness property is false, and only time is needed to decide it. Such a run does not end at rest. */
+  /**
+   * Whether a liveness property is still false although all faults are repaired and its deadline has not passed. Such a
+   * run must continue even when it is quiescent.
+   */
   get awaitsLiveness(): boolean {
     const { world } = this;
     return this.folds.liveness.some(
@@ -134,8 +137,8 @@ export class Kernel {
   }
 
   /**
-   * The first entry of the event queue that makes an event. Silent entries before it are performed here, unless an
-   * intervention is due first.
+   * Peeks at the first queue entry that produces an event. Entries before it that produce none, such as stale timers,
+   * are processed and removed here, unless an intervention is due first.
    */
   #nextEntry(): QueueEntry | undefined {
     const { eventQueue } = this.world;
@@ -181,7 +184,7 @@ export class Kernel {
 
   #passSilently(entry: QueueEntry): void {
     const { work } = entry;
-    // `foreground` was decremented for a stale timer when the timer was cleared or moved.
+    // A stale timer is not subtracted from `foreground` here: that happened when the timer was cleared or moved.
     if (work.kind === 'timer') passAlarm(this.world, entry);
     else if (!entry.background) this.world.foreground--;
     if (work.kind === 'request') this.world.requests--;
@@ -223,7 +226,8 @@ export class Kernel {
       this.folds.settled(world, this.worldView, time);
     } else if (!world.rested && world.foreground > world.requests) {
       while (world.time > world.lastDisturbance + this.folds.deadlineAfter(world.overdue)) {
-        // While the user holds a packet or a node is paused, the deadlines start again instead of being missed.
+        // While the user holds a packet or a node is paused, the run cannot become quiescent, so the deadlines for
+        // quiescence restart instead of being missed.
         if (world.pausedNodes > 0 || isAnyAwaitingRelease(world)) world.lastDisturbance = world.time;
         else if (!this.folds.overdue(world, this.worldView, busyProtocol(world, entry))) break;
       }
@@ -289,7 +293,10 @@ export class Kernel {
     return this.#record(entry.cause, entry.by, handled);
   }
 
-  /** The event in which an input begins to wait at a paused node, or a pause is over; null for any other entry. */
+  /**
+   * Handles a queue entry that ends a node's pause, or that has to wait because its node is paused. @returns the
+   * resulting event; null for any other entry
+   */
   #pausedOrResumed(entry: QueueEntry): TapeEvent | null {
     const { world } = this;
     const { work } = entry;
@@ -310,7 +317,7 @@ export class Kernel {
     return this.#record(entry.cause, entry.by, handled);
   }
 
-  /** Halts a loop without a delay. */
+  /** Counts the events at the current virtual instant, and halts the run if they look like a loop without a delay. */
   #countAtInstant({ cause }: QueueEntry, { process }: Handled): void {
     const { world } = this;
     if (cause !== null && cause >= world.chainFrom) {
@@ -341,7 +348,7 @@ export class Kernel {
     return { node: node.spec.id, process: null, input: { kind: 'exit', killed }, effects: interventionRunner.effects };
   }
 
-  /** Adds the effects of breakpoints on the packets that were just sent. */
+  /** Holds the just-sent packets that match a breakpoint, and appends the effects of that to the event. */
   #withHeld(handled: Handled): Handled {
     if (this.world.breakpoints.length === 0) return handled;
     const held = this.#breakpoints.hold(this.world, handled);
@@ -363,8 +370,8 @@ export class Kernel {
 }
 
 /**
- * Builds the tape's record of an event. Written out key by key: this runs for every event, and spreading costs ten
- * times as much.
+ * Builds the record of an event. Written out key by key: this runs for every event, and object spread costs ten times
+ * as much.
  */
 function recordOf(
   event: number,
@@ -388,7 +395,8 @@ function tellsStory({ entry: { view } }: ProcessRecord, { effects }: TapeEvent):
 }
 
 /**
- * The protocol for which a queue entry is foreground work; null for background work, and for the kernel's own entries.
+ * The protocol that a foreground queue entry belongs to; null for background work such as heartbeats, and for the
+ * kernel's own entries.
  */
 function busyProtocol(world: World, entry: QueueEntry | undefined): string | null {
   if (!entry || entry.background) return null;

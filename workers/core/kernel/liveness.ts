@@ -35,7 +35,7 @@ export class Liveness {
   readonly invariant: Invariant;
   readonly within: Nanoseconds;
   readonly #stays: Nanoseconds;
-  /** The index of the property's fold. */
+  /** The index in `World.folds` of this property's state: the time since which it has been true. */
   readonly #fold: number;
 
   constructor(invariant: Invariant, fold: number, { horizon }: Scenario) {
@@ -55,8 +55,8 @@ export class Liveness {
   }
 
   /**
-   * The time at which the property is violated, if the world stays as it is until `nextTime`; otherwise null. Where
-   * nothing more will ever happen, there is no need to wait for the deadline.
+   * The time at which the property counts as violated, given that no event occurs before `nextTime`; null if it is not
+   * violated by then. If no event is left at all, the violation is reported without waiting for the deadline.
    */
   violatedAt(world: World, nextTime: Nanoseconds): Nanoseconds | null {
     if (this.since(world) !== null || world.requests > 0) return null;
@@ -67,8 +67,8 @@ export class Liveness {
   }
 
   /**
-   * Why there is no verdict yet; null if there is one.
-   * @param time until which the world stays as it is
+   * Why the property has no verdict yet; null if it has one. @param time the time up to which the simulation state is
+   * known not to change
    */
   undecided(world: World, time: Nanoseconds): Undecided['why'] | null {
     const since = this.since(world);
@@ -77,7 +77,10 @@ export class Liveness {
     return world.settledAt !== null || time >= Math.max(since, world.lastDisturbance) + this.#stays ? null : 'early';
   }
 
-  /** The time by which there is a verdict, if the run is repaired and nothing disturbs it again. */
+  /**
+   * The time by which the property will have a verdict, if all faults are repaired and no further intervention or
+   * request comes.
+   */
   decidedBy(world: World): Nanoseconds {
     return world.lastDisturbance + this.within + this.#stays;
   }

@@ -26,7 +26,10 @@ import {
 
 const BITS_PER_BYTE_TIMES_SECOND = 8_000_000_000;
 
-/** The key of a packet's draws on a link: sender and receiver mixed into the link's name, and the packet's number. */
+/**
+ * Identifies a packet in a link's random draws (loss, jitter): a hash of link, sender and receiver, and the packet's
+ * number.
+ */
 type PacketKey = { readonly whose: DrawWords; readonly number: number };
 
 function packetKeyOf(world: World, key: DrawWords, link: LinkRecord, packet: Packet): PacketKey {
@@ -83,7 +86,10 @@ function drawLateness(
   return drawn < reordering ? Math.ceil((latency * drawn) / reordering) : 0;
 }
 
-/** The latency that the sender's protocol draws for a packet (`Protocol.latencyOf`), if it draws one. */
+/**
+ * A random latency for a packet, if the sender's protocol supplies its own (`Protocol.latencyOf`); null to use the
+ * link's latency.
+ */
 function drawOwnLatency(
   world: World,
   key: DrawWords,
@@ -244,7 +250,7 @@ export function duplicatePacket({ nodeIndices }: World, packet: Packet, number: 
   return { ...packet, id: `${stem}.${number}`, copy: Math.imul(packet.copy, 31) + number };
 }
 
-/** Schedules one packet's flight over a link. Draws whether and where the packet is lost. */
+/** Schedules one packet's flight over a link, and decides at random whether and where the packet is lost. */
 function depart(
   world: World,
   key: DrawWords,
@@ -295,14 +301,17 @@ export function stageOf(world: World, direction: number, flight: Flight, lossAt:
   return lossAt === null ? 'arrive' : 'lose';
 }
 
-/** The time at which a transit's `stage` happens. Infinity for a held packet. */
+/**
+ * When the next thing happens to a packet on its hop (arrival, random loss, or reaching a cut). Infinity for a held
+ * packet.
+ */
 export function stageTime(world: World, { stage, direction, flight, lossAt }: Transit): Nanoseconds {
   if (stage === 'arrive') return isAwaitingRelease(flight) ? Infinity : flight.arrive;
   const position = stage === 'lose' ? lossAt : world.links[direction >> 1]!.cut[direction & 1 ? 1 : 0];
   return Math.max(timeAtPosition(flight, position!), world.time);
 }
 
-/** The delay up to the end of this hop. */
+/** A packet's total delay from its source to the end of this hop. */
 export function delayAfter({ flight, delay }: Transit): Delay {
   return {
     queueing: delay.queueing + (flight.transmitStart - flight.queuedAt) + (flight.held?.for ?? 0),

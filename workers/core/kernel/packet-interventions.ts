@@ -26,7 +26,7 @@ import {
   type World,
 } from './world.ts';
 
-/** Recomputes what happens next to each packet on a link. */
+/** Reschedules each packet on a link after a cut has changed: the packet may now arrive, be lost, or hit the cut. */
 export function restage(world: World, link: number): void {
   world.eventQueue.rewrite((entry) => {
     if (entry.work.kind !== 'transit' || entry.work.direction >> 1 !== link) return entry;
@@ -89,8 +89,8 @@ export function isAnyAwaitingRelease(world: World): boolean {
 }
 
 /**
- * Replaces a packet's flight by the result of `change`.
- * @returns the effect; null if the packet is not on a link, or `change` returns null
+ * Replaces the timing of a packet on its link (its `Flight`) by the result of `change`. @returns the effect; null if
+ * the packet is not on a link, or `change` returns null
  */
 function fly(world: World, packet: PacketId, change: (flight: Flight) => Flight | null): Effect | null {
   const found = find(world, packet);
@@ -102,9 +102,8 @@ function fly(world: World, packet: PacketId, change: (flight: Flight) => Flight 
 }
 
 /**
- * Replaces the message in a packet.
- * @returns the effect; a misfit if the new message has other fields or types than the old one; null if the packet is
- *   not on a link
+ * Replaces the message in a packet. @returns the effect; a description of the mismatch if the new message has other
+ * fields or types than the old one; null if the packet is not on a link
  */
 export function putMessage(world: World, packet: PacketId, given: Json): Effect | Misfit | null {
   const found = find(world, packet);
@@ -195,7 +194,7 @@ export function countDrop(world: World, packet: Packet, reason: DropReason): voi
   world.drops = { ...world.drops, [reason]: (world.drops[reason] ?? 0) + 1 };
 }
 
-/** Tells the sender of a packet that a link has lost, if its protocol notices losses. */
+/** Notifies the sending process that a link has lost its packet, if the protocol asks for that (`noticesLossAfter`). */
 export function reportLoss(world: World, packet: Packet, reason: DropReason, link: number, sentAt: Nanoseconds): void {
   const { sender, message, background, copy } = packet;
   const { entry, node } = world.processes[sender]!;
@@ -215,8 +214,8 @@ function find(world: World, packet: PacketId): { readonly entry: QueueEntry; rea
 }
 
 /**
- * Replaces a transit in the event queue.
- * @param by the id of the intervention that will cause the packet's drop, if any
+ * Replaces the queue entry of a packet in flight, and reschedules it. @param by the id of the intervention that will
+ * cause the packet's drop, if any
  */
 function replace(world: World, old: QueueEntry, transit: Transit, by = old.by): void {
   world.eventQueue.rewrite((entry) => (entry === old ? restaged(world, entry, transit, by) : entry));
@@ -263,12 +262,16 @@ export function flightEffect(world: World, { packet, flight }: Transit): Effect 
   };
 }
 
-/** A flight that is paused at `now` for the duration `by`. All later instants shift by that duration. */
+/**
+ * A copy of a packet's timing in which the packet stands still from `now` for the duration `by`, and arrives that much
+ * later.
+ */
 function heldLonger(flight: Flight, now: Nanoseconds, by: Nanoseconds): Flight {
   const { held } = flight;
   const arrive = flight.arrive + by;
   if (!held) return heldFlight(flight, 0, arrive, { at: now, for: by });
-  // The elapsed part of an earlier pause is added to the flight's timestamps, and the rest to the new pause.
+  // The packet was held before. The elapsed part of that hold is added to the flight's timestamps, and the remainder to
+  // the new hold.
   const whole = held.for ?? 0;
   const lasted = Math.min(whole, Math.max(0, now - held.at));
   return heldFlight(flight, lasted, arrive, { at: now, for: whole - lasted + by });

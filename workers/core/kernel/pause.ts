@@ -17,14 +17,18 @@ import {
   type World,
 } from './world.ts';
 
-/** The time of a waiting entry: never due. Infinity would mark a timer that is not in the event queue. */
+/**
+ * The due time of a queue entry that waits for a paused node: later than any event. Not Infinity, which marks a timer
+ * that is not in the event queue.
+ */
 const WAITING = TIME_MAX + 1;
 /**
- * An offset to the sequence number of a waiting entry, so that the entry runs before all others when the node resumes.
+ * Added to the sequence number of a queue entry that waits for a paused node, so that the entry runs before all others
+ * when the node resumes.
  */
 const FIRST = -TIME_MAX;
 
-/** The pause is foreground work, so a run is not judged as quiescent while it lasts. */
+/** Pauses a node for `span`. The scheduled resume is foreground work, so the run is not quiescent during the pause. */
 export function beginPause(world: World, node: number, span: Nanoseconds, by: string): void {
   world.nodes[node]!.isPaused = true;
   world.pausedNodes++;
@@ -51,7 +55,7 @@ export function findPausedNode(world: World, work: Work): number {
   return work.kind === 'timer' && process.sockets && work.timer.startsWith(SOCKET_TIMER) ? -1 : process.node;
 }
 
-/** Puts an entry back into the event queue, to wait there. A packet is held at the end of its link. */
+/** Puts an entry back into the event queue until its paused node resumes. A packet is held at the end of its link. */
 export function postponeUntilResume(world: World, entry: QueueEntry): readonly Effect[] {
   const { work, by } = entry;
   const inTurn = { ...entry, sequence: FIRST + world.sequence++ };
@@ -64,7 +68,10 @@ export function postponeUntilResume(world: World, entry: QueueEntry): readonly E
   return [flightEffect(world, held)];
 }
 
-/** Replaces a queue entry, and updates the timer's map, which finds its entry by identity. */
+/**
+ * Returns `next`, the replacement of a queue entry. For a timer, also points the process's timer map at `next`, since
+ * the map recognises the live entry by identity.
+ */
 function moved({ processes }: World, entry: QueueEntry, next: QueueEntry): QueueEntry {
   if (entry.work.kind !== 'timer') return next;
   const { timers } = processes[entry.work.process]!;

@@ -53,7 +53,10 @@ import {
   type Work,
 } from './world.ts';
 
-/** One object serves all processes in turn: `attend` selects the process whose handler runs. */
+/**
+ * The API that a protocol's handlers call. A single instance serves all processes: `attend` selects the process whose
+ * handler runs.
+ */
 export class ProcessSelf implements Self<Json, Json, string> {
   /** The initial routing state of a new packet: full TTL, no hops, no delay. */
   readonly #newWay: Way;
@@ -65,8 +68,8 @@ export class ProcessSelf implements Self<Json, Json, string> {
   #index = 0;
   #effects: Effect[] = [];
   /**
-   * The delay of the last packet that arrived. Messages that a carrier delivers from that packet take their
-   * transmission and propagation time from this delay.
+   * The delay of the last packet that arrived. When a transport such as TCP delivers messages from that packet, they
+   * inherit its transmission and propagation time.
    */
   arrived: Delay = atOnce;
   /** Whether the process has called `exit` in this event. */
@@ -218,7 +221,10 @@ export class ProcessSelf implements Self<Json, Json, string> {
     };
   }
 
-  /** Two ends that open a connection to each other at the same time get the same one (RFC 9293, 3.5). */
+  /**
+   * Opens a socket to a peer. If the peer is opening one at the same time, both ends share one connection (simultaneous
+   * open, RFC 9293, 3.5).
+   */
   #connect(peer: number): Socket {
     const world = this.#world;
     const { node, name } = this.#process;
@@ -264,9 +270,8 @@ export class ProcessSelf implements Self<Json, Json, string> {
   }
 
   /**
-   * Sends the messages that were lost or have waited, when a socket's timer expires: at least one message, and at most
-   * a window.
-   * @returns false if the connection is given up instead
+   * When a socket's timer expires, sends its lost and buffered messages: at least one message, and at most a window.
+   * @returns false if the sender gives up on the connection instead
    */
   sendUnsent(socket: Socket): boolean {
     const world = this.#world;
@@ -337,7 +342,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     });
   }
 
-  /** Passes a message to the carrier process (such as TCP), which transports the message to the other node. */
+  /** Passes a message down to the node's transport process (such as TCP), which sends it to the other node. */
   #handDown(carrier: number, to: NodeId, message: Json, background: boolean): void {
     const world = this.#world;
     const { entry, name: process } = this.#process;

@@ -16,7 +16,9 @@ export function beginShutdown(world: World, node: number, by: string): void {
   stopNext(world, node, by);
 }
 
-/** Ends a process that has called `self.exit`, and goes on with the layer below. */
+/**
+ * Ends a process that has called `self.exit`, once its sockets have drained, and then stops the protocol layer below.
+ */
 export function exitProcess(world: World, index: number): void {
   const process = world.processes[index]!;
   if (world.nodes[process.node]!.shutdown === null || process.hasExited) return;
@@ -44,7 +46,9 @@ function stopNext(world: World, node: number, by: string | null): void {
   );
 }
 
-/** Forgets the shutdown of a node that goes down, by its end or by a crash. */
+/**
+ * Clears a node's graceful-stop state when the node goes down, whether the stop has completed or the node has crashed.
+ */
 export function endShutdown(world: World, node: number): void {
   const record = world.nodes[node]!;
   if (record.shutdown === null) return;

@@ -5,8 +5,8 @@ import type { Handled } from './handlers.ts';
 import type { QueueEntry, World } from './world.ts';
 
 /**
- * The protocol layer of an event. Forwarding or dropping a packet belongs to the protocol whose message the stage draws
- * for the packet.
+ * The protocol layer of an event. Forwarding or dropping a packet belongs to the protocol whose message the page shows
+ * for the packet, which may be the payload's protocol rather than the transport.
  */
 export function stepLayerOf(world: World, registry: Registry, { work }: QueueEntry, handled: Handled): StepLayer {
   if (handled.process !== null) {

@@ -57,10 +57,10 @@ export function setTimer(
 }
 
 /**
- * The existing queue entry of a timer that is being postponed; null if a new entry is needed.
+ * For a timer that is being postponed, the queue entry that can be reused; null if a new entry is needed.
  *
- * Most timers are postponed again and again, as an election timeout is by every heartbeat. The old entry stays in the
- * queue as an alarm, and the timer is only queued with its new time when the alarm is due.
+ * Most timers are postponed again and again, as an election timeout is by every heartbeat. To save queue operations,
+ * the old entry stays queued as an "alarm", and only when it is due is the timer queued with its latest time.
  */
 function alarmFor(before: QueueEntry | undefined, at: Nanoseconds | null): QueueEntry | null {
   if (at === null || before?.work.kind !== 'timer') return null;
@@ -68,7 +68,10 @@ function alarmFor(before: QueueEntry | undefined, at: Nanoseconds | null): Queue
   return alarm.time <= at ? alarm : null;
 }
 
-/** Handles a stale timer entry. If the entry was the alarm of a postponed timer, that timer is queued now. */
+/**
+ * Handles a superseded timer entry that has come due. If the timer was postponed and this entry stood in for it, the
+ * timer is now queued with its new time.
+ */
 export function passAlarm({ processes, eventQueue }: World, entry: QueueEntry): void {
   if (entry.work.kind !== 'timer') return;
   const { timers } = processes[entry.work.process]!;
@@ -87,14 +90,20 @@ function withoutAlarm(
   return replacementEntry(entry, time, { kind, process, timer, setAt, due, alarm: null }, entry.by);
 }
 
-/** Whether a timer entry is neither the current entry of its timer nor that entry's alarm. */
+/**
+ * Whether a queue entry is a leftover of a cleared or moved timer. An entry that stands in for a postponed timer (its
+ * `alarm`) is not stale.
+ */
 function isStale({ processes }: World, entry: QueueEntry): boolean {
   if (entry.work.kind !== 'timer') return false;
   const current = processes[entry.work.process]!.timers.get(entry.work.timer);
   return current !== entry && !(current?.work.kind === 'timer' && current.work.alarm === entry);
 }
 
-/** The placeholder of a timer while its handler runs. It is in no queue, and counts as no timer. */
+/**
+ * The placeholder in a process's timer map while that timer's handler runs. It is never queued, and the timer counts as
+ * not set.
+ */
 const expiring: QueueEntry = {
   time: Infinity,
   sequence: 0,
@@ -105,8 +114,9 @@ const expiring: QueueEntry = {
 };
 
 /**
- * Runs the handler of a timer that is due. The name stays in the map meanwhile, because many handlers set it again:
- * V8 searches all deleted copies of a key, and among 10,000 other timers it keeps thousands of them.
+ * Runs the handler of a timer that is due. The timer's key stays in the map meanwhile, because many handlers set the
+ * timer again, and deleting and re-adding a key is slow: V8 scans all of the key's deleted slots, and keeps thousands
+ * of them in a map of 10,000 timers.
  */
 export function expireTimer<Result>({ timers }: ProcessRecord, timer: string, handle: () => Result): Result {
   timers.set(timer, expiring);
@@ -137,7 +147,7 @@ export const SWEEP_MIN = 1024;
 
 /**
  * Removes stale timers once the event queue has doubled since the last sweep. A router that resets a timer for every
- * LSA would otherwise leave tens of thousands of them. The tape does not change, because stale timers make no events.
+ * LSA would otherwise leave tens of thousands of them. The run is unaffected, because stale timers produce no events.
  */
 export function sweepTimers(world: World): void {
   const { eventQueue } = world;

@@ -10,8 +10,8 @@ import { emptyTable, tableGet, tableSet, type Table } from '../util/table.ts';
 import { millisecondsOf, SECOND, type Nanoseconds } from '../model/time.ts';
 
 /**
- * The fold's value: sums over all arrived packets (ns, bytes), losses by reason, and the most recent arrivals and
- * losses.
+ * The state behind the network charts: sums over all arrived packets (ns, bytes), losses by reason, and the most recent
+ * arrivals and losses.
  */
 type Seen = {
   readonly arrived: number;
@@ -27,9 +27,9 @@ type Seen = {
   readonly lostOn: Table<number>;
 };
 
-/** The number of recent arrivals and losses that are kept: more marks cannot be told apart on one axis. */
+/** How many recent arrivals and losses are kept for plotting. More points could not be told apart on a time axis. */
 const MARKS = 768;
-/** The number of link directions whose delay is listed. */
+/** The maximum number of rows, one per link direction, in the table of delays. */
 const LINKS = 256;
 
 function see(seen: Seen, { input, effects, time }: TapeEvent): Seen {
@@ -195,7 +195,7 @@ function throughputTrack({ bytes, arrivals }: Seen, time: Nanoseconds): Track {
   };
 }
 
-/** The fold behind the tracks of delivery and throughput, and the table of delays. */
+/** The reducer that computes the charts of packet delivery and throughput, and the table of delays. */
 export const trafficChart: ChartFold = {
   name: 'network.traffic',
   on: ['receive', 'drop', 'intervention'],

@@ -1,5 +1,5 @@
 /**
- * The state of a run: everything that later events depend on. The kernel mutates these records, and keyframes copy
+ * The state of a run: everything that later events depend on. The kernel mutates these records, and snapshots copy
  * them.
  */
 import type { MistakeKind } from '../model/fault.ts';
@@ -21,14 +21,16 @@ export type Setup = {
   readonly scenario: Scenario;
   readonly seed: number;
   readonly registry: Registry;
-  /** All interventions, sorted by address. */
+  /**
+   * All interventions, in the order in which they apply: by time, then by position among the events of that instant.
+   */
   readonly interventions: readonly AddressedIntervention[];
   /**
-   * Which folds run; default: all. A hunt needs only the `invariants`. `metrics` adds the metrics and the headline, and
-   * `all` the charts, which only the page reads.
+   * What is computed from the events; default: all. A search for bugs needs only `invariants`. `metrics` adds the
+   * metrics, including the live ones, and `all` adds the charts, which only the page reads.
    */
   readonly folds?: 'all' | 'metrics' | 'invariants' | 'none';
-  /** The names of the only metrics that are read; default: all. */
+  /** If given, only the metrics with these names are computed. */
   readonly metrics?: readonly string[];
 };
 
@@ -54,7 +56,10 @@ export type Packet = {
   readonly place: Place | null;
 };
 
-/** A reliable message's place in its connection, counted from 1; a reset has 0. `size` is without headers. */
+/**
+ * A reliable message's position in its connection. `number` counts from 1, and is 0 for a reset; `size` excludes
+ * headers.
+ */
 export type Place = {
   readonly connection: number;
   readonly number: number;
@@ -74,10 +79,10 @@ export type Socket = {
   written: number;
   transmitted: number;
   received: number;
-  /** Timeouts in a row, and the time of the last. */
+  /** The number of consecutive retransmission timeouts, and the time of the latest one. */
   tries: number;
   triedAt: Nanoseconds;
-  /** The bytes that are sent at once when messages have had to wait, and the earliest time for that. */
+  /** How many bytes of buffered messages may be sent in one burst, and the earliest time of the next burst. */
   window: number;
   freeAt: Nanoseconds;
   roundTrip: Nanoseconds;
@@ -87,7 +92,7 @@ export type Socket = {
   unansweredSince: Nanoseconds;
   ackDelay: Nanoseconds;
   peerAckDelay: Nanoseconds;
-  /** The send time of this end's newest message that has arrived. */
+  /** The send time of the most recently sent message that has reached the peer. */
   arrivedSentAt: Nanoseconds;
   /** By message number: the messages that were lost or wait to be sent, and those that have arrived out of order. */
   unsent: NumberMap<Packet>;
@@ -104,13 +109,13 @@ export type Delay = {
 /** The delay of a message that crossed no link. */
 export const atOnce: Delay = { queueing: 0, transmission: 0, propagation: 0 };
 
-/** A packet on one hop. */
+/** A packet in flight on one link. */
 export type Transit = {
   readonly kind: 'transit';
   /** What happens to the packet next: arrival at the far end, random loss, or reaching a cut. */
   readonly stage: 'arrive' | 'lose' | 'reach';
   readonly packet: Packet;
-  /** 2 × link + direction. */
+  /** The link and the direction of travel, encoded as 2 × link index + the sending side (0 or 1). */
   readonly direction: number;
   /**
    * Index of the next-hop node when that node lies behind switches; −1 when the next hop is the far end of this link.
@@ -134,7 +139,7 @@ export type Transit = {
 /** How a packet leaves a node: the link direction (2 × link + side), and the next hop (`Transit.via`). */
 export type Exit = { readonly direction: number; readonly via: number };
 
-/** The action of a queue entry. */
+/** What the kernel does when an entry of the event queue is due. */
 export type Work =
   | { readonly kind: 'start'; readonly process: number; readonly reason: 'boot' | 'restart' }
   | { readonly kind: 'stop'; readonly process: number }
@@ -145,7 +150,10 @@ export type Work =
   | Transit
   /** Delivers a packet to a process on the sender's node. */
   | { readonly kind: 'local'; readonly packet: Packet }
-  /** Delivers a message that a carrier such as TCP has transported; `way` holds the parts of the message's delay. */
+  /**
+   * Delivers a message that a transport protocol such as TCP has brought; `way` is the breakdown of the message's
+   * delay.
+   */
   | { readonly kind: 'carried'; readonly packet: Packet; readonly way: Delay }
   /**
    * Expires a timer. `setAt` and `due` are in the node's own time. `alarm` is the earlier queue entry that stands in
@@ -161,7 +169,7 @@ export type Work =
     }
   | { readonly kind: 'request'; readonly process: number; readonly request: Json }
   | { readonly kind: 'told'; readonly process: number; readonly layer: string; readonly data: Json }
-  /** One end of a link checks its carrier, after the detection delay. */
+  /** One end of a link checks whether the link is up, after the detection delay. */
   | { readonly kind: 'carrier'; readonly link: number; readonly end: 0 | 1 }
   | { readonly kind: 'link'; readonly process: number; readonly link: number }
   | {
@@ -171,7 +179,9 @@ export type Work =
       readonly node: number | null;
       readonly link: number | null;
       readonly position: number | null;
-      /** The hop on which the packet is drawn until the drop; null if the packet was not on a link. */
+      /**
+       * The packet's current hop, so that the page can draw it until the drop; null if the packet was not on a link.
+       */
       readonly transit: Transit | null;
     };
 
@@ -193,9 +203,15 @@ export type NodeRecord = {
   spec: NodeSpec;
   readonly words: DrawWords;
   up: boolean;
-  /** While the node is down: only its processes have crashed, and its operating system still answers. */
+  /**
+   * Whether, while the node is down, its operating system still answers (with TCP resets, say) because only the
+   * processes have crashed.
+   */
   answers: boolean;
-  /** While the node is down: the forwarding table that it had, by which the operating system answers. */
+  /**
+   * The forwarding table from before the node went down, which routes the operating system's replies, such as TCP
+   * resets.
+   */
   lastRoutes: Routes | null;
   /** During a graceful stop: the intervention that began it, and whether the node is to start again afterwards. */
   shutdown: { readonly by: string; readonly restarts: boolean } | null;
@@ -225,7 +241,8 @@ export type ProcessRecord = {
   readonly name: string;
   readonly cluster: string | null;
   /**
-   * Index of the process on the same node that carries this process's messages; null if the messages travel as packets.
+   * Index of the transport process (such as TCP) on the same node that sends this process's messages; null if the
+   * messages travel directly as packets.
    */
   carrier: number | null;
   /** The connections by the peer's index; null unless the process sends reliable messages. */
@@ -239,7 +256,10 @@ export type ProcessRecord = {
   synced: Json | undefined;
   /** When the operating system writes `disk` back; null if `disk` is synced. */
   writeBackAt: Nanoseconds | null;
-  /** The process has exited, and waits for the layers below to stop. It keeps its last state, and gets no input. */
+  /**
+   * During a graceful stop: the process has exited, and waits for the layers below to stop. It keeps its last state,
+   * and gets no input.
+   */
   hasExited: boolean;
   /** The process has called `exit`, and its sockets still have messages to send. */
   isExiting: boolean;
@@ -247,13 +267,13 @@ export type ProcessRecord = {
   /** The number of packets sent so far, by the destination node's index. */
   sentTo: Map<number, number>;
   /**
-   * The current entry of each timer, by name; other entries of that name are stale. An entry with an alarm, or of a
-   * stopped clock (time Infinity), is not in the event queue.
+   * The current queue entry of each timer, by name; other entries of that name are stale. The entry is not in the event
+   * queue if an earlier one stands in for it (`alarm`), or if the clock is stopped (time Infinity).
    */
   timers: Map<string, QueueEntry>;
 };
 
-/** The reason why a run has halted, as a text key and its arguments. */
+/** The reason why a run has halted, as a translation key and its arguments. */
 export type Halt = {
   readonly key:
     | 'kernel.instant'
@@ -282,11 +302,14 @@ export type LinkRecord = {
   lastArrive: [Nanoseconds, Nanoseconds];
   /** The five counters of `Traffic` for the first direction, then for the second. Updated in place for every packet. */
   carried: number[];
-  /** The carrier state (link up or down) that each end has last been told. */
+  /** Whether each end believes the link to be up. This lags behind the real state by the detection delay. */
   told: [boolean, boolean];
 };
 
-/** The whole state of a run: everything that later events depend on, and the values of the folds. */
+/**
+ * The whole state of a run: everything that later events depend on, and the state of its invariants, metrics and
+ * charts.
+ */
 export type World = {
   time: Nanoseconds;
   /** Number of the next event. */
@@ -316,7 +339,10 @@ export type World = {
   /** The number of paused nodes. While the number is 0, the kernel skips the check for pauses. */
   pausedNodes: number;
   eventQueue: EventQueue;
-  /** The number of foreground entries in the event queue. The run is quiescent when this has been 0 for `settling`. */
+  /**
+   * The number of queued entries that are not background work such as heartbeats. The run is quiescent once this has
+   * been 0 for the duration `settling`.
+   */
   foreground: number;
   /** The number of client requests among the foreground entries. Requests may lie far in the future. */
   requests: number;
@@ -327,7 +353,7 @@ export type World = {
   settledAt: number | null;
   /** Whether the run has been quiescent since the last disturbance (an intervention or a request). */
   rested: boolean;
-  /** The number of invariants' deadlines that have been missed since the last disturbance. */
+  /** How many of the invariants' deadlines for quiescence have been missed since the last intervention or request. */
   overdue: number;
   /** The size of the event queue at which stale entries are next removed. */
   sweepAt: number;
@@ -335,14 +361,17 @@ export type World = {
   sent: number;
   dropped: number;
   readonly connectionCounts: { -readonly [Count in keyof ConnectionCounts]: ConnectionCounts[Count] };
-  /** The time of the last important note: one with a weight of at least `STORY_WEIGHT`. */
+  /** The time of the last important log note, meaning one whose weight is at least `STORY_WEIGHT`. */
   storyEnd: Nanoseconds;
   /** The number of events so far in each protocol layer. */
   readonly steps: { [layer: string]: number };
   drops: { readonly [reason: string]: number };
   /** The packet that was dropped last, and the number of that event: the event itself names only the packet's id. */
   lastDropped: { readonly event: number; readonly packet: Packet } | null;
-  /** Values of the folds, invariants first, in the registry's order. */
+  /**
+   * The current state of each reducer over events: the invariants first, in the registry's order, then metrics and
+   * charts.
+   */
   folds: Json[];
   violations: readonly Violation[];
   /**
@@ -367,8 +396,7 @@ export function schedule(
 }
 
 /**
- * Creates a queue entry without queueing it. The only constructor of new entries, so that all entries have one hidden
- * class.
+ * Creates a queue entry without queueing it. All new entries are built here, so that they share one V8 hidden class.
  */
 export function createQueueEntry(
   world: World,
@@ -382,8 +410,8 @@ export function createQueueEntry(
 }
 
 /**
- * A queue entry that replaces another and keeps its sequence number. Written out key by key, to keep the hidden class
- * of all entries.
+ * A queue entry that replaces another and keeps its sequence number. Written out key by key, so that all entries share
+ * one V8 hidden class.
  */
 export function replacementEntry(
   { sequence, cause, background }: QueueEntry,
@@ -395,8 +423,8 @@ export function replacementEntry(
 }
 
 /**
- * A copy of a transit with some fields changed. Written out key by key, so that all transits have one hidden class:
- * every event reads one.
+ * A copy of a packet in flight with some fields changed. Written out key by key for speed, so that all `Transit`
+ * objects share one V8 hidden class.
  */
 export function transitWith(transit: Transit, fields: Partial<Transit>): Transit {
   const { kind, stage, packet, direction, via, flight, sent, ttl, hops, copies, lossAt, damaged, delay } = transit;
@@ -425,7 +453,10 @@ export function scheduleRequest(
   schedule(world, time, { kind: 'request', process, request }, cause, false, by);
 }
 
-/** Copies the world's mutable records, and shares the immutable parts: states, tables and queue entries. */
+/**
+ * Snapshots the simulation state: copies the mutable records, and shares the immutable process states, tables and queue
+ * entries.
+ */
 export function copyWorld(world: World): World {
   return {
     ...world,
@@ -450,7 +481,7 @@ export function copyWorld(world: World): World {
   };
 }
 
-/** Whether a process takes inputs. */
+/** Whether a process has started and has neither crashed nor exited, so that it can take inputs. */
 export function isRunning(process: ProcessRecord): boolean {
   return process.state !== undefined && !process.hasExited;
 }
