@@ -1,4 +1,4 @@
-/** The edits that make one branch of a run from another. */
+/** The user's edits to a run. Each edit forks a new branch from an existing branch. */
 import type { Address, Intervention } from '../model/intervention.ts';
 import type { Drawing } from '../model/placement.ts';
 
@@ -7,7 +7,7 @@ export type BranchId = number;
 
 /** An edit that creates a branch: a change to the interventions, or to the scenario itself. */
 export type BranchEdit =
-  /** Adds an intervention. `id` is only given for an existing intervention, as in a recording. */
+  /** Adds an intervention. `id` is given only if the intervention already has an id, as when a recording is loaded. */
   | { readonly kind: 'add'; readonly id?: string; readonly at: Address; readonly do: Intervention }
   | { readonly kind: 'remove'; readonly id: string }
   | { readonly kind: 'replace'; readonly id: string; readonly do: Intervention }

@@ -1,4 +1,4 @@
-/** A lesson's steps as resolved in its run, and the marks for a learner's responses. */
+/** The results of running a lesson: where in the run each step falls, and how the learner's responses are graded. */
 import type { NoteArgs } from '../model/event.ts';
 import type { Address, AddressedIntervention } from '../model/intervention.ts';
 import type { Parameter } from '../model/scenario.ts';
@@ -6,31 +6,41 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { BranchEdit } from './branch.ts';
 import type { Problem } from './run.ts';
 
-/** A position in a run: after `event` (−1: before the first), where an intervention would have the address `at`. */
+/**
+ * A position in a run: just after event number `event` (−1: before the first). `at` is the same position in the form
+ * used to schedule an intervention there.
+ */
 export type Place = { readonly event: number; readonly at: Address };
 
-/** The position at which a lesson's moment was found, and the arguments of the moment's note. */
+/**
+ * The position in the run that matches a lesson step's conditions. `slots` are the arguments of the note (a protocol's
+ * log entry) matched there, which fill the placeholders in the step's text.
+ */
 export type FoundMoment = Place & { readonly slots: NoteArgs };
 
-/** Where a task begins, and the interventions that its run has without the learner. */
+/** The position at which a lesson's task begins, and the interventions that the run has before the learner adds any. */
 export type TaskStart = { readonly at: Address; readonly interventions: readonly AddressedIntervention[] };
 
 export type PlannedStep = FoundMoment &
   TaskStart & {
-    /** For a question: the moment that reveals the answer, and the indices of the right choices. */
+    /**
+     * For a question: the position in the run at which the answer is revealed, and the indices of the right choices.
+     */
     readonly answer?: FoundMoment & { readonly correct: readonly number[] };
-    /** For a task: the interventions that the lesson's own run adds before the next step. */
+    /** For a task: the interventions of the model solution, which the lesson applies before its next step. */
     readonly solution?: readonly AddressedIntervention[];
     /** For a task: the settings that the learner may change. */
     readonly settings?: readonly Parameter[];
-    /** What is wrong with the step, such as a moment that never comes. Such a step counts for no point. */
+    /**
+     * An error in the step, such as a start condition that the run never meets. A step with an error earns no point.
+     */
     readonly problem?: Problem;
   };
 
-/** Where a task's goal is reached, or why it is not. */
+/** The result of checking a learner's task: the position at which the run reaches the goal, or why it does not. */
 export type Verdict = { readonly done: Place } | { readonly done: null; readonly why: Problem };
 
-/** The outcome of a question or a task. `why` says why an attempt does not count. */
+/** The grade for one question or task of a lesson. `why` is the reason if the learner's attempt was not accepted. */
 export type StepMark = {
   readonly step: number;
   readonly kind: 'question' | 'task';
@@ -38,5 +48,7 @@ export type StepMark = {
   readonly why?: Problem;
 };
 
-/** The edits that carry out a suggestion, in their order, and the time from which the run is then shown. */
+/**
+ * The edits, in order, that carry out a scenario's suggested experiment, and the time to which the playhead then moves.
+ */
 export type PlannedSuggestion = { readonly edits: readonly BranchEdit[]; readonly time: Nanoseconds };

@@ -17,32 +17,32 @@ export type OpenRequest = {
   readonly seed?: number;
   readonly set?: { readonly [parameter: string]: Json };
   readonly bugs?: readonly string[];
-  /** Places another protocol on the scenario's network. */
+  /** Runs a different protocol on the scenario's network. */
   readonly runs?: Runs;
-  /** The memory budget for keyframes in bytes (default: 256 MB). Runs that are open together share the budget. */
+  /** The memory budget in bytes for keyframes (simulation snapshots), shared among all open runs. Default: 256 MB. */
   readonly keyframeBudget?: number;
 };
 
-/** Opens a file. The optional fields only apply to a graph. */
+/** A request to open a file. `capture` applies only to a packet capture, the other optional fields only to a graph. */
 export type OpenFileRequest = {
   readonly name: string;
-  /** A capture is handed over unread, so that it need not be in memory. */
+  /** The file's contents. A packet capture is passed as a file handle, so that it need not be loaded into memory. */
   readonly bytes: Uint8Array | PickedFile;
-  /** The routing protocol to run. Default: the first that is offered. */
+  /** The routing protocol to run on the graph. Default: the first of the protocols offered for graphs. */
   readonly protocol?: string;
   readonly source?: NodeId;
   /** The edge attribute that holds the link cost. Default: cost 1 for every link. */
   readonly cost?: string;
   /** Costs are divided by this and rounded, to at least 1. */
   readonly costDivide?: number;
-  /** Edges that have a direction and no opposite are one-way links. Default: they carry both ways. */
+  /** Treats a directed edge without a reverse edge as a one-way link. Default: every link works in both directions. */
   readonly directed?: boolean;
   readonly capture?: CaptureOptions;
 };
 
 export type { CaptureOptions };
 
-/** A file of packets, and whether all of them fit into a run. */
+/** A summary of a packet capture file. `fits`: the capture is small enough to be opened whole, as one run. */
 export type PacketsSummary = {
   readonly kind: 'packets';
   readonly packets: number;
@@ -50,16 +50,16 @@ export type PacketsSummary = {
   readonly fits: boolean;
 };
 
-/** A protocol that computes the routes of any graph. */
+/** A routing protocol that can run on any imported graph. */
 export type GraphProtocol = {
   readonly name: string;
   /** The protocol starts from one source node. */
   readonly hasSource: boolean;
-  /** The protocol needs integer costs. Costs that are too large are divided (`divisors`) and rounded. */
+  /** The protocol needs integer link costs, so costs are rounded, and scaled down first if they are too large. */
   readonly wholeCosts: boolean;
-  /** The protocol follows one-way links. */
+  /** The protocol supports directed graphs: its routes respect one-way links. */
   readonly directed?: true;
-  /** The maximum number of nodes, because of memory. */
+  /** The most nodes that the protocol can handle without running out of memory. */
   readonly most?: number;
 };
 
@@ -68,12 +68,12 @@ export type GraphSummary = {
   readonly kind: 'graph';
   readonly nodes: readonly { readonly id: NodeId; readonly label: string }[];
   readonly links: number;
-  /** Edge attributes that can be the cost. */
+  /** The names of the edge attributes that can be used as the link cost. */
   readonly costs: readonly string[];
   readonly protocols: readonly GraphProtocol[];
   /**
-   * By cost attribute, the divisor that brings the costs into the range of a protocol with integer costs; only where
-   * needed.
+   * For each cost attribute with values too large for an integer-cost protocol: the divisor that brings them into
+   * range.
    */
   readonly divisors: { readonly [cost: string]: number };
   /** Whether the file has positions of nodes, geographic or drawn. */
@@ -84,24 +84,24 @@ export type GraphSummary = {
   readonly directable: number;
   /** The attribute that is most likely the cost. */
   readonly likelyCost?: string;
-  /** The first links as they were read, each with its value of every attribute in `costs`. */
+  /** A preview of the file's first links, each with its value for every candidate cost attribute. */
   readonly sample: readonly {
     readonly ends: readonly [string, string];
     readonly hasDirection: boolean;
     readonly values: readonly string[];
   }[];
-  /** What the reader guessed or left out. */
+  /** Messages for the user (translation key and arguments) on what the file's parser had to guess or skip. */
   readonly notes: readonly { readonly key: string; readonly args: NoteArgs }[];
 };
 
-/** A placement that the page offers for a drawn network. */
+/** A protocol set-up (`Placement`) that the page offers to run on a network that the user has drawn. */
 export type Offer = PlacementText & {
   readonly what: string;
-  /** The id of the placement's family. */
+  /** The id of the protocol's family, which is its section in the scenario gallery. */
   readonly family: string;
   readonly least: number;
   readonly nodeRoles: readonly RoleChoice[];
-  /** As in `Placement`; null where no routers exchange routes. */
+  /** The time by which routing has converged; null if the set-up runs no routing protocol. */
   readonly convergedBy: Nanoseconds | null;
 };
 

@@ -5,7 +5,7 @@ import type { NodeId } from '../model/topology.ts';
 /** One operation of a client, with its result. */
 export type ClientOperation = {
   readonly client: NodeId;
-  /** The operation's number within the client. */
+  /** The operation's sequence number among this client's operations. */
   readonly request: number | null;
   readonly key: string;
   /** The operation as a short text, with the value read if there is one: `x = 3`. */
@@ -20,8 +20,8 @@ export type ClientOperation = {
   readonly invokedEvent: number;
   readonly returnedEvent: number | null;
   /**
-   * The index in `orders` of the longest order that contains this operation; null if the operation does not constrain
-   * the check.
+   * The index, in the history's `orders`, of the longest valid linearization that contains this operation; null if the
+   * check ignores the operation (it failed, or is an unanswered read).
    */
   readonly order: number | null;
 };
@@ -35,8 +35,8 @@ export type OperationOrder = {
   /** The key's value after these operations, as text. */
   readonly value: string;
   /**
-   * The operation that had to come next but could not; null if none is left, −1 if that operation is older than the
-   * listed ones.
+   * The operation at which the linearization got stuck: it had to come next, but could not. Null if all are placed; −1
+   * if the stuck operation is too old to be listed.
    */
   readonly blocked: number | null;
 };

@@ -18,9 +18,7 @@ export type PacketRow = {
   readonly process: string;
   /** The protocol's name as analysers write it in filters. */
   readonly protocol: string;
-  /**
-   * The protocol's display name, for a captured packet. For simulated packets the protocol's appearance has the name.
-   */
+  /** For a packet from a capture file: the protocol's display name. A simulated protocol declares its own name. */
   readonly spelling?: string;
   readonly message: Json;
   readonly from: NodeId;
@@ -38,17 +36,17 @@ export type PacketRow = {
   readonly values?: readonly string[];
 };
 
-/** The packets that match a filter: the events of all, and a window of rows. */
+/** The packets that match a display filter: the event numbers of all matches, and full rows for one page of them. */
 export type PacketList = {
   /** The event at which each matching packet was sent, in ascending order. */
   readonly events: Int32Array;
-  /** The index of the first row among the matching packets. */
+  /** The index, among all matching packets, of the packet in `rows[0]`. */
   readonly first: number;
   readonly rows: readonly PacketRow[];
   readonly all: number;
-  /** The list is truncated: the run has more packets than were listed and filtered. */
+  /** The run has too many packets, so only some of them were filtered and listed. */
   readonly isCut?: true;
-  /** The run has messages without a wire format, which are neither listed nor captured. */
+  /** Some of the run's messages have no wire format, so they are missing from the list and from exported captures. */
   readonly hasLeftOut?: true;
   /** The ids of all matching packets; null without a filter. */
   readonly packets: readonly PacketId[] | null;

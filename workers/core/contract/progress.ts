@@ -3,5 +3,5 @@
 /** The kind of long work: parsing a file, computing a run up to an event, computing a digest, or exporting packets. */
 export type Task = 'read' | 'run' | 'digest' | 'export';
 
-/** The event that the work has reached, unless it reads a file, and the completed fraction of the work (0 to 1). */
+/** The number of the event reached so far (absent while a file is parsed), and the completed fraction (0 to 1). */
 export type Progress = { readonly event?: number; readonly fraction: number };

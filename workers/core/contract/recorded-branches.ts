@@ -6,8 +6,8 @@ import { algorithmCode, type Scenario } from '../model/scenario.ts';
 type Recorded = Pick<Recording, 'scenario' | 'seed' | 'interventions' | 'branches' | 'branch' | 'undone'>;
 
 /**
- * Whether a branch is a code edit, with which a recording starts anew: a recording holds only one version of an
- * algorithm's code.
+ * Whether the branch was created by editing the user's algorithm. A recording can hold only one version of the code, so
+ * such a branch becomes the root of a new recording.
  */
 function beginsRecording({ edit }: BranchInfo): boolean {
   return edit?.kind === 'draw' && edit.do.kind === 'source' && (edit.do.rerun ?? algorithmCode(edit.do) !== undefined);
@@ -29,7 +29,7 @@ export function recordedNumbers(branches: readonly BranchInfo[], current: Branch
 }
 
 /**
- * The branches of a run as a recording holds them.
+ * Converts a run's tree of branches to the fields that a recording stores.
  * @param first the scenario of branch 0
  */
 export function recordedBranches(

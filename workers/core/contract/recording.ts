@@ -8,15 +8,14 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId } from '../model/topology.ts';
 import type { BranchEdit, BranchId } from './branch.ts';
 
-/** The node, link or packet that is selected on the stage. */
+/** The node, link or packet that the user has selected in the network diagram. */
 export type Selection =
   | { readonly kind: 'node'; readonly id: NodeId }
   | { readonly kind: 'link'; readonly id: LinkId }
   | { readonly kind: 'packet'; readonly id: PacketId };
 
 /**
- * The state of the page's view of a run. None of these fields affects events; missing fields default to the scenario's
- * opening.
+ * The UI state that is saved with a run. No field affects the simulation; a missing field takes the scenario's default.
  */
 export type ViewState = {
   /** The playhead's time, between the current event and the next. */
@@ -27,9 +26,9 @@ export type ViewState = {
   readonly positions?: { readonly [node: NodeId]: readonly [x: number, y: number] };
   /** Branches that were undone, the latest last. */
   readonly undone?: readonly BranchId[];
-  /** The layers that are not shown. */
+  /** The names of the protocol layers that the user does not see. */
   readonly hidden?: readonly string[];
-  /** The lesson on this run, or the id of one of the course. */
+  /** The lesson that is open on this run: a whole lesson, or the id of a built-in lesson. */
   readonly lesson?: Lesson | string;
   readonly progress?: LessonProgress;
 };
@@ -64,10 +63,10 @@ export type Recording = ViewState & {
   readonly beside?: Omit<Recording, 'beside'>;
 };
 
-/** The fields of a recording that do not affect events. */
+/** The fields that are saved in a recording but do not affect the simulation. */
 export type RecordingExtras = ViewState &
   Pick<Recording, 'comment' | 'beside'> & {
-    /** Instead of the branches, the recording holds only the scenario of this branch, before its first event. */
+    /** Saves only the scenario of this branch, positioned before the first event, and leaves out all branches. */
     readonly scenarioOf?: BranchId;
   };
 
@@ -77,8 +76,11 @@ export type RecordingExtras = ViewState &
  */
 export type Recorded = ViewState &
   Pick<Recording, 'branch' | 'playhead' | 'events' | 'digest' | 'violations' | 'comment' | 'beside'> & {
-    /** The recording is the user's own autosaved run, so captions attribute the interventions to the user. */
+    /**
+     * The recording is the user's own autosave and not a shared run, so captions describe its interventions as the
+     * user's.
+     */
     readonly own?: boolean;
-    /** The protocols whose `behaviour` has changed since the recording was made. */
+    /** The protocols whose behaviour version has changed since the recording was made, so the replay may differ. */
     readonly changed: readonly string[];
   };

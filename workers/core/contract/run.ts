@@ -12,13 +12,13 @@ import type { Recorded, Recording } from './recording.ts';
 export type RunId = string;
 
 /**
- * A message for the user, as a text key and arguments. For an error, the text says what is wrong, where, and what was
+ * A message for the user, as a translation key and arguments. An error says what is wrong, where, and what was
  * expected.
  */
 export type Problem = {
   readonly key: string;
   readonly args: NoteArgs;
-  /** For a text with errors: each error with its position in the text. */
+  /** If the input is source text, such as a scenario in the editor: every error in it, with its position. */
   readonly placed?: readonly PlacedProblem[];
 };
 
@@ -48,30 +48,31 @@ export type RunFacts = {
   readonly scenario: Scenario;
   /** Warnings about the scenario, such as a network that is too large to run well. */
   readonly warnings?: readonly Problem[];
-  /** The bug switches of the scenario's protocols. */
+  /** The deliberate bugs that can be switched on in the scenario's protocols. */
   readonly bugs?: readonly BugSwitch[];
   /** The run replays a capture or real processes, and accepts no interventions. */
   readonly fixed?: boolean;
   readonly isCapture?: boolean;
-  /** What the live metrics measure. */
+  /** What the live metrics (delay, throughput, reliability) count in this run, such as requests or packets. */
   readonly subject?: HeadlineSubject;
-  /** The run has charts. */
   readonly charts?: boolean;
   /** The charts that get their own tab on a phone, in order. */
   readonly chartTabs?: readonly ChartTab[];
-  /** The run has figures over a sliding window, which are shown beside the run's name. */
+  /** The run has statistics over a sliding time window, which the page shows beside the run's name. */
   readonly figures?: boolean;
   /** The protocols whose replicated logs can be shown side by side. */
   readonly logs?: readonly string[];
-  /** The run has an activity timeline. */
+  /** The page offers the activity timeline, which shows when each node works, waits or is idle. */
   readonly activity?: boolean;
-  /** The protocols below the scenario's main protocol, which are hidden at first. */
+  /**
+   * The protocol layers below the scenario's main protocol, such as TCP below an application. They start out hidden.
+   */
   readonly belowSubject?: readonly string[];
   /** The load of each link is drawn as the link's width. */
   readonly loads?: boolean;
-  /** The run has one stream of data, whose route is drawn. */
+  /** The run has exactly one flow of data, so the page highlights the flow's route. */
   readonly route?: boolean;
-  /** The texts of a protocol that has no text files. */
+  /** The translations of a protocol that has no translation files, such as a user's algorithm. */
   readonly texts?: NonNullable<ProtocolEntry['texts']>;
   /** The node roles of a protocol that has no `view.ts`, such as a user's algorithm. */
   readonly roles?: NonNullable<ProtocolEntry['view']['roles']>;
@@ -87,13 +88,18 @@ export type BranchInfo = {
   readonly parent: BranchId | null;
   /** The first event that may differ from the parent branch. */
   readonly forkEvent: number;
-  /** Computing was stopped before the fork, so `forkEvent` is only a lower bound. `forkTime` is exact. */
+  /**
+   * The simulation was stopped before it reached the fork, so `forkEvent` is only a lower bound. `forkTime` is exact.
+   */
   readonly early?: true;
   readonly forkTime: Nanoseconds;
   /** The edit that made this branch from its parent. */
   readonly edit: BranchEdit | null;
-  /** All interventions of this branch, in tape order. */
+  /** All interventions of this branch, in the order in which they are applied. */
   readonly interventions: readonly AddressedIntervention[];
-  /** The facts of the edited scenario, for a branch made by a `draw` edit. Other branches have their parent's facts. */
+  /**
+   * Set if the branch was made by editing the scenario (a `draw` edit): the new scenario and its features. Any other
+   * branch inherits these from its parent.
+   */
   readonly facts?: RunFacts;
 };

@@ -1,4 +1,7 @@
-/** Searches for violations: hunts with random faults, and exploration of every order of events. */
+/**
+ * The two searches for invariant violations: a hunt injects random faults, and an exploration tries every order of
+ * events.
+ */
 import type { NoteArgs } from '../model/event.ts';
 import type { FaultKind } from '../model/fault.ts';
 import type { Undecided } from '../model/invariant.ts';
@@ -8,12 +11,12 @@ import type { OpenRequest } from './open.ts';
 import type { Recording } from './recording.ts';
 import type { Problem } from './run.ts';
 
-/** The scenario of a hunt, and the kinds of fault to inject. */
+/** A request for a hunt (a search for violations by random fault injection): the scenario, and the kinds of fault. */
 export type HuntRequest = Pick<OpenRequest, 'scenario' | 'set' | 'bugs'> & { readonly faults: readonly FaultKind[] };
 
 /**
- * The result of one seed. `events` is the number of events of all the seed's runs. `reached` names the `sometimes`
- * checks that were satisfied.
+ * The result of hunting with one seed. `events` is the total over all runs made for the seed. `reached` names the
+ * `sometimes` checks (coverage goals) that were met.
  */
 export type HuntOutcome = { readonly seed: number; readonly events: number; readonly reached?: readonly string[] } & (
   | { readonly result: 'fine' }
@@ -46,12 +49,15 @@ export type Explored = {
    * process read the `clock`.
    */
   readonly gaps: readonly ('limit' | 'random' | 'clock')[];
-  /** For each case that should be reached: after how many steps at the earliest, or null. */
+  /**
+   * For each `sometimes` check (a state that should be reachable): the fewest steps that reach it; null if none was
+   * found.
+   */
   readonly sometimes: { readonly [name: string]: number | null };
   /** The invariants checked in every state. `eventually` lists those checked in final states. */
   readonly always: readonly string[];
   readonly eventually: readonly string[];
-  /** For each note key, the fewest steps after which the note can be written. */
+  /** For each kind of note (a protocol's log entry), by key: the fewest steps after which a process can write it. */
   readonly first: { readonly [note: string]: number };
   /** The violations found, in ascending order of depth. */
   readonly violations: readonly { readonly invariant: string; readonly depth: number; readonly args: NoteArgs }[];
@@ -62,7 +68,7 @@ export type Counterexample = {
   readonly recording: Recording;
   /** The time of the violation. */
   readonly time: Nanoseconds;
-  /** The violation's details, such as an own check's `reason`. */
+  /** The violation's details, such as the `reason` returned by a check that the user wrote. */
   readonly args?: NoteArgs | undefined;
   /** The recording as a share link; null if the link would be too long. */
   readonly link: string | null;

@@ -1,4 +1,4 @@
-/** A run's scenario in the short form, as the page edits it. */
+/** What the page's editor needs to edit a scenario in its short form: the concise format that users write. */
 import type { Source } from '../model/scenario.ts';
 import type { Fields, Shape } from '../model/setting.ts';
 import type { NodeId } from '../model/topology.ts';
@@ -8,7 +8,10 @@ import type { PlacedProblem } from './run.ts';
 /** Declarations of settings without their functions, so that they can be sent to the page. */
 export type Declarations = { readonly [name: string]: Shape & { readonly default: Json } };
 
-/** A kind of part: its settings, the most used first, and the kinds at which each of its arrows may end. */
+/**
+ * A kind of component in the system editor, such as a service or a load balancer. `settings` has the most used first.
+ * `arrows` lists, for each kind of outgoing connection, the kinds of component that it may lead to.
+ */
 export type KindOfPart = {
   readonly name: string;
   /** An SVG path in a square of 16 units. */
@@ -17,18 +20,22 @@ export type KindOfPart = {
   readonly arrows: { readonly [arrow: string]: readonly string[] };
   /** Parts of this kind pass each request on unchanged, as a balancer does. */
   readonly forwards?: true;
-  /** For a kind whose parts may have steps: the options of a step's call. */
+  /**
+   * If components of this kind can have a list of steps: the options allowed on a step that calls another component.
+   */
   readonly callOptions?: Fields;
-  /** For a kind whose `count` may be an autoscaler: the autoscaler's settings. */
+  /**
+   * If components of this kind can autoscale: the autoscaler's settings, which are written in place of a fixed `count`.
+   */
   readonly autoscaling?: Declarations;
 };
 
 export type ShortForm = Required<Source> & {
   /** The errors that keep the system from running. An unfinished system stays open for editing. */
   readonly problems: readonly PlacedProblem[];
-  /** The nodes of each part, with their regions. Empty while there are problems. */
+  /** The nodes created for each component (`part`), with their regions. Empty while the scenario has errors. */
   readonly instances: readonly { readonly id: NodeId; readonly part: string; readonly region: string | null }[];
-  /** Where each part stands in the text, as offsets. */
+  /** For each component, the character offsets of its definition in the scenario's text. */
   readonly ranges: { readonly [part: string]: readonly [from: number, to: number] };
   readonly kinds: readonly KindOfPart[];
 };

@@ -7,30 +7,35 @@ import type { OpenRequest } from './open.ts';
 /** A setting, and its values as they are typed: `a,b,c` or `FROM..TO:STEP`. */
 export type Varied = { readonly name: string; readonly values: string };
 
-/** The values of a varied setting. `label` is the value as `--set` takes it. `set`: the settings that a value stands for, if it is more than one. */
+/**
+ * One axis of a sweep: a setting and its values. `label` is a value in the syntax of `--set`. `set` is present if a
+ * value expands to several settings, and lists those settings.
+ */
 export type SweepAxis = {
   readonly name: string;
   readonly values: readonly { readonly value: Json; readonly label: string; readonly set?: JsonObject }[];
 };
 
-/** The warm-up that a run's figures leave out: a share of its messages or requests, or a time. */
+/** The warm-up that is excluded from a run's statistics: a fraction of its messages or requests, or a duration. */
 export type WarmUp = { readonly share: number } | { readonly time: Nanoseconds };
 
-/** How each run is measured. Without `until`, a run ends at the scenario's horizon or at quiescence. */
+/**
+ * How each run of a sweep is measured. Without `until`, a run ends at the scenario's end time or when it goes quiet.
+ */
 export type SweepMethod = {
   readonly until: Nanoseconds | null;
   readonly warmUp: WarmUp;
-  /** The metrics that are read besides the headline's figures; default: all. */
+  /** The metrics to collect besides delay, throughput and reliability. Default: all. */
   readonly metrics?: readonly string[];
 };
 
-/** A sweep as it is typed on the page; an empty `until` is the scenario's own end. */
+/** The inputs of the page's sweep form, as typed. An empty `until` means the scenario's own end time. */
 export type SweepRequest = Pick<OpenRequest, 'scenario'> & {
   readonly vary: readonly Varied[];
   readonly seeds: number;
   readonly until: string;
   readonly warmUp: string;
-  /** Expectations that replace the scenario's own. */
+  /** Assertions such as `reliability >= 99.9%`, which replace those in the scenario. */
   readonly expect?: readonly string[];
 };
 
@@ -40,21 +45,24 @@ export type SweepPlan = SweepMethod & { readonly axes: readonly SweepAxis[] };
 export type Variable = { readonly parameter: Parameter; readonly suggested: string };
 
 export type Measurement = {
-  /** The figures of the headline without the warm-up, and the metrics of the whole run. */
+  /** By name: delay, throughput and reliability without the warm-up, and the other metrics over the whole run. */
   readonly metrics: { readonly [name: string]: number | null };
   /** Whether the delay had settled after the warm-up; null where there were too few messages or requests to tell. */
   readonly steady: boolean | null;
-  /** The scenario's expectations that the run has missed, if it has any. */
+  /**
+   * The scenario's assertions, such as `reliability >= 99.9%`, that failed in this run. Absent if the scenario has
+   * none.
+   */
   readonly missed?: readonly string[];
-  /** For a system of parts: the part at which requests wait or are refused at the end. */
+  /** For a system of services: the component at which requests queue up or are refused at the end of the run. */
   readonly bottleneck?: string;
   /** The first invariant that was violated. */
   readonly violation: string | null;
-  /** Why the run stopped itself. Such a run has no metrics. */
+  /** The reason if the run aborted, for example because a handler threw. An aborted run has no metrics. */
   readonly halted: string | null;
 };
 
-/** One run of a sweep. `point` counts the combinations of values, those of the first setting fastest. */
+/** One run of a sweep. `point` is the index of its combination of values; the first setting varies fastest. */
 export type SweepRun = Measurement & { readonly point: number; readonly seed: number };
 
 /**
@@ -67,7 +75,7 @@ export type Limit = {
   readonly isHighest: boolean;
   readonly value: number | null;
   readonly label: string | null;
-  /** The median of the seeds at `value`. */
+  /** The throughput with the setting at `value`: the median over all seeds. */
   readonly throughputPerS: number | null;
   readonly beyond: {
     readonly value: number;
@@ -76,8 +84,8 @@ export type Limit = {
     readonly bottleneck: string | null;
   } | null;
   /**
-   * For a model whose numbers of workers were guessed from a recording: the limit with the fewest possible workers, and
-   * with twice the guessed number.
+   * If the model's worker counts were guessed from recorded traffic: the limit recomputed with the fewest possible
+   * workers and with twice the guess, to show the uncertainty.
    */
   readonly band?: { readonly fewest: BandEdge; readonly twice: BandEdge };
 };

@@ -1,4 +1,4 @@
-/** Event chunks, the index of a tape, and measurements of a tape. */
+/** What the page reads from a tape (a run's sequence of events): chunks of events, a summary, and measurements. */
 import type { JudgedExpectation } from '../model/expectation.ts';
 import type { SystemLoad } from '../model/presentation/system.ts';
 import type { HeadlineReading, RunOutage, WorkCounts, WorkReport } from '../model/headline.ts';
@@ -30,23 +30,23 @@ export type PacketInFlight = {
   readonly sent: number;
 };
 
-/** A node as the stage draws it at one event. */
+/** The state of a node at one event, as the page needs it for drawing. */
 export type NodeFrame = {
   readonly spec: NodeSpec;
   readonly up: boolean;
   readonly paused?: boolean;
   /** The node's clock, if the clock differs from virtual time. */
   readonly clock?: Clock;
-  /** The view of each process, lowest layer first. */
+  /** What to draw for each of the node's processes, lowest protocol layer first. */
   readonly processes: readonly { readonly process: string; readonly view: View }[];
 };
 
-/** A link as it was added, and its state at one event. */
+/** A link's original definition, and its state at one event. */
 export type LinkFrame = { readonly spec: LinkSpec; readonly state: LinkState };
 
 /**
- * A snapshot of everything that the stage draws, after event `event` (−1: before the first). Each chunk begins with
- * one.
+ * A snapshot of everything that the page draws, after event `event` (−1: before the first). Every chunk of events
+ * begins with such a snapshot.
  */
 export type Opening = {
   readonly event: number;
@@ -56,15 +56,15 @@ export type Opening = {
   readonly nodes: readonly NodeFrame[];
   readonly links: readonly LinkFrame[];
   readonly flights: readonly PacketInFlight[];
-  /** The panels of the watched node, by process. */
+  /** The inspector panels of the selected node, by process. */
   readonly panels: readonly ProcessPanels[];
 };
 
 export type ProcessPanels = { readonly node: NodeId; readonly process: string; readonly panels: readonly Panel[] };
 
 /**
- * A piece of tape for the page: a snapshot, and the following events. Event numbers are consecutive from
- * `opening.event + 1`.
+ * A range of a run's events, as sent to the page: a snapshot (`opening`) and the events that follow it. Event numbers
+ * are consecutive from `opening.event + 1`.
  */
 export type EventChunk = {
   readonly run: RunId;
@@ -73,14 +73,16 @@ export type EventChunk = {
   readonly events: readonly TapeEvent[];
   /** For each event, the protocol layer that the event belongs to (`StepLayer`). */
   readonly layers?: readonly StepLayer[];
-  /** The watched node's panels after each of that node's events. */
+  /** The inspector panels of the selected node (`watch`), after each event at that node. */
   readonly panels: readonly { readonly event: number; readonly panels: ProcessPanels }[];
   readonly watch: NodeId | null;
-  /** The time of the first event after this chunk; null if the tape ends here. */
+  /** The time of the first event after this chunk; null if the run has no more events. */
   readonly nextTime: Nanoseconds | null;
 };
 
-/** A slice of each of a chunk's lists. A large chunk is sent to the page in several parts. */
+/**
+ * One piece of an event chunk, with a slice of each of its lists. A large chunk is sent to the page in several pieces.
+ */
 export type ChunkPart = Pick<Opening, 'nodes' | 'links' | 'flights'> & Pick<EventChunk, 'events' | 'panels'>;
 
 /** The message port through which a chunk's parts are sent. */
@@ -102,18 +104,18 @@ export type ChunkRequest = {
  */
 export type ChunkSlot = 'current' | 'ahead' | 'window' | 'sought';
 
-/** A mark on the timeline. `routes`: the first of several changes of routes. `new-leader`: another node leads. */
+/** A marker on the timeline. `routes` marks the first of a burst of route changes; `new-leader` a change of leader. */
 export type Mark = {
   readonly kind: 'intervention' | 'violation' | 'settled' | 'routes' | 'new-leader';
   readonly event: number;
   readonly time: Nanoseconds;
-  /** The intervention's id, the invariant's name, or the node. */
+  /** What the marker refers to, depending on `kind`: an intervention's id, an invariant's name, or a node's id. */
   readonly id: string;
   readonly do?: Intervention;
   readonly applied?: boolean;
 };
 
-/** A key moment: an event with a note of at least `MOMENT_WEIGHT`. */
+/** A highlight of the run: an event at which a protocol wrote a note (log entry) of weight `MOMENT_WEIGHT` or more. */
 export type Moment = {
   readonly event: number;
   readonly time: Nanoseconds;
@@ -123,18 +125,20 @@ export type Moment = {
   readonly args: NoteArgs;
 };
 
-/** A summary of the computed part of a branch's tape, for the timeline and the list of checks. */
+/** A summary of a branch as far as it has been simulated, for the timeline and the list of checks. */
 export type TapeIndex = {
   readonly branch: BranchId;
   /** Events computed so far, and the time of the last of them. */
   readonly events: number;
   readonly time: Nanoseconds;
   readonly steps?: StepCounts;
-  /** The time of the last important note: one with a weight of at least `STORY_WEIGHT`. */
+  /**
+   * When the interesting part of the run ends: the time of the last note (log entry) of weight `STORY_WEIGHT` or more.
+   */
   readonly storyEnd?: Nanoseconds;
-  /** Whether the worker is still computing ahead; false at the horizon, or when the tape has ended. */
+  /** Whether the worker is still simulating ahead; false once the scenario's end time or the last event is reached. */
   readonly computing: boolean;
-  /** The tape has no further events. */
+  /** The run has no further events. */
   readonly ended: boolean;
   /** The width of a time bucket (ns). `sent` and `dropped` count the packets in each bucket, from time 0 on. */
   readonly bucket: Nanoseconds;
@@ -146,7 +150,7 @@ export type TapeIndex = {
   readonly headlines?: readonly HeadlineReading[];
   readonly outages?: readonly RunOutage[];
   readonly marks: readonly Mark[];
-  /** The last 200 events with a note of at least `MOMENT_WEIGHT`. */
+  /** The run's 200 most recent highlights, such as the election of a leader. */
   readonly moments: readonly Moment[];
   readonly violations: readonly Violation[];
   /** Violations of invariants that the system does not promise with its current settings. */
@@ -156,7 +160,7 @@ export type TapeIndex = {
   readonly problem: Problem | null;
 };
 
-/** The status of an invariant at the end of the computed part of the tape. */
+/** The status of an invariant at the last event simulated so far. */
 export type Check = {
   readonly name: string;
   readonly source: string;
@@ -173,7 +177,10 @@ export type Check = {
   readonly within?: Nanoseconds;
   /** The check is a `sometimes`: a case that some run should reach, not an invariant. */
   readonly isSometimes?: boolean;
-  /** The time since which a liveness property has held, or at which a case was first reached; null: not yet. */
+  /**
+   * For a liveness property, the time since which it has held; for a `sometimes` check, when it was first met. Null:
+   * not yet.
+   */
   readonly since?: Nanoseconds | null;
 };
 
@@ -190,8 +197,8 @@ export type MeasuredAt = 'playhead' | 'ahead';
 export type LargePart = 'charts' | 'tracks' | 'activity';
 
 /**
- * The effect of cutting a link, in fractions of all data: the links that gain load, largest gain first, and the
- * fraction that has no route.
+ * What cutting a link would do, in fractions of all traffic: `gains` are the links that would carry more, largest gain
+ * first, and `stranded` is the traffic left without a route.
  */
 export type Detours = {
   readonly gains: readonly { readonly link: LinkId; readonly more: number }[];
@@ -206,9 +213,9 @@ export type Measures = ChartReading & {
   readonly metrics: { readonly [name: string]: number | null };
   readonly drops: { readonly [reason: string]: number };
   readonly work?: WorkReport | null;
-  /** The load of a system's parts over the trailing window. */
+  /** The load on each component of a system of services, over the most recent time window. */
   readonly system?: SystemLoad | null;
   readonly expectations?: readonly JudgedExpectation[];
-  /** What has become of the units of work that were offered in each window, from time 0 on. */
+  /** For each time window from time 0 on: how many requests or messages began in it, and how they have turned out. */
   readonly windows?: readonly WorkCounts[];
 };

@@ -1,4 +1,4 @@
-/** Answers to "Why?": the causal chain from an event back to its origin. */
+/** Results of the page's "Why?" feature, which traces the chain of causes from an event back to its origin. */
 import type { TapeEvent } from '../model/event.ts';
 import type { Intervention } from '../model/intervention.ts';
 import type { Json } from '../util/json.ts';
@@ -9,7 +9,7 @@ import type { PacketInFlight } from './tape.ts';
 /** One step of a causal chain. */
 export type Reason = {
   readonly event: TapeEvent;
-  /** The lost packet, if the event only has the packet's id. */
+  /** For a drop event, which holds only the packet's id: the packet that was lost. */
   readonly packet?: PacketInFlight;
   /** The numbers of the omitted events between this step and the next. */
   readonly via?: readonly number[];
@@ -41,7 +41,10 @@ export type Course = {
   readonly lost: readonly LinkId[];
 };
 
-/** Two causal chains, effect first: why the event `happened`, and why an expected result is `missing`. */
+/**
+ * The answer to "Why?" as two causal chains, each from effect back to cause: why the event `happened`, and why an
+ * expected result is `missing`.
+ */
 export type Why = {
   readonly missing: readonly Reason[];
   readonly happened: readonly Reason[];
@@ -54,10 +57,10 @@ export type Change =
   | { readonly kind: 'without'; readonly id: string; readonly do: Intervention }
   | { readonly kind: 'set'; readonly name: string; readonly value: Json };
 
-/** The result of repeating a run with one change. `helps` says whether the loss was avoided. */
+/** The result of a what-if rerun with one change. `helps`: the change avoided the loss that is being explained. */
 export type Trial = {
   readonly change: Change;
   readonly helps: boolean;
-  /** The event that ended the same operation in the trial; null if there is no comparable event. */
+  /** The event that ended the failed operation's counterpart in the rerun; null if there is no comparable event. */
   readonly end: TapeEvent | null;
 };
