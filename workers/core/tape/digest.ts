@@ -11,13 +11,13 @@ import type { TapeEvent } from '../model/event.ts';
 
 export const BLOCK_EVENTS = 1024;
 
-/** An event as the digest sees it. Written out key by key, because spreading costs as much as the JSON. */
+/** The fields of an event that the digest covers. Listed one by one, because a spread costs as much as serialising. */
 export function canonicalEvent({ event, time, cause, node, process, by, input, effects }: TapeEvent): object {
-  // JSON leaves out a `by` that is undefined.
+  // If `by` is undefined, `JSON.stringify` omits the key, so the hashed text does not contain it.
   return { event, time, cause, node, process, by, input, effects: effects.filter(({ kind }) => kind !== 'note') };
 }
 
-/** Accumulates and hashes the text of one block. The command line has a faster implementation, which needs Node. */
+/** Accumulates and hashes the text of one block of events. The command line uses a faster, Node-only implementation. */
 export interface BlockText {
   /** Appends the value's JSON and a newline. */
   add(value: object): void;
@@ -35,7 +35,9 @@ function portableText(): BlockText {
   };
 }
 
-/** A digest being built. `blocks` are the digests after each full block, so that branches can share them. */
+/**
+ * Computes a run's digest event by event. `blocks` has the digest after each full block, for branches to resume from.
+ */
 export class Digest {
   readonly blocks: string[];
   readonly #text: BlockText;

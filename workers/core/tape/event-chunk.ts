@@ -1,4 +1,4 @@
-/** Records an event chunk: a snapshot of the network, and the following events with their views. */
+/** Builds the event chunks that the page plays: a snapshot of the network, and the events that follow it. */
 import type {
   LinkFrame,
   NodeFrame,
@@ -17,12 +17,12 @@ import type { Steps, Tape } from './tape.ts';
 import { processView } from '../kernel/views.ts';
 import { findNode, type World } from '../kernel/world.ts';
 
-/** The number of events between two yields while recording. */
+/** While a chunk is built, the generator yields after this many events, so that the caller can pause the work. */
 const PAUSE_EVENTS = 16;
 
 /**
- * Reads the requested events from a tape.
- * @returns null if the tape ends before the first requested event
+ * Replays the requested range of events, and returns them as a chunk for the page.
+ * @returns null if the run ends before the first requested event
  */
 export function* recordChunk(tape: Tape, request: ChunkRequest): Steps<EventChunk | null> {
   const kernel = yield* tape.kernelAt(request.first);
@@ -106,8 +106,8 @@ export function flightsOf(world: World): PacketInFlight[] {
 }
 
 /**
- * The panels of a node's processes, lowest layer first.
- * @param only the name of a single process
+ * The inspector panels of a node's processes, lowest protocol layer first.
+ * @param only restricts the result to the process with this name
  */
 function panelsOf(world: World, id: NodeId, only: string | null = null): ProcessPanels[] {
   const node = world.nodes[findNode(world, id)];

@@ -1,10 +1,10 @@
-/** The headline figures over time, for sparklines. */
+/** Samples of a run's live metrics (delay, throughput, reliability) over time, for sparklines. */
 import type { HeadlineReading } from '../model/headline.ts';
 import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
 
 /**
- * The least number of readings up to the horizon. Early readings are closer together, a tenth of the elapsed time
- * apart, because a run may end long before its horizon.
+ * The metrics are sampled at least this many times up to the scenario's end time. Early samples are closer together, a
+ * tenth of the elapsed time apart, because a run may end long before that time.
  */
 const PARTS = 96;
 
@@ -12,8 +12,8 @@ const PARTS = 96;
 type Sample = { readonly event: number; readonly reading: HeadlineReading };
 
 /**
- * The live metrics over time. The times of the readings depend on the horizon alone, so a branch has the same readings
- * as a run from the start.
+ * Samples of the live metrics over time. The sampling times depend only on the scenario's end time (`horizon`), so a
+ * forked branch gets the same samples as if it were simulated from the start.
  */
 export class HeadlineHistory {
   readonly #horizon: Nanoseconds;
@@ -31,7 +31,10 @@ export class HeadlineHistory {
     return last + Math.ceil(Math.min(Math.max(MILLISECOND, last / 10), Math.max(this.#horizon, last, PARTS) / PARTS));
   }
 
-  /** Takes the readings that are due before an event. An outage makes few events or none, and must be read too. */
+  /**
+   * Takes all samples that are due before the event at `time`. There may be many: during an outage few events happen,
+   * but the metrics must still be sampled.
+   */
   addBefore(event: number, time: Nanoseconds, read: (time: Nanoseconds) => HeadlineReading | null): void {
     for (; this.#due < time; this.#due = this.#after(this.#due)) {
       const reading = read(this.#due);
@@ -39,7 +42,7 @@ export class HeadlineHistory {
     }
   }
 
-  /** A copy for a branch that continues with this event. */
+  /** A copy with only the samples taken before `event`, for a branch that forks there. */
   copyTo(event: number): HeadlineHistory {
     return new HeadlineHistory(
       this.#horizon,

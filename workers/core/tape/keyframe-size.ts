@@ -1,8 +1,10 @@
-/** Estimates the memory that a keyframe adds: the parts that the keyframe does not share with the previous one. */
+/**
+ * Estimates the memory that a keyframe (a simulation snapshot) adds: the parts not shared with the previous keyframe.
+ */
 import type { Json } from '../util/json.ts';
 import type { QueueEntry, World } from '../kernel/world.ts';
 
-// Sizes in V8 on 64 bits, rounded up.
+// Memory sizes in 64-bit V8, rounded up.
 const OBJECT_BYTES = 24;
 const FIELD_BYTES = 8;
 const MAP_ENTRY_BYTES = 40;
@@ -74,10 +76,12 @@ function fieldsOf(value: { readonly [key: string]: Json }): readonly string[] {
   return Object.keys(value).sort();
 }
 
-/** The bytes that a world adds to the previous keyframe, and the bytes of that keyframe that it no longer shares. */
+/**
+ * The memory of a snapshot relative to the previous one: the bytes that are new, and the old bytes no longer shared.
+ */
 export type WorldBytes = { readonly added: number; readonly replaced: number };
 
-/** Estimates a world's memory relative to the previous keyframe's world. */
+/** Estimates the memory that a snapshot of the simulation state takes beyond what it shares with `previous`. */
 export function worldBytes(world: World, previous: World | undefined): WorldBytes {
   const comparison = new Comparison();
   let records = (world.nodes.length + world.processes.length + world.links.length) * RECORD_BYTES;

@@ -1,4 +1,4 @@
-/** Keyframes of all branches of a run, within one budget of bytes. */
+/** Stores the keyframes (simulation snapshots to seek from) of all branches of a run, within one memory budget. */
 import type { Nanoseconds } from '../model/time.ts';
 import { worldBytes } from './keyframe-size.ts';
 import { copyWorld, type World } from '../kernel/world.ts';
@@ -13,7 +13,7 @@ const SMALL_NETWORK_MAX = 256;
 /** The default memory budget for keyframes, in bytes. */
 export const KEYFRAME_BUDGET = 256 * 1024 * 1024;
 
-/** The whole world before event `event`. Immutable: a kernel continues from a copy. */
+/** A snapshot of the whole simulation state before event `event`. Never modified: replay continues from a copy. */
 export type Keyframe = {
   readonly event: number;
   readonly time: Nanoseconds;
@@ -21,10 +21,13 @@ export type Keyframe = {
   readonly world: World;
 };
 
-/** The keyframes of one tape, ascending. */
+/** The keyframes of one branch, in event order. */
 export type Strip = { keyframes: Keyframe[] };
 
-/** Estimated bytes of a keyframe: `added` to the previous keyframe, and `freed` if the keyframe were dropped. */
+/**
+ * A keyframe's estimated memory in bytes: what it `added` on top of the previous keyframe, and what is `freed` if it is
+ * dropped.
+ */
 type Cost = { added: number; freed: number };
 
 /**
@@ -57,14 +60,16 @@ export class KeyframeStore {
     return this.#costs.size;
   }
 
-  /** Starts the keyframe list of a new tape, with the keyframes that the tape shares with its parent. */
+  /** Creates the keyframe list of a new branch, starting with the keyframes that the branch shares with its parent. */
   open(keyframes: readonly Keyframe[]): Strip {
     const strip = { keyframes: keyframes.slice() };
     this.#strips.add(strip);
     return strip;
   }
 
-  /** Stores a copy of the world if a keyframe is due at the world's event and does not exist yet. */
+  /**
+   * Snapshots the simulation state if its event number is a multiple of the keyframe interval and has no keyframe yet.
+   */
   keep(strip: Strip, world: World): void {
     const last = strip.keyframes.at(-1);
     const gap = world.nodes.length + world.links.length > SMALL_NETWORK_MAX ? 2 * this.#gap : this.#gap;
@@ -76,10 +81,7 @@ export class KeyframeStore {
     this.#dropBeyondBudget(keyframe);
   }
 
-  /**
-   * Changes the budget (estimated bytes), and drops keyframes to meet it. The first and last keyframe of each tape
-   * stay.
-   */
+  /** Sets the memory budget (estimated bytes), and drops keyframes to meet it. Each branch keeps its first and last. */
   limit(budget: number): void {
     this.#budget = budget;
     this.#dropBeyondBudget();
@@ -103,8 +105,8 @@ export class KeyframeStore {
   }
 
   /**
-   * Drops the least useful keyframe.
-   * @param newest A keyframe that must stay, like the first and last of each tape.
+   * Drops the least useful keyframe, but never the first or last of a branch.
+   * @param newest A keyframe that must stay too.
    * @returns whether a keyframe could be dropped
    */
   #dropOne(newest: Keyframe | undefined): boolean {

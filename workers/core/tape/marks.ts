@@ -2,10 +2,16 @@ import type { Mark } from '../contract/types.ts';
 import type { Setup } from '../kernel/world.ts';
 import type { TapeEvent } from '../model/event.ts';
 
-/** Route changes within this fraction of the horizon share one mark, unless another mark comes between them. */
+/**
+ * Route changes within this fraction of the scenario's duration share one timeline marker, unless another kind of
+ * marker comes between them.
+ */
 const ROUTES_MARK_SHARE = 1 / 100;
 
-/** The mark that an event gets on the timeline, if any. It follows from the marks before it, which a branch shares. */
+/**
+ * The timeline marker for an event, if any. Repeats are detected from the earlier markers (`before`), which a forked
+ * branch inherits, so no other state is needed.
+ */
 export function markEvent(happened: TapeEvent, before: readonly Mark[], { scenario, registry }: Setup): Mark | null {
   const { event, time, node, process, input, effects } = happened;
   if (input.kind === 'intervention') {

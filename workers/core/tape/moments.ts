@@ -3,10 +3,13 @@ import type { TapeEvent } from '../model/event.ts';
 import type { Registry } from '../model/protocol.ts';
 import { MOMENT_WEIGHT } from '../model/presentation/appearance.ts';
 
-/** The number of key moments that are kept; the oldest are dropped first. */
+/** The most highlights that are kept for a run; the oldest are dropped first. */
 const MOMENTS_MAX = 200;
 
-/** The key moments of a tape: for each event with a note of at least `MOMENT_WEIGHT`, the heaviest note. */
+/**
+ * Collects a run's highlights: the events at which a protocol wrote a note (log entry) of weight `MOMENT_WEIGHT` or
+ * more. Of several notes at one event, the weightiest is kept.
+ */
 export class Moments {
   private readonly weights: ReadonlyMap<string, number>;
   private list: readonly Moment[];
@@ -34,7 +37,7 @@ export class Moments {
     if (moment) this.list = [...this.list.slice(1 - MOMENTS_MAX), moment];
   }
 
-  /** The moments before an event. */
+  /** The highlights before the given event number. */
   before(event: number): readonly Moment[] {
     return this.list.filter((moment) => moment.event < event);
   }

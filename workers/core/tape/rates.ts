@@ -14,7 +14,7 @@ function totalsOf(world: World): Totals {
 /** Counts events and packets in at most 1,024 time buckets, which widen as the run grows. */
 export class TapeRates {
   #bucket: Nanoseconds;
-  /** Totals before each bucket. */
+  /** For each time bucket, the running totals at its start. */
   #before: Totals[];
   /** Totals after the last added event. */
   #now: Totals = { events: 0, sent: 0, dropped: 0 };
@@ -26,8 +26,8 @@ export class TapeRates {
   }
 
   /**
-   * Adds an event.
-   * @param world the world after the event
+   * Counts an event that happened at `time`.
+   * @param world the simulation state after the event
    */
   add(time: Nanoseconds, world: World): void {
     while (this.#before.length * this.#bucket <= time) {
@@ -43,7 +43,7 @@ export class TapeRates {
     this.#before = this.#before.filter((_, index) => index % 2 === 0);
   }
 
-  /** A copy that ends at the given world, for a branch that continues from there. */
+  /** A copy of the counts up to the given simulation state, for a branch that forks there. */
   copyTo(world: World): TapeRates {
     const copy = new TapeRates(0);
     copy.#bucket = this.#bucket;

@@ -1,6 +1,6 @@
 /**
- * A tape gives access to any event of a run. The tape stores keyframes instead of events, and recomputes the events in
- * between. Long operations are generators, so that the caller decides when to pause.
+ * A tape gives random access to the events of a run. It stores keyframes (simulation snapshots) instead of events, and
+ * replays the events in between. Long operations are generators, so that the caller decides when to pause.
  */
 import type { BranchEdit, Mark, Problem, TapeIndex } from '../contract/types.ts';
 import type { TapeEvent } from '../model/event.ts';
@@ -35,15 +35,15 @@ export class Tape {
   replayed = 0;
   readonly #store: KeyframeStore;
   readonly #strip: Strip;
-  /** The kernel at the furthest computed event. */
+  /** The simulation kernel, positioned at the furthest event computed so far. */
   readonly #head: Kernel;
   readonly #rates: TapeRates;
   #headlines: HeadlineHistory;
   #marks: Mark[];
   readonly #moments: Moments;
-  /** Digests of the blocks so far, shared with branches. */
+  /** The digest after each block of events hashed so far. A forked branch inherits those before the fork. */
   #blocks: readonly string[];
-  /** Worlds at which recent reads ended, latest last: the next read often begins nearby. */
+  /** Temporary snapshots from where recent reads ended, latest last: the next read often begins nearby. */
   #waypoints: Keyframe[] = [];
 
   private constructor(
@@ -90,13 +90,14 @@ export class Tape {
     const isShared = (keyframe: Keyframe): boolean =>
       at === null || (keyframe.world.intervention <= at.index && isBefore(keyframe, at.address));
     const kept = this.#strip.keyframes.filter(isShared);
-    // The parent often has a waypoint near the fork, because the playhead was there.
+    // Reuse the parent's temporary snapshots too: one is often close to the fork, because the playhead was there.
     const waypoints = this.#waypoints.filter(isShared);
     const last = waypoints.reduce(
       (latest, waypoint) => (waypoint.event > latest.event ? waypoint : latest),
       kept.at(-1)!,
     );
-    // A `settled` mark directly before the keyframe is not copied: the branch would add that mark a second time.
+    // Copy the timeline markers before the snapshot from which the branch resumes. Skip a `settled` marker directly
+    // before the snapshot: the branch will add that marker itself.
     const marks = this.#marks.filter((mark) => (mark.kind === 'settled' ? mark.event + 1 : mark.event) < last.event);
     const moments = new Moments(this.setup.registry, this.#moments.before(last.event));
     const blocks = this.#blocks.slice(0, Math.floor(last.event / BLOCK_EVENTS));
@@ -135,7 +136,7 @@ export class Tape {
     return this.#head.settled;
   }
 
-  /** The kernel at the furthest computed event. Callers only read from the kernel. */
+  /** The simulation kernel, positioned at the furthest event computed so far. Callers must not step or modify it. */
   get head(): Kernel {
     return this.#head;
   }
@@ -163,7 +164,7 @@ export class Tape {
     return event;
   }
 
-  /** A new kernel whose next event is `event`; null if the tape ends earlier. */
+  /** Seeks: returns a new simulation kernel whose next event is number `event`; null if the run ends earlier. */
   *kernelAt(event: number): Steps<Kernel | null> {
     while (this.events < event) {
       if (!this.advance()) return null;
@@ -181,7 +182,7 @@ export class Tape {
     return kernel;
   }
 
-  /** The last keyframe or waypoint at or before an event. */
+  /** The latest snapshot, permanent (keyframe) or temporary (waypoint), at or before an event. */
   #nearest(event: number): Keyframe {
     const keyframe = keyframeBefore(this.#strip, event);
     return this.#waypoints.reduce(
@@ -190,12 +191,14 @@ export class Tape {
     );
   }
 
-  /** Drops the waypoints of a tape that is not being read. */
+  /** Frees the temporary snapshots, for when this branch is no longer being read. */
   rest(): void {
     this.#waypoints = [];
   }
 
-  /** Keeps a world as a waypoint. The caller must not change the world afterwards. */
+  /**
+   * Caches a simulation state as a temporary snapshot for later seeks. The caller must not change the state afterwards.
+   */
   leave(world: World): void {
     const others = this.#waypoints.filter((waypoint) => waypoint.event !== world.event);
     this.#waypoints = [
@@ -213,8 +216,8 @@ export class Tape {
     if (this.time <= time) return this.events - 1;
     const keyframe = this.#strip.keyframes.findLast((candidate) => candidate.event === 0 || candidate.time <= time)!;
     const kernel = new Kernel(this.setup, copyWorld(keyframe.world));
-    // The kernel is stepped only if an event is due: otherwise it would check the time up to the next event, which a
-    // branch may change.
+    // Check the next event's time before calling `step`. With no event due, `step` would still run its checks on the
+    // idle time up to the next event, which a later branch may change.
     while ((kernel.nextTime ?? Infinity) <= time && kernel.step()) {
       if (++this.replayed % PAUSE_EVENTS === 0) yield;
     }
@@ -232,7 +235,7 @@ export class Tape {
       const event = kernel?.step();
       if (!event) break;
       digest.add(event);
-      // Stored after each block, so that a stopped digest can resume here.
+      // Save the progress after each block, so that an interrupted computation of the digest can resume here.
       if (digest.blocks.length > this.#blocks.length) this.#blocks = digest.blocks;
       if (event.event % PAUSE_EVENTS === 0) yield;
     }
@@ -245,8 +248,8 @@ export class Tape {
   }
 
   /**
-   * A summary of the computed part of the tape.
-   * @param computing whether the worker is still computing ahead
+   * A summary of the branch as far as it has been simulated, for the timeline and the list of checks.
+   * @param computing whether the worker is still simulating ahead
    */
   index(branch: number, computing: boolean): TapeIndex {
     const { world, folds, halt } = this.#head;
@@ -293,22 +296,21 @@ export class Tape {
   }
 
   /**
-   * The number of an intervention's event, computing the tape as far as needed; null if the intervention does not
-   * happen by `until`.
+   * The event number at which an intervention is applied, simulating as far as needed; null if that is not by `until`.
    */
   *eventOf(id: string, until: Nanoseconds): Steps<number | null> {
     for (;;) {
       const mark = this.#marks.find((candidate) => candidate.kind === 'intervention' && candidate.id === id);
       if (mark) return mark.event;
       if (!this.advance(until)) return null;
-      // The caller is about to show the events just before the intervention.
+      // Cache snapshots on the way, because the caller is about to show the events just before the intervention.
       if (this.events % WAYPOINT_GAP === 0) this.leave(copyWorld(this.#head.world));
       if (this.events % PAUSE_EVENTS === 0) yield;
     }
   }
 }
 
-/** The interventions after an edit, in tape order. A new intervention comes after others with the same address. */
+/** Applies an edit to a list of interventions sorted by position. A new one goes after others at the same position. */
 export function interventionsAfterEdit(
   interventions: readonly AddressedIntervention[],
   edit: BranchEdit,
@@ -328,7 +330,9 @@ export function interventionsAfterEdit(
   }
 }
 
-/** The index and address of the first difference between two lists of interventions; null if the lists are equal. */
+/**
+ * Where two lists of interventions first differ: the list index, and the position in the run. Null if they are equal.
+ */
 function firstDifference(
   a: readonly AddressedIntervention[],
   b: readonly AddressedIntervention[],
@@ -343,7 +347,7 @@ function firstDifference(
   return null;
 }
 
-/** Whether a keyframe was taken before an intervention at this address applies. */
+/** Whether a keyframe was taken before an intervention scheduled at `address` would be applied. */
 function isBefore(keyframe: Keyframe, address: Address): boolean {
   return (
     keyframe.time < address.time ||
