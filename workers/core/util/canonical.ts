@@ -1,6 +1,8 @@
 import type { JsonWith } from './json.ts';
 
-/** The JSON of a value, the same for equal values: keys are in order, whole numbers have all their digits, and a missing value is null. */
+/**
+ * Canonical JSON, identical for equal values: keys are sorted, bigints keep all their digits, and undefined is null.
+ */
 export function canonicalText(value: JsonWith<bigint> = null): string {
   if (typeof value === 'number' || typeof value === 'bigint') return String(value);
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);

@@ -1,4 +1,6 @@
-/** Numbers by index, from 0, in chunks: a change copies one chunk and the list of chunks, and shares the rest. */
+/**
+ * An immutable array of numbers, stored in chunks: an update copies one chunk and the chunk list, and shares the rest.
+ */
 
 /** A list of counts in chunks. An empty or missing chunk stands for zeros. */
 export type Counts = readonly (readonly number[])[];
@@ -46,7 +48,7 @@ export function plus(a: number, b: number): number {
   return a + b;
 }
 
-/** Whether two lists hold the same numbers, or the same names. */
+/** Whether two lists have equal items in the same order. */
 export function isSameSequence<Item extends number | string>(a: readonly Item[], b: readonly Item[]): boolean {
   return a === b || (a.length === b.length && a.every((item, at) => item === b[at]));
 }

@@ -1,6 +1,6 @@
 /**
- * A value that survives `JSON.parse(JSON.stringify(x))` unchanged. States, messages, configurations and fold values are
- * JSON.
+ * A value that survives `JSON.parse(JSON.stringify(x))` unchanged. Process states, messages, configurations and the
+ * state of checks and metrics must all be such values.
  */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
@@ -15,8 +15,8 @@ export function isObject(value: Json | undefined): value is JsonObject {
 }
 
 /**
- * A copy with further keys, for handlers that run at every message. In Node 20, `{ ...object, more }` makes a new
- * hidden class each time if `more` is a new key, which slows down everything that reads the result.
+ * Like `{ ...base, ...more }`, for hot paths. In Node 20, a spread that adds a new key creates a new hidden class each
+ * time, which slows down everything that reads the result.
  */
 export function extended<Base extends object, More extends object>(base: Base, more: More): Base & More {
   return Object.assign({}, base, more);

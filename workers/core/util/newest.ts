@@ -12,7 +12,7 @@ export type Newest<Item extends Json> = {
   readonly last: Added<Item> | null;
 };
 
-/** A node of the linked list: the items of one addition, and the previous addition. */
+/** A node of the linked list of recent items: the items added by one call, and the node of the call before. */
 type Added<Item extends Json> = { readonly added: readonly Item[]; readonly before: Added<Item> | null };
 
 /**
@@ -24,7 +24,8 @@ const CHUNK = 48;
 export const none: Newest<never> = { full: [], count: 0, last: null };
 
 /**
- * Adds items to the list. At least `most` items are kept, and less than one chunk more.
+ * Appends items, and discards old ones a chunk at a time: at least the newest `most` items are kept, and less than one
+ * chunk more.
  *
  * Tuples such as (time, value) can be stored flat in a list of numbers, which takes a third of the memory; all tuples
  * must then have the same length, two or three.
@@ -36,7 +37,7 @@ export function withNewest<Item extends Json>(
 ): Newest<Item> {
   if (count < CHUNK) return { full, count: count + added.length, last: { added, before: last } };
   const first = Math.max(0, full.length + 1 - Math.ceil(most / CHUNK));
-  // An array that has grown has spare capacity, and a copy has none.
+  // `slice` saves memory: an array grown by `push` has spare capacity, and its copy has none.
   return {
     full: appended(full.slice(first), chunkOf(last).slice()),
     count: added.length,

@@ -1,12 +1,15 @@
 /**
- * A map by whole numbers that shares what did not change: a trie, so that a change copies a few short arrays however
- * many entries there are. Plain JSON. It suits numbers that count up, such as those of requests; `table.ts` is for texts.
+ * An immutable map with integer keys, stored as a trie in plain JSON: an update copies a few short arrays, however many
+ * entries there are. It suits keys that count up, such as request numbers; for string keys see `table.ts`.
  */
 
-/** A leaf holds values, and any other node holds nodes; null stands for none. */
+/** A trie node. A leaf holds values, and an inner node holds child nodes; null is an empty slot. */
 type Node<Value> = readonly (Node<Value> | Value | null)[];
 
-/** `root` covers the `span` numbers from `base` on. Values must not be null. */
+/**
+ * An immutable map with integer keys. The trie at `root` covers `span` keys, starting at `base`. Values must not be
+ * null.
+ */
 export type NumberMap<Value> = {
   readonly size: number;
   readonly base: number;
@@ -59,8 +62,8 @@ export function numberMapSet<Value>(map: NumberMap<Value>, key: number, value: V
   let { base, span, root } = map;
   if (map.size === 0) base = key - (key % WIDTH);
   while (key < base || key >= base + span) {
-    // The old root is put at the end of the new root that is farther from the key, which leaves the most room for the
-    // next keys.
+    // The key is out of range, so add a level to the trie. The old root goes to the end of the new root that is farther
+    // from the key, which leaves the most room for the next keys.
     const index = key < base ? WIDTH - 1 : 0;
     root = (emptyNode as Node<Value>).with(index, root);
     base -= index * span;

@@ -14,7 +14,7 @@ type State = {
   readonly next: State[];
 };
 
-/** Makes the states of a part of the expression, given the state that follows it. */
+/** A compiled subexpression: given the automaton state that follows it, creates its states and returns the first. */
 type Part = (next: State) => State;
 
 export type Pattern = {
@@ -27,14 +27,16 @@ export type Pattern = {
 export type Refusal = 'unsupported' | 'too-large';
 
 const repetition = String.raw`(?:[*+?]|\{\d+(?:,\d*)?\})\??`;
-/** A repetition, the opening of a group, a class, an escape, or any other character. */
+/** Matches one token of a regular expression: a quantifier, a group's opening, a class, an escape, or one character. */
 const tokenPattern = new RegExp(
   String.raw`${repetition}|\((?:\?[:=!]|\?<\w+>|\?)?|\[(?:[^\]\\]|\\.)*\]|\\(?:x[\da-fA-F]{2}|u[\da-fA-F]{4}|c[a-zA-Z]|0[0-7]{0,2}|.)|.`,
   'gs',
 );
 const isRepetition = new RegExp(`^${repetition}$`);
 const isLookahead = (token: string): boolean => token === '(?=' || token === '(?!';
-/** A lookahead directly after `^`, as in `^(?!amq\.)`, is tried only once. */
+/**
+ * Whether a token needs backtracking. A lookahead directly after `^`, as in `^(?!amq\.)`, does not: it is tried once.
+ */
 const needsBacktracking = (token: string, before: string | undefined): boolean =>
   isLookahead(token) ? before !== '^' : /^(\(\?|\\[1-9k])$/.test(token);
 
@@ -52,7 +54,7 @@ function boundsOf(token: string): readonly [least: number, most: number] {
   return [Number(least), most === '' ? Infinity : Number(most)];
 }
 
-/** Reads the tokens of a valid expression. */
+/** Compiles the tokens of a syntactically valid regular expression into an automaton. */
 class Compiler {
   size = 0;
   readonly #tokens: string[];
@@ -74,7 +76,7 @@ class Compiler {
     return state;
   }
 
-  /** Alternatives, up to the end of the group. */
+  /** Parses `a|b|…` up to the closing parenthesis of the current group, or the end of the expression. */
   either(): Part {
     const options: Part[][] = [[]];
     for (let token = this.#tokens.shift(); token !== undefined && token !== ')'; token = this.#tokens.shift()) {
@@ -103,7 +105,7 @@ class Compiler {
 
   #single(token: string): Part {
     const holds = anchors.get(token);
-    // A native expression for a single character cannot backtrack.
+    // A native `RegExp` is safe here: it matches a single character, so it cannot backtrack.
     const condition = holds ? { holds } : { reads: new RegExp(token, this.#flags) };
     return (next) => this.#state({ ...condition, next: [next] });
   }
@@ -145,7 +147,7 @@ function reaches(start: State, end: State, text: string): boolean {
  */
 export function compilePattern(source: string, sizeMax: number, flags: '' | 'is'): Pattern | Refusal {
   try {
-    // The native `RegExp` only checks the syntax here, and matches nothing.
+    // The native `RegExp` is built only to check the syntax; it is never run on any text.
     const tokens = new RegExp(source).source.match(tokenPattern) ?? [];
     if (tokens.some((token, at) => needsBacktracking(token, tokens[at - 1]))) return 'unsupported';
     const compiler = new Compiler(tokens, sizeMax, flags);

@@ -1,4 +1,4 @@
-/** A table as text for a document. Its first row is its heading. */
+/** The cells of a table to export as Markdown, CSV or LaTeX. The first row is the header. */
 import { csvOf } from './csv.ts';
 
 type Rows = readonly (readonly string[])[];

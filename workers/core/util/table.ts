@@ -1,16 +1,21 @@
 /**
- * A sorted table that shares what did not change: a B-tree with copy on write, so that a change of one entry copies one
- * chunk and a short list or two, however many entries there are.
- * Plain JSON. Keys are ordered by their UTF-16 code units (`<`), which is the same everywhere.
+ * An immutable sorted map with string keys, stored as a copy-on-write B-tree in plain JSON: updating an entry copies
+ * one leaf (chunk) and a short list or two, however many entries there are. Keys are ordered by their UTF-16 code units
+ * (`<`), which does not depend on the locale.
  */
 export type Chunk<Value> = { readonly keys: readonly string[]; readonly values: readonly Value[] };
-/** A piece of a large table. `keys` has the first key alone, by which branches and chunks are searched alike. */
+/**
+ * An inner node of the B-tree. `keys` holds only the lowest key, so that a search reads `keys[0]` of inner nodes and
+ * leaves alike.
+ */
 type Branch<Value> = Table<Value> & { readonly keys: readonly string[] };
 type Part<Value> = Chunk<Value> | Branch<Value>;
-/** A sorted table. Its parts are either all chunks or all branches. */
+/** A sorted map, as the root of a B-tree. Its children (`chunks`) are either all leaves or all inner nodes. */
 export type Table<Value> = { readonly size: number; readonly chunks: readonly Part<Value>[] };
 
-/** The maximum number of entries in a chunk, and of parts in a list; a fuller one is split in half. */
+/**
+ * The most entries in a leaf, and the most children of an inner node. A node that exceeds its limit is split in half.
+ */
 export const CHUNK_MAX = 32;
 const PARTS_MAX = 64;
 
@@ -20,10 +25,10 @@ export function emptyTable<Value>(): Table<Value> {
   return empty;
 }
 
-// Nearly every event looks something up here, so the two searches are written out: the callback of `partitionPoint`
-// would make a lookup about 15% slower.
+// Nearly every event looks something up in a table, so the two binary searches below are inlined: calling
+// `partitionPoint` with a callback would make a lookup about 15% slower.
 
-/** The chunk that holds, or would hold, the key. */
+/** The index of the child node that holds, or would hold, the key. */
 function chunkIndex<Value>(table: Table<Value>, key: string): number {
   let low = 0;
   let high = table.chunks.length - 1;
@@ -66,7 +71,10 @@ function halves<Value>({ chunks }: Table<Value>): Branch<Value>[] {
   });
 }
 
-/** The table after its branch at `index` has changed from `before` to `after`. */
+/**
+ * Replaces the child node `before`, at `index`, by `after`, which is split if it is too full and removed if it is
+ * empty.
+ */
 function withBranch<Value>(
   table: Table<Value>,
   index: number,
@@ -208,8 +216,8 @@ export function tableValues<Value>(table: Table<Value>): Value[] {
 }
 
 /**
- * A table of these entries (keys ascending, no key twice) that shares with `previous` every chunk whose keys and
- * values, compared by identity, are the same.
+ * Builds a table from sorted, distinct keys and their values. To save memory, it reuses each leaf of `previous` whose
+ * keys and values are identical.
  */
 export function tableFrom<Value>(
   keys: readonly string[],
