@@ -9,7 +9,7 @@ import type { Operation, Verdict } from './register-search.ts';
 export type HistoryEvent = {
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   readonly client: string;
-  /** The operation's number within the client; null if the client has one operation at a time. */
+  /** The operation's sequence number at its client; null if the client runs one operation at a time. */
   readonly request: number | null;
   readonly op: 'get' | 'put' | 'cas';
   readonly key: string;
@@ -112,8 +112,8 @@ function whoOf(client: string, request: number | null): string {
 export type KeyJudgement = {
   readonly key: string;
   /**
-   * The history indices of the operations that were checked. `judgement` refers to operations by their position in this
-   * list.
+   * The indices, in the history, of this key's checked operations. `judgement` refers to operations by their position
+   * in this list.
    */
   readonly operations: readonly number[];
   readonly judgement: Judgement;
@@ -147,7 +147,7 @@ export function judgeHistory(
   });
 }
 
-/** The verdict on a whole history. One key's violation decides, even if other keys are unknown. */
+/** The verdict on a whole history: a violation on any key is a violation, even if other keys are undecided. */
 export function historyVerdict(keys: readonly KeyJudgement[]): Verdict {
   const verdicts = keys.map(({ judgement }) => judgement.verdict);
   return verdicts.includes('violation') ? 'violation' : verdicts.includes('unknown') ? 'unknown' : 'linearizable';
@@ -163,7 +163,7 @@ function saysSomething({ op, outcome }: HistoryOperation): boolean {
 /** Converts a history's operation to the form that the search uses. */
 export function toSearchOperation({ op, value, outcome, invoked, returned }: HistoryOperation): Operation {
   const end = outcome === 'ok' ? returned : null;
-  // No spread: this runs for every operation whenever one ends, and each spread would create a new hidden class.
+  // Avoid object spread: this runs for all operations whenever one ends, and each spread creates a new hidden class.
   if (op !== 'cas') return { op, invoked, returned: end, value };
   const [expected, written] = Array.isArray(value) ? (value as readonly Json[]) : [];
   return { op, invoked, returned: end, value: written ?? null, expected: expected ?? null };
@@ -172,7 +172,8 @@ export function toSearchOperation({ op, value, outcome, invoked, returned }: His
 const noteTypes = new Map((['invoke', 'ok', 'fail', 'info'] as const).map((type) => [`client.${type}`, type]));
 
 /**
- * The history event in a note `client.invoke`, `client.ok`, `client.fail` or `client.info`; null for any other note.
+ * Converts a client's note (log entry) `client.invoke`, `client.ok`, `client.fail` or `client.info` to a history event;
+ * null for any other note.
  */
 export function historyEventOf(key: string, args: NoteArgs, time: Nanoseconds): HistoryEvent | null {
   const type = noteTypes.get(key);

@@ -57,7 +57,7 @@ export function judgeRegister(
   };
 }
 
-/** Whether the operations are linearizable when starting from one of these configurations. */
+/** Whether the operations are linearizable if the register starts in any one of the states in `from`. */
 export function checkFromConfigurations(
   operations: readonly Operation[],
   from: readonly Configuration[],
@@ -67,8 +67,8 @@ export function checkFromConfigurations(
 }
 
 /**
- * All configurations that the register can have after these operations, which must all be finished or permanently
- * unanswered. Dominated configurations are left out.
+ * All states that the register can be in after these operations, which must all be finished or permanently unanswered.
+ * A state is left out if another has the same value and has used only a subset of its unanswered operations.
  * @returns an empty list if the operations are not linearizable; null if the search exceeded its budget
  */
 export function configurationsAfter(
@@ -92,7 +92,10 @@ export function configurationsAfter(
   return leastOf([...ends, ...overwritten(operations, asked, leastOf(ends))]);
 }
 
-/** The unobserved values of answered puts that may come last, because no operation was invoked after their response. */
+/**
+ * The values that nobody read but that may be the register's final value: those of answered puts after whose response
+ * no answered operation was invoked.
+ */
 function lastValues(operations: readonly Operation[], asked: ReadonlySet<string>): readonly string[] {
   const begun = operations.reduce(
     (latest, { invoked, returned }) => (returned === null ? latest : Math.max(latest, invoked)),
@@ -106,7 +109,9 @@ function lastValues(operations: readonly Operation[], asked: ReadonlySet<string>
     .map(({ value }) => comparisonKey(value));
 }
 
-/** The configurations that result if an unanswered, unobserved write takes effect after everything else. */
+/**
+ * The extra final states that arise if an unanswered write, whose value nobody read, takes effect after all the rest.
+ */
 function overwritten(
   operations: readonly Operation[],
   asked: ReadonlySet<string>,
@@ -122,7 +127,7 @@ function overwritten(
   });
 }
 
-/** The configurations that no other configuration dominates. */
+/** Removes duplicate register states, and states that another state dominates (allows all the same continuations). */
 function leastOf(ends: readonly Configuration[]): readonly Configuration[] {
   return ends.filter(
     (end, at) =>
@@ -131,8 +136,8 @@ function leastOf(ends: readonly Configuration[]): readonly Configuration[] {
 }
 
 /**
- * The configurations after a single operation, which needs no search: the value read or expected must have been
- * present.
+ * The register's states after one answered operation, without a search. A get or compare-and-set is valid only if some
+ * state in `from` has the value that it read or expected.
  */
 function afterOne({ op, value, expected }: Operation, from: readonly Configuration[]): readonly Configuration[] {
   const found = comparisonKey(op === 'get' ? value : (expected ?? null));
@@ -146,7 +151,10 @@ function doesAll(other: Configuration, end: Configuration): boolean {
   return other.value === end.value && other.used.every((operation) => end.used.includes(operation));
 }
 
-/** The observed values, as texts: the results of gets, and the expected values of compare-and-sets. */
+/**
+ * The comparison keys of all values that were observed: the results of gets, and the expected values of
+ * compare-and-sets.
+ */
 function askedIn(operations: readonly Operation[]): ReadonlySet<string> {
   const asked = new Set<string>();
   for (const { op, value, expected } of operations) {

@@ -34,13 +34,16 @@ export type Linearization = {
 
 export type Verdict = 'linearizable' | 'violation' | 'unknown';
 
-/** A text for comparing values. No other JSON text begins with a quotation mark, so a string only needs that prefix. */
+/**
+ * A string that is equal for equal values. A string value only gets a `"` prefix, which is enough because no other JSON
+ * value begins with a quotation mark.
+ */
 export function comparisonKey(value: Json): string {
   if (value === null) return 'null';
   return typeof value === 'string' ? `"${value}` : JSON.stringify(value);
 }
 
-/** The bits of a state's key that are packed into one number, which thus stays a small integer. */
+/** The memoisation key packs this many flags into each number, so that the number stays a V8 small integer. */
 const BITS_PER_WORD = 30;
 
 /** A path of the search, as a linked list from the last operation back to the start. */
@@ -48,11 +51,13 @@ type Way = {
   /** The index of the last operation on the path; −1 at the start. */
   readonly operation: number;
   readonly before: Way | null;
-  /** The number under which the register's value is interned. */
+  /** The register's value at the end of the path, as an index into the table of distinct values. */
   readonly value: number;
   /** The number of answered operations on the path. */
   readonly answered: number;
-  /** The position, among the answered operations, of the first one that is not placed yet. */
+  /**
+   * The position of the earliest answered operation that is not on the path yet, in the list of answered operations.
+   */
   readonly first: number;
   /** The longest path found that extends this path; null if none is longer. */
   longest: Way | null;
@@ -78,7 +83,8 @@ export class Search {
   readonly #numbers = new Map<string, number>();
   readonly #values: Json[] = [];
   /**
-   * For each operation, the interned value written or read. `#expected` has the expected values of compare-and-sets.
+   * For each operation, the value written or read, as an index into `#values`. `#expected` has the expected values of
+   * compare-and-sets in the same form.
    */
   readonly #value: readonly number[];
   readonly #expected: readonly number[];
@@ -95,7 +101,7 @@ export class Search {
   readonly #linearizations = new Map<Way, Linearization>();
 
   /**
-   * @param asked the values, as texts, that are observed
+   * @param asked the comparison keys of the values that some get read or some compare-and-set expected
    * @param initial the register's value before any operation
    */
   constructor(operations: readonly Operation[], asked: ReadonlySet<string>, initial: Json = null) {
@@ -209,7 +215,10 @@ export class Search {
     return this.#expected[operation] === value ? this.#value[operation]! : -1;
   }
 
-  /** Extends a path by an operation. Before a put, all unobserved puts that may come next are placed too. */
+  /**
+   * Extends a path by an operation. If that is a put, all eligible puts whose values nobody read are inserted just
+   * before it, where it overwrites them.
+   */
   #enter(operation: number, value: number, before: Way): Way {
     let way = before;
     if (this.#operations[operation]!.op === 'put') {
@@ -245,7 +254,7 @@ export class Search {
     return { operation, before, value, answered: before.answered + (isAnswered ? 1 : 0), first, longest: null };
   }
 
-  /** Undoes the placements on the path back to `from`. */
+  /** Backtracks from the path `left` to its prefix `from`, marking the operations in between as unplaced again. */
   #retreat(left: Way, from: Way | null): void {
     for (let at: Way | null = left; at && at !== from; at = at.before) this.#unplace(at);
   }
@@ -285,7 +294,7 @@ export class Search {
       if (this.#unasked[operation]!) unasked = operation;
       else candidates.push(operation);
     }
-    // Unanswered operations are tried last: an order without them is as good.
+    // Unanswered operations are tried last: they need not take effect, so an order without them is just as valid.
     for (const operation of this.#unanswered) {
       if (
         this.#placed[operation] === 0 &&
@@ -295,17 +304,21 @@ export class Search {
         candidates.push(operation);
       }
     }
-    // Unobserved puts are interchangeable, so only one is tried.
+    // Puts whose values nobody read are interchangeable, so only one of them is tried.
     if (unasked !== null) candidates.push(unasked);
     return candidates;
   }
 
-  /** Whether no state that was tried before dominates the current state. Records the current state. */
+  /**
+   * Memoisation: false if the search has already reached this state using a subset of the current unanswered
+   * operations. Otherwise records the state and returns true.
+   */
   #isNew({ value, first }: Way): boolean {
     let key = `${value}.${first}`;
     let bits = 0;
     let count = 0;
-    // A bit for each operation that overlaps the first unplaced operation: whether the operation is placed.
+    // The key gets one bit for each operation that is concurrent with the first unplaced one: 1 if it is already
+    // placed.
     const bound = first < this.#answered.length ? this.#returned(this.#answered[first]!) : 0;
     for (
       let at = first + 1;
