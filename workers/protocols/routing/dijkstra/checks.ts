@@ -8,8 +8,8 @@ import { costScale, unitsOf } from '../shortest-path/cost-unit.ts';
 import { dijkstra } from './protocol.ts';
 
 /**
- * For each computing node, the distances that its current search has settled. Stored as pairs, because a fold's value
- * is JSON.
+ * For each node that runs a search, the distance of the node that it settled last. Pairs rather than a Map, because an
+ * invariant's state must be JSON.
  */
 type Settled = readonly (readonly [node: string, distance: number])[];
 
@@ -60,7 +60,8 @@ const routesOptimal: Invariant = {
       }),
     );
     const oracle = new RouteOracle(nodes.length, edges, scale);
-    // A search from another source does not yield this node's own routes.
+    // Only nodes that search from themselves are checked: a search from another source does not yield the node's own
+    // routes.
     return firstWrongRoute(oracle, nodes, (node) =>
       stateOf(dijkstra, worldView, node)?.source === node ? worldView.routes(node) : null,
     );

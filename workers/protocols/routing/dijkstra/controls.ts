@@ -1,2 +1,2 @@
-/** The page offers to make any node the source. */
+/** The settings are exported so that the page can offer to make any node the source. */
 export { dijkstraSettings } from './settings.ts';

@@ -4,8 +4,7 @@ import { notesIn } from '../../shared/folds/notes.ts';
 const BEGINS = 'dijkstra.initialise';
 
 /**
- * A metric that counts notes of the step-by-step search since its last restart; null if no search is shown step by
- * step.
+ * A metric that counts the given kinds of step since the search last restarted; null if no search runs step by step.
  */
 function searchCounter(name: string, steps: readonly string[]): Metric<number | null> {
   const keys = steps.map((step) => `dijkstra.${step}`);

@@ -26,8 +26,8 @@ function settledIn(labels: Table<Label>): readonly { readonly node: NodeId; read
 }
 
 /**
- * The most nodes for which the stage shows the search, because every event carries all of it. Larger maps have only
- * panels.
+ * The largest network on which the page draws the search, since every event carries the whole search state. Larger
+ * networks show only the side panels.
  */
 const SEARCHED_MAX = 80;
 
@@ -47,9 +47,9 @@ function searchOf({ labels, queue, tried }: State): Search {
   return { nodes: [...settled, ...waiting, ...unfound], ways, tried };
 }
 
-/** The most rows of a table, because every event carries its panels. */
+/** The row limit of a table, kept low because every event carries a copy of its panels. */
 const ROWS_MAX = 100;
-/** Maps with more nodes show no tree while the search goes on. */
+/** In a network with more nodes, the shortest-path tree is shown only once the search has finished. */
 const TREE_MAX = 1_000;
 
 function queuePanel(queue: Table<number>): Panel {
@@ -115,7 +115,7 @@ function distancesPanel({ labels, edges, relaxed, phase, current, source }: Stat
   };
 }
 
-/** The most nodes for the table of steps, which has a row and a column for each. */
+/** The largest network for which the table of steps is shown. That table has a row and a column for each node. */
 const STEPS_MAX = 30;
 
 function stepsPanels(state: State): Panel[] {
@@ -143,7 +143,7 @@ function treePanel(state: State): Panel {
   return tree;
 }
 
-/** Settled nodes with the links over which they were reached. */
+/** The panel of the shortest-path tree: the settled nodes, and the links over which they were reached. */
 function treeOf(state: State): Panel {
   const order = settledIn(state.labels);
   const links = new Set<LinkId>(

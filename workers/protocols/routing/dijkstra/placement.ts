@@ -1,7 +1,7 @@
 import type { Placement } from '../../../core/model/placement.ts';
 import { SECOND } from '../../../core/model/time.ts';
 
-/** One node computes its paths to all others, step by step. */
+/** Sets Dijkstra's algorithm up on a user's network: one node computes its paths to all others, step by step. */
 export const dijkstraPlacement: Placement = {
   name: 'dijkstra',
   usual: true,

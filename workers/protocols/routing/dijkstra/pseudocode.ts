@@ -1,6 +1,6 @@
 import type { Pseudocode } from '../../../core/model/presentation/pseudocode.ts';
 
-/** Dijkstra 1959, with all equally short paths. */
+/** The pseudocode that the page shows: Dijkstra's 1959 algorithm, extended to keep all equal-cost paths. */
 export const pseudocode: Pseudocode = {
   listings: [
     {
@@ -47,7 +47,7 @@ export const pseudocode: Pseudocode = {
     },
   ],
   outside: [
-    // These notes report that there is no search, or that the whole search ran in one step.
+    // Log notes that match no line of the pseudocode: there is no search, or the whole search ran in one step.
     'dijkstra.no-source',
     'dijkstra.computed',
   ],

@@ -4,6 +4,8 @@ import type { Settings } from '../../../core/model/setting.ts';
 export const dijkstraSettings = {
   /** The source node of the paths; empty: the node that computes them. */
   source: { type: 'node', default: '', live: { at: null, here: true } },
-  /** One event for each settled node and each relaxed edge, or the whole run in one. */
+  /**
+   * If true, each settled node and each relaxed edge is an event of its own; otherwise the whole search is one event.
+   */
   stepped: { type: 'boolean', default: false },
 } as const satisfies Settings;

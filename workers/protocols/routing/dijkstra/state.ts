@@ -11,7 +11,7 @@ export type Config = ConfigOf<typeof dijkstraSettings>;
 /** A predecessor of a node v on a shortest path, and the link from the predecessor to v. */
 export type Predecessor = { readonly node: NodeId; readonly link: LinkId };
 
-/** What is known of a node v. */
+/** What the search knows about a node v so far. */
 export type Label = {
   /** d(v): the least cost found so far; null while no way is known (∞). */
   readonly distance: number | null;
@@ -45,7 +45,7 @@ export type State = {
   /** The edge that was relaxed last, until a node is settled. */
   readonly tried: TriedLink | null;
   readonly routes: Routes;
-  /** The forwarding table before this run. */
+  /** The forwarding table from before the current search. */
   readonly previous: Routes;
 };
 

@@ -6,7 +6,10 @@ import type { Label, State } from './state.ts';
 const byName = (a: NodeId, b: NodeId): number =>
   /^\d+$/.test(a) && /^\d+$/.test(b) ? Number(a) - Number(b) : a < b ? -1 : 1;
 
-/** The steps so far. A path was found in the step that settled its predecessor; of equal paths the first is shown. */
+/**
+ * The textbook table of the search so far, with a row for each settled node. A path appears from the step that settled
+ * its predecessor; of equal-cost paths, only the first is shown.
+ */
 export function stepTable({ labels, source }: State): StepTable {
   const nodes: NodeId[] = [];
   const order: NodeId[] = [];

@@ -59,7 +59,7 @@ export function stepSearch(self: Process, state: State): State {
   return settle(self, state, nearest);
 }
 
-/** The entry of least distance; of equal ones, the one of lower id. */
+/** The queued node with the least distance; ties go to the lower id. */
 function nearestOf(queue: Table<number>): NodeId | null {
   let nearest: NodeId | null = null;
   let least = Infinity;
@@ -110,7 +110,7 @@ function edgesFrom(self: Process, node: NodeId, scale: number): Edge[] {
   }));
 }
 
-/** d(v) = min over settled u of d(u) + w(u, v): one more u is compared with the least so far. */
+/** Relaxes the next edge (u, v) of the node settled last: compares d(u) + w(u, v) with the best d(v) so far. */
 function relax(self: Process, state: State): State {
   const { to, link, cost } = state.edges[state.relaxed]!;
   const via = state.current!;

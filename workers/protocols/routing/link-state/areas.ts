@@ -17,15 +17,15 @@ export function areasOf({ areas }: Pick<Config, 'areas'>, node: NodeId): readonl
   return found.length > 0 ? found : [0];
 }
 
-/** The area in which a link between two nodes lies: the first that has both; null where there is none. */
+/** The area of a link between two nodes: the lowest area that contains both; null if they share none. */
 export function areaBetween(config: Pick<Config, 'areas'>, a: NodeId, b: NodeId): number | null {
   const other = areasOf(config, b);
   return areasOf(config, a).find((area) => other.includes(area)) ?? null;
 }
 
 /**
- * Separates a timer's name from its area. A border router has such timers for each area; those of its first area have
- * no suffix.
+ * Separates a timer's name from its area number, as in `spf:area 2`. A border router has one such timer per area; those
+ * of its first area have no suffix.
  */
 const SIGN = ':area ';
 
@@ -37,8 +37,8 @@ export function areaOfTimer(timer: string): { readonly timer: Timer; readonly ar
 }
 
 /**
- * A router's `Process` restricted to one area: only that area's links, and timers of its own.
- * @param install receives the area's routes
+ * Wraps a router's `Process` so that a handler sees only one area: that area's links, and timers of its own. @param
+ * install called with the area's routes, in place of installing them
  */
 export class AreaProcess implements Process {
   readonly #self: Process;

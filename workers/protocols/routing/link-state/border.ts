@@ -15,7 +15,10 @@ import { expireAtRouter, linkChanged, receiveAtRouter, requestAtRouter, startRou
 import { cheaperOf, buildRoutingTable } from './routes/summaries.ts';
 import type { LinkDescription, Message, Request, State, Timer } from './state.ts';
 
-/** A border router's table: the cheapest routes within any of its areas, and else those from the backbone (16.2). */
+/**
+ * Merges a border router's per-area routes into one table. The cheapest intra-area route wins; otherwise the inter-area
+ * route from the backbone is used (RFC 2328, 16.2).
+ */
 function joined(parts: readonly State[], like: Routes): Routes {
   const routes = new Map<NodeId, Route>();
   for (const part of parts) {
@@ -41,7 +44,8 @@ function within(self: Process, state: State, index: number, handle: (process: Pr
 
 /**
  * The summary-LSAs for an area: one for each router that the area's own links do not reach, including the area's own
- * routers after a cut has split the area. Routes learnt from the backbone are not advertised to the backbone (12.4.3).
+ * routers after a cut has split the area. Routes learnt from the backbone are not advertised to the backbone (RFC 2328,
+ * 12.4.3).
  */
 function summariesFor(part: State, parts: readonly State[], table: Routes): readonly LinkDescription[] {
   const reaches = (area: State, to: NodeId): boolean => !!area.within && tableGet(area.within, to) !== undefined;

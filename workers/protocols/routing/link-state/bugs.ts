@@ -1,4 +1,7 @@
-/** The bug switches of Link-State routing. Each turns off one rule, and a check detects it. */
+/**
+ * The bugs that a user can switch on in Link-State routing. Each disables one rule of the protocol, and an invariant
+ * detects the result.
+ */
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 
 export const linkStateBugs: readonly BugSwitch[] = [

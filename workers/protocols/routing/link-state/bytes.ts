@@ -15,13 +15,13 @@ import type { Config, Copy, Description, Group, Header, Lsa, Message, State } fr
 
 type Packet = Carriage<State, Config>;
 
-/** Types of packets (A.3), of links and of advertisements (A.4). */
+/** The type codes of OSPF packets, followed by those of links in a router-LSA (RFC 2328, A.3 and A.4). */
 const [HELLO, DESCRIPTION, REQUEST, UPDATE, ACKNOWLEDGEMENT] = [1, 2, 3, 4, 5] as const;
 const POINT_TO_POINT = 1;
 const TRANSIT = 2;
 /** The LS type code of each kind of LSA. */
 const types = { router: 1, network: 2, summary: 3 } as const;
-/** The flag of an area border router (A.4.2, bit B). */
+/** The flag of an area border router (RFC 2328, A.4.2, bit B). */
 const BORDER = '0x01';
 const ONE_HOST = '255.255.255.255';
 /** The network mask of a shared segment. */
@@ -55,7 +55,7 @@ function headOf(
   return { age, options: OPTIONS, lsa: type, id, advrouter: by, seqnum: sequenceText(header.sequence) };
 }
 
-/** LSAs in the order in which a packet has them: grouped by type. */
+/** Groups LSAs or LSA headers by LS type, which is the order in which they are encoded in a packet. */
 function grouped<Item extends Copy | Header>(items: readonly Item[], write: (item: Item) => JsonObject): JsonObject {
   const isOf = (item: Copy | Header, type: number): boolean => typeOf('lsa' in item ? item.lsa : item) === type;
   return Object.fromEntries(
@@ -66,7 +66,7 @@ function grouped<Item extends Copy | Header>(items: readonly Item[], write: (ite
 /** Limits a cost to the 16 bits of OSPF's metric field. */
 const metricOf = (cost: number): number => Math.min(Math.round(cost), MAX_LINK_METRIC);
 
-/** The fields of a whole LSA. */
+/** The wire-format fields of a whole LSA, header and body. */
 export function advertisementOf({ lsa, age }: Copy, packet: Pick<Packet, 'addressOf' | 'config'>): JsonObject {
   const { addressOf } = packet;
   if (lsa.other?.type === 'summary') {
@@ -103,7 +103,8 @@ function summaryOf(header: Header, packet: Packet): JsonObject {
     .map(({ database }) => findLsaRecord(database, origin)?.copy.lsa)
     .find((lsa) => lsa?.sequence === sequence && lsa.checksum === header.checksum);
   const head = headOf(header, age, packet);
-  // A newer instance has replaced this one, so its content is unknown. The length is the least for its type (A.4).
+  // A newer instance has replaced this one, so its content is unknown. The length is the least for its type (RFC 2328,
+  // A.4).
   if (!known) return { ...head, chksum: '0x0000', length: header.other ? 28 : 24 };
   let rest = heads.get(known);
   if (!rest) {

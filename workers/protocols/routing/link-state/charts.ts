@@ -1,5 +1,6 @@
 /**
- * Where the time to converge goes: detection, flooding and the SPF delay. Hellos are not counted among the messages.
+ * A chart that splits the convergence time into failure detection, flooding and the SPF delay. Its message count leaves
+ * out Hellos.
  */
 import type { ChartFold, Track } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
@@ -22,7 +23,10 @@ type Seen = Spent & {
   readonly announcedAt: Nanoseconds | null;
   /** For each router with a pending SPF run, when it learnt of the change. */
   readonly due: Table<Nanoseconds>;
-  /** The parts up to the last route change; null if no route has changed since the network did. */
+  /**
+   * The breakdown of the time from the network's last change to the last route change; null if no route has changed
+   * since.
+   */
   readonly parts: Parts | null;
 };
 

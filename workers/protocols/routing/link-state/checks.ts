@@ -54,7 +54,7 @@ const databasesAgree: Invariant = {
   },
 };
 
-/** For each node, the lowest node of its connected component. */
+/** For each node, the lowest node index in its connected component. */
 function partsOf(size: number, edges: readonly Edge[]): number[] {
   const part = Array.from({ length: size }, (_item, index) => index);
   for (let changed = true; changed;) {
@@ -68,7 +68,7 @@ function partsOf(size: number, edges: readonly Edge[]): number[] {
   return part;
 }
 
-/** The first origin of whose LSA two routers have different instances; null where they agree. */
+/** The origin of the first LSA on which two routers' databases differ; null if the databases agree. */
 function differenceOf(a: State, b: State): NodeId | null {
   if (a === b) return null;
   const [one, other] = [lsasIn(a), lsasIn(b)];
@@ -110,7 +110,8 @@ const runsApart: Invariant<Table<Nanoseconds>> = {
     const { runs } = (area === null ? stateOf(linkState, worldView, node)! : stateIn(worldView, node, area)).spf;
     const key = `${node} ${input.timer}`;
     const before = tableGet(value, key);
-    // The first SPF run after a start has no predecessor. The limit is halved because a clock may run twice as fast.
+    // A router's first SPF run after a start is exempt. The minimum gap is halved because a router's clock may run
+    // twice as fast.
     const isEarly =
       runs > 1 && before !== undefined && time - before < leastBetweenRuns(configOf(linkState, worldView, node)!) / 2;
     if (isEarly) broken({ node, apart: millisecondsOf(time - before) });
@@ -118,7 +119,7 @@ const runsApart: Invariant<Table<Nanoseconds>> = {
   },
 };
 
-/** The configurable waits between a silent failure and the last new route. */
+/** The sum of the configured delays that can lie between an undetected failure and the last route change. */
 function timersOf(config: Config): Nanoseconds {
   const { helloInterval, deadInterval, retransmitInterval, spfInitial, spfLong, spfHolddown } = config;
   return helloInterval + deadInterval + retransmitInterval + spfInitial + spfLong + spfHolddown;
@@ -131,7 +132,8 @@ const comesToRest: Invariant = {
   on: [],
   initial: null,
   step: (value) => value,
-  // A dead interval of 40 s, then at most a few waits of 5 s: MinLSInterval, retransmission, the long SPF delay.
+  // Allows for a dead interval of 40 s, then at most a few waits of 5 s: MinLSInterval, retransmission, the long SPF
+  // delay.
   deadline: 90 * SECOND,
   extension: (worldView) =>
     worldView.nodes.reduce((most, node) => {

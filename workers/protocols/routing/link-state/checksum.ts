@@ -4,12 +4,12 @@ import { advertisementOf } from './bytes.ts';
 import { sumOfText, type Sum } from './lsa.ts';
 import type { Process } from './neighbours.ts';
 
-/** The checksum's offset in an LSA's bytes (A.4.1). */
+/** The checksum's offset in an LSA's bytes (RFC 2328, A.4.1). */
 const CHECKSUM_OFFSET = 16;
 
 /**
- * A router's checksum function. With the full exchange it sums the LSA's real bytes (12.1.7); with the brief exchange
- * it takes a sum of the same kind over text.
+ * The function that computes an LSA's checksum. With the `full` database exchange it covers the LSA's real bytes (RFC
+ * 2328, 12.1.7); with `brief` it is a similar Fletcher sum over a text form of the LSA.
  */
 export function checksumFunction(self: Process): Sum {
   if (self.config.databaseExchange === 'brief') return sumOfText;

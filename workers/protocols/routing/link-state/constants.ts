@@ -8,13 +8,13 @@ export const LS_REFRESH_TIME: Nanoseconds = 1800 * SECOND;
 export const MIN_LS_INTERVAL: Nanoseconds = 5 * SECOND;
 /** The least time between two instances of one LSA that are accepted while flooding. */
 export const MIN_LS_ARRIVAL: Nanoseconds = 1 * SECOND;
-/** Seconds after which an LSA counts no longer. */
+/** The age, in seconds, at which an LSA expires and is no longer used for routing. */
 export const MAX_AGE = 3600;
 /** The interval of age, in seconds, at which the checksum of an LSA in the database is verified. */
 export const CHECK_AGE = 300;
-/** Seconds by which two ages must differ for the younger one to be the newer instance. */
+/** If two otherwise identical LSAs differ in age by more than this many seconds, the younger is the newer instance. */
 export const MAX_AGE_DIFF = 900;
-/** The first sequence number, 0x80000001 as a signed 32-bit number (12.1.6). */
+/** The first sequence number, 0x80000001 as a signed 32-bit number (RFC 2328, 12.1.6). */
 export const INITIAL_SEQUENCE = -0x7fffffff;
 export const MAX_SEQUENCE = 0x7fffffff;
 
@@ -25,7 +25,7 @@ export const LS_INFINITY = 0xffffff;
  * 6987).
  */
 export const MAX_LINK_METRIC = 0xffff;
-/** Seconds added to the age of an LSA on each link (C.3, InfTransDelay). */
+/** Seconds added to the age of an LSA on each link (RFC 2328, C.3, InfTransDelay). */
 export const TRANSMIT_DELAY = 1;
 /**
  * The largest OSPF packet: an IP datagram of 65,535 bytes less its header (IP splits it into fragments; they are not

@@ -13,7 +13,7 @@ import type { Batch, Copy, Lsa, State } from './state.ts';
 /** The number of recently learnt LSA instances that a router keeps for its view. */
 const RECENT_MAX = 64;
 
-/** Whether the routes may change when one instance takes the place of another. */
+/** Whether replacing the LSA `before` by `after` may change any route. */
 function matters(before: Copy | undefined, after: Copy): boolean {
   if (!before || before.age === MAX_AGE || after.age === MAX_AGE) return true;
   return !sameLinks(before.lsa.links, after.lsa.links);
@@ -22,7 +22,7 @@ function matters(before: Copy | undefined, after: Copy): boolean {
 /** The LSAs just installed, by origin, and the instances that they replaced. */
 export type Installed = { readonly state: State; readonly batch: Batch; readonly replaced: readonly Lsa[] };
 
-/** Installs instances in the database (13.2), and schedules an SPF run if their content has changed. */
+/** Installs instances in the database (RFC 2328, 13.2), and schedules an SPF run if their content has changed. */
 export function installLsas(self: Process, state: State, given: readonly Copy[]): Installed {
   const copies = given.length < 2 ? given : [...given].sort((a, b) => (a.lsa.origin < b.lsa.origin ? -1 : 1));
   const batch: Batch = { learnt: self.monotonic, copies };
@@ -72,10 +72,7 @@ function withFlushed(flushed: readonly NodeId[], copies: readonly Copy[]): reado
   return [...flushed.filter((origin) => !copies.some(({ lsa }) => lsa.origin === origin)), ...more];
 }
 
-/**
- * Floods the LSAs that were just installed.
- * @param except the link over which they came
- */
+/** Floods the LSAs that were just installed. @param except the link over which they arrived, which is skipped */
 export function floodInstalled(
   self: Process,
   { state, batch, replaced }: Installed,
@@ -86,7 +83,7 @@ export function floodInstalled(
 
 /**
  * Handles the LSAs that have reached MaxAge because nobody refreshed them: floods them with that age, and then removes
- * them (14).
+ * them (RFC 2328, 14).
  */
 export function ageExpired(self: Process, state: State): State {
   if (self.bug('no-age')) return state;
@@ -103,9 +100,12 @@ export function ageExpired(self: Process, state: State): State {
   return forgetFlushed(floodInstalled(self, installed));
 }
 
-/** Whether an LSA has a wrong checksum, among those whose age has passed a multiple of CheckAge since `since` (14). */
+/**
+ * Whether the periodic check of the database finds a bad checksum. An LSA is checked if its age has passed a multiple
+ * of CheckAge after the time `since` (RFC 2328, section 14).
+ */
 export function corruptedSince(self: Process, { database, agesAt }: State, since: Nanoseconds): boolean {
-  // If the oldest LSA is younger than CheckAge, all are.
+  // If even the oldest LSA is younger than CheckAge, no LSA is due for a check.
   if (agesAt === null || agesAt - self.monotonic > (MAX_AGE - CHECK_AGE) * SECOND) return false;
   const sum = checksumFunction(self);
   let found = false;

@@ -37,21 +37,20 @@ function updatesOf(copies: readonly Copy[]): Packet[] {
   }));
 }
 
-/** The LSAs to send now, aged by their time in the database and the transmission delay (13.3). */
+/** The LSAs to send now, aged by their time in the database and the transmission delay (RFC 2328, 13.3). */
 function leaving(self: Process, batches: readonly Batch[]): readonly Copy[] {
   const isAgeless = self.bug('no-age');
   const lists = batches.map(({ learnt, copies }) => {
     const seconds = isAgeless ? 0 : wholeSeconds(self.monotonic - learnt) + TRANSMIT_DELAY;
     return copies.map((copy) => olderBy(copy, seconds));
   });
-  // `flat` would allocate spare capacity in a list that is kept until it is acknowledged.
+  // `concat` instead of `flat`, which would allocate spare capacity in a list that is kept until it is acknowledged.
   return lists.length === 1 ? lists[0]! : new Array<Copy>().concat(...lists);
 }
 
 /**
  * Floods LSAs to every neighbour in state Exchange or beyond except their sender, and repeats them until each
- * acknowledges (13.3).
- * @param replaced the origins that had an earlier instance
+ * acknowledges (RFC 2328, 13.3). @param replaced the origins that had an earlier instance
  */
 export function flood(
   self: Process,
@@ -96,7 +95,7 @@ function floodSegments(
   }
 }
 
-/** How many interfaces a flood goes out of. */
+/** The number of neighbours that an LSA is flooded to, leaving out the one on the link `except`. */
 export function floodWidth(state: State, except: LinkId | null): number {
   return state.neighbours.filter((neighbour) => neighbour.link !== except && takesPartInFlooding(neighbour)).length;
 }
@@ -125,7 +124,10 @@ function send(self: Process, neighbour: Neighbour, copies: readonly Copy[]): Nei
   return watchSent(self, { ...neighbour, sent: awaiting(self, neighbour, copies) });
 }
 
-/** Adds LSAs to a neighbour's retransmission list, where they stay until the neighbour acknowledges them (13.3). */
+/**
+ * Adds LSAs to a neighbour's retransmission list, where they stay until the neighbour acknowledges them (RFC 2328,
+ * 13.3).
+ */
 function awaiting(self: Process, { sent }: Neighbour, copies: readonly Copy[]): Sent {
   return self.bug('forward-before-acknowledged') ? sent : addSent(sent, self.monotonic, copies);
 }
@@ -164,8 +166,8 @@ export function resendExpired(self: Process, state: State, neighbour: Neighbour)
 }
 
 /**
- * Updates the timers after LSAs were taken off a neighbour's lists, because they were acknowledged or replaced.
- * @param before the neighbour before the removal
+ * Updates the pacing and retransmission timers after acknowledged or superseded LSAs were taken off a neighbour's
+ * lists. @param before the neighbour before the removal
  */
 export function updateListTimers(self: Process, before: Neighbour, after: Neighbour): Neighbour {
   if (after === before) return before;
@@ -173,7 +175,7 @@ export function updateListTimers(self: Process, before: Neighbour, after: Neighb
   return watchSent(self, after);
 }
 
-/** Gathers acknowledgements for one packet (13.5: delayed acknowledgements). */
+/** Gathers acknowledgements for one packet (RFC 2328, 13.5: delayed acknowledgements). */
 export function acknowledgeLater(self: Process, neighbour: Neighbour, copies: readonly Copy[]): Neighbour {
   if (copies.length === 0) return neighbour;
   if (neighbour.acks.length === 0) self.setTimer(`ack:${neighbour.link}`, self.config.ackDelay);
@@ -189,7 +191,10 @@ export function ackExpired(self: Process, state: State, neighbour: Neighbour): S
   return withNeighbour(state, { ...neighbour, acks: [] });
 }
 
-/** A neighbour has acknowledged. Only the instance that was sent counts (13.7). */
+/**
+ * Handles an LS Acknowledgement. An LSA leaves the retransmission list only if exactly the instance that was sent is
+ * acknowledged (RFC 2328, 13.7).
+ */
 export function receiveAck(self: Process, state: State, neighbour: Neighbour, headers: readonly Header[]): State {
   const acknowledged = new Map(headers.map((header) => [header.origin, header]));
   const left = withoutListed(neighbour, (copy) => isNamed(copy, acknowledged.get(copy.lsa.origin)));
@@ -203,7 +208,7 @@ export function receiveAck(self: Process, state: State, neighbour: Neighbour, he
   return forgetFlushed(withNeighbour(state, after));
 }
 
-/** Whether a header names the very instance that is on a list. */
+/** Whether an acknowledged header identifies exactly this instance of the LSA. */
 function isNamed({ lsa, age }: Copy, header: Header | undefined): boolean {
   return (
     header?.sequence === lsa.sequence &&
@@ -213,8 +218,8 @@ function isNamed({ lsa, age }: Copy, header: Header | undefined): boolean {
 }
 
 /**
- * An LSA of age MaxAge is forgotten once no neighbour has still to acknowledge it and none is exchanging databases
- * (14).
+ * An LSA of age MaxAge is forgotten once no neighbour has still to acknowledge it and none is exchanging databases (RFC
+ * 2328, 14).
  */
 export function forgetFlushed(state: State): State {
   if (state.flushed.length === 0 || state.neighbours.some(isSynchronizing)) return state;

@@ -6,9 +6,9 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import type { Copy, Header, LinkDescription, Lsa, Message } from './state.ts';
 
 /**
- * Which of two instances of one LSA is newer (RFC 2328 13.1): by sequence number, then checksum, then MaxAge, then an
- * age that differs by more than 15 minutes.
- * @returns above 0: `a` is; below 0: `b` is; 0: they are the same instance
+ * Which of two instances of one LSA is newer (RFC 2328, 13.1): by sequence number, then checksum, then MaxAge, then an
+ * age that differs by more than 15 minutes. @returns positive if `a` is newer, negative if `b` is newer, 0 if they are
+ * the same instance
  */
 export function compareInstances(a: Header, b: Header): number {
   if (a.sequence !== b.sequence) return a.sequence - b.sequence;
@@ -56,7 +56,7 @@ export function olderBy(copy: Copy, seconds: number): Copy {
   return seconds === 0 ? copy : lsaCopy(copy.lsa, Math.min(MAX_AGE, copy.age + seconds));
 }
 
-/** Caches the latest list that begins with each copy. */
+/** The most recent list of LSAs that began with a given LSA, so that `sharedList` can reuse an equal array. */
 const lists = new WeakMap<Copy, readonly Copy[]>();
 
 /**
@@ -92,7 +92,7 @@ export function lsaName(about: NodeId, by: NodeId): string {
   return joinNames([about, by]);
 }
 
-/** Makes the checksum of an LSA (checksum.ts). */
+/** A function that computes an LSA's checksum. */
 export type Sum = (lsa: Lsa) => number;
 
 /**
@@ -107,7 +107,7 @@ export function createLsa(
   sum: Sum = sumOfText,
 ): Lsa {
   const bare: Lsa = { origin, sequence, links, checksum: 0, ...(area > 0 && { area }), ...(other && { other }) };
-  // Not a spread, so that all LSAs of a kind have one hidden class: every search of a database reads them.
+  // Not an object spread, so that all LSAs of a kind share one V8 hidden class, which keeps database lookups fast.
   const lsa: Lsa = extended(bare, { checksum: sum(bare) });
   sound.add(lsa);
   return lsa;
@@ -122,8 +122,8 @@ export function isSound(lsa: Lsa, sum: Sum): boolean {
 }
 
 /**
- * Fletcher's sums (RFC 905, annex B) over the content as text: they only have to tell contents of one sequence number
- * apart.
+ * Fletcher's checksum (RFC 905, annex B) over an LSA's content as text. That is enough to tell apart two LSAs with the
+ * same sequence number.
  */
 export function sumOfText({ origin, sequence, links }: Lsa): number {
   const text = [
@@ -176,7 +176,7 @@ export const REQUEST = 12;
 
 /**
  * The size of an LSA in bytes: the header, 4 fixed bytes, and then 12 for each link of a router-LSA, 4 for each router
- * of a network-LSA, or 4 for a summary-LSA's metric (A.4.1 to A.4.4).
+ * of a network-LSA, or 4 for a summary-LSA's metric (RFC 2328, A.4.1 to A.4.4).
  */
 export function lsaSize({ links, other }: Lsa): number {
   return LSA_HEADER + 4 + (other ? 4 : 12) * links.length;

@@ -7,7 +7,7 @@ export type Process = Self<Config, Message, Timer>;
 
 const nothingSent: Sent = { times: [], lists: [] };
 
-/** The exchange fields of a neighbour without an adjacency. */
+/** The values of a neighbour's database-exchange and flooding fields while there is no adjacency. */
 export const nothingExchanged = {
   acknowledged: false,
   received: false,
@@ -42,7 +42,7 @@ export function senderOver(state: State, link: LinkId | null, node: NodeId): Nei
   );
 }
 
-/** Our interface to a shared segment; undefined where the link is none. */
+/** This router's interface to a shared segment; undefined if the link does not lead to one. */
 export function segmentOf(state: State, link: LinkId | undefined): Segment | undefined {
   return state.segments?.find((segment) => segment.link === link);
 }
@@ -52,8 +52,9 @@ export function overShared(state: State, link: LinkId): readonly Neighbour[] {
 }
 
 /**
- * Sets the inactivity timer. It is a background timer while Hellos arrive; once one is missing, the rest of the dead
- * interval keeps the run from coming to rest, because the network is about to change.
+ * Restarts a neighbour's inactivity timer. It first expires after 1.5 hello intervals, as background work. Only if a
+ * Hello is then missing does the rest of the dead interval run in the foreground, so that the run is not quiescent just
+ * before the neighbour is declared dead.
  */
 export function resetInactivityTimer(self: Process, neighbour: Neighbour): void {
   const { helloInterval, deadInterval } = self.config;
@@ -70,32 +71,32 @@ export function sendToNeighbour(
   self.send(node, message, shared ? shared.over : link, background);
 }
 
-/** @returns the state with that interface's neighbour replaced */
+/** A copy of the state in which `neighbour` replaces the record with the same link. */
 export function withNeighbour(state: State, neighbour: Neighbour): State {
   return { ...state, neighbours: state.neighbours.map((old) => (old.link === neighbour.link ? neighbour : old)) };
 }
 
-/** Whether LSAs are flooded to the neighbour and accepted from it (13.3: Exchange or beyond). */
+/** Whether LSAs are flooded to the neighbour and accepted from it: in state Exchange or beyond (RFC 2328, 13.3). */
 export function takesPartInFlooding(neighbour: Neighbour): boolean {
   return isSynchronizing(neighbour) || neighbour.phase === 'Full';
 }
 
 /**
  * Whether a neighbour on a shared segment is before ExStart. Its exchange packets are ignored until both ends have
- * elected the designated router (10.6).
+ * elected the designated router (RFC 2328, 10.6).
  */
 export function isWaiting({ shared, phase }: Neighbour): boolean {
   return shared !== undefined && (phase === 'Down' || phase === 'Init' || phase === '2-Way');
 }
 
-/** Whether the databases are still being exchanged: until then, an LSA of age MaxAge is kept (14). */
+/** Whether the databases are still being exchanged: until then, an LSA of age MaxAge is kept (RFC 2328, 14). */
 export function isSynchronizing({ phase }: Neighbour): boolean {
   return phase === 'Exchange' || phase === 'Loading';
 }
 
 /**
- * What our router-LSA says: links to fully adjacent neighbours (12.4.1), in the order of the interfaces; then those to
- * shared segments.
+ * What our router-LSA says: links to fully adjacent neighbours (RFC 2328, 12.4.1), in the order of the interfaces; then
+ * those to shared segments.
  */
 export function describeLinks(state: State): LinkDescription[] {
   const costOf = (cost: number): number => (state.withdrawn ? MAX_LINK_METRIC : cost);

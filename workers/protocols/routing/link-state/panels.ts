@@ -16,7 +16,7 @@ import { linkStateAppearance, versionOfLsa, WITHDRAWN } from './view.ts';
 
 type Row = Extract<Panel, { kind: 'table' }>['rows'][number];
 
-/** Rows of the database that are shown at once; of a larger one, those learnt last. */
+/** The most rows in the database panel. A larger database shows only its most recently learnt LSAs. */
 const DATABASE_ROWS = 64;
 /** The most links of one LSA that a panel lists. */
 const LINKS_SHOWN = 8;
@@ -72,7 +72,8 @@ function forwardingOf(state: State): Panel {
   const known = forwarding.get(routes);
   if (known) return known;
   const panel = forwardingPanel(routes, previousRoutes(state));
-  // All empty tables are one object, so a cache keyed by the table cannot tell which table came before.
+  // An empty table is not cached: all empty tables are the same object, although the previous tables that the panel
+  // compares them with differ.
   if (routes.size > 0) forwarding.set(routes, panel);
   return panel;
 }
@@ -208,9 +209,12 @@ function versionOf(lsa: Lsa): Version {
 
 const learnt = new WeakMap<readonly NodeId[], readonly Version[]>();
 
-/** A view is built at every event, so it lists only part of a database with more LSAs than this. */
+/**
+ * A database with more LSAs than this is listed only in part in a router's display data, which is rebuilt at every
+ * event.
+ */
 const LARGE = 200;
-/** The most entries that a view lists. */
+/** The most LSA versions that a router's display data lists. */
 const KNOWN_MAX = 64;
 const TOLD_OF_LARGE = 16;
 
@@ -218,7 +222,10 @@ function isLarge({ size }: Database): boolean {
   return size > LARGE;
 }
 
-/** The versions of the instances learnt last, cached by the list `recent`, which is replaced whenever one changes. */
+/**
+ * The name and sequence number of each recently learnt LSA. Cached by the array `recent`, which is replaced whenever an
+ * LSA is installed.
+ */
 function versionsOf({ database, recent }: State): readonly Version[] {
   const known = learnt.get(recent);
   if (known) return known;
@@ -240,7 +247,8 @@ export const linkStateView: ProtocolView<State, Message> = {
       ...badgeOf(state),
       numbers: numbersOf(state),
       knows: state.beyond ? areaStatesOf(state).flatMap(versionsOf).slice(-KNOWN_MAX) : versionsOf(state),
-      // With areas, a router does not know the LSAs of other areas.
+      // Tells the page that the list of known LSAs is incomplete: the database is too large to list, or the router sees
+      // only its own areas.
       ...((isLarge(state.database) || state.area !== undefined) && { knowsMore: true }),
       ...groupsOf(state),
     };

@@ -1,13 +1,16 @@
 import type { Placement } from '../../../core/model/placement.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
-/** The most routers: each keeps the whole database, so a larger run needs more memory than a usual machine gives it. */
+/**
+ * The limit on the number of routers. Each keeps the whole database, so a larger network would exhaust a typical
+ * machine's memory.
+ */
 const ROUTERS_MAX = 2_000;
 /** Networks of at least this many routers pace their flooding like real routers: 33 ms is Cisco's default. */
 const PACED_FROM = 200;
 const FLOOD_PACING = 33 * MILLISECOND;
 
-/** Every node is a router. */
+/** Sets Link-State routing up on a user's network, with every node as a router. */
 export const linkStatePlacement: Placement = {
   name: 'link-state',
   title: { en: 'Link-State', zh: '链路状态' },

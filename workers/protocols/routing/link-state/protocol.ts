@@ -28,7 +28,8 @@ export const linkState: Protocol<Config, State, Message, Timer, Request> = {
   name: 'link-state',
   behaviour: 4,
   header: IP_HEADERS,
-  // A missing Hello is noticed after one and a half intervals; from then on a timer keeps the run from coming to rest.
+  // The quiet time before a run counts as quiescent. It must exceed the 1.5 hello intervals after which a missing Hello
+  // is noticed.
   settling: (config) => 2 * config.helloInterval,
   size: ospfPacketSize,
 

@@ -1,6 +1,6 @@
 import type { Pseudocode } from '../../../core/model/presentation/pseudocode.ts';
 
-/** The core of OSPF (RFC 2328, sections 10, 13 and 16). */
+/** The pseudocode that the page shows: the core of OSPF (RFC 2328, sections 10, 13 and 16). */
 export const pseudocode: Pseudocode = {
   listings: [
     {

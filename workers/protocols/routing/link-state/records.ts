@@ -4,9 +4,10 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { lsaHeader, olderBy } from './lsa.ts';
 import type { Batch, Copy, Database, DatabaseChunk, Header } from './state.ts';
 
-// The two searches run for every flooded LSA, so they are written out like those of `table.ts`.
+// The two binary searches below run for every flooded LSA, so for speed they are written out by hand, like those of
+// `table.ts`.
 
-/** Position of the first copy from `from` on whose origin is not below `origin`. */
+/** The index of the first LSA, at or after `from`, whose origin is not less than `origin`. */
 function lowerBound(copies: readonly Copy[], origin: NodeId, from = 0): number {
   let low = from;
   let high = copies.length;
@@ -18,7 +19,7 @@ function lowerBound(copies: readonly Copy[], origin: NodeId, from = 0): number {
   return low;
 }
 
-/** The chunk that holds, or would hold, an origin. */
+/** The chunk of the sorted database that holds, or would hold, the LSA of `origin`. */
 function chunkOf({ chunks }: Database, origin: NodeId): DatabaseChunk | undefined {
   let low = 0;
   let high = chunks.length - 1;
@@ -48,7 +49,7 @@ export function heldAt(database: Database, origin: NodeId, now: Nanoseconds): Co
   return record && olderBy(record.copy, wholeSeconds(now - record.learnt));
 }
 
-/** An age counts only whole seconds. */
+/** Rounds a duration down to whole seconds, the unit of an LSA's age. */
 export function wholeSeconds(time: Nanoseconds): number {
   return Math.floor(time / SECOND);
 }
@@ -68,8 +69,7 @@ export function headersAt(database: Database, now: Nanoseconds): Header[] {
 
 /**
  * Puts LSAs into the database. Each chunk is copied once, however many of its records change: a large network floods
- * hundreds of LSAs in one packet.
- * @param batch its origins ascend, and none comes twice
+ * hundreds of LSAs in one packet. @param batch must be sorted by origin, without duplicates
  */
 export function withRecords(database: Database, { copies, learnt }: Batch): Database {
   if (copies.length === 0) return database;

@@ -66,7 +66,7 @@ function withoutSent(sent: Sent, isDone: (copy: Copy) => boolean): Sent {
   };
 }
 
-/** @returns the list without these; the same list when there is none */
+/** The list without the LSAs for which `isDone` is true; the same array if nothing is removed. */
 function without(copies: readonly Copy[], isDone: (copy: Copy) => boolean): readonly Copy[] {
   const first = copies.findIndex(isDone);
   if (first < 0) return copies;

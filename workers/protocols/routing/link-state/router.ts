@@ -63,7 +63,7 @@ export function startRouter(self: Process, area: number | undefined): State {
   return helloExpired(self, state);
 }
 
-/** Several areas may share a segment; each drops the packets of the others (8.2). */
+/** Several areas may share a segment, and a router drops the packets from areas other than its own (RFC 2328, 8.2). */
 function isFromOtherArea(self: Process, { area }: State, sender: NodeId, segment: Segment | undefined): boolean {
   return segment !== undefined && area !== undefined && areaBetween(self.config, sender, segment.network) !== area;
 }
@@ -102,7 +102,7 @@ export function receiveAtRouter(
       return !takesPartInFlooding(neighbour) || answerRequest(self, state, neighbour, message.origins)
         ? state
         : restartExchange(self, state, neighbour);
-    // An LS Update before the exchange has begun is dropped, and the sender repeats it (section 13).
+    // An LS Update before the exchange has begun is dropped, and the sender repeats it (RFC 2328, section 13).
     case 'LinkStateUpdate':
       return takesPartInFlooding(neighbour) ? receiveUpdate(self, state, neighbour, message.lsas) : state;
     case 'LinkStateAck':
@@ -165,7 +165,7 @@ export function requestAtRouter(self: Process, state: State, { kind }: Request):
   return scheduleOrigination(self, { ...state, withdrawn }, 0);
 }
 
-/** An interface came, went or changed. */
+/** Handles an interface that was added, removed or changed. */
 export function linkChanged(self: Process, state: State): State {
   return state.passive ? state : interfacesChanged(self, state);
 }

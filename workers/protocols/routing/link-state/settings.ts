@@ -10,7 +10,7 @@ export const linkStateSettings = {
   databaseExchange: { type: 'text', default: 'brief', choices: ['brief', 'full'], fixed: true },
   /** The nodes that are shared segments instead of routers: switches that copy each multicast to all. */
   segments: { type: 'node', list: true, default: [], fixed: true },
-  /** The router's priority in the election of a designated router (C.3); 0: never elected. */
+  /** The router's priority in the election of a designated router (RFC 2328, C.3); 0: never elected. */
   priority: { type: 'integer', default: 1, minimum: 0, maximum: 255, fixed: true },
   /**
    * The routers of each area, from area 0 on. A router in several areas is a border router. Empty: there is one area.
@@ -36,14 +36,17 @@ export const linkStateSettings = {
   lateBy: { type: 'duration', default: 500 * MILLISECOND, minimum: 0, maximum: DAY },
 } as const satisfies Settings;
 
-/** The requests of a router: `withdraw` steers traffic around it before maintenance, and `return` undoes that. */
+/**
+ * The commands that a user can give a router: `withdraw` steers traffic around it before maintenance, and `return`
+ * undoes that.
+ */
 export const linkStateRequests = { withdraw: {}, return: {} } as const satisfies Requests;
 
 export const linkStateDefaults = defaultsOf(linkStateSettings);
 
 type Timers = { readonly helloInterval: number; readonly deadInterval: number };
 
-/** Whether the hello and dead intervals match, which two routers need to become neighbours (10.5). */
+/** Whether the hello and dead intervals match, which two routers need to become neighbours (RFC 2328, 10.5). */
 export function haveSameTimers(a: Timers, b: Timers): boolean {
   return a.helloInterval === b.helloInterval && a.deadInterval === b.deadInterval;
 }

@@ -18,7 +18,10 @@ export type LinkDescription = {
   readonly designated?: NodeId;
 };
 
-/** An LSA, mostly a router-LSA. One object serves all routers that have it: it never changes. */
+/**
+ * A link-state advertisement: a router-LSA unless `other` is set. Immutable, so all routers that hold it share one
+ * object.
+ */
 export type Lsa = {
   /** The LSA's key in the database; for a router-LSA, its router. */
   readonly origin: NodeId;
@@ -33,15 +36,15 @@ export type Lsa = {
 };
 
 /**
- * A network-LSA lists the routers of a shared segment (12.4.2), a summary-LSA tells how far it is to a router of
- * another area (12.4.3).
+ * A network-LSA lists the routers of a shared segment (RFC 2328, 12.4.2), a summary-LSA tells how far it is to a router
+ * of another area (12.4.3).
  */
 export type OtherType = 'network' | 'summary';
 
 /** An LSA with its `age` in seconds, as it is sent and stored. */
 export type Copy = { readonly lsa: Lsa; readonly age: number };
 
-/** What identifies an instance of an LSA (12.1). */
+/** What identifies an instance of an LSA (RFC 2328, 12.1). */
 export type Header = Pick<Lsa, 'origin' | 'sequence' | 'checksum' | 'other'> & { readonly age: number };
 
 /**
@@ -55,10 +58,16 @@ export type DatabaseChunk = { readonly copies: readonly Copy[]; readonly learnt:
 /** LSAs that were learnt at one moment, with their ages at that moment. */
 export type Batch = { readonly learnt: Nanoseconds; readonly copies: readonly Copy[] };
 
-/** LSAs that were sent to a neighbour, in the lists in which they were sent, and when; the oldest first. */
+/**
+ * A retransmission list: the batches of LSAs that were sent to a neighbour, oldest first, and in `times` when each
+ * batch was sent.
+ */
 export type Sent = { readonly times: readonly Nanoseconds[]; readonly lists: readonly (readonly Copy[])[] };
 
-/** The two groups of routers on a shared segment: all, or the designated one and its backup (A.1). */
+/**
+ * The two multicast groups on a shared segment: all routers, or only the designated router and its backup (RFC 2328,
+ * A.1).
+ */
 export type Group = 'AllSPFRouters' | 'AllDRouters';
 
 /**
@@ -87,7 +96,7 @@ export type Candidacy = {
   readonly backup: NodeId | null;
 };
 
-/** A packet of the database exchange: some headers, and the flags I, M and MS (A.3.3). */
+/** A packet of the database exchange: some headers, and the flags I, M and MS (RFC 2328, A.3.3). */
 export type Description = {
   /** The I bit: this is the first packet of the exchange, and has no headers. */
   readonly initial: boolean;
@@ -99,7 +108,7 @@ export type Description = {
   readonly headers: readonly Header[];
 };
 
-/** How far the exchange with a neighbour has come (10). */
+/** The progress of the database exchange with a neighbour (RFC 2328, section 10). */
 export type Exchange = {
   /** The last description sent, kept for retransmission. */
   readonly sent: Description;
@@ -113,13 +122,16 @@ export type Exchange = {
   readonly asked: number;
 };
 
-/** Neighbour states (10.1). On a point-to-point link every neighbour becomes adjacent, so 2-Way is left at once. */
+/**
+ * Neighbour states (RFC 2328, 10.1). On a point-to-point link every neighbour becomes adjacent, so 2-Way is left at
+ * once.
+ */
 export type NeighbourPhase = 'Down' | 'Init' | '2-Way' | 'ExStart' | 'Exchange' | 'Loading' | 'Full';
 
-/** Our interface to a shared segment, and our role on it (9.1). */
+/** Our interface to a shared segment, and our role on it (RFC 2328, 9.1). */
 export type Segment = {
   readonly link: LinkId;
-  /** The node that stands for the segment. */
+  /** The id of the switch node that represents the segment. */
   readonly network: NodeId;
   readonly cost: number;
   readonly part: 'Down' | 'Waiting' | 'DROther' | 'Backup' | 'DR';
@@ -132,7 +144,10 @@ export type Neighbour = {
   /** The adjacency's key: the link's id, followed on a shared segment by the neighbour's id. */
   readonly link: LinkId;
   readonly node: NodeId;
-  /** On a shared segment: the link to the segment, and the candidacy in the neighbour's last Hello. */
+  /**
+   * Set on a shared segment: our link to the segment (`over`), and the priority, designated router and backup from the
+   * neighbour's last Hello.
+   */
   readonly shared?: Candidacy & { readonly over: LinkId };
   readonly cost: number;
   readonly carrier: boolean;
@@ -144,12 +159,12 @@ export type Neighbour = {
    */
   readonly acknowledged: boolean;
   readonly received: boolean;
-  /** The progress of a full exchange. */
+  /** The progress of the RFC's full database exchange; null if none has begun, or the brief exchange is used. */
   readonly exchange: Exchange | null;
-  /** LSAs that are being gathered for the next LS Update, as they came. */
+  /** LSAs held back by flood pacing until the next LS Update, in the batches in which they arrived. */
   readonly waiting: readonly Batch[];
   /**
-   * The link state retransmission list (13.3): LSAs that were sent and are not acknowledged. It is always the
+   * The link state retransmission list (RFC 2328, 13.3): LSAs that were sent and are not acknowledged. It is always the
    * database's instance that counts: a newer one takes the older one's place on every list.
    */
   readonly sent: Sent;
@@ -164,7 +179,7 @@ export type Backoff = 'quiet' | 'short' | 'long';
 
 export type Spf = {
   readonly backoff: Backoff;
-  /** When the next run is due. */
+  /** When the next SPF run is due; null if none is scheduled. */
   readonly due: Nanoseconds | null;
   readonly runs: number;
   /** The LSAs of the last SPF run. Routers with the same database share one list. */
@@ -172,8 +187,9 @@ export type Spf = {
 };
 
 /**
- * The LSA learnt last, for panels and checks. `replaced` has all instances that were replaced at that moment. `stood`
- * is the shortest time for which one of those that came by flooding had been installed.
+ * The LSA learnt last, for the panels and invariants. `replaced` holds all instances that the same LS Update replaced.
+ * `stood` is the shortest time that any of those had been in the database, counting only flooded ones, for the
+ * MinLSArrival check.
  */
 export type Learnt = {
   readonly from: NodeId;
@@ -195,8 +211,8 @@ export type State = {
   /** The area to which this state belongs, if there are several. */
   readonly area?: number;
   /**
-   * Set at an area border router. Its first area's state holds the states of the other areas, and the combined
-   * forwarding table.
+   * Set at an area border router. The state of its first area also holds the states of the other areas (`beyond`), and
+   * the combined forwarding table (`together`).
    */
   readonly isBorder?: true;
   readonly beyond?: readonly State[];
@@ -209,11 +225,11 @@ export type State = {
   readonly passive?: true;
   readonly database: Database;
   /**
-   * The origins of the LSAs that last arrived on request, and when. A newer instance of them may follow at once (13
-   * (5)(a)).
+   * The origins of the LSAs that most recently arrived in answer to our request, and when. MinLSArrival does not apply
+   * to these LSAs, so a newer instance may follow at once (RFC 2328, 13 (5)(a)).
    */
   readonly fetched: { readonly at: Nanoseconds; readonly origins: readonly NodeId[] };
-  /** Origins of LSAs of age MaxAge that wait to be forgotten. */
+  /** The origins of the MaxAge LSAs that stay in the database until all neighbours have acknowledged them. */
   readonly flushed: readonly NodeId[];
   /** The last sequence number of our own LSA that we used or received; null if there is none yet. */
   readonly sequence: number | null;
@@ -229,7 +245,10 @@ export type State = {
   readonly agesAt: Nanoseconds | null;
   readonly spf: Spf;
   readonly routes: Routes;
-  /** The LSAs behind the previous forwarding table, which in a large network take less memory than that table. */
+  /**
+   * The LSAs from which the previous forwarding table can be recomputed. In a large network they take less memory than
+   * that table.
+   */
   readonly previous: readonly Lsa[];
   /** Origins of the LSAs learnt last, newest last, at most 64. */
   readonly recent: readonly NodeId[];

@@ -26,39 +26,54 @@ import type { Copy, Lsa, Neighbour, OtherType, State } from './state.ts';
 
 /** What is to be done with a received LSA (RFC 2328 section 13, steps 1 to 8). */
 type Verdict =
-  /** The LSA's checksum is wrong, so the LSA is dropped (1). */
+  /** The LSA's checksum is wrong, so the LSA is dropped (RFC 2328, 13 (1)). */
   | 'damaged'
-  /** The LSA's type is not simulated, such as AS-external, so the LSA is dropped as in a stub area (2) and (3). */
+  /**
+   * The LSA's type is not simulated, such as AS-external, so the LSA is dropped as in a stub area (RFC 2328, 13 (2) and
+   * (3)).
+   */
   | 'unknown-type'
   | 'newer'
   /**
    * The LSA is newer, but arrived within MinLSArrival of the last instance. It is dropped without an acknowledgement,
-   * so that the neighbour sends it again (5)(a).
+   * so that the neighbour sends it again (RFC 2328, 13 (5)(a)).
    */
   | 'early'
-  /** Our own LSA from before a restart (5)(f). */
+  /** Our own LSA from before a restart (RFC 2328, 13 (5)(f)). */
   | 'own'
-  /** An instance on the neighbour's retransmission list: an implied acknowledgement (7)(a). */
+  /**
+   * The same instance that we have sent to this neighbour, which counts as an implied acknowledgement (RFC 2328, 13
+   * (7)(a)).
+   */
   | 'implied'
   /** An instance that we were about to send to the neighbour: ours is not sent, and the neighbour's is acknowledged. */
   | 'crossed'
   | 'same'
   | 'older'
-  /** Older than the last instance of a sequence that is being flushed: dropped (8). */
+  /**
+   * The LSA is older than our copy, which has the maximum sequence number and is being flushed, so the LSA is dropped
+   * (RFC 2328, 13 (8)).
+   */
   | 'exhausted'
-  /** A MaxAge instance of an LSA that we do not have (4). */
+  /** A MaxAge instance of an LSA that we do not have (RFC 2328, 13 (4)). */
   | 'unknown-flushed';
 
 const KNOWN_TYPES: ReadonlySet<OtherType> = new Set<OtherType>(['network', 'summary']);
 
-/** The verdicts whose LSAs get a delayed acknowledgement (13.5, table 19). */
+/**
+ * For each acknowledgement policy, the kinds of received LSA that get a delayed acknowledgement (RFC 2328, 13.5, table
+ * 19).
+ */
 const acknowledged: { readonly [which in ReturnType<typeof whichToAcknowledge>]: readonly Verdict[] } = {
   newer: ['newer', 'own', 'crossed'],
   all: ['newer', 'own', 'crossed', 'implied'],
   none: [],
 };
 
-/** The verdicts that a requested LSA may get without a BadLSReq. */
+/**
+ * The acceptable outcomes for an LSA that we have requested. Any other outcome is a BadLSReq, which restarts the
+ * database exchange.
+ */
 const REQUESTED: ReadonlySet<Verdict> = new Set<Verdict>(['newer', 'early', 'own', 'damaged', 'unknown-type']);
 
 function judge(self: Process, state: State, copy: Copy): Verdict {
@@ -89,8 +104,8 @@ function judge(self: Process, state: State, copy: Copy): Verdict {
 }
 
 /**
- * Takes duplicates of received LSAs off the neighbour's lists.
- * @param verdicts changed in place for the LSAs that were on a list
+ * Removes from the neighbour's retransmission and pacing lists the LSAs that the neighbour has just sent us itself.
+ * @param verdicts updated in place to 'implied' or 'crossed' for those LSAs
  */
 function crossOff(neighbour: Neighbour, copies: readonly Copy[], verdicts: Verdict[]): Neighbour {
   const places = new Map<NodeId, number>();
@@ -107,10 +122,13 @@ function crossOff(neighbour: Neighbour, copies: readonly Copy[], verdicts: Verdi
   });
 }
 
-/** An LS Update (section 13): what is newer is installed, flooded on in one packet an interface, and acknowledged. */
+/**
+ * Handles an LS Update (RFC 2328, section 13): newer LSAs are installed, flooded onwards in one packet per interface,
+ * and acknowledged.
+ */
 export function receiveUpdate(self: Process, state: State, neighbour: Neighbour, copies: readonly Copy[]): State {
   const verdicts = copies.map((copy) => judge(self, state, copy));
-  // A requested LSA must be newer than our copy; anything else is a BadLSReq (6).
+  // A requested LSA must be newer than our copy; anything else is a BadLSReq (RFC 2328, 13 (6)).
   if (copies.some(({ lsa }, index) => isRequested(neighbour, lsa.origin) && !REQUESTED.has(verdicts[index]!))) {
     return restartExchange(self, state, neighbour);
   }
@@ -118,7 +136,7 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
   const found = new Set(verdicts);
   const those = (...wanted: readonly Verdict[]): readonly Copy[] => {
     if (!wanted.some((verdict) => found.has(verdict))) return [];
-    // Usually all LSAs have one verdict, so the update's own list is reused.
+    // Usually all LSAs of an update are treated alike, and then the update's own array is reused.
     return found.size === 1 ? copies : copies.filter((_copy, index) => wanted.includes(verdicts[index]!)).slice();
   };
   const newer = those('newer');
@@ -126,7 +144,8 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
   noteUpdate(self, state, neighbour, copies, verdicts, newer, before ?? null);
 
   const installed = installLsas(self, state, newer);
-  // A newer instance from the neighbour makes it needless to wait for its acknowledgement of the older one.
+  // If the neighbour has sent a newer instance of an LSA, we stop waiting for its acknowledgement of the older
+  // instance.
   const replaced = originsOf(installed.replaced);
   const answered = withoutAnswered(crossed, those('own')).neighbour;
   const left = replaced.size === 0 ? answered : withoutListed(answered, ({ lsa }) => replaced.has(lsa.origin));
@@ -163,7 +182,10 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
   return restartSequence(self, forgetFlushed(continueLoading(self, after)));
 }
 
-/** The shortest time for which a replaced instance had been installed; null if none of them had come by flooding. */
+/**
+ * The shortest time that any of the replaced LSAs had been in the database, counting only those that came by flooding;
+ * null if there are none.
+ */
 function shortestStand(self: Process, { database, fetched }: State, replaced: readonly Lsa[]): Nanoseconds | null {
   const flooded = replaced.filter(({ origin }) => !fetched.origins.includes(origin));
   return flooded.length === 0
@@ -191,7 +213,7 @@ function fetchedAfter(
   return { at: self.monotonic, origins: [...kept, ...requested] };
 }
 
-/** Writes one note for an LS Update, about the first of its LSAs that had an effect. */
+/** Logs one line for an LS Update, about the first of its LSAs that had an effect. */
 function noteUpdate(
   self: Process,
   state: State,

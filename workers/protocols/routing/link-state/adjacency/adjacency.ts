@@ -10,7 +10,9 @@ export function becomeFull(self: Process, state: State, neighbour: Neighbour): S
   return scheduleOrigination(self, forgetFlushed(after), self.config.originateDelay);
 }
 
-/** Tears down an adjacency: clears the neighbour's lists, and originates a new router-LSA at once. */
+/**
+ * Tears down an adjacency and clears the neighbour's lists. If the adjacency was Full, also schedules a new router-LSA.
+ */
 export function breakOff(self: Process, state: State, neighbour: Neighbour, phase: 'Down' | 'Init' | '2-Way'): State {
   for (const timer of ['database', 'request', 'gather', 'resend', 'ack'] as const) {
     self.clearTimer(`${timer}:${neighbour.link}`);
@@ -19,6 +21,7 @@ export function breakOff(self: Process, state: State, neighbour: Neighbour, phas
   const wasFull = neighbour.phase === 'Full';
   const after = withNeighbour(state, { ...neighbour, phase, ...nothingExchanged });
   if (!wasFull) return forgetFlushed(after);
-  // On a shared segment a new designated router may be elected shortly, and the delayed LSA can then name it.
+  // On a shared segment the new LSA is delayed: a new designated router may be elected shortly, and the LSA can then
+  // name it.
   return scheduleOrigination(self, forgetFlushed(after), neighbour.shared ? self.config.originateDelay : 0);
 }

@@ -52,8 +52,9 @@ export function receiveDatabase(
   if (isWaiting(neighbour)) return state;
   let before = state;
   let current = neighbour;
-  // If the neighbour restarts an exchange that we consider complete, we restart too (SeqNumberMismatch in 10.6). Our
-  // list is marked as an answer; otherwise an old copy would make the two ends restart each other for ever.
+  // If the neighbour restarts an exchange that we consider complete, we restart too (RFC 2328, 10.6,
+  // SeqNumberMismatch). Our list of headers is marked as an answer; otherwise a delayed packet would make the two
+  // routers restart each other for ever.
   const beginsAnew = current.phase === 'Full' && !heard;
   if (beginsAnew) {
     before = breakOff(self, state, current, 'Init');
@@ -72,7 +73,10 @@ export function receiveDatabase(
   return completeExchange(self, after, current);
 }
 
-/** Our LSAs that are newer than those in the list, or not in it, and that are not on their way already. */
+/**
+ * The LSAs to send to a neighbour: those that its `headers` lack or list in an older instance, unless they are already
+ * on its retransmission or pacing list.
+ */
 function recordsLacking(self: Process, state: State, headers: readonly Header[], listed: ReadonlySet<NodeId>): Batch[] {
   const theirs = new Map(headers.map((header) => [header.origin, header]));
   const lacking: { readonly learnt: number; readonly copies: Copy[] }[] = [];

@@ -16,7 +16,10 @@ function best(candidates: readonly Candidate[]): NodeId | null {
   return first && first.node;
 }
 
-/** Steps 2 and 3: a router keeps its role, so one that joins later does not preempt it. */
+/**
+ * Picks the backup and then the designated router (RFC 2328, 9.4, steps 2 and 3). A router keeps its role, so one that
+ * joins later does not preempt it.
+ */
 function choose(candidates: readonly Candidate[]): Elected {
   const others = candidates.filter(({ node, designated }) => designated !== node);
   const standing = others.filter(({ node, backup }) => backup === node);
@@ -33,6 +36,7 @@ export function electDesignatedRouter(own: Candidate, others: readonly Candidate
   const among = (self: Candidate): readonly Candidate[] => [self, ...others].filter(({ priority }) => priority > 0);
   const first = choose(among(own));
   const changes = ({ designated, backup }: Elected): string => `${designated === own.node} ${backup === own.node}`;
-  // Step 4: a router that gains or loses a role repeats the election, so that no router has both roles.
+  // A router that gains or loses a role repeats the election, so that no router is both designated router and backup
+  // (RFC 2328, 9.4, step 4).
   return changes(first) === changes(own) ? first : choose(among({ ...own, ...first }));
 }

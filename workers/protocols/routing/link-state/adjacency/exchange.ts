@@ -13,17 +13,20 @@ import { isWaiting, neighbourOn, sendToNeighbour, withNeighbour, type Process } 
 import { eachRecord, headersAt, heldAt } from '../records.ts';
 import type { Copy, Description, Exchange, Header, Neighbour, State } from '../state.ts';
 
-/** Headers that fit into one packet. */
+/** The number of LSA headers that fit into one Database Description packet. */
 const HEADERS_MAX = Math.floor((PACKET_USUAL - DESCRIPTION_EMPTY) / LSA_HEADER);
 
 /**
- * The first DD sequence number comes from the clock, so that a restarted router uses new numbers (10.3, 2-WayReceived).
+ * The first Database Description sequence number comes from the clock, so that a restarted router uses new numbers (RFC
+ * 2328, 10.3, 2-WayReceived).
  */
 function firstSequence(self: Process): number {
   return Math.floor(self.monotonic / MILLISECOND) % 0x100000000;
 }
 
-/** ExStart: each router claims to be master until the negotiation decides (10.8). */
+/**
+ * Enters the state ExStart, in which each router claims to be master until the negotiation decides (RFC 2328, 10.8).
+ */
 export function beginExchange(
   self: Process,
   state: State,
@@ -41,7 +44,10 @@ export function beginExchange(
   return withNeighbour(state, next);
 }
 
-/** The master retransmits an unanswered description; the slave repeats its answer when it is asked again. */
+/**
+ * Sends the current Database Description. Only the master sets a retransmission timer; the slave repeats its answer
+ * when it is asked again.
+ */
 function sendDescription(self: Process, neighbour: Neighbour): void {
   const { sent } = neighbour.exchange!;
   sendToNeighbour(self, neighbour, { kind: 'DatabaseDescription', ...sent });
@@ -58,7 +64,9 @@ export function descriptionExpired(self: Process, state: State, neighbour: Neigh
   return state;
 }
 
-/** The order of router IDs is that of the nodes, as in their addresses. */
+/**
+ * Whether this router has a higher router ID than the neighbour. IDs, like addresses, follow the order of the nodes.
+ */
 function outranks(self: Process, neighbour: NodeId): boolean {
   return self.peers.indexOf(self.id) > self.peers.indexOf(neighbour);
 }
@@ -87,7 +95,7 @@ export function receiveDescription(self: Process, state: State, neighbour: Neigh
     : restartExchange(self, state, neighbour);
 }
 
-/** The router with the higher ID becomes the master (10.6, ExStart). */
+/** The router with the higher ID becomes the master (RFC 2328, 10.6, ExStart). */
 function negotiate(
   self: Process,
   state: State,
@@ -120,7 +128,7 @@ function negotiate(
   );
 }
 
-/** Puts MaxAge LSAs on the retransmission list instead of the summary list (10.3, NegotiationDone). */
+/** Puts MaxAge LSAs on the retransmission list instead of the summary list (RFC 2328, 10.3, NegotiationDone). */
 function pushFlushed(self: Process, state: State, neighbour: Neighbour): State {
   const copies: Copy[] = [];
   eachRecord(state.database, (copy) => {
@@ -176,13 +184,13 @@ function isNewer(self: Process, state: State, header: Header): boolean {
   return !held || compareInstances(header, lsaHeader(held)) > 0;
 }
 
-/** ExchangeDone (10.3): requests the LSAs that we lack. */
+/** ExchangeDone (RFC 2328, 10.3): requests the LSAs that we lack. */
 function endExchange(self: Process, state: State, neighbour: Neighbour): State {
   self.clearTimer(`database:${neighbour.link}`);
   return continueLoading(self, withNeighbour(state, { ...neighbour, phase: 'Loading' }));
 }
 
-/** Restarts the exchange after an unexpected packet (10.3, SeqNumberMismatch and BadLSReq). */
+/** Restarts the exchange after an unexpected packet (RFC 2328, 10.3, SeqNumberMismatch and BadLSReq). */
 export function restartExchange(self: Process, state: State, neighbour: Neighbour): State {
   self.note('link-state.exchange-anew', { node: self.id, neighbour: neighbour.node });
   const after = breakOff(self, state, neighbour, 'Init');

@@ -16,7 +16,7 @@ import { areaStatesOf } from '../area-states.ts';
 import { haveSameTimers } from '../settings.ts';
 import type { Neighbour, Segment, State } from '../state.ts';
 
-/** Tells a neighbour that we are there, and whether we have heard it (9.5). */
+/** Tells a neighbour that we are there, and whether we have heard it (RFC 2328, 9.5). */
 export function sendHello(self: Process, neighbour: Neighbour): void {
   const neighbours = neighbour.heard === null ? [] : [neighbour.node];
   sendToNeighbour(self, neighbour, { kind: 'Hello', neighbours }, true);
@@ -48,8 +48,8 @@ export function helloExpired(self: Process, state: State): State {
 }
 
 /**
- * A Hello with another HelloInterval or RouterDeadInterval is dropped (10.5). The tape leaves both fields out of the
- * message, so they are read from its sender.
+ * Whether a Hello is dropped because its HelloInterval or RouterDeadInterval differs from ours (RFC 2328, 10.5).
+ * Simulated Hellos omit both fields, so they are read from the sender's settings.
  */
 export function refusesHello(self: Process, sender: NodeId): boolean {
   const theirs = self.peerConfig?.(sender);
@@ -65,7 +65,10 @@ export function refusesHello(self: Process, sender: NodeId): boolean {
   return true;
 }
 
-/** A router that shuts down sends Hellos that list nobody, which end its adjacencies at once (10.5, 1-WayReceived). */
+/**
+ * A router that shuts down sends Hellos that list nobody, which end its adjacencies at once (RFC 2328, 10.5,
+ * 1-WayReceived).
+ */
 export function shutDown(self: Process, state: State): State {
   for (const part of areaStatesOf(state)) {
     for (const neighbour of part.neighbours) {
@@ -79,8 +82,8 @@ export function shutDown(self: Process, state: State): State {
 }
 
 /**
- * A Hello (10.5). A neighbour that may not know yet that we hear it is answered at once instead of after the hello
- * interval, as routers do; the RFC leaves that open.
+ * Handles a Hello (RFC 2328, 10.5). If the neighbour may not know yet that we hear it, we answer at once instead of
+ * after the hello interval, as real routers do; the RFC leaves that open.
  */
 export function receiveHello(self: Process, state: State, neighbour: Neighbour, heardUs: boolean): State {
   const heard: Neighbour = { ...neighbour, heard: self.monotonic };

@@ -46,8 +46,8 @@ export function interfacesChanged(self: Process, state: State): State {
 }
 
 /**
- * Handles changed interfaces to shared segments. Their carrier comes from the switch, so it says nothing about the
- * routers behind it.
+ * Handles changed interfaces to shared segments. Such a link ends at the switch, so its being up says nothing about the
+ * routers behind the switch.
  */
 function segmentsChanged(self: Process, state: State): State {
   let after = state;

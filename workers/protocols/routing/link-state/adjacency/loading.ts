@@ -8,7 +8,7 @@ import { neighbourOn, sendToNeighbour, withNeighbour, type Process } from '../ne
 import { heldAt } from '../records.ts';
 import type { Neighbour, State } from '../state.ts';
 
-/** Requests that fit into one packet. */
+/** The number of LSA requests that fit into one Link State Request packet. */
 const REQUESTS_MAX = Math.floor((PACKET_USUAL - REQUESTS_EMPTY) / REQUEST);
 
 /** Requests the next LSAs once the last ones have arrived. A neighbour with an empty request list becomes Full. */
@@ -46,8 +46,8 @@ export function requestExpired(self: Process, state: State, neighbour: Neighbour
 }
 
 /**
- * Sends a neighbour the LSAs that it asks for.
- * @returns whether we have them all: otherwise the exchange has gone wrong
+ * Sends a neighbour the LSAs that it requests. @returns false, and sends nothing, if we lack any of them, which means
+ * that the database exchange has gone wrong
  */
 export function answerRequest(self: Process, state: State, neighbour: Neighbour, origins: readonly NodeId[]): boolean {
   const copies = origins.flatMap((origin) => {

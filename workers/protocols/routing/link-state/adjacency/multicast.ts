@@ -13,17 +13,17 @@ export function tellShared(self: Process, { link, network, part }: Segment, pack
 }
 
 /**
- * Whether an LSA is flooded back onto the segment from which it came (13.3 (3) and (4)). The designated router does
- * that, unless the sender considers itself the backup and so has already sent it to all.
+ * Whether an LSA is flooded back onto the segment from which it came (RFC 2328, 13.3 (3) and (4)). Only the designated
+ * router does that, and not if the sender considers itself the backup and so has already sent the LSA to all routers.
  */
 export function goesBack({ part }: Segment, { node, shared }: Neighbour): boolean {
   return part === 'DR' && node !== shared?.backup;
 }
 
 /**
- * Which LSAs from a neighbour get a delayed acknowledgement (13.5, table 19). Flooding an LSA back onto the segment
- * acknowledges it implicitly. The backup acknowledges only LSAs from the designated router, including those that were
- * implied acknowledgements.
+ * Which LSAs from a neighbour get a delayed acknowledgement (RFC 2328, 13.5, table 19). Flooding an LSA back onto the
+ * segment acknowledges it implicitly. The backup acknowledges only LSAs from the designated router, including those
+ * that were implied acknowledgements.
  */
 export function whichToAcknowledge(state: State, neighbour: Neighbour): 'newer' | 'all' | 'none' {
   const segment = segmentOf(state, neighbour.shared?.over);

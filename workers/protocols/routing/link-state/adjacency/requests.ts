@@ -3,8 +3,8 @@ import { compareInstances, lsaHeader } from '../lsa.ts';
 import type { Copy, Neighbour } from '../state.ts';
 
 /**
- * Removes received LSAs from a neighbour's request list (RFC 2328, 13.3 (1)(b)).
- * @returns the neighbour, and those of the LSAs that it may lack
+ * Removes received LSAs from the list of those that we still have to request from a neighbour (RFC 2328, 13.3 (1)(b)).
+ * @returns the updated neighbour, and the LSAs among `copies` that the neighbour may lack
  */
 export function withoutAnswered(
   neighbour: Neighbour,

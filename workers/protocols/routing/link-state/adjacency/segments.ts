@@ -1,6 +1,6 @@
 /**
- * Shared segments: several routers behind one interface, of which only two become adjacent to all (RFC 2328, sections 9
- * and 10.4).
+ * Shared segments, such as an Ethernet: several routers behind one interface, of which only the designated router and
+ * its backup become adjacent to all others (RFC 2328, sections 9 and 10.4).
  */
 import type { Interface } from '../../../../core/model/protocol.ts';
 import type { LinkId, NodeId } from '../../../../core/model/topology.ts';
@@ -32,7 +32,7 @@ export function isShared(self: Process, { neighbour }: Interface): boolean {
   return self.config.segments.includes(neighbour);
 }
 
-/** Our interfaces to shared segments; those without carrier are down. */
+/** This router's interfaces to shared segments, each in its initial state, Down. */
 export function segmentInterfaces(self: Process): Segment[] {
   return self.links
     .filter((face) => isShared(self, face))
@@ -50,7 +50,7 @@ export function withSegment(state: State, segment: Segment): State {
   return { ...state, segments: state.segments!.map((old) => (old.link === segment.link ? segment : old)) };
 }
 
-/** InterfaceUp (9.3): the router listens for a dead interval, in case the segment has a designated router. */
+/** InterfaceUp (RFC 2328, 9.3): the router listens for a dead interval, in case the segment has a designated router. */
 export function interfaceUp(self: Process, state: State, segment: Segment): State {
   const isCandidate = self.config.priority > 0;
   if (isCandidate) self.setTimer(`wait:${segment.link}`, self.config.deadInterval);
@@ -73,7 +73,7 @@ export function interfaceDown(self: Process, state: State, segment: Segment): St
   return scheduleOrigination(self, after, 0);
 }
 
-/** Handles a Hello on a shared segment (10.5), which names the sender's designated router and backup. */
+/** Handles a Hello on a shared segment (RFC 2328, 10.5), which names the sender's designated router and backup. */
 export function receiveCandidacy(
   self: Process,
   state: State,
@@ -96,7 +96,8 @@ export function receiveCandidacy(
   const [was, is] = [neighbourOn(state, link), neighbourOn(after, link)!];
   const hasPart = (one: Neighbour | undefined): string =>
     `${one?.shared?.designated === from} ${one?.shared?.backup === from} ${one?.shared?.priority}`;
-  // BackupSeen: the segment had its election before we joined, so the wait ends.
+  // A Hello that shows an existing backup, or a designated router without one, means that the election took place
+  // before we joined, so the wait ends (RFC 2328, 9.2, BackupSeen).
   if (segment.part === 'Waiting') {
     return isHeardBothWays(is) && (backup === from || (designated === from && backup === null))
       ? electOn(self, after, segment)
@@ -129,12 +130,15 @@ function isHeardBothWays(neighbour: Neighbour | undefined): boolean {
   return neighbour !== undefined && neighbour.phase !== 'Down' && neighbour.phase !== 'Init';
 }
 
-/** Whether the two become adjacent: one of them is designated, or the backup (10.4). */
+/**
+ * Whether this router forms an adjacency with the neighbour: only if either is the designated router or its backup (RFC
+ * 2328, 10.4).
+ */
 function isAdjacent(self: Process, { designated, backup }: Segment, { node }: Neighbour): boolean {
   return [designated, backup].some((chosen) => chosen === self.id || chosen === node);
 }
 
-/** AdjOK? (10.3): an adjacency begins where there should be one, and ends where there should be none. */
+/** AdjOK? (RFC 2328, 10.3): an adjacency begins where there should be one, and ends where there should be none. */
 function reviewAdjacency(self: Process, state: State, neighbour: Neighbour): State {
   const should = isAdjacent(self, segmentOf(state, neighbour.shared!.over)!, neighbour);
   if (neighbour.phase === '2-Way') return should ? beginDatabaseExchange(self, state, neighbour) : state;
@@ -149,7 +153,7 @@ function noteElection(self: Process, { network, designated, backup, part }: Segm
   else self.note('link-state.elected', { ...args, designated, backup, form: designated === backup ? 'interim' : null });
 }
 
-/** Repeats a segment's election (9.4), and updates the adjacencies and LSAs. */
+/** Repeats a segment's election (RFC 2328, 9.4), and updates the adjacencies and LSAs. */
 export function electOn(self: Process, state: State, segment: Segment): State {
   const rankOf = (node: NodeId): number => self.peers.indexOf(node);
   const { designated, backup } = segment;

@@ -19,7 +19,7 @@ function updateIn(event: TapeEvent): readonly Copy[] | null {
   return message.kind === 'LinkStateUpdate' ? message.lsas : null;
 }
 
-/** What a router has installed at this event. */
+/** The LSAs that a router has installed from an LS Update in this event; null if there are none. */
 function installedAt(
   event: TapeEvent,
   worldView: WorldView,
@@ -48,7 +48,8 @@ const floodedOnce: Invariant = {
     const { node, state, last } = installed;
     for (const before of last.replaced) {
       const now = findLsaRecord(state.database, before.origin)?.copy;
-      // With equal sequence numbers, the higher checksum is newer, and then the instance of age MaxAge (13.1).
+      // With equal sequence numbers, the higher checksum is newer, and then the instance of age MaxAge (RFC 2328,
+      // 13.1).
       if (!now || now.lsa.sequence > before.sequence) continue;
       if (now.lsa.sequence === before.sequence && (now.lsa.checksum > before.checksum || now.age === MAX_AGE)) continue;
       broken({ node, origin: before.origin, sequence: now.lsa.sequence, was: before.sequence });

@@ -38,7 +38,7 @@ function adjacent(worldView: WorldView, { routers, edges }: RealNetwork): RealNe
   return { routers, edges: edges.filter(({ from, to }) => haveSameTimers(configs[from]!, configs[to]!)) };
 }
 
-/** The part of a network that has only these routers. */
+/** The subgraph of the routers for which `isIn` is true. */
 function only({ routers, edges }: RealNetwork, isIn: (node: NodeId, index: number) => boolean): RealNetwork {
   const kept = routers.filter(isIn);
   const numberOf = new Map(kept.map((node, index) => [node, index]));
@@ -69,7 +69,10 @@ export function areasIn(worldView: WorldView): readonly Area[] {
   });
 }
 
-/** The shortest paths of an area. A router that is withdrawn for maintenance gives its links the highest cost. */
+/**
+ * The reference shortest paths of an area, computed from the true topology. A router that is withdrawn for maintenance
+ * gives its links the highest cost.
+ */
 export function oracleOf(worldView: WorldView, { routers, edges }: RealNetwork): RouteOracle {
   const isWithdrawn = routers.map((node) => stateOf(linkState, worldView, node)!.withdrawn);
   const told = edges.map((edge) => (isWithdrawn[edge.from] ? { ...edge, cost: MAX_LINK_METRIC } : edge));
@@ -86,8 +89,8 @@ function distanceIn(worldView: WorldView, area: Area): Distance {
 }
 
 /**
- * What a route has to cost (16.2). A path within an area wins. Any other path leads to a border router, from there
- * over the backbone to a second border router if need be, and on within one area.
+ * The correct cost of the route between any two routers (RFC 2328, 16.2). A path within an area wins. Any other path
+ * leads to a border router, from there over the backbone to a second border router if need be, and on within one area.
  */
 function expectedCosts(worldView: WorldView, areas: readonly Area[]): Distance {
   const distances = areas.map((area) => distanceIn(worldView, area));
@@ -108,7 +111,10 @@ function expectedCosts(worldView: WorldView, areas: readonly Area[]): Distance {
   return (from, to) => (trustsBackboneOnly.has(from) ? overBackbone : fromOtherArea)(from, to);
 }
 
-/** The first route, of all pairs of routers, whose cost is not what the areas allow. */
+/**
+ * Compares the route of every pair of routers with the cost that OSPF's area rules prescribe. @returns the first
+ * mismatch, or null
+ */
 export function faultBetweenAreas(worldView: WorldView, areas: readonly Area[]): NoteArgs | null {
   if (areas[0]!.isOnly) return null;
   const expectedCost = expectedCosts(worldView, areas);

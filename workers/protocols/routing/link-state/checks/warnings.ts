@@ -5,7 +5,10 @@ import { findConflicts } from '../../../shared/scenarios/conflicts.ts';
 import { areaBetween } from '../areas.ts';
 import { haveSameTimers, linkStateSettings } from '../settings.ts';
 
-/** Names the first link that carries nothing because its ends share no area. The end may be a segment's switch. */
+/**
+ * Warns of the first link that OSPF does not use because its two ends share no area. Either end may be a segment's
+ * switch.
+ */
 function linksInNoArea(scenario: Scenario): ProtocolWarning[] {
   const configs = configsOf(scenario, 'link-state', linkStateSettings);
   const unused = scenario.topology.links.filter(
@@ -16,7 +19,7 @@ function linksInNoArea(scenario: Scenario): ProtocolWarning[] {
   return [{ key: 'warning.link-in-no-area', args: { a, b, count: unused.length } }];
 }
 
-/** Names the first two routers on a link or a segment whose timers differ. */
+/** Warns of the first two routers on a link or a segment whose hello or dead intervals differ. */
 function differingTimers(scenario: Scenario): ProtocolWarning[] {
   const configs = configsOf(scenario, 'link-state', linkStateSettings);
   const firstOnSegment = new Map<string, string>();

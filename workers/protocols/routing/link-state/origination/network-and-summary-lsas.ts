@@ -57,8 +57,8 @@ export function othersAreSaid(state: State): boolean {
 }
 
 /**
- * Brings our network and summary LSAs up to date, and flushes those that no longer hold.
- * @param again an LSA to originate in any case, because an instance from before our restart has come back (13.4)
+ * Brings our network-LSAs and summary-LSAs up to date, and flushes the obsolete ones. @param again an LSA to originate
+ * even if unchanged, because an instance from before our restart has come back (RFC 2328, 13.4)
  */
 export function originateOthers(self: Process, state: State, again?: Lsa): State {
   if (!state.segments && !state.summaries && !again) return state;
@@ -90,8 +90,8 @@ function originOf(self: Process, about: NodeId): string {
 }
 
 /**
- * A new instance if the content has changed or the last one needs a refresh; null if none is needed, or MinLSInterval
- * delays it.
+ * A new instance of one of our network-LSAs or summary-LSAs, if its content has changed or it needs a refresh; null if
+ * none is needed, or MinLSInterval delays it.
  */
 function restate(self: Process, state: State, about: NodeId, { type, links }: Statement, again: boolean): Copy | null {
   const origin = originOf(self, about);

@@ -12,7 +12,8 @@ import type { Copy, State } from '../state.ts';
 
 /** Schedules a new instance of our LSA after `delay`, or later if MinLSInterval requires it. */
 export function scheduleOrigination(self: Process, state: State, delay: number): State {
-  // On a shared segment, most changes of a neighbour change none of our LSAs.
+  // On a shared segment, most changes of a neighbour's state leave our LSAs as they are, so nothing needs to be
+  // originated.
   if (state.segments && !state.stale && areOwnLsasCurrent(state)) return state;
   const earliest = state.originatedAt === null ? 0 : state.originatedAt + MIN_LS_INTERVAL - self.monotonic;
   if (delay <= 0 && earliest <= 0) {
@@ -32,7 +33,7 @@ function areOwnLsasCurrent(state: State): boolean {
   );
 }
 
-/** Makes a new instance of our router-LSA (12.4.1) if it would say something new, installs and floods it. */
+/** Makes a new instance of our router-LSA (RFC 2328, 12.4.1) if it would say something new, installs and floods it. */
 export function originateLsas(self: Process, state: State): State {
   return originateOthers(self, originateRouter(self, state));
 }
@@ -78,7 +79,7 @@ function noteOrigination(self: Process, state: State, before: Copy | undefined, 
 
 /**
  * Flushes our LSA when its sequence numbers are used up: the LSA has to leave all databases before the sequence starts
- * again (12.1.6).
+ * again (RFC 2328, 12.1.6).
  */
 function flushOwn(self: Process, state: State, before: Copy | undefined): State {
   if (!before) return originateRouter(self, { ...state, sequence: null });
@@ -89,15 +90,15 @@ function flushOwn(self: Process, state: State, before: Copy | undefined): State 
   );
 }
 
-/** Once our flushed LSA is forgotten, its sequence numbers begin anew. */
+/** Once our flushed router-LSA has left the database, originates it again with the initial sequence number. */
 export function restartSequence(self: Process, state: State): State {
   if (state.sequence !== MAX_SEQUENCE || !state.stale || findLsaRecord(state.database, self.id)) return state;
   return originateLsas(self, { ...state, sequence: null });
 }
 
 /**
- * Handles an instance of our own LSA from before a restart: our next instance must have a higher sequence number
- * (13.4).
+ * Handles an instance of our own LSA from before a restart: our next instance must have a higher sequence number (RFC
+ * 2328, 13.4).
  */
 export function supersedeOwnLsa(self: Process, state: State, copy: Copy, from: NodeId): State {
   if (copy.lsa.other) return originateOthers(self, installLsas(self, state, [copy]).state, copy.lsa);

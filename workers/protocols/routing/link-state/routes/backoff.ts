@@ -25,12 +25,18 @@ export function scheduleSpf(self: Process, state: State): State {
   return { ...state, spf: { ...state.spf, backoff: after, due: self.monotonic + delay } };
 }
 
-/** TIME_TO_LEARN has passed, so further changes are no single failure and get the long delay (transition 3). */
+/**
+ * TIME_TO_LEARN has passed, so further changes are taken for more than a single failure, and get the long SPF delay
+ * (RFC 8405, transition 3).
+ */
 export function learnExpired(state: State): State {
   return { ...state, spf: { ...state.spf, backoff: 'long' } };
 }
 
-/** Nothing changed for the hold-down interval (transitions 5 and 6). */
+/**
+ * Returns the SPF back-off to QUIET, since nothing has changed for the hold-down interval (RFC 8405, transitions 5 and
+ * 6).
+ */
 export function holddownExpired(self: Process, state: State): State {
   self.clearTimer('spf-learn');
   return { ...state, spf: { ...state.spf, backoff: 'quiet' } };

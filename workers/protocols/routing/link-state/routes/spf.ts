@@ -104,7 +104,7 @@ function isSameNetwork(a: LinkDescription, b: LinkDescription): boolean {
   return a.neighbour === b.neighbour && a.designated === b.designated;
 }
 
-/** The routers on a segment, as its designated router lists them; none if that list lacks the asking router. */
+/** The routers on a shared segment, according to its network-LSA; none if that LSA does not list `router` itself. */
 function reachedOver(
   networks: ReadonlyMap<string, Lsa>,
   router: NodeId,
@@ -119,7 +119,7 @@ function describes(lsa: Lsa, link: LinkId, neighbour: NodeId): boolean {
   return false;
 }
 
-/** A router's shortest paths over these LSAs; null where it has none of its own. */
+/** The shortest paths from the router `root` over these LSAs; null if they include no LSA of that router. */
 export function shortestPathTree(
   lsas: readonly Lsa[],
   root: NodeId,
@@ -130,8 +130,8 @@ export function shortestPathTree(
 }
 
 /**
- * The forwarding table that follows from a router's tree.
- * @param like another table of that router, with which it shares what is the same
+ * The forwarding table for a router's shortest-path tree. @param like an earlier table of that router, whose unchanged
+ * parts are shared
  */
 function routesIn(tree: ReturnType<typeof shortestPathTree>, like: Routes): Routes {
   if (!tree) return emptyTable<Route>();
@@ -163,7 +163,7 @@ function routesOn(
   return { within, routes: withSummaries(state, lsas, within, like) };
 }
 
-/** Computes the shortest paths and installs the forwarding table (16.1). */
+/** Computes the shortest paths and installs the forwarding table (RFC 2328, 16.1). */
 export function runSpf(self: Process, state: State): State {
   const { lsas } = graphOf(lsasOf(state.database));
   const spf = { ...state.spf, due: null, runs: state.spf.runs + 1, lsas };
@@ -179,12 +179,12 @@ export function runSpf(self: Process, state: State): State {
   return { ...state, ...found, spf, previous: state.spf.lsas };
 }
 
-/** The weight of a new destination: more than any path costs. */
+/** The rank of a newly reachable destination when route changes are compared: higher than any change of cost. */
 const GAINED = 1e15;
 
 /**
- * Ranks a route change for the note: a lost destination first, then a new one (the farthest first), then a changed
- * cost.
+ * Ranks a route change, to pick the one that the log describes: a lost destination first, then a new one (the farthest
+ * first), then a changed cost.
  */
 function weightOf(before: Route | undefined, after: Route | undefined): number {
   if (!after) return Infinity;
@@ -198,7 +198,7 @@ type Change = {
   readonly weight: number;
 };
 
-/** Writes the note on an SPF run: how many routes changed, and the cost calculation of the route that changed most. */
+/** Logs an SPF run: how many routes changed, and the cost calculation of the route that changed most. */
 function noteChange(
   self: Process,
   state: State,
@@ -244,7 +244,7 @@ function noteMost(
   else self.note('link-state.spf-rerouted', { ...args, hops: after.next.length });
 }
 
-/** The node that a row's edge leaves. */
+/** The node at which an edge starts, found from the graph's row offsets. */
 function sourceOf(graph: Graph, edge: number): number {
   return lastAtMost(graph.offsets, edge);
 }

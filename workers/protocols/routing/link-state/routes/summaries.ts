@@ -14,7 +14,7 @@ export function isSummary({ other }: Lsa): boolean {
   return other?.type === 'summary';
 }
 
-/** The cheaper route; of two that cost the same, the next hops of both. */
+/** The cheaper of two routes. If they cost the same, their next hops are merged. */
 export function cheaperOf(a: Route | undefined, b: Route): Route {
   if (!a || b.cost < a.cost) return b;
   if (a.cost < b.cost) return a;
@@ -63,7 +63,7 @@ export function buildRoutingTable(routes: ReadonlyMap<NodeId, Route>, like: Rout
   return tableFrom(keys, values, like);
 }
 
-/** Updates only the inter-area routes after a summary-LSA has changed, without an SPF run (16.5). */
+/** Updates only the inter-area routes after a summary-LSA has changed, without an SPF run (RFC 2328, 16.5). */
 export function summariesChanged(self: Process, state: State): State {
   if (!state.within) return state;
   const lsas = state.spf.lsas.filter((lsa) => !isSummary(lsa));
