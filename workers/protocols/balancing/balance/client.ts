@@ -45,7 +45,9 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
   return state;
 }
 
-/** After a change of settings, the next request is planned anew, counted from the previous one. */
+/**
+ * Reschedules a client's next request after a change of settings. The interval still counts from the previous request.
+ */
 export function reconfigureClient(self: Process, state: ClientState): ClientState {
   self.clearTimer('next');
   // In a closed loop the client waits for an answer first.

@@ -18,9 +18,8 @@ type Header = readonly [name: string, value: string | number];
 export type Head = { readonly start: readonly [string, string | number, string]; readonly headers: readonly Header[] };
 
 const PROXY: Header = ['Via', '1.1 balancer'];
-/** RFC 9110, section 15. */
-// The reason phrases. The user can change a status in flight to any number, and the phrase is then empty (RFC 9112,
-// section 4).
+// The HTTP reason phrases (RFC 9110, section 15). The user can change a status in flight to any number, and the phrase
+// is then empty (RFC 9112, section 4).
 export const phrases: { readonly [status in Status]?: string } = {
   200: 'OK',
   429: 'Too Many Requests',
@@ -118,7 +117,10 @@ export function httpBodyLength(message: Message): number {
   return message.kind === 'Request' || message.kind === 'Response' ? message.bytes : 0;
 }
 
-/** Digits are counted, because making the text is slow and this runs for every message. */
+/**
+ * The length of a value as text. An integer's digits are counted arithmetically, because converting it is slow and this
+ * runs for every message.
+ */
 export function lengthAsText(value: string | number): number {
   if (typeof value === 'string' || value < 0 || !Number.isSafeInteger(value)) return String(value).length;
   let digits = 1;
@@ -126,7 +128,7 @@ export function lengthAsText(value: string | number): number {
   return digits;
 }
 
-/** Bytes before the body: two spaces, a colon and a space in each header, and the ends of the lines. */
+/** The length in bytes of an HTTP message's start line and headers, including separators and line ends. */
 export function lengthOfHead({ start, headers }: Head): number {
   let length = start[0].length + lengthAsText(start[1]) + start[2].length + 6;
   for (const header of headers) length += header[0].length + lengthAsText(header[1]) + 4;

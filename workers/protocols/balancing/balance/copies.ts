@@ -18,7 +18,10 @@ export function serverWith(state: ServerState, changes: Partial<ServerState>): S
   );
 }
 
-/** A writable copy for the fields that every request changes; `Object.assign` would look up each key anew. */
+/**
+ * A state type without `readonly`, for a fresh copy whose fields are then assigned directly. On the hot path that is
+ * faster than `Object.assign`.
+ */
 type Draft<State> = { -readonly [Key in keyof State]: State[Key] };
 
 export function knownWith(known: Known, changes: Partial<Known>): Known {

@@ -8,7 +8,8 @@ import { balancerSettings } from './settings.ts';
 import type { BalancerConfig } from './state.ts';
 
 /**
- * Whether the queue order may differ from HAProxy's, which happens only where slots pass between servers or retries.
+ * Whether queued requests may be served in another order than in the real HAProxy. That happens only if servers have
+ * connection limits, and there are backups or certain kinds of retry.
  */
 function mayReorderQueue(config: BalancerConfig): boolean {
   const { like, attempts, retryOn, retryAt, backups, policy } = config;

@@ -3,7 +3,10 @@ import { SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { balanceSettings } from './settings.ts';
 
-/** The rate at which the workers of all servers together are busy for this share of the time. */
+/**
+ * The `rate` setting that keeps the servers' workers busy for the fraction `load` of the time, on average; null if no
+ * rate can be set.
+ */
 export function balanceAtLoad(config: ConfigOf<typeof balanceSettings>, load: number): JsonObject | null {
   const { servers, speeds, workers, serviceMean, loop, arrivals } = config;
   // Closed loops and traces have no rate to set.

@@ -50,7 +50,7 @@ export function hashPanels({
   return [panel];
 }
 
-/** A policy that was just chosen makes its ring or its table with the next request. */
+/** Whether the hash ring or table is still empty: a newly selected policy builds it at the next request. */
 function hasMadeNothing(memory: Json): boolean {
   const { table, places } = drawnMemory(memory);
   return table?.length === 0 || places?.length === 0;
@@ -161,7 +161,7 @@ function movedBetween(before: readonly number[], now: readonly number[]): number
   return now.filter((owner, at) => owner !== before[at]).length;
 }
 
-/** The panel's note: how many keys have moved, and how many would have moved under hash modulo n. */
+/** The hash panel's caption: how many keys have moved, and how many would have moved under hash modulo n. */
 function asideOf(policy: PolicyId, keys: readonly PlacedKey[], modulo: number | null): TextRef {
   if (modulo === null) return { key: 'balance.keys', args: { keys: keys.length } };
   const moved = keys.filter(({ node, was }) => was !== node).length;

@@ -9,14 +9,14 @@ type Field = Extract<Panel, { kind: 'fields' }>['fields'][number];
 
 type Told = Pick<BalancerState, 'policy' | 'memory' | 'servers' | 'open' | 'isEased'>;
 
-/** The most servers that a row lists. */
+/** The most servers that one field of the panel lists. */
 const TOLD_MAX = 16;
 
 /** The state of the round-robin policies (see their modules). The state of hashing policies has a drawing instead. */
 type Memory = {
   readonly last?: number;
   readonly round?: number;
-  /** IPVS: the weight of this turn; nginx: each server's current weight. */
+  /** For IPVS's policy, the weight threshold of the current round; for nginx's, each server's current weight. */
   readonly current?: number | readonly number[];
   readonly line?: readonly ({ readonly deadline: number } | null)[];
 };

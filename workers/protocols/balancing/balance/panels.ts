@@ -124,7 +124,7 @@ function lineOf({ waiting, discipline, serving, workers, rate }: ServerState): R
   };
 }
 
-/** The stage has no lanes for more servers than this. */
+/** With more servers than this, the page has no room to show each server's weight. */
 const WEIGHTS_MAX = 60;
 
 function weightsOf({ policy, servers }: BalancerState): Pick<LaneChoice, 'weights'> {

@@ -4,7 +4,10 @@ import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['policy', 'rate', 'arrivals', 'service', 'serviceMean'];
 
-/** By default the first node is the balancer, the second a client, and all others are servers. */
+/**
+ * Sets load balancing up on a user's network. By default the first node is the balancer, the second a client, and all
+ * others are servers.
+ */
 export const balancePlacement: Placement = {
   name: 'balance',
   title: { en: 'Load balancing', zh: '负载均衡' },

@@ -25,7 +25,7 @@ export const ownStatuses = {
 const withoutEnvoysLimits = { retryBudget: 0, panicThreshold: 0, connectionsMax: 0 } as const;
 
 export const programDefaults = {
-  // ngx_http_proxy_module and ngx_http_upstream_module.
+  // The defaults of nginx's ngx_http_proxy_module and ngx_http_upstream_module.
   nginx: {
     ...withoutEnvoysLimits,
     policy: 'smooth-wrr',
@@ -54,7 +54,7 @@ export const programDefaults = {
     queueWhenFull: true,
     virtualNodes: 16,
   },
-  // Envoy's API v3: a cluster, and a route whose retries, once it has any, are those of `retry_on: 5xx`.
+  // The defaults of an Envoy cluster and route (API v3). If retries are enabled, they follow `retry_on: 5xx`.
   envoy: {
     policy: 'edf',
     attemptTimeout: 15 * SECOND,

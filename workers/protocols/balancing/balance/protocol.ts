@@ -57,7 +57,8 @@ export const balance: Protocol<Config, State, Message, Timer, Request> = {
         return expireAtServer(self, state);
     }
   },
-  // With `like`, the machine of a crashed server resets connections, which the real programs rely on.
+  // When the balancer imitates a real program (`like`), a crashed server's operating system resets its connections, as
+  // those programs expect.
   onCrash(self, state) {
     if (state.role !== 'server' || self.config.like === 'generic') return;
     const jobs = [...state.serving.map(({ job }) => job), ...queuedJobs(state.waiting, state.discipline)];

@@ -12,7 +12,10 @@ const MANY = 1_000_000;
 /** A value large enough to stand for "no limit". */
 const NO_LIMIT = 1_000_000_000_000;
 
-/** The nodes that are told of a live change: the balancers, the servers, or the clients, which are all other nodes. */
+/**
+ * Which nodes a setting applies to when it is changed during a run: the balancers, the servers, or the clients (all
+ * other nodes).
+ */
 const balancers = { at: 'balancers' } as const satisfies Live;
 const servers = { at: 'servers' } as const satisfies Live;
 const clients = { at: null } as const satisfies Live;
@@ -78,7 +81,7 @@ export const balanceSettings = {
     group: 'first',
     live: { ...withPolicy('power-of-two'), step: 'one', beside: true },
   },
-  /** Points of each server on the ring, at weight 1. */
+  /** For `ring-hash`: the number of points on the ring for a server of weight 1. */
   virtualNodes: {
     type: 'integer',
     default: 100,
@@ -87,7 +90,7 @@ export const balanceSettings = {
     group: 'first',
     live: withPolicy('ring-hash'),
   },
-  /** Bounded loads: a server takes at most this times the mean load; 0: unbounded. */
+  /** Consistent hashing with bounded loads: a server takes at most this multiple of the mean load; 0: unbounded. */
   loadBound: { type: 'number', default: 0, minimum: 0, maximum: 100, group: 'first', live: withPolicy('ring-hash') },
   /** Entries of Maglev's table, a prime. */
   tableSize: {
@@ -102,8 +105,8 @@ export const balanceSettings = {
   /** Time in which an old latency loses all but 1/e of its weight (peak EWMA). */
   decay: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /**
-   * The servers' weights, in their order; an empty list gives each weight 1. A server with weight 0, or beyond the
-   * list, gets nothing.
+   * The servers' weights, in the order of `servers`; an empty list gives each weight 1. A server with weight 0, or
+   * beyond the list, gets nothing.
    */
   weights: {
     type: 'number',
@@ -124,7 +127,7 @@ export const balanceSettings = {
     group: 'first',
     live: { at: null, step: 'tenth' },
   },
-  /** Requests of all clients together; 0: without end. */
+  /** The total number of requests that the clients send; 0: unlimited. */
   requests: { type: 'integer', default: 0, minimum: 0, maximum: MANY, group: 'first', live: clients },
   /** The servers' speeds, in their order; 1 for a server beyond the list. */
   speeds: {
@@ -183,7 +186,7 @@ export const balanceSettings = {
     group: 'clients',
     live: { at: null, step: 'one', when: { setting: 'arrivals', is: 'bursty' } },
   },
-  /** The requests of a trace, in the order of their times: the clients take them in turn. */
+  /** Recorded requests to replay, sorted by time. They are dealt out to the clients in turn. */
   trace: { type: 'trace', default: [], group: 'clients' },
   /**
    * Open loop: requests arrive regardless of those in flight. Closed loop: each client sends again `think` after its
@@ -242,18 +245,21 @@ export const balanceSettings = {
    */
   retryAt: { type: 'text', choices: ['any', 'untried', 'same', 'other'], default: 'any', group: 'retries', ...added },
   /**
-   * With `retryAt: other`, a request that its key or session binds to a server changes server only at every nth retry;
-   * −1: at the last retry.
+   * With `retryAt: other`, a request that is pinned to a server by its key or session moves to another server only at
+   * every nth retry; −1: only at the last retry.
    */
   redispatch: { type: 'integer', default: -1, minimum: -100, maximum: 100, group: 'retries', ...added },
-  /** Whether a write is sent again that a server may have received. */
+  /** Whether a write is retried even though a server may already have received it. */
   retryWrites: { type: 'boolean', default: true, group: 'retries', ...added },
   /** No retry begins later than this after the first attempt; 0: no limit. */
   retryTime: { type: 'duration', default: 0, maximum: HOUR, group: 'retries', ...added },
-  /** How long a connection may take to open; 0: until Linux gives up. Needs `like`. */
+  /** How long a connection may take to open; 0: until Linux gives up. Applies only if `like` names a real program. */
   connectTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'retries', ...added },
 
-  /** Active health checks; 0: none. Consecutive failures mark a server down, and consecutive answers mark it up. */
+  /**
+   * The interval of active health checks; 0: none. Consecutive failures mark a server down, and consecutive answers
+   * mark it up.
+   */
   healthInterval: { type: 'duration', default: 0, least: MILLISECOND, maximum: HOUR, group: 'health', live: balancers },
   unhealthyAfter: {
     type: 'integer',
@@ -271,7 +277,10 @@ export const balanceSettings = {
     group: 'health',
     live: { ...balancers, step: 'one' },
   },
-  /** A check is a request, or only opens a connection. It may take `healthTimeout`; 0: one interval. Both need `like`. */
+  /**
+   * Whether a health check is an HTTP request or only a TCP connect, and its timeout (0: one interval). Both apply only
+   * if `like` names a real program.
+   */
   healthCheck: { type: 'text', choices: ['http', 'tcp'], default: 'http', group: 'health', ...added },
   healthTimeout: { type: 'duration', default: 0, least: MILLISECOND, maximum: HOUR, group: 'health', ...added },
   /**
@@ -332,7 +341,7 @@ export const balanceSettings = {
   sweepInterval: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /** Panic mode: when fewer than this percentage of the servers are available, the balancer ignores their health. */
   panicThreshold: { type: 'number', default: 50, minimum: 0, maximum: 100, group: 'health', live: balancers },
-  /** How long a server that came back gets less than its weight; 0: not at all. */
+  /** The duration of slow start, in which a recovered server's weight ramps up; 0: no slow start. */
   slowStart: { type: 'duration', default: 0, maximum: HOUR, group: 'health', live: balancers },
   aggression: { type: 'number', default: 1, minimum: 0.01, maximum: 100, group: 'health', live: balancers },
 
@@ -350,7 +359,10 @@ export const balanceSettings = {
     group: 'limits',
     isAdded: true,
   },
-  /** Whether a request waits for a server that is at its limit, and for how long; 0: `connectTimeout`, or else for ever. */
+  /**
+   * Whether a request queues at the balancer when servers are at their limit. `queueTimeout` bounds the wait; 0:
+   * `connectTimeout` does, or else nothing.
+   */
   queueWhenFull: { type: 'boolean', default: false, group: 'limits', ...added },
   queueTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'limits', ...added },
   /**
@@ -360,7 +372,7 @@ export const balanceSettings = {
    */
   connectionsMax: { type: 'integer', default: 1024, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
   pendingMax: { type: 'integer', default: 1024, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
-  /** Requests a second that a balancer lets in, with a bucket of `rateBurst`; 0: all. */
+  /** The rate limit of a balancer in requests a second, as a token bucket of size `rateBurst`; 0: no limit. */
   rateLimit: { type: 'number', default: 0, minimum: 0, maximum: MANY, group: 'limits', live: balancers },
   rateBurst: { type: 'number', default: 10, minimum: 1, maximum: MANY },
 
@@ -413,7 +425,7 @@ export const balanceSettings = {
   bootTime: { type: 'duration', default: 10 * SECOND, maximum: HOUR, group: 'scaling', live: balancers },
 } as const satisfies Settings;
 
-/** The settings that a balancer reads, for the other protocol that has balancers (`service`). */
+/** The subset of the settings that a balancer reads. The `service` protocol reuses it for its own balancers. */
 export const balancerSettings = pickSettings(balanceSettings, [
   'balancers',
   'servers',

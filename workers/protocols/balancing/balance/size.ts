@@ -1,11 +1,11 @@
 /**
- * Sizes on the wire (bytes). Requests and responses are added up without making their headers, which would take longer
- * than their handlers; a test holds the sums to the encoding in `codec.ts`.
+ * The sizes of messages on the wire, in bytes. Requests and responses are sized arithmetically, because building their
+ * headers would take longer than handling them; a test checks the results against the encoding in `codec.ts`.
  */
 import { percentEncode, httpHead, lengthAsText, lengthOfHead, phrases } from './codec.ts';
 import type { Message } from './state.ts';
 
-/** A header's name, colon, space and end of line. */
+/** The bytes of a header line without its value: name, colon, space and CRLF. */
 export const headerLength = (name: string): number => name.length + 4;
 const lengthOfHeaders = (...names: readonly string[]): number =>
   names.reduce((sum, name) => sum + headerLength(name), 0);
@@ -16,7 +16,10 @@ const CONTEXT = lengthOfHeaders('X-Trace-Id', 'X-Write', 'X-Timeout') + '0'.leng
 const RESPONSE = 'HTTP/1.1  \r\n\r\n'.length + lengthOfHeaders('X-Queue', 'Content-Length');
 const PROXY = 'Via: 1.1 balancer\r\n'.length;
 
-/** Letters, digits, `-` and `.` stand for themselves, and the slash of a trace's name takes three characters. */
+/**
+ * The length of a text after percent-encoding. Fast path: letters, digits, `-` and `.` take one character, and `/`
+ * (common in trace ids) takes three.
+ */
 function encodedLength(text: string): number {
   let { length } = text;
   for (let at = 0; at < text.length; at++) {

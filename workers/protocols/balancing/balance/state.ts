@@ -38,7 +38,7 @@ export type RequestContext = {
   readonly endpoint?: string;
   /** If the caller has a connection pool: its connections in use, including this one, and its open connections. */
   readonly pool?: readonly [inUse: number, open: number];
-  /** The balancer that has forwarded the request to another, and so gets the reply. */
+  /** With chained balancers: the upstream balancer that has forwarded this request, and so gets the reply. */
   readonly via?: NodeId;
 };
 
@@ -47,7 +47,7 @@ export type ClientRequest = {
   readonly client: NodeId;
   readonly request: number;
   readonly key: string;
-  /** Work (ns at speed 1). */
+  /** The request's service time on a server of speed 1. */
   readonly demand: Nanoseconds;
   /** The body sizes of the request and of its response. */
   readonly bytes: number;
@@ -56,8 +56,8 @@ export type ClientRequest = {
 };
 
 /**
- * Legs: 1 client → balancer, 2 balancer → server, 3 and 4 back. `stream` is the sender's number for the exchange, as in
- * HTTP/2.
+ * A message between client, balancer and server. `leg` is 1 for client → balancer, 2 for balancer → server, and 3 and 4
+ * for the way back. `stream` matches a response to its request, as in HTTP/2.
  */
 export type Message =
   | (ClientRequest & {
@@ -95,10 +95,10 @@ export type PendingRequest = { readonly request: number; readonly at: Nanosecond
 
 export type ClientState = {
   readonly role: 'client';
-  /** The client's index among all clients, and their number, at the client's start. */
+  /** The client's index among all clients, and the number of clients, as of this client's start. */
   readonly place: number;
   readonly clients: number;
-  /** The number of requests begun, and the unanswered ones by request number. */
+  /** The number of requests that this client has sent so far. */
   readonly begun: number;
   /** The time from which the next request is scheduled: the last one's arrival (open loop) or end (closed loop). */
   readonly since: Nanoseconds;
@@ -122,7 +122,7 @@ export type Backlog = NumberMap<{ readonly asked: PendingRetry; readonly place: 
 /** What a balancer knows of a server. */
 export type Known = Required<Candidate> & {
   readonly fails: Fails;
-  /** The requests among `bound` that still wait for a free slot at the server. */
+  /** The queue of requests that wait for a free slot at this server. They are included in the count `bound`. */
   readonly backlog: Backlog;
   /**
    * For a server with its own schedule of health checks: when the last check began or ended, and whether any check has
@@ -130,7 +130,9 @@ export type Known = Required<Candidate> & {
    */
   readonly check: { readonly at: Nanoseconds; readonly hasPassed: boolean };
   readonly healthy: boolean;
-  /** The number of the unanswered health check, or 0; and the count of consecutive failures or successes. */
+  /**
+   * The sequence number of the pending health check (0: none), and the count of consecutive failed or passed checks.
+   */
   readonly checked: number;
   readonly streak: number;
   readonly errors: number;
@@ -160,7 +162,10 @@ export type ForwardedRequest = KeptRequest & {
   readonly stream: number;
   /** The client's stream number for the request. */
   readonly asked: number;
-  /** No process listens at the server, so a reset means a refused connection. */
+  /**
+   * The server refused the handshake because no process listens, so the reset that follows counts as a refused
+   * connection.
+   */
   readonly isRefused: boolean;
 };
 
@@ -169,21 +174,21 @@ export type PendingRetry = KeptRequest & {
   readonly attempt: number;
   readonly asked: number;
   readonly due: Nanoseconds;
-  /** The request keeps its slot at the server of its last attempt. */
+  /** The index of the server at which the retry stays, keeping its slot; absent if a server is chosen anew. */
   readonly staysAt?: number;
 };
 
-/** How many servers there are, and what the autoscaler has seen. */
+/** The autoscaler's state: the ready and the starting servers, and the requests counted since its last step. */
 export type Scale = Replicas & {
   readonly on: boolean;
-  /** Requests since the last sync. */
+  /** The number of requests since the autoscaler's last step. */
   readonly requests: number;
   readonly syncedAt: Nanoseconds;
 };
 
 export type BalancerState = {
   readonly role: 'balancer';
-  /** The policy to which `memory` belongs. */
+  /** The policy in effect. `memory` is that policy's private state, such as a round-robin position. */
   readonly policy: PolicyId;
   readonly memory: Json;
   readonly servers: readonly Known[];
@@ -192,10 +197,16 @@ export type BalancerState = {
   readonly underway: NumberMap<ForwardedRequest>;
   /** Requests whose server has not answered the handshake yet, by stream. */
   readonly connecting: NumberMap<ForwardedRequest>;
-  /** Requests that any server may take, and how many wait here and in the servers' backlogs together. */
+  /**
+   * The shared queue of requests that any server may take. `backlogged` counts these plus the requests in all
+   * per-server queues.
+   */
   readonly backlog: Backlog;
   readonly backlogged: number;
-  /** The largest value of `changed` among the servers. */
+  /**
+   * A counter that stamps each change of a server's load, so that `leastconn` can tell which server has been unchanged
+   * for longest.
+   */
   readonly changes: number;
   readonly again: readonly PendingRetry[];
   /** The number of retries in flight. */
@@ -212,13 +223,13 @@ export type BalancerState = {
   /** Sticky sessions: the server index of each key. */
   readonly held: Table<number>;
   readonly placing: KeyAssignment;
-  /** The server of the last request, and the other servers that the policy drew. */
+  /** The server chosen for the last request, and the other servers that the policy sampled, for the page to show. */
   readonly chosen: { readonly to: NodeId | null; readonly among: readonly NodeId[] };
   /** Whether a candidate was in slow start at the last choice. */
   readonly isEased: boolean;
   /**
-   * The indices of the available servers, the excluded servers, and whether the balancer is in panic mode. They are
-   * updated when a server changes, not with every request.
+   * The indices of the servers that may get requests. Like `out` and `panic`, recomputed when a server's status
+   * changes, not for every request.
    */
   readonly open: readonly number[];
   /** The indices of the backups that are up and on standby. */
@@ -278,5 +289,8 @@ export type Timer =
   | 'backlog'
   | `${'check' | 'resume' | 'connect'}:${number}`;
 export type Request = RequestOf<typeof balanceRequests>;
-/** A client's disk: requests begun, so that no number is given twice, and how many of them had ended. */
+/**
+ * What a client persists: the number of requests begun, so that no request number is reused after a restart, and how
+ * many of them had ended.
+ */
 export type Disk = { readonly begun: number; readonly ended: number };

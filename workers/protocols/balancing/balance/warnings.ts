@@ -1,4 +1,4 @@
-/** Settings of clients, servers and balancers that do not go together. */
+/** Warnings about settings of clients, servers and balancers that conflict or have no effect. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { ConfigOf } from '../../../core/model/setting.ts';

@@ -7,7 +7,10 @@ function isBefore(a: Due, b: Due): boolean {
   return a.deadline < b.deadline || (a.deadline === b.deadline && a.order < b.order);
 }
 
-/** The schedule, by server index: one scan costs less than keeping it sorted. `size` counts the scheduled servers. */
+/**
+ * The EDF schedule: each server's deadline, by server index, unsorted because one scan costs less than keeping it
+ * sorted. `size` counts the scheduled servers.
+ */
 type Line = {
   readonly now: number;
   readonly joined: number;

@@ -9,22 +9,33 @@ import { findCandidate, type Candidate, type Policy } from './policy.ts';
 /** Weights are counted in sixteenths, so that a slow start has steps. */
 const SCALE = 16;
 
-/** `due` is the position of the server's next turn, and `rest` what the divisions have left over. */
+/**
+ * A server's next turn in a round. `due` is its position, and `rest` the remainder of total / weight, carried over to
+ * the following turn.
+ */
 type Turn = { readonly index: number; readonly weight: number; readonly due: number; readonly rest: number };
 
-/** Positions of a round count from its `length` on. `total` is the length of the next round. */
+/**
+ * One round of HAProxy's round-robin. `position` starts at `length`, not at 0. `total`, the sum of the weights, is the
+ * length of the next round.
+ */
 type Round = {
   position: number;
   length: number;
   total: number;
-  /** Servers without a turn in this round yet, with a further turn in it, and without a further one. */
+  /**
+   * The servers by their progress in this round: `fresh` have had no turn yet, `running` have another turn coming, and
+   * `done` have had their last.
+   */
   fresh: readonly Turn[];
   running: readonly Turn[];
   done: readonly Turn[];
   gone: readonly Turn[];
 };
 
-/** Backups have a round of their own. Null until the servers are known. */
+/**
+ * The round-robin state: one round for the primary servers, and one for the backups. Null until the servers are known.
+ */
 type Rounds = readonly [primaries: Readonly<Round>, backups: Readonly<Round>] | null;
 
 const scaled = ({ weight }: Candidate): number => Math.max(1, Math.round(weight * SCALE));
@@ -50,7 +61,10 @@ function firstRound(servers: readonly Candidate[]): Round {
   return { position: total, length: total, total, fresh, running: [], done: [], gone: [] };
 }
 
-/** A server that comes up gets its first turn one share of the remaining positions ahead. */
+/**
+ * Adjusts a round to a changed set of servers. A server that comes up gets its first turn (remaining positions / its
+ * weight) positions ahead.
+ */
 function withServers(before: Readonly<Round>, servers: readonly Candidate[]): Round {
   const stays = ({ index, weight }: Turn): boolean => {
     const server = findCandidate(servers, index);
@@ -82,7 +96,10 @@ function withServers(before: Readonly<Round>, servers: readonly Candidate[]): Ro
   return round;
 }
 
-/** Takes the next turn out of the round, and works out that server's following one. Null at the end of the round. */
+/**
+ * Removes the turn that is due from the round, and returns the same server's following turn; null at the end of the
+ * round.
+ */
 function takeTurn(round: Round, candidates: readonly Candidate[]): Turn | null {
   const [running, fresh] = [round.running[0], round.fresh[0]];
   const isDue = running !== undefined && (running.due <= round.position || !fresh);
@@ -90,7 +107,7 @@ function takeTurn(round: Round, candidates: readonly Candidate[]): Turn | null {
   if (!turn) return null;
   if (isDue) round.running = round.running.slice(1);
   else round.fresh = round.fresh.slice(1);
-  // In a slow start the candidate weighs less than the server.
+  // During slow start, the candidate's reduced weight is used instead of the server's full weight.
   const candidate = findCandidate(candidates, turn.index);
   const weight = candidate ? scaled(candidate) : turn.weight;
   const distance = round.total + (isDue ? turn.rest : 0);
@@ -99,7 +116,10 @@ function takeTurn(round: Round, candidates: readonly Candidate[]): Turn | null {
   return { index: turn.index, weight: turn.weight, due, rest: distance % weight };
 }
 
-/** Servers that are full or avoided lose their turn. The search gives up at the end of the next round. */
+/**
+ * Finds the next server in round-robin order. Servers that are full, or that a retry must avoid, lose their turn. The
+ * search gives up at the end of the next round.
+ */
 function search(before: Readonly<Round>, candidates: readonly Candidate[], avoided: number) {
   const round = { ...before };
   if (round.length === 0) round.position = round.length = round.total;

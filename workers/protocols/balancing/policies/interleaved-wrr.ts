@@ -1,8 +1,8 @@
 import { decimal, greatestOf, placeAfter, tellEach, type Policy } from './policy.ts';
 
 /**
- * Interleaved by rounds: round r, from 1 to the greatest weight, serves those whose weight is at least r. 5,1,1 → a b c
- * a a a a.
+ * Interleaved weighted round-robin: round r, from 1 to the greatest weight, serves each server whose weight is at least
+ * r. Weights 5,1,1 → a b c a a a a.
  */
 export const interleavedWrr: Policy<{ readonly last: number; readonly round: number }> = {
   id: 'interleaved-wrr',

@@ -43,7 +43,9 @@ function permutationOf(server: string, weight: number, size: number): Permutatio
   return { offset: remainderOf(xxhash64(server), size), skip: remainderOf(xxhash64(server, 1), size - 1) + 1, weight };
 }
 
-/** The table of these servers, as indices; Envoy sorts them by their names first. */
+/**
+ * Builds Maglev's lookup table, whose entries are server indices. As in Envoy, the servers are first sorted by name.
+ */
 export function buildMaglevTable(
   candidates: readonly Pick<Candidate, 'index' | 'server' | 'weight'>[],
   size: number,

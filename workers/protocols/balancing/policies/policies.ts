@@ -55,7 +55,7 @@ export const inTurn: readonly PolicyId[] = [
   'static-rr',
 ];
 
-/** @throws Error for a policy that does not exist */
+/** The policy with this id. @throws Error if there is none */
 export function policyOf(id: PolicyId): Policy {
   const found = policies.find((policy) => policy.id === id);
   if (!found) throw new Error(`There is no policy ${id}`);

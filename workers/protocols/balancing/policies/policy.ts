@@ -6,7 +6,10 @@ import type { Json } from '../../../core/util/json.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 
-/** Each name follows the real system whose rule the policy implements: see the policy's module. */
+/**
+ * The ids of all policies. Each is named after the real system's rule that it implements; the policy's module gives the
+ * source.
+ */
 export const policyIds = [
   'round-robin',
   'random',
@@ -35,7 +38,10 @@ export type PolicyId = (typeof policyIds)[number];
 /** The policies that treat all weights above 0 alike. */
 export const unweighted: readonly PolicyId[] = ['round-robin', 'random', 'peak-ewma', 'shortest-queue', 'first'];
 
-/** Hashing and fixed tables know no slow start, in Envoy and HAProxy either: each instant would need another table. */
+/**
+ * The policies that ignore slow start, as they do in Envoy and HAProxy: a weight that changes continuously would need a
+ * new hash ring or table at every instant.
+ */
 export const withoutSlowStart: readonly PolicyId[] = ['source-hash', 'rehash', 'ring-hash', 'maglev', 'static-rr'];
 
 /** What a policy sees of a server that may be chosen. `index` is its place among all servers, from 0. */
@@ -53,20 +59,28 @@ export type Candidate = {
   readonly latency: Nanoseconds;
   readonly latencyAt: Nanoseconds;
   readonly isBackup?: boolean;
-  /** By how much failures have lowered its weight for the time being (nginx, `effective_weight`). */
+  /** By how much failures have temporarily lowered the server's weight (nginx, `effective_weight`). */
   readonly penalty?: number;
   /** Requests that wait at the balancer for this very server: in its queue, or for a retry. */
   readonly bound?: number;
-  /** Orders the servers by when their number of requests changed last. */
+  /**
+   * A stamp of when the server's number of requests last changed; higher is more recent. `leastconn` breaks ties by it.
+   */
   readonly changed?: number;
 };
 
-/** The servers beyond the candidates, for the policies that pass over a server in its turn. */
+/**
+ * The servers including those that cannot be chosen now, for policies in which an unavailable server still uses up its
+ * turn.
+ */
 export type Pool = {
   readonly all: readonly Candidate[];
   /** The servers that are up, including those that are full or have been tried. */
   readonly open: readonly Candidate[];
-  /** The server with room that a retry should avoid, or −1. It is a candidate only if no other is. */
+  /**
+   * The index of the server that a retry should avoid although it has room, or −1. That server is a candidate only if
+   * no other is.
+   */
   readonly avoided: number;
 };
 
@@ -78,13 +92,14 @@ export type PolicyRequest = {
   readonly key: string;
   /** When the choice is made. */
   readonly now: Nanoseconds;
-  /** Absent: there are only the candidates. */
+  /** All servers, including unavailable ones. If absent, the policy assumes that the candidates are all there is. */
   readonly pool?: Pool;
 };
 
 /**
- * A choice's arithmetic for the caption. `steps` has each candidate's value (`s2: 3 / 2 = 1.5`) and the rule with its
- * numbers (`i = (1 + 1) mod 3 = 2`), and the last step decides; `after` is the update that follows the choice.
+ * The arithmetic behind a choice, as the page shows it. `steps` has each candidate's value (`s2: 3 / 2 = 1.5`) and the
+ * rule with its numbers (`i = (1 + 1) mod 3 = 2`), and the last step decides; `after` is the update that follows the
+ * choice.
  */
 export type Explanation = { readonly steps: readonly string[]; readonly after?: string };
 
@@ -95,7 +110,10 @@ export type Choice<State extends Json> = {
   readonly why: Explanation;
   /** The indices of the servers that were sampled, if the policy compares only a few. */
   readonly drawn?: readonly number[];
-  /** The servers whose weight counted in this choice, which takes 1 off their `penalty`. */
+  /**
+   * The servers whose weights took part in this choice. As in nginx, each then regains 1 of the weight that failures
+   * cost it (`penalty`).
+   */
   readonly weighed?: readonly Candidate[];
 };
 
@@ -105,17 +123,17 @@ export type Choice<State extends Json> = {
  */
 export interface Policy<State extends Json = Json> {
   readonly id: PolicyId;
-  /** The real system or textbook whose rule it is. */
+  /** The real system or publication that the policy follows. */
   readonly source: string;
-  /** @param servers the number of all servers, available or not */
+  /** The policy's initial state. @param servers the number of all servers, available or not */
   initial(servers: number): State;
   /** The state after servers have come or gone, or changed weight. Default: unchanged. */
   anew?(state: State): State;
   /** For a policy that keeps a slot for each server: takes note of the servers that are up now, backups included. */
   follow?(state: State, usable: readonly Candidate[]): State;
-  /** The state after a search that finds all open servers full. */
+  /** The policy's new state when a request finds every available server full, so that nothing is picked. */
   passOver?(state: State, pool: Pool): State;
-  /** `candidates` are those that may be chosen now, in the order of their index, at least one. */
+  /** Chooses a server. `candidates` are the servers that may be chosen now: at least one, sorted by index. */
   pick(
     state: State,
     candidates: readonly Candidate[],
@@ -135,7 +153,7 @@ export type PolicySettings = {
   readonly like?: string;
 };
 
-/** The most candidates that a caption lists. */
+/** The most candidates that the explanation of a choice lists. */
 const TOLD_MAX = 12;
 
 /** One explanation for each candidate; none if there are more than `TOLD_MAX` candidates. */
@@ -143,7 +161,7 @@ export function tellEach(candidates: readonly Candidate[], tell: (candidate: Can
   return candidates.length > TOLD_MAX ? [] : candidates.map((candidate) => `${candidate.server}: ${tell(candidate)}`);
 }
 
-/** A number for reading: at most three decimals. */
+/** Formats a number for display, with at most three decimals. */
 export function decimal(value: number): string {
   return String(Math.round(value * 1000) / 1000);
 }

@@ -1,7 +1,7 @@
 import { leastOf, loadOf, tellEach, tellLoad, type Candidate, type Policy } from './policy.ts';
 import { drawnByWeight } from './weighted-random.ts';
 
-/** nginx's `random two` never draws a server twice. */
+/** Draws `count` candidates by weight, without replacement, as nginx's `random two` does. */
 function drawnApart(candidates: readonly Candidate[], count: number, draw: (below: number) => number): Candidate[] {
   if (count === 0 || candidates.length === 0) return [];
   const { drawn } = drawnByWeight(candidates, draw);

@@ -1,6 +1,6 @@
 import type { Policy } from './policy.ts';
 
-/** Every candidate with the same probability. */
+/** Picks a candidate uniformly at random. */
 export const random: Policy<null> = {
   id: 'random',
   source: 'Envoy RANDOM',

@@ -13,8 +13,8 @@ function hashText(text: string): number {
 }
 
 /**
- * Hash of the key modulo the weights of all servers, also of those that are down. A key whose server cannot be chosen
- * is hashed again, so the other keys stay where they are.
+ * Picks a server by the key's hash modulo the total weight of all servers, including those that are down. A key whose
+ * server is unavailable is hashed again, so the other keys stay where they are.
  */
 export const rehash: Policy<{ readonly current: readonly number[] }> = {
   id: 'rehash',

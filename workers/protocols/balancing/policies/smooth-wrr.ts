@@ -5,8 +5,8 @@ function effectiveWeight({ weight, penalty = 0 }: Candidate): number {
 }
 
 /**
- * The step of nginx: each candidate's current weight grows by its weight; the greatest (the first of equals) is chosen
- * and pays the sum of all.
+ * One step of nginx's smooth weighted round-robin: each candidate's current weight grows by its weight; the greatest
+ * (the first on a tie) is chosen, and its current weight falls by the sum of all weights.
  */
 export function smoothStep(
   current: readonly number[],

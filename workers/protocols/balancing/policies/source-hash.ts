@@ -5,7 +5,9 @@ import { remainderOf, xxhash64 } from './xxhash64.ts';
 /** HAProxy's greatest weight. Its weights are integers. */
 const WEIGHT_MAX = 256;
 
-/** The number of entries of each server: the weights as integers without a common divisor. */
+/**
+ * The number of hash-table entries for each server: the weights as integers, divided by their greatest common divisor.
+ */
 function entriesOf(candidates: readonly Candidate[]): readonly number[] {
   const most = greatestOf(candidates, ({ weight }) => weight);
   const isKnown = most <= WEIGHT_MAX && candidates.every(({ weight }) => Number.isInteger(weight));

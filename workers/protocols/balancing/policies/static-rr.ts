@@ -2,7 +2,10 @@ import { areMembers, membersOf, nobody, type Members } from './members.ts';
 import { commonDivisor, findCandidate, type Candidate, type Policy } from './policy.ts';
 import { mapOf } from './source-hash.ts';
 
-/** `size`: the entries of HAProxy's own table, which repeats `table` where the open servers have a common divisor. */
+/**
+ * The state of static round-robin: a table of server indices, and the position `at`. `size` is the length of HAProxy's
+ * own table, which is `table` repeated if the weights of the servers that are up share a divisor.
+ */
 type Round = {
   readonly members: Members;
   readonly table: readonly number[];

@@ -4,10 +4,13 @@ import { decimal, leastOf, tellEach, type Candidate, type Policy } from './polic
 /** The time for which IPVS keeps a closed connection (ip_vs_proto_tcp.c, timeout of TIME_WAIT). */
 const KEPT = 120 * SECOND;
 
-/** Each server's total of connections at one time, by server index. */
+/** A snapshot of how many connections each server had been given by the time `at`, by server index. */
 type Mark = { readonly at: Nanoseconds; readonly picked: readonly number[] };
 
-/** Adds a mark for now if the last one is a second old, and drops expired marks except the youngest of them. */
+/**
+ * Takes a new snapshot of the connection counts if the last one is a second old. Drops snapshots older than the
+ * TIME_WAIT period, except the newest of them, which is the baseline.
+ */
 function markedAt(marks: readonly Mark[], candidates: readonly Candidate[], now: Nanoseconds): readonly Mark[] {
   const last = marks.at(-1);
   if (last && now - last.at < SECOND) return marks;

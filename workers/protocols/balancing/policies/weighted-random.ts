@@ -27,7 +27,7 @@ export function drawnByWeight(
   return { drawn: serverAtMark(candidates, mark), mark, total };
 }
 
-/** Each candidate with a probability in proportion to its weight. */
+/** Picks a candidate at random, with a probability in proportion to its weight. */
 export const weightedRandom: Policy<null> = {
   id: 'weighted-random',
   source: 'HAProxy `balance random(1)`',

@@ -1,6 +1,6 @@
 import { commonDivisor, greatestOf, placeAfter, tellEach, type Candidate, type Policy } from './policy.ts';
 
-/** IPVS knows whole weights only. */
+/** A server's weight as an integer of at least 1, since IPVS supports no fractional weights. */
 function whole({ weight }: Candidate): number {
   return Math.max(1, Math.round(weight));
 }
@@ -16,8 +16,8 @@ function divisorOf(candidates: readonly Candidate[]): number {
 }
 
 /**
- * Converts the current weight after the common divisor has changed. Linux keeps the least weight that a server must
- * have.
+ * Converts the round's weight threshold (`current`) from the old greatest common divisor of the weights, `step`, to the
+ * new one, `now`. As in Linux, what carries over is the least weight that qualifies a server.
  */
 function inSteps({ current, step }: { readonly current: number; readonly step: number }, now: number): number {
   const least = current - step + 1;

@@ -37,12 +37,12 @@ function multiply([aHigh, aLow]: Halves, [bHigh, bLow]: Halves): Halves {
   return [(high + Math.imul(aHigh, bLow) + Math.imul(aLow, bHigh)) >>> 0, ((other << 16) | (lowest & 0xffff)) >>> 0];
 }
 
-/** By 1 to 31 bits to the left. */
+/** Rotates a 64-bit value left by 1 to 31 bits. */
 function rotate([high, low]: Halves, bits: number): Halves {
   return [((high << bits) | (low >>> (32 - bits))) >>> 0, ((low << bits) | (high >>> (32 - bits))) >>> 0];
 }
 
-/** By 1 to 63 bits to the right. */
+/** Shifts a 64-bit value right by 1 to 63 bits. */
 function shift([high, low]: Halves, bits: number): Halves {
   return bits >= 32 ? [0, high >>> (bits - 32)] : [high >>> bits, ((low >>> bits) | (high << (32 - bits))) >>> 0];
 }

@@ -30,7 +30,7 @@ function begun(self: Process, ready: number): Scale {
   return { on: scaleTarget > 0, requests: 0, syncedAt: self.now, ...firstReplicas(ready, self.now) };
 }
 
-/** After a change of settings. Switching autoscaling on or off makes all servers ready. */
+/** Applies changed settings to the autoscaler. Switching autoscaling on or off makes all servers ready. */
 export function reconfigureScale(self: Process, scale: Scale): Scale {
   const { scaleTarget, scaleInterval, servers } = self.config;
   if (scaleTarget > 0 !== scale.on) return begun(self, servers.length);
@@ -38,7 +38,7 @@ export function reconfigureScale(self: Process, scale: Scale): Scale {
   return scale;
 }
 
-/** The autoscaler's periodic step: computes how many servers the requests since its last step need. */
+/** The autoscaler's periodic step: adds or removes servers to match the request rate since the previous step. */
 export function syncScale(self: Process, state: BalancerState): BalancerState {
   const { scale } = state;
   const { scaleTarget, scaleInterval, scaleTolerance, scaleDownWindow, scaleMin, scaleMax, bootTime, servers } =

@@ -21,7 +21,7 @@ export function serverWeight({ weights }: Pick<BalancerConfig, 'weights'>, index
 }
 
 /**
- * The part of its weight that a server gets some time after it came back (Envoy, slow start):
+ * The fraction of its weight that a server gets at the time t = `age` after it has come back up (Envoy, slow start):
  * max(0.1, (max(t, 1 ms) / window)^(1 / aggression)).
  */
 export function slowStartFactor(age: Nanoseconds, window: Nanoseconds, aggression: number): number {
@@ -30,7 +30,10 @@ export function slowStartFactor(age: Nanoseconds, window: Nanoseconds, aggressio
   return Math.max(0.1, aggression === 1 ? part : exp(ln(part) / aggression));
 }
 
-/** A server stays ejected until a sweep finds that its ejection time is over. */
+/**
+ * Whether a server is ejected as an outlier. The time is not compared here: an ejection ends only when the periodic
+ * sweep finds it expired, or a health check passes.
+ */
 export function isEjected({ ejectedUntil }: Known): boolean {
   return ejectedUntil > 0;
 }
@@ -102,8 +105,8 @@ function whyOut({ draining }: BalancerConfig, { ready, starting }: BalancerState
 }
 
 /**
- * The servers at these indices, with their slow-start weights. In the usual case of all servers at full weight, the
- * list is returned without a copy.
+ * The servers at these indices, with their weights reduced by slow start. In the usual case (all servers, no slow
+ * start) the array is not copied.
  */
 export function serversAt(
   { config, now }: Process,
@@ -133,7 +136,10 @@ export function serverHasRoom(
   return limit === 0 || active + bound - backlog.size < limit;
 }
 
-/** Whether the policy alone decides where each request goes, among all open servers. */
+/**
+ * Whether the policy alone decides where each request goes: no sticky sessions, limits, retry rules, backups or passive
+ * health checks interfere.
+ */
 export function isPolicyAlone(config: BalancerConfig): boolean {
   const { sticky, retryAt, maxFails, backups } = config;
   return !sticky && !hasLimits(config) && retryAt === 'any' && backups.length === 0 && maxFails.every((n) => n === 0);

@@ -42,14 +42,17 @@ export function takeFromBacklog(state: BalancerState, server: number): { asked: 
 
 const firstPlace = (backlog: Backlog): number => numberMapFirst(backlog)?.place ?? Infinity;
 
-/** A backup server that takes over reads the common queue only when it finishes a request or comes up. */
+/**
+ * Whether a server has noticed the first request in the shared queue. A primary always has; a backup checks that queue
+ * only when it finishes a request or comes up.
+ */
 function hasLookedAt({ isBackup, latencyAt, since }: Known, backlog: Backlog): boolean {
   return !isBackup || Math.max(latencyAt, since) >= numberMapFirst(backlog)!.at;
 }
 
 /**
- * The backlog whose first request can be forwarded now, and the server for that request. A server with room takes the
- * older of the first requests in its own backlog and in the common one. With `retryAt: other`, requests that wait for a
+ * Which queue's first request can be forwarded now (`from`), and to which server (`to`); null if none can. A server
+ * with room takes the oldest request of its own queue and the shared one. With `retryAt: other`, requests queued for a
  * server that is down may go to any server.
  */
 export function nextInBacklogs(config: BalancerConfig, state: BalancerState): { from: number; to: number } | null {
@@ -66,7 +69,10 @@ export function nextInBacklogs(config: BalancerConfig, state: BalancerState): { 
   return null;
 }
 
-/** The backlog with the oldest request, and when that request's time is over; null if it may wait for ever. */
+/**
+ * The queue that holds the oldest waiting request, and when that request times out; null if no request waits, or there
+ * is no queue timeout.
+ */
 export function nextBacklogTimeout(
   { queueTimeout, connectTimeout }: BalancerConfig,
   state: BalancerState,

@@ -145,7 +145,7 @@ export function expireAtBalancer(self: Process, state: BalancerState, timer: Tim
   }
 }
 
-/** Handles a timer that belongs to one server or one stream. */
+/** Handles a timer whose name carries the number of a server or of a request's stream, such as `check:2`. */
 function expireNumbered(self: Process, state: BalancerState, timer: Timer): BalancerState {
   const [name, number] = timer.split(':');
   if (name === 'check') return closeDownConnections(self, state, checkOne(self, state, Number(number)));
@@ -159,7 +159,7 @@ export function disconnectBalancer(self: Process, state: BalancerState, peer: No
   return index < 0 ? state : admitWaiting(self, checkFailed(self, failAllAt(self, state, index), index));
 }
 
-/** Repeats an unanswered handshake, or gives it up. */
+/** Retries a TCP handshake that has had no answer, or fails the attempt if the connect timeout has passed. */
 function connectAgain(self: Process, state: BalancerState, asked: ForwardedRequest): BalancerState {
   if (self.now - asked.at >= connectLimit(self.config)) return endedBadly(self, state, asked, 'connect-timeout');
   const handshake = handshakeWith(self, asked.server);
@@ -167,7 +167,8 @@ function connectAgain(self: Process, state: BalancerState, asked: ForwardedReque
     planHandshake(self, asked);
     return state;
   }
-  // A new stream number keeps the requests in flight in the order of their deadlines.
+  // The request gets a new stream number: requests in flight are sorted by that number, which must match the order of
+  // their timeouts.
   const stream = state.streams + 1;
   const history = asked.history ?? { tried: [], since: asked.at };
   const sent = { ...asked, stream, at: self.now, history, isRefused: handshake === 'refused' };
@@ -244,8 +245,8 @@ function failedWithoutResponse(
 }
 
 /**
- * Removes a forwarded request. Its duration is a latency sample whatever its outcome (Finagle).
- * @param known the balancer's current record of the request's server
+ * Updates the balancer's bookkeeping when a forwarded request has ended. As in Finagle, the duration counts as a
+ * latency sample even if the request failed. @param known the balancer's current record of the request's server
  */
 function settled(
   { now, config }: Process,

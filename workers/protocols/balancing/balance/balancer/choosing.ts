@@ -9,7 +9,10 @@ import type { PendingRetry, BalancerState, BalancerConfig, Known, Message, Timer
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** `how` names the rule that chose the server instead of the policy. */
+/**
+ * A chosen server. `how` is set if a rule bypassed the policy: a sticky session, a retry at the same server, or a
+ * queued request.
+ */
 export type Chosen = Choice<BalancerState['memory']> & { readonly how?: 'sticky' | 'same' | 'queued' };
 
 /** The policy in effect: the configured one, unless the bug switch `hash-modulo-n` replaces consistent hashing. */
@@ -19,13 +22,17 @@ export function policyIn(self: Process): PolicyId {
 }
 
 /**
- * Whether the request's key determines its server. The request then waits for that server even if another one has room.
+ * Whether the policy derives the server from the request's key. With queueing, a request then waits for that server
+ * even if another has room.
  */
 export function goesByKey(policy: PolicyId): boolean {
   return isHashing(policy) || policy === 'rehash';
 }
 
-/** The servers that a request may go to, and the pool that they are taken from. */
+/**
+ * The servers that a request may go to now (`candidates`), and the wider set that includes full or already tried
+ * servers (`pool`).
+ */
 export type Offer = { readonly candidates: readonly Known[]; readonly pool: Pool };
 
 export function eligibleServers(self: Process, state: BalancerState, { history }: PendingRetry): Offer {

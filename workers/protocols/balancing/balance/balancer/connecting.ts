@@ -1,4 +1,7 @@
-/** With `like`, each attempt begins with a handshake, so a server that is cut off fails sooner than one that hangs. */
+/**
+ * The TCP handshake with a server. When the balancer imitates a real program (`like`), each attempt begins with one, so
+ * an unreachable server fails sooner than one that hangs.
+ */
 import type { Handshake, Self } from '../../../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { BalancerConfig, ForwardedRequest, Message, Timer } from '../state.ts';
@@ -28,7 +31,7 @@ export function beginConnecting(self: Process, forwarded: ForwardedRequest): voi
   planHandshake(self, forwarded);
 }
 
-/** Sets the timer for the next SYN, or for the end of the wait. */
+/** Sets the timer for the next SYN retransmission, or for the connect timeout if that comes first. */
 export function planHandshake(self: Process, { stream, at }: ForwardedRequest): void {
   const waited = self.now - at;
   const next = Math.min(SYN_TIMES.find((time) => time > waited) ?? GIVEN_UP, connectLimit(self.config));

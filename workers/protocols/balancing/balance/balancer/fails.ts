@@ -27,7 +27,7 @@ function failsAllowed({ maxFails, servers }: BalancerConfig, index: number): num
   return servers.length === 1 ? 0 : valueFor(maxFails, index);
 }
 
-/** The first second in which `failTimeout` is over. */
+/** The first whole second of the clock at which a server's `failTimeout` has passed. */
 function endOfWait({ failTimeout }: BalancerConfig, { checkedAt }: Fails, index: number): number {
   return checkedAt + Math.floor(valueFor(failTimeout, index) / SECOND) + 1;
 }
@@ -60,8 +60,8 @@ export function reviewFails(self: Process, state: BalancerState, index: number):
 }
 
 /**
- * Records a choice: it restores some of the weight that failures took, and may be the trial request of a suspended
- * server.
+ * Updates nginx's failure tracking after a server was chosen: servers regain a little of the weight that failures cost
+ * them, and the request may count as the trial that follows a suspension.
  */
 export function countChoice(self: Process, state: BalancerState, { server, weighed = [] }: Chosen): BalancerState {
   const { config } = self;

@@ -40,7 +40,7 @@ export function admitByTokenBucket(self: Process, state: BalancerState, asked: P
   return replyToClient(self, after, asked, 429, '', 0);
 }
 
-/** The most requests that may be in flight at once. */
+/** The circuit breaker's limit on the requests in flight at all servers together. */
 function roomOf({ config: { connectionsMax } }: Process): number {
   return connectionsMax === 0 ? Infinity : connectionsMax;
 }
@@ -116,7 +116,7 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
   return countChoice(self, forward(self, state, asked, choice, candidates), choice);
 }
 
-/** How many runners-up the state keeps for the page. */
+/** How many of the servers that a policy sampled but did not choose are kept for the page to show. */
 const AMONG_MAX = 8;
 
 /**
@@ -229,7 +229,7 @@ function notePick(
   self.note('balance.pick', instead ? { ...args, form: instead } : args);
 }
 
-/** The servers that the policy drew and did not choose. */
+/** The servers that a sampling policy, such as power of two choices, considered and did not choose. */
 function runnersUp({ servers }: BalancerConfig, drawn: readonly number[], chosen: number): readonly NodeId[] {
   return drawn
     .filter((index) => index !== chosen)

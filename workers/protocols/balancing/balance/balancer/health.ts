@@ -1,6 +1,7 @@
 /**
- * Active health checks: a server that answers them is healthy. A generic balancer checks all servers at once. With
- * `like`, each server has a schedule of its own, on which the interval counts from the end of its last check.
+ * Active health checks: a server that answers them is healthy. The generic balancer checks all servers at once. When it
+ * imitates a real program (`like`), each server has its own schedule, and the interval counts from the end of that
+ * server's last check.
  */
 import type { Self } from '../../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
@@ -77,7 +78,7 @@ function planCheck(self: Process, { index, checked, check }: Known): void {
   else self.clearTimer(`check:${index}`);
 }
 
-/** A server's timer has expired: its check has taken too long, or the next one is due. */
+/** Handles a server's health-check timer: either the pending check has timed out, or the next check is due. */
 export function checkOne(self: Process, state: BalancerState, index: number): BalancerState {
   const known = state.servers[index]!;
   if (known.checked > 0) return checkFailed(self, state, index);
@@ -93,7 +94,10 @@ export function checkOne(self: Process, state: BalancerState, index: number): Ba
   return isPassed ? checkAnswered(self, after, index, number, known.queue) : after;
 }
 
-/** Records a failed check of a server that has a schedule of its own. */
+/**
+ * Records a failed health check. Only for a balancer that imitates a real program (`like`), where each server is
+ * checked on its own schedule.
+ */
 export function checkFailed(self: Process, state: BalancerState, index: number): BalancerState {
   const known = state.servers[index]!;
   if (known.checked === 0 || self.config.like === 'generic') return state;

@@ -9,7 +9,7 @@ import type { BalancerConfig, Message, KeyAssignment, Timer } from '../state.ts'
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** The most keys that the picture shows. */
+/** The most keys that the drawing of the hash ring or table shows. */
 const KEYS_MAX = 40;
 
 /**
@@ -35,8 +35,8 @@ export function isHashing(policy: PolicyId): boolean {
 }
 
 /**
- * Records the candidates of a choice. If they have changed, the previous set is kept for comparison, also across a
- * change of policy.
+ * Records which servers a hashing policy has just chosen among. If that set has changed, the previous set is kept, even
+ * across a change of policy, so that the page can show which keys moved.
  */
 export function keyAssignmentAfter(
   assignment: KeyAssignment,

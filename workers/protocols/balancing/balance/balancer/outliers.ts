@@ -69,7 +69,10 @@ function eject(self: Process, state: BalancerState, index: number, errors: numbe
   });
 }
 
-/** Makes an ejected server a candidate again. @param note the reason */
+/**
+ * Ends a server's ejection. @param note the log key for the reason: the ejection time is over (`return`), or a health
+ * check has passed (`readmit`)
+ */
 export function readmitServer(self: Process, known: Known, note: 'balance.return' | 'balance.readmit'): Known {
   self.note(note, {
     node: self.id,

@@ -81,7 +81,10 @@ export function failedAt(self: Process, before: BalancerState, asked: ForwardedR
   return withRetry(self, state, again);
 }
 
-/** HAProxy's rule (stream_choose_redispatch). The number of the retry is that of the failed attempt. */
+/**
+ * Whether a retry goes to another server, by HAProxy's rule (stream_choose_redispatch). The retry after attempt n is
+ * retry number n.
+ */
 function isRedispatched(config: BalancerConfig, state: BalancerState, { server, attempt }: ForwardedRequest): boolean {
   const { redispatch, attempts, sticky } = config;
   const every = redispatch < 0 ? attempts + redispatch : redispatch;
@@ -93,7 +96,10 @@ function primariesUp({ open, servers }: BalancerState): number {
   return open.filter((index) => !servers[index]!.isBackup).length;
 }
 
-/** HAProxy's delay before a retry: constant, and only after a refusal that is likely to repeat. */
+/**
+ * HAProxy's delay before a retry: a constant time after a refused connection if the retry is likely to reach the same
+ * server, and otherwise none.
+ */
 function haproxyDelay({ backOff, connectTimeout }: BalancerConfig, failure: Failure, mayRepeat: boolean): Nanoseconds {
   return failure === 'refused' && mayRepeat ? Math.min(backOff, connectTimeout || Infinity) : 0;
 }

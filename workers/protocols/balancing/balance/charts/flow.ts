@@ -114,8 +114,8 @@ const record: Fold<Flow> = {
 };
 
 /**
- * The percentage of recently ended requests that were not answered; null where none has ended.
- * @param lost counts the requests sent since a time that will never be answered
+ * A metric: the percentage of recently ended requests that failed; null if none has ended. @param lost counts the
+ * requests sent after `since` that will never be answered; they count as failed
  */
 export function failedLatelyMetric(
   name: string,

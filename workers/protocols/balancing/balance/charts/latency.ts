@@ -20,9 +20,9 @@ const SLICES = 64;
  * shows.
  */
 export const LATELY = 3 * SECOND;
-/** The name of the metric of the requests that failed in the same period. */
+/** The name of the metric for the percentage of requests that failed within the last `LATELY`. */
 export const FAILED_LATELY = 'failedLatelyPercent';
-/** The fewest responses behind one point of the chart over time. */
+/** The fewest responses from which one point of the latency-over-time chart is computed. */
 const GROUP_MIN = 30;
 const percents = [50, 55, 60, 65, 70, 75, 80, 85, 90, 92.5, 95, 97.5, 99, 99.5, 99.9];
 const nothing: Latencies = slicesOf(emptyHistogram);
@@ -39,7 +39,10 @@ function see(value: Latencies, event: TapeEvent): Latencies {
   return slices;
 }
 
-/** The answered requests over time: the fold behind the latency charts, and the metrics of the last seconds. */
+/**
+ * A reducer that keeps a latency histogram for each time slice. The latency charts and the metrics of recent latency
+ * share it.
+ */
 const latencyRecord: Fold<Latencies> = {
   on: ['balance.done'],
   initial: nothing,
@@ -58,10 +61,13 @@ function percentilesOf(
   return { kind: 'percentiles', id, title, unit: 'time', count: histogram.count, counted: 'balance.counted', points };
 }
 
-/** A group of slices that follow one another. */
+/** The merged latency histogram of consecutive time slices, starting at `from`. */
 type Group = { readonly from: Nanoseconds; readonly histogram: Histogram };
 
-/** Slices in groups of at least `GROUP_MIN` answers: percentiles of fewer would jump with every answer. */
+/**
+ * Merges time slices into groups of at least `GROUP_MIN` responses, because percentiles of fewer would jump with every
+ * response.
+ */
 function groupsOf({ step, past, current }: Slices<Histogram>): readonly Group[] {
   const groups: Group[] = [];
   let from = 0;
@@ -135,7 +141,7 @@ function inMilliseconds(histogram: Histogram, percent: number): number | null {
   return latency === null ? null : latency / MILLISECOND;
 }
 
-/** @returns the metric of this percentile (ms) of the requests that were answered lately */
+/** Creates a metric: the given latency percentile, in ms, of the recently answered requests. */
 export function recentLatencyMetric(name: string, percent: number): Metric<Latencies> {
   return {
     name,

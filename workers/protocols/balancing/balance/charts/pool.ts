@@ -5,7 +5,7 @@ import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { noCharts, lineChart } from '../../../shared/charts/readings.ts';
 import { slicesAt, slicesOf, type Slices } from './slices.ts';
 
-/** The numbers of servers at the end of a slice. */
+/** The numbers of wanted and of ready servers at the end of a time slice. */
 type Pool = { readonly wanted: number; readonly ready: number };
 /** The pool's size over time; null until the size first changes. */
 type Seen = { readonly slices: Slices<Pool> } | null;

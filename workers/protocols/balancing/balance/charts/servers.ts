@@ -14,14 +14,14 @@ import type { ServerState } from '../state.ts';
 type Slice = { readonly waiting: Counts; readonly picks: Counts };
 
 type Seen = {
-  /** The name of each server, by its index; empty until a note has named the server. */
+  /** The name of each server, by its index; empty until the server has appeared in a log note. */
   readonly names: readonly NodeId[];
   readonly waiting: Counts;
   readonly picks: Counts;
   readonly slices: Slices<Slice>;
 };
 
-/** The number of slices; fewer where slices × servers would exceed `KEPT`. */
+/** The most time slices that are kept; fewer if slices × servers would exceed `KEPT`. */
 const SLICES = 256;
 const KEPT = 16_384;
 const LINES = 16;
@@ -150,10 +150,7 @@ function waitingOf({ names, waiting, slices: { step, past, current } }: Seen, ti
   return { kind: 'lines', id: 'waiting', title: { key: 'balance.chart.waiting' }, unit: 'count', warned: true, lines };
 }
 
-/**
- * The servers in the order of their indices, and how many of them, from the first, get requests: all, unless there is
- * autoscaling.
- */
+/** All servers, and how many of them (counted from the first) get requests. Without autoscaling, all do. */
 function poolOf(worldView: WorldView): { readonly servers: readonly NodeId[]; readonly ready: number } {
   const config = commonConfig(worldView);
   const states = (config?.balancers ?? []).map((node) => stateAt(worldView, node));
@@ -176,7 +173,10 @@ function sharesOf({ picks }: Seen, worldView: WorldView): Chart {
 
 type Overload = { readonly node: NodeId; readonly gets: number; readonly serves: number };
 
-/** The servers whose arrivals exceed their capacity by more than twice the random variation. */
+/**
+ * The servers with a queue whose arrivals in the window exceed their capacity by more than two standard deviations of a
+ * Poisson count.
+ */
 function overloadedIn(
   window: Nanoseconds,
   { names, waiting, slices: all }: Seen,
@@ -212,7 +212,7 @@ const record: Fold<Seen> = {
   step: see,
 };
 
-/** The record with its slices advanced to `time`. */
+/** A copy of the per-server statistics with the time slices advanced to `time`. */
 function seenUntil(past: Seen, time: Nanoseconds): Seen {
   const { names, waiting, picks } = past;
   return { names, waiting, picks, slices: slicesNow(past, time) };

@@ -13,7 +13,7 @@ export function slicesOf<Slice>(current: Slice): Slices<Slice> {
 
 /** How to begin a slice, and how to merge two. */
 export type Slicing<Slice> = {
-  /** What a slice holds when it begins. */
+  /** Creates the value of a new time slice. */
   readonly fresh: () => Slice;
   /** Merges two adjacent slices. */
   readonly merged: (first: Slice, second: Slice) => Slice;
@@ -45,7 +45,10 @@ function coarser<Slice>({ step, past, current }: Slices<Slice>, { merged }: Slic
   return { step: step * 2, past: pairs, current: past.length % 2 === 0 ? current : merged(past.at(-1)!, current) };
 }
 
-/** The slices that hold the last `span` before `time`, and when the first of them begins; none if all are older. */
+/**
+ * The time slices that cover the duration `span` before `time`, and when the first of them begins; no slices if all are
+ * older.
+ */
 export function latestSlices<Slice>(
   { step, past, current }: Slices<Slice>,
   time: Nanoseconds,

@@ -6,7 +6,10 @@ import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { configAt, stateAt } from '../world-view.ts';
 
-/** `waiting`: how many answers each client waits for. A client that is down keeps its last count. */
+/**
+ * The request counts for the conservation check. `waiting` is the number of unanswered requests of each client; a
+ * client that is down keeps its last count.
+ */
 type Flow = {
   readonly arrived: number;
   readonly done: number;
@@ -18,7 +21,7 @@ type Flow = {
 const noFlow: Flow = { arrived: 0, done: 0, dropped: 0, inSystem: 0, waiting: emptyTable<number>() };
 const flowNotes = ['balance.arrive', 'balance.done', 'balance.fail', 'balance.forgotten'];
 
-/** Requests that have arrived are done, dropped, or still waited for by their client. */
+/** The invariant that every request is accounted for: it is done, dropped, or its client still waits for it. */
 export const conservation: Invariant<Flow> = {
   name: 'balance.conservation',
   source: 'Flow conservation: arrived = done + dropped + in the system',
@@ -73,8 +76,9 @@ function countsOf({ effects }: TapeEvent): FlowNotes {
 }
 
 /**
- * One observation window of Little's law: its start, the number and total age of the requests in the system then, the
- * number and total latency of those that have ended since, and the integral of the number in the system.
+ * One observation window for Little's law. `age` is the total age of the requests in the system at its start (`since`).
+ * `ended` and `took` are the number and total latency of the requests that have ended in it, and `area` is the time
+ * integral of `inSystem`.
  */
 type Window = {
   readonly since: Nanoseconds;
@@ -85,14 +89,14 @@ type Window = {
   readonly at: Nanoseconds;
   readonly inSystem: number;
   /**
-   * `waits`: a client was down, so the next window opens when the system is empty. `over`: the check has stopped
-   * because a clock is skewed, and clients measure latency by their own clocks.
+   * `waits`: the check is suspended because a client was down, and resumes when no request is pending. `over`: the
+   * check has stopped for good because a clock is skewed, and clients measure latency by their own clocks.
    */
   readonly phase: 'open' | 'waits' | 'over';
 };
 
 const noWindow: Window = { since: 0, age: 0, ended: 0, took: 0, area: 0, at: 0, inSystem: 0, phase: 'open' };
-/** A window closes when the system is empty, or after this number of requests. */
+/** An observation window for Little's law closes when no request is pending, or after this many have ended. */
 const WINDOW_REQUESTS = 1000;
 /** The tolerance for rounding errors in sums of many large numbers. */
 const TOLERANCE = 1e-6;
@@ -163,7 +167,7 @@ function ageOf(worldView: WorldView, now: Nanoseconds): Nanoseconds {
   return age;
 }
 
-/** @returns L and λW of the window where they differ, or null */
+/** Checks Little's law on a window. @returns L and λW if they differ; null if the law holds */
 function wrongOf({ since, at, age, took, area, ended }: Window, ageNow: Nanoseconds): NoteArgs | null {
   const spent = took - age + ageNow;
   if (Math.abs(area - spent) <= TOLERANCE * area + 1) return null;

@@ -7,42 +7,47 @@ import { countAt, isSameSequence, noCounts, withCount, type Counts } from '../..
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
 
-/** A key's server, the number of the server set at that time, and the event at which the key was sent to the server. */
+/** Where a key was last sent: the server, the version of the server set at that time, and the event number. */
 type Place = { readonly server: number; readonly set: number; readonly event: number };
 
-/** The server to which a balancer has sent each key. */
+/**
+ * What the consistent-hashing check remembers of one balancer: its servers and weights, and where it has sent each key.
+ */
 type Placed = {
   readonly open: readonly number[];
   readonly weights: readonly number[];
-  /** The number of the current set of servers and weights, counted up at each change. */
+  /** The version of the set of servers and weights, incremented at each change. */
   readonly set: number;
   /** By server index: the last event at which the server's weight had risen (`gained`) or fallen. */
   readonly gained: Counts;
   readonly lost: Counts;
   readonly places: Table<Place>;
   /**
-   * Among the keys whose previous server has lost no weight: how many stayed, and how many moved to a server that has
-   * gained none.
+   * Counts of keys since the last change of servers, among those with no reason to move: how many stayed, and how many
+   * moved anyway (their old server lost no weight, and their new one gained none).
    */
   readonly stayed: number;
   readonly moved: number;
-  /** The setting that also decides a key's server, such as the number of virtual nodes. */
+  /**
+   * The number of virtual nodes, or the size of Maglev's table. A change of this setting remaps keys, so the check
+   * starts afresh.
+   */
   readonly layout: number;
 };
 
 /** The most keys that the check tracks. */
 const KEYS_MAX = 4096;
 /**
- * The check needs a table of 100 entries a server (the paper, section 5.3: M > 100 N). Maglev may then move `PART_MAX`
- * of the keys needlessly, and `CHANCE` keys more.
+ * The Maglev check applies only if the table has at least 100 entries per server (Maglev paper, 5.3: M > 100 N). It
+ * then tolerates needless moves of the fraction `PART_MAX` of the keys, plus `CHANCE` keys.
  */
 const ENTRIES_EACH = 100;
 const PART_MAX = 0.05;
 const CHANCE = 3;
 
 /**
- * Reads the setting that also decides a key's server; null if the check does not apply because more than the key
- * decides.
+ * Reads the setting that determines the hash layout (virtual nodes or table size); null if the check does not apply
+ * with these settings.
  */
 type Follow = (config: Config) => number | null;
 
@@ -105,7 +110,10 @@ function moved(
   return { after, move: isMoved ? { key, was: before.server, server } : null };
 }
 
-/** The record brought up to date with the servers and weights that the balancer has now. */
+/**
+ * Updates the check's record to the balancer's current servers and weights, and notes which servers gained or lost
+ * weight.
+ */
 function placedAt(
   before: Placed | undefined,
   { open }: BalancerState,

@@ -21,7 +21,8 @@ function longestWork(scenario: Scenario): Nanoseconds {
 }
 
 /**
- * Counts a request as lost when its message is dropped and no timeout applies, because nothing is retransmitted here.
+ * When a request's or response's packet is dropped and no timeout applies, counts the request as lost for good, because
+ * this protocol never retransmits.
  */
 function loseDropped(work: AccountDraft, { worldView, dropped }: Observed): void {
   if (dropped?.process !== 'balance') return;
@@ -32,7 +33,7 @@ function loseDropped(work: AccountDraft, { worldView, dropped }: Observed): void
   if (isLost) work.lose(keyOf(message.client, message.request));
 }
 
-/** A crashed balancer forgets the requests of its clients, and a crashed server those that it had. */
+/** Counts as lost the requests that a crashed balancer or server was handling, if no timeout will ever end them. */
 function loseWithNode(work: AccountDraft, { worldView }: Observed, node: NodeId): void {
   const config = commonConfig(worldView);
   if (waitsForEver(worldView)) forEachLostWithServer(worldView, (client, request) => work.lose(keyOf(client, request)));

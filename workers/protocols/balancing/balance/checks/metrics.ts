@@ -101,7 +101,7 @@ type Work = {
   readonly waitSum: Nanoseconds;
   /** How long all workers together were busy. */
   readonly busySum: Nanoseconds;
-  /** The last server of each key, and how often a key changed its server. */
+  /** The last server of each key, and the number of times that any key has changed server. */
   readonly places: Table<number>;
   readonly moved: number;
   readonly firstAt: Nanoseconds | null;
@@ -183,7 +183,10 @@ function lostWithServer(worldView: WorldView, since: Nanoseconds = 0): number {
   return lost;
 }
 
-/** Whether nothing ends a request that a server has lost: no timeout applies, and no connection is closed. */
+/**
+ * Whether a request that a crashed server has lost would wait for ever: no timeout is set, and health checks close no
+ * connections.
+ */
 export function waitsForEver(worldView: WorldView): boolean {
   const { timeout = 0, attemptTimeout = 0, closeOnDown = false, healthInterval = 0 } = commonConfig(worldView) ?? {};
   return timeout === 0 && attemptTimeout === 0 && !(closeOnDown && healthInterval > 0);

@@ -10,14 +10,16 @@ import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
 
 /**
- * A balancer's choices in its current round-robin cycle. `cycle` is 0 while the cycle's start is unknown, until the
- * policy changes.
+ * The choices that a balancer has made in its current round-robin cycle. `cycle` is 0 if the check does not know where
+ * the cycle began; checking then stops until the policy changes.
  */
 type Cycle = {
   readonly policy: string;
   readonly open: readonly number[];
   readonly weights: readonly number[];
-  /** Choices in a whole cycle, and those made in this one: in all, and by index of the server. */
+  /**
+   * The number of choices in a full cycle, the number made so far in this cycle, and the latter split by server index.
+   */
   readonly cycle: number;
   readonly made: number;
   readonly counts: Counts;
@@ -31,12 +33,13 @@ export const weightedCounts: Invariant<Table<Cycle>> = {
   source:
     'Linux IPVS, nginx and Envoy, weighted round-robin: in a cycle each server is chosen as often as its weight says',
   sense: 'always',
-  // Servers may leave and return between two choices, which also restarts the policy's cycle.
+  // Health events are watched too: a server may leave and return between two choices, which restarts the policy's
+  // cycle.
   on: ['start', 'balance.pick', 'balance.down', 'balance.up', 'balance.eject', 'balance.readmit', 'balance.return'],
   initial: emptyTable<Cycle>(),
   step(cycles, event, worldView, broken) {
     const node = event.node ?? '';
-    // A balancer that starts remembers nothing.
+    // A balancer that (re)starts begins a new cycle.
     if (event.input.kind === 'start') return tableRemove(cycles, node);
     const state = stateAt(worldView, node);
     const config = configAt(worldView, node);
@@ -78,8 +81,8 @@ function chosen({ policy, open, weights, cycle, made, counts }: Cycle, server: n
 }
 
 /**
- * The cycle to go on with. A new policy begins a cycle; after a change of servers or weights the position in the cycle
- * is unknown.
+ * The round-robin cycle to continue checking. A change of policy begins a new cycle; after a change of servers or
+ * weights, the position in the cycle is unknown.
  */
 function cycleAt(before: Cycle | undefined, { policy, open, servers }: BalancerState, config: Config): Cycle {
   const { weights } = config;
@@ -96,7 +99,10 @@ function cycleAt(before: Cycle | undefined, { policy, open, servers }: BalancerS
   return { policy, open, weights, cycle: 0, made: 0, counts: noCounts };
 }
 
-/** Whether shares are exact: only where the policy alone decides, and not during a slow start. */
+/**
+ * Whether each server must get exactly its weighted share: only if the policy alone decides, and no server has had a
+ * slow start.
+ */
 function mayJudge(config: Config, servers: BalancerState['servers']): boolean {
   return isPolicyAlone(config) && (config.slowStart === 0 || servers.every(({ since }) => since < 0));
 }
