@@ -1,4 +1,4 @@
-/** AppendEntries, as the follower sees it (paper, Figure 2, "AppendEntries RPC"; section 5.3). */
+/** AppendEntries, as the follower sees it (Raft paper, Figure 2, "AppendEntries RPC"; section 5.3). */
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { applyUpTo } from './commit.ts';
@@ -61,7 +61,7 @@ export function receiveAppendEntries(self: Process, state: State, from: NodeId, 
 
 /**
  * Accepts the sender as the leader of this term: the server becomes its follower, and resets the election timer.
- * @returns a copy, which the caller may change
+ * @returns a fresh copy of the state, which the caller may mutate
  */
 export function hearLeader(self: Process, state: State, leader: NodeId, term: number): Draft {
   const { electionTimeoutMin, electionTimeoutMax } = self.config;
@@ -81,7 +81,7 @@ export function hearLeader(self: Process, state: State, leader: NodeId, term: nu
     return hearing;
   }
   if (state.role === 'follower') self.note('raft.follow', args);
-  // Two leaders in one term occur only with a bug switch on.
+  // A candidate gives up here. A leader gets here only if a bug is switched on, since a term has at most one leader.
   else self.note('raft.concede', { ...args, ...(state.role === 'leader' && { form: 'leader' }) });
   const follower = becomeFollower(self, state, term, leader);
   follower.leaderHeardAt = self.monotonic;
@@ -91,8 +91,8 @@ export function hearLeader(self: Process, state: State, leader: NodeId, term: nu
 type Conflict = { readonly conflictTerm: number; readonly conflictIndex: number };
 
 /**
- * Where the leader should try next: before all entries of the conflicting term, or, without that optimization, one
- * entry earlier.
+ * The hint in a refusal that tells the leader where to retry: at the first entry of the conflicting term, or, without
+ * the `conflictBackup` optimization, just one entry earlier.
  */
 function conflictOf(self: Process, log: Log, prevLogIndex: number): Conflict {
   if (!self.config.conflictBackup) return { conflictTerm: 0, conflictIndex: prevLogIndex };
@@ -120,10 +120,10 @@ function refuse(
   });
 }
 
-/** How many of the deleted entries a note names. */
+/** The most deleted entries that the log message about a truncation lists. */
 const DELETED_TOLD = 16;
 
-/** How many of the entries that follow `prevLogIndex` are in the log already. */
+/** How many of the received entries, from the first on, are already in the follower's log. */
 function countKnown(log: State['log'], prevLogIndex: number, entries: AppendEntries['entries']): number {
   for (let at = 0; at < entries.length; at++) {
     const index = prevLogIndex + 1 + at;

@@ -1,6 +1,6 @@
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 
-/** The bug switches of Raft: each turns off one rule, and names the rule's source. */
+/** The bugs that a user can switch on in Raft. Each disables one rule, and cites the rule's source. */
 export const raftBugs: readonly BugSwitch[] = [
   {
     name: 'vote-not-persisted',

@@ -10,7 +10,7 @@ import { sliceLog } from './log.ts';
 import { raft } from './protocol.ts';
 import type { State } from './state.ts';
 
-/** Entries that are shown of each log. */
+/** How many of the newest entries the chart shows of each server's log. */
 const ENTRIES_SHOWN = 18;
 
 type Deleted = ByServer<readonly LogCell[]>;

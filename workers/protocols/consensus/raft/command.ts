@@ -2,9 +2,7 @@ import { isObject } from '../../../core/util/json.ts';
 import { dataText, valueText } from '../../shared/layers/command-text.ts';
 import type { Entry } from './state.ts';
 
-/**
- * An entry in a few characters, such as `x ← 3`. It names fields and values only, so it is the same in every language.
- */
+/** A log entry as a short text, such as `x ← 3`. It has field names and values only, so it needs no translation. */
 export function commandText(entry: Entry): string {
   switch (entry.kind) {
     case 'no-op':
@@ -19,8 +17,8 @@ export function commandText(entry: Entry): string {
 }
 
 /**
- * An entry in a panel or a chart. A record with a `kind`, such as Kafka's metadata, is `kind name=value …` there; notes
- * keep its JSON, which scripts read.
+ * A log entry's label in a panel or a chart. An object with a `kind`, such as a Kafka metadata record, is shown as
+ * `kind name=value …`; the event log keeps the JSON, because scripts read that.
  */
 export function commandLabel(entry: Entry): string {
   const written = commandText(entry);

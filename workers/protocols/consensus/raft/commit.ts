@@ -1,4 +1,4 @@
-/** Commits entries, and applies them in order (paper, section 5.3; the rule of section 5.4.2 and Figure 8). */
+/** Commits entries, and applies them in order (Raft paper, section 5.3; the rule of section 5.4.2 and Figure 8). */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { commandText } from './command.ts';
@@ -45,8 +45,8 @@ function storedBy(self: Process, { progress, syncing, commitIndex, log }: State,
 }
 
 /**
- * If commitIndex > lastApplied: apply log[lastApplied], in order, to the state machine (Figure 2, "All Servers").
- * Changes the draft.
+ * If commitIndex > lastApplied: apply log[lastApplied], in order, to the state machine (Raft paper, Figure 2, "All
+ * Servers"). Mutates `state`.
  */
 export function applyUpTo(self: Process, state: Draft, commitIndex: number): State {
   for (let index = state.lastApplied + 1; index <= commitIndex; index++) {

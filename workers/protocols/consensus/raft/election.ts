@@ -1,4 +1,6 @@
-/** Leader election, as the candidate sees it (paper, section 5.2; Pre-Vote: dissertation, section 9.6). */
+/**
+ * Leader election, as the candidate sees it (Raft paper, section 5.2; Pre-Vote: Ongaro's dissertation, section 9.6).
+ */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { hasJustHeard, promiseOf, resetElectionTimer } from './follower.ts';
 import { lastTerm } from './log.ts';
@@ -14,7 +16,7 @@ import { stateWith, type Message, type State } from './state.ts';
  */
 type Cause = 'timeout' | 'again' | 'asked' | 'pre-votes' | 'transfer';
 
-/** Rules for Followers and Candidates: if the election timeout elapses, start an election (Figure 2). */
+/** Rules for Followers and Candidates: if the election timeout elapses, start an election (Raft paper, Figure 2). */
 export function electionExpired(self: Process, state: State): State {
   return stand(self, state, state.role === 'follower' ? 'timeout' : 'again');
 }
@@ -25,8 +27,8 @@ function stand(self: Process, state: State, cause: Cause): State {
 }
 
 /**
- * Starts an election on request. If the leader's lease may depend on this server, the server withholds its own vote
- * like any other.
+ * Starts an election at a user's request. With lease reads, a server that has just heard from the leader refuses,
+ * because the leader's lease relies on it not voting, even for itself.
  */
 export function standNow(self: Process, state: State): State {
   if (state.role === 'leader' || self.config.reads !== 'lease' || !hasJustHeard(self, state)) {
@@ -70,7 +72,7 @@ export function startElection(self: Process, state: State, cause: Cause): State 
   return tallyVotes(self, requestVotes(self, after, term, false, cause === 'transfer'));
 }
 
-/** The note's form for a cause. A timeout uses the default sentence. */
+/** Selects the wording of the log message by the election's cause. A timeout uses the default wording. */
 function formOf(cause: Cause): { readonly form?: Cause } {
   return cause === 'timeout' ? {} : { form: cause };
 }

@@ -5,10 +5,7 @@ import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import type { Process } from './persistence.ts';
 import { stateWith, type Draft, type State } from './state.ts';
 
-/**
- * Restarts the election timer with a new random timeout (paper, section 5.2).
- * @returns the timeout
- */
+/** Restarts the election timer with a new random timeout (Raft paper, section 5.2). @returns the timeout */
 export function resetElectionTimer(self: Process): Nanoseconds {
   const { electionTimeoutMin, electionTimeoutMax } = self.config;
   const timeout = electionTimeoutMin + self.random(Math.max(0, electionTimeoutMax - electionTimeoutMin) + 1);
@@ -17,17 +14,17 @@ export function resetElectionTimer(self: Process): Nanoseconds {
 }
 
 /**
- * Whether the server has heard from a leader within the minimum election timeout. Until then it grants no vote
- * (dissertation, section 4.2.3). A leader's lease depends on that (section 6.4.1), so it holds even if the server
- * learns of a newer term.
+ * Whether the server has heard from a leader within the minimum election timeout, during which it grants no vote
+ * (Ongaro's dissertation, 4.2.3). A leader's lease depends on that (6.4.1), so it holds even if the server learns of a
+ * newer term.
  */
 export function hasJustHeard(self: Process, { leaderHeardAt }: State): boolean {
   return leaderHeardAt !== null && self.monotonic - leaderHeardAt < self.config.electionTimeoutMin;
 }
 
 /**
- * The arguments of the note on a withheld vote: the time since the server last heard from a leader or restarted, and
- * the election timeout.
+ * The figures for the log message about a withheld vote: the time since the server last heard from a leader or
+ * restarted, and the election timeout.
  */
 export function promiseOf(
   self: Process,
@@ -40,7 +37,10 @@ export function promiseOf(
   return leaderHeardAt !== null && leaderHeardAt === recoveredAt ? { ...promise, form: 'recovered' } : promise;
 }
 
-/** The state of a follower in `term`, which is not below its own. A new term has no vote and no known leader yet. */
+/**
+ * Turns the server into a follower in `term`, which must not be below its current term. In a new term, its vote is
+ * cleared.
+ */
 export function becomeFollower(self: Process, state: State, term: number, leaderId: NodeId | null): Draft {
   const isNew = term > state.currentTerm;
   if (state.role === 'leader') resign(self, state, term, leaderId);
@@ -70,7 +70,10 @@ function resign(self: Process, state: State, term: number, leader: NodeId | null
   notifyStateMachine(self, { kind: 'stepped-down', term, leader });
 }
 
-/** Rules for All Servers: a message with a higher term makes its receiver a follower (paper, Figure 2; section 5.1). */
+/**
+ * Rules for All Servers: a message with a higher term makes its receiver a follower (Raft paper, Figure 2; section
+ * 5.1).
+ */
 export function meetHigherTerm(self: Process, state: State, from: NodeId, term: number): State {
   const args = { node: self.id, from, term, was: state.currentTerm };
   if (state.role === 'leader') self.note('raft.step-down', args);

@@ -1,6 +1,6 @@
 /**
  * As in etcd, any server takes requests. A follower forwards a proposal to its leader, and asks the leader for the read
- * index of a read (dissertation, sections 6.2 and 6.4). Without a leader, requests wait for one.
+ * index of a read (Ongaro's dissertation, sections 6.2 and 6.4). Without a leader, requests wait for one.
  */
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -16,7 +16,7 @@ export function requestTimeout({ electionTimeoutMin }: Config): Nanoseconds {
   return 5 * SECOND + 2 * electionTimeoutMin;
 }
 
-/** A restarted state machine reuses its `ref` numbers, so a request's id also includes the time. */
+/** The id of a forwarded request. It includes the time, because a restarted state machine reuses its `ref` numbers. */
 const idOf = ({ since, ref }: Forwarded): string => `${since}:${ref}`;
 
 /**
@@ -57,7 +57,10 @@ function sendToLeader(self: Process, state: State, request: Forwarded): State {
   });
 }
 
-/** A server that cannot take the request does not answer, as in etcd. */
+/**
+ * Handles a proposal or a read that a follower has forwarded. As in etcd, a server that cannot take the request sends
+ * no answer.
+ */
 export function receiveForward(
   self: Process,
   state: State,
@@ -102,7 +105,8 @@ function resendToNewLeader(self: Process, state: State): State {
   return state.forwarded.filter(isDue).reduce((after, request) => {
     if (after.role !== 'leader') return forwardOrHold(self, after, request);
     if (request.read) return handleRead(self, after, { ref: request.ref, from: null });
-    // A single server commits at once, so the state machine has to learn the entry's index first.
+    // The state machine is told the entry's index before the entry is proposed, because a cluster of one server commits
+    // and applies at once.
     notifyStateMachine(self, {
       kind: 'proposed',
       ref: request.ref,
@@ -113,7 +117,10 @@ function resendToNewLeader(self: Process, state: State): State {
   }, rest);
 }
 
-/** After an event: follows a new leader, answers the reads whose index is applied, and gives up what is too old. */
+/**
+ * Advances the forwarded requests after each event: sends them to a new leader, answers the reads whose read index is
+ * applied, and fails the requests that have timed out.
+ */
 export function continueForwarding(self: Process, before: State, now: State): State {
   const hasNewLeader =
     now.leaderId !== null && (now.leaderId !== before.leaderId || now.currentTerm !== before.currentTerm);

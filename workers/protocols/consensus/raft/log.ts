@@ -1,7 +1,7 @@
 /**
- * A server's log as a value: full chunks that are shared by all states that hold them, and a tail, so that appending an
- * entry copies the tail and not the log. Indices begin at 1 (paper, Figure 2); what a snapshot has replaced is gone
- * from the front.
+ * A server's log as an immutable value: full chunks, shared between versions of the log, and a short tail, so that
+ * appending copies only the tail. Indices begin at 1 (Raft paper, Figure 2). Entries that a snapshot has replaced are
+ * dropped from the front.
  */
 import { appended } from '../../../core/util/list.ts';
 import type { Entry } from './state.ts';
@@ -14,7 +14,7 @@ export type Log = {
   readonly firstIndex: number;
   /** The full chunks, each of `CHUNK` entries. */
   readonly chunks: readonly (readonly Entry[])[];
-  /** The entries after them, fewer than `CHUNK`. */
+  /** The entries after the last full chunk, fewer than `CHUNK`. */
   readonly tail: readonly Entry[];
   readonly lastIndex: number;
 };
@@ -35,7 +35,7 @@ export function entryAt(log: Log, index: number): Entry | undefined {
   return chunkAt(log, place)[place % CHUNK];
 }
 
-/** The chunk, or the tail, in which the entry at this place (counted from `firstIndex`) stands. */
+/** The chunk, or the tail, that holds the entry at offset `place` from `firstIndex`. */
 function chunkAt(log: Log, place: number): readonly Entry[] {
   return log.chunks[Math.floor(place / CHUNK)] ?? log.tail;
 }
@@ -72,7 +72,7 @@ export function appendToLog(log: Log, entries: readonly Entry[]): Log {
   };
 }
 
-/** The log up to and with `index`; everything after it is dropped. */
+/** The log up to and including `index`. */
 export function truncateAfter(log: Log, index: number): Log {
   if (index >= log.lastIndex) return log;
   const length = index - log.firstIndex + 1;
@@ -102,7 +102,7 @@ export function compactTo(log: Log, index: number): Log {
 /** At most `count` entries from `from` on. */
 export function sliceLog(log: Log, from: number, count: number): readonly Entry[] {
   const end = Math.min(log.lastIndex, from + count - 1);
-  // The usual slice is one entry, and an array that is pushed to would allocate room for seventeen.
+  // A fast path for the usual case of one entry: pushing onto an empty array would make V8 allocate room for seventeen.
   if (end === from) return [entryAt(log, from)!];
   const entries: Entry[] = [];
   for (let index = from; index <= end; index++) entries.push(entryAt(log, index)!);

@@ -1,4 +1,4 @@
-/** The view of a server: beside its node, and in the inspector. */
+/** What the page shows of a Raft server: beside its node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Strip, TextRef, View } from '../../../core/model/presentation/view.ts';
@@ -9,16 +9,16 @@ import { isQuorum, votesOf } from './membership/quorum.ts';
 import type { Message, Progress, State } from './state.ts';
 import { raftAppearance } from './view.ts';
 
-/** Entries of the log that are listed at once. */
+/** The most log entries that the inspector lists. */
 const ENTRIES_SHOWN = 64;
-/** Entries in the strip beside the node. */
+/** How many of the newest log entries are drawn in the strip beside a node. */
 const STRIP = 8;
 /** Rounds of heartbeats without an answer after which a server counts as unreachable. */
 const ROUNDS_MISSED = 3;
 
 const terms = new WeakMap<Log, readonly number[]>();
 
-/** Terms of the newest entries, oldest first; kept as long as the log is the same. */
+/** The terms of the newest log entries, oldest first. Cached per log object. */
 function newestTerms(log: Log): readonly number[] {
   const known = terms.get(log);
   if (known) return known;
@@ -79,7 +79,8 @@ function listed(name: string, nodes: readonly NodeId[]): Field[] {
 }
 
 /**
- * The fields that are shown only at times: a changed configuration, a snapshot, and a leader's operations in progress.
+ * The inspector's fields that appear only when they apply: a changed configuration, a snapshot, and a leader's
+ * operations in progress.
  */
 function passingFields({
   currentTerm,

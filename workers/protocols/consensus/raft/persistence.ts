@@ -1,5 +1,5 @@
 /**
- * Persistent state is written before any message that depends on it is sent (paper, Figure 2: "Updated on stable
+ * Persistent state is written before any message that depends on it is sent (Raft paper, Figure 2: "Updated on stable
  * storage before responding to RPCs"). With a slow disk, all outgoing messages wait for the sync, which covers
  * everything written before it ends.
  */
@@ -10,7 +10,10 @@ import { stateWith, draftOfState, type Config, type Disk, type Message, type Sta
 
 export type Process = Self<Config, Message, Timer>;
 
-/** A message on its way out. Background: heartbeats, what repeats with them, and their answers. */
+/**
+ * An outgoing message. `background` marks periodic traffic that does not keep a run from being quiescent: heartbeats,
+ * the retransmissions sent with them, and their replies.
+ */
 export type Outgoing = State['outbox'][number];
 
 export function sendWhenSynced(self: Process, state: State, to: NodeId, message: Message, background = false): State {
@@ -30,8 +33,8 @@ export function sendAll(self: Process, state: State, messages: readonly Outgoing
 }
 
 /**
- * Whether a write that is made now is still unsynced. A server counts its own vote and entries only once they are
- * synced.
+ * Whether there will be unsynced data after a write made now. A server counts its own vote and entries only once they
+ * are synced.
  */
 export function hasUnsyncedWrites(self: Process, state: State): boolean {
   return state.syncing || self.config.syncDelay > 0;

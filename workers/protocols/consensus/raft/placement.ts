@@ -4,7 +4,7 @@ import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval', 'preVote', 'checkQuorum', 'like'];
 
-/** Every node is a server and votes. */
+/** Sets Raft up on a user's network, with every node as a voting server. */
 export const raftPlacement: Placement = {
   name: 'raft',
   title: { en: 'Raft', zh: 'Raft 算法' },

@@ -75,7 +75,10 @@ export const raft: Protocol<Config, State, Message, Timer, Request> = {
   stop: (self, state) => conclude(self, state, stopLeading(self, state)),
 };
 
-/** etcd's members talk over TCP, which delivers nothing more once its acknowledgements cannot return. */
+/**
+ * Whether a message has arrived over a link that is cut in the reverse direction. Such a message is ignored: etcd's
+ * members talk over TCP, which stalls when its acknowledgements cannot return.
+ */
 function isStalled(self: Process, from: NodeId, link: LinkId | null): boolean {
   if (link === null || self.isLinkUsable(link, self.id)) return false;
   const neighbour = self.links.find((face) => face.link === link)?.neighbour;
@@ -85,8 +88,8 @@ function isStalled(self: Process, from: NodeId, link: LinkId | null): boolean {
 }
 
 /**
- * A server's state at its start: the persistent state, and nothing else (Figure 2: "When servers start up, they begin
- * as followers").
+ * A server's state at its start: the persistent state, and nothing else (Raft paper, Figure 2: "When servers start up,
+ * they begin as followers").
  */
 function start(self: Process, config: Config, disk: Disk | undefined): State {
   const kept = disk ?? initialDisk(config.initial);
@@ -213,7 +216,7 @@ function conclude(self: Process, before: State, after: State): State {
   return persistAndFlush(self, before, state);
 }
 
-/** The state machines that forward their commands to the leader, and so have to know it. */
+/** The state machines that forward commands to the leader themselves, and so must be told who the leader is. */
 const forwarding: readonly string[] = ['rabbitmq'];
 
 function announceLeader(self: Process, { leaderId }: State): void {
@@ -221,8 +224,8 @@ function announceLeader(self: Process, { leaderId }: State): void {
 }
 
 /**
- * Whether another layer of this node sent a request. A change of settings arrives the same way, under the name
- * `config`.
+ * Whether data from another protocol layer on this node is a Raft request. A change of settings arrives through the
+ * same callback, with the layer name `config`.
  */
 function isRequest(layer: string, data: Json): data is Request & Json {
   return layer !== 'config' && typeof data === 'object' && data !== null && 'kind' in data;

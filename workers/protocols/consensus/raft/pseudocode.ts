@@ -1,6 +1,6 @@
 import type { Pseudocode } from '../../../core/model/presentation/pseudocode.ts';
 
-/** Raft (Ongaro and Ousterhout 2014, figure 2). */
+/** The pseudocode that the page shows for Raft (Ongaro and Ousterhout 2014, figure 2). */
 export const pseudocode: Pseudocode = {
   listings: [
     {

@@ -1,4 +1,4 @@
-/** Reads that do not go through the log (dissertation, section 6.4), and leases (section 6.4.1). */
+/** Reads that do not go through the log (Ongaro's dissertation, section 6.4), and leases (section 6.4.1). */
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
@@ -8,7 +8,10 @@ import { isQuorum, tallyOfOwnVote, reachedByMajority, tallyOf, withTally } from 
 import { beginRound } from './replication.ts';
 import { stateWith, draftOfState, type PendingRead, type Reader, type State } from './state.ts';
 
-/** A read that waits until the leader knows what is committed: it has no round of heartbeats yet. */
+/**
+ * The `round` of a pending read for which no heartbeats have been sent yet, because the new leader has still to commit
+ * an entry of its own term.
+ */
 const NO_ROUND = 0;
 
 /** Handles a read request of the state machine. */
@@ -36,7 +39,10 @@ export function handleRead(self: Process, state: State, reader: Reader, unchecke
   return startReadIndex(self, state, [reader]);
 }
 
-/** A follower answers its read itself, once it has applied the read index. */
+/**
+ * Lets a read proceed: tells the local state machine, or sends the read index to the follower that forwarded the read.
+ * That follower answers once it has applied the index.
+ */
 function allow(self: Process, state: State, { ref, from }: Reader, index: number): State {
   if (from !== null) {
     return sendWhenSynced(self, state, from, { kind: 'ForwardReply', term: state.currentTerm, id: ref, index });
@@ -45,13 +51,17 @@ function allow(self: Process, state: State, { ref, from }: Reader, index: number
   return state;
 }
 
-/** Step 1 of section 6.4: a new leader has the newest commit index only when an entry of its own term is committed. */
+/**
+ * Whether the leader has committed an entry of its own term. Only then is its commit index up to date (Ongaro's
+ * dissertation, 6.4, step 1).
+ */
 function hasCommittedOwn({ log, commitIndex, currentTerm }: State): boolean {
   return termAt(log, commitIndex) === currentTerm;
 }
 
 /**
- * Steps 2 and 3: takes the commit index as the read index, and starts a round of heartbeats to confirm the leadership.
+ * Takes the commit index as the read index, and starts a round of heartbeats to confirm the leadership (Ongaro's
+ * dissertation, 6.4, steps 2 and 3).
  */
 function startReadIndex(self: Process, state: State, readers: readonly Reader[]): State {
   const round = state.round + 1;
@@ -66,7 +76,10 @@ function startReadIndex(self: Process, state: State, readers: readonly Reader[])
   return beginRound(self, asking, 'read');
 }
 
-/** Steps 3 to 5: answers the reads whose round a majority has acknowledged and whose index is applied. */
+/**
+ * Answers the reads whose round of heartbeats a majority has acknowledged, and whose read index is applied (Ongaro's
+ * dissertation, 6.4, steps 3 to 5).
+ */
 export function serveReads(self: Process, state: State): State {
   if (state.reads.length === 0 || state.role !== 'leader') return state;
   const waiting = state.reads.filter(({ round }) => round === NO_ROUND);
@@ -114,9 +127,9 @@ function readInLease(self: Process, state: State, reader: Reader, left: Nanoseco
 }
 
 /**
- * The end of the leader's lease, by its own clock. A majority heard from this leader no earlier than the start of the
- * newest round that it acknowledged, and refuses votes for an election timeout on its own, perhaps faster, clocks.
- * TimeoutNow overrides that refusal, so it ends the lease.
+ * When the leader's lease ends, by its own clock: one election timeout, less the allowed clock drift, after the start
+ * of the newest heartbeat round that a majority has acknowledged. Until then that majority refuses votes. TimeoutNow
+ * overrides the refusal, so sending it ends the lease.
  */
 function leaseEnd(self: Process, state: State): Nanoseconds {
   if (state.timeoutNowSent) return -Infinity;

@@ -1,4 +1,4 @@
-/** Log replication, as the leader sees it (paper, section 5.3 and Figure 2, "Rules for Servers: Leaders"). */
+/** Log replication, as the leader sees it (Raft paper, section 5.3 and Figure 2, "Rules for Servers: Leaders"). */
 import type { Json } from '../../../core/util/json.ts';
 import { appended } from '../../../core/util/list.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
@@ -18,7 +18,7 @@ type Reply = Extract<Message, { kind: 'AppendEntriesReply' }>;
 
 /**
  * Makes the server the leader: sends heartbeats to all servers at once, to prevent their election timeouts. A no-op
- * entry lets the new leader commit the entries of earlier terms (section 8).
+ * entry lets the new leader commit the entries of earlier terms (Raft paper, section 8).
  */
 export function becomeLeader(self: Process, state: State): State {
   self.note('raft.leader', { node: self.id, term: state.currentTerm, ...votesOf(self, state) });
@@ -66,7 +66,10 @@ export function beginRound(self: Process, state: State, reason: 'election' | 'he
   return replicate(self, begun, reason);
 }
 
-/** etcd checks once in each election timeout, so its leader steps down after one to two of them. */
+/**
+ * Whether the leader checks at this heartbeat that a majority still answers. etcd checks only once per election
+ * timeout, so its leader steps down after one to two timeouts.
+ */
 function isQuorumCheckDue({ config, monotonic }: Process): boolean {
   return (
     config.checkQuorum && (config.like !== 'etcd' || monotonic % config.electionTimeoutMin < config.heartbeatInterval)
@@ -77,7 +80,10 @@ function quorumTimeout({ config }: Process): Nanoseconds {
   return config.like === 'etcd' ? config.electionTimeoutMin : config.electionTimeoutMax;
 }
 
-/** A leader steps down if an election timeout passes in which no majority answered it (dissertation, section 6.2). */
+/**
+ * A leader steps down if an election timeout passes in which no majority answered it (Ongaro's dissertation, section
+ * 6.2).
+ */
 function hearsMajority(self: Process, { configuration, progress }: State): boolean {
   const since = self.monotonic - quorumTimeout(self);
   const heard = new Set(progress.filter(({ heardAt }) => heardAt >= since).map(({ server }) => server));
@@ -126,14 +132,14 @@ export function appendOwn(self: Process, state: State, entry: Entry): State {
   return advanceCommit(self, replicate(self, longer, 'news'));
 }
 
-/** etcd tells its followers of a commit at once, because their clients wait for it. */
+/** Sends the followers a new commit index at once, as etcd does, because their clients are waiting for it. */
 export function announceCommit(self: Process, state: State): State {
   return replicate(self, state, 'commit');
 }
 
 /**
- * Sends AppendEntries to all followers; for `news`, only to those that have the preceding entries and are not being
- * probed.
+ * Sends AppendEntries to the followers. New entries (`news`) and a new commit index (`commit`) are not sent to
+ * followers whose log position is still being probed.
  */
 function replicate(self: Process, state: State, reason: 'election' | 'heartbeat' | 'read' | 'news' | 'commit'): State {
   const messages: Outgoing[] = [];
@@ -185,7 +191,10 @@ function appendEntriesAfter(self: Process, state: State, prevLogIndex: number, p
   };
 }
 
-/** Copies a progress record key by key, like `draftOfState`, because this runs for every entry and follower. */
+/**
+ * Copies a follower's record with a new nextIndex. Written out key by key, because this runs for every entry and
+ * follower, and object spread is slow.
+ */
 function withNextIndex(
   { server, matchIndex, heardAt, round, snapshotOffset, probing }: Progress,
   nextIndex: number,
@@ -195,7 +204,7 @@ function withNextIndex(
 
 /**
  * Sends a snapshot when the entry before nextIndex has been compacted: one chunk, and the next after its
- * acknowledgement (section 7).
+ * acknowledgement (Raft paper, section 7).
  */
 function putSnapshot(
   self: Process,
@@ -246,7 +255,8 @@ function onAppendAccepted(self: Process, state: State, place: number, known: Pro
     matchIndex,
     heardAt: self.monotonic,
     round: Math.max(known.round, reply.round),
-    // An older message may have brought the follower past the snapshot, which then need not be sent.
+    // A reply to an earlier AppendEntries may show that the follower is already past the snapshot, which then need not
+    // be sent.
     snapshotOffset: nextIndex > state.log.snapshotIndex ? null : known.snapshotOffset,
     probing: known.probing && reply.matchIndex < known.nextIndex - 1,
   };

@@ -6,7 +6,7 @@ import { electionTiming, halfIfBelow } from '../../shared/scenarios/election-tim
 const [ETCD_HEARTBEAT_MS, ETCD_TIMEOUT_MS] = [100, 1000];
 const etcdFlag = { type: 'integer', minimum: 1, maximum: 3_600_000, fixed: true, isAdded: true } as const;
 
-/** One of etcd's flags, if it is given or `like` brings it. */
+/** The value of one of etcd's timing flags: as given, or etcd's default if `like` is `etcd`; otherwise undefined. */
 function readFlag(given: JsonObject, flag: string, usualMs: number): Nanoseconds | undefined {
   const milliseconds = given[flag] ?? (given['like'] === 'etcd' ? usualMs : undefined);
   return typeof milliseconds === 'number' ? milliseconds * MILLISECOND : undefined;
@@ -28,7 +28,7 @@ function longestTimeout(given: JsonObject): Nanoseconds | undefined {
 export const raftSettings = {
   /** Voters of the first configuration; empty: every node that runs Raft. */
   voters: { type: 'node', list: true, default: [] },
-  /** Non-voting members of the first configuration (dissertation, section 4.2.1). */
+  /** Non-voting members of the first configuration (Ongaro's dissertation, section 4.2.1). */
   learners: { type: 'node', list: true, default: [] },
   /**
    * With `etcd`, the server has etcd's defaults, and etcd's behaviour where that differs from the paper
@@ -42,7 +42,10 @@ export const raftSettings = {
     isAdded: true,
     presets: { etcd: { preVote: true, checkQuorum: true } },
   },
-  /** etcd's flags, in milliseconds. They give the three timers below their defaults: timeouts lie in [T, 2T]. */
+  /**
+   * etcd's timing flags, in milliseconds. They supply the defaults of the three timer settings below; an
+   * `election-timeout` of T gives timeouts in [T, 2T].
+   */
   'heartbeat-interval': { ...etcdFlag, default: ETCD_HEARTBEAT_MS },
   'election-timeout': { ...etcdFlag, default: ETCD_TIMEOUT_MS },
   electionTimeoutMin: { ...electionTiming.electionTimeoutMin, follows: shortestTimeout },
@@ -51,30 +54,34 @@ export const raftSettings = {
     ...electionTiming.heartbeatInterval,
     follows: (given) => readFlag(given, 'heartbeat-interval', ETCD_HEARTBEAT_MS),
   },
-  /** Ask whether an election could be won before the term is raised (dissertation, section 9.6). */
+  /** Ask whether an election could be won before the term is raised (Ongaro's dissertation, section 9.6). */
   preVote: { type: 'boolean', default: false },
   /**
    * CheckQuorum: a leader steps down if no majority answers for an election timeout, and a follower that hears from a
-   * leader refuses votes (dissertation, sections 6.2 and 4.2.3).
+   * leader refuses votes (Ongaro's dissertation, sections 6.2 and 4.2.3).
    */
   checkQuorum: { type: 'boolean', default: false },
-  /** A new leader commits a blank entry of its own term (paper, section 8). */
+  /** A new leader commits a blank entry of its own term (Raft paper, section 8). */
   noOp: { type: 'boolean', default: true },
-  /** A refused AppendEntries names the conflicting term and its first index (paper, end of section 5.3). */
+  /** A refused AppendEntries names the conflicting term and its first index (Raft paper, end of section 5.3). */
   conflictBackup: { type: 'boolean', default: true },
   /** Most entries in one AppendEntries. */
   entriesMax: { type: 'integer', default: 64, minimum: 1, maximum: 1_000_000 },
   /**
-   * How members change: one at a time (dissertation, section 4.2), or any number by joint consensus (paper, section 6).
+   * How members change: one at a time (Ongaro's dissertation, section 4.2), or any number by joint consensus (Raft
+   * paper, section 6).
    */
   membership: { type: 'text', choices: ['single', 'joint'], default: 'single' },
-  /** Rounds of replication in which a new server must catch up (dissertation, section 4.2.1). */
+  /** Rounds of replication in which a new server must catch up (Ongaro's dissertation, section 4.2.1). */
   catchUpRounds: { type: 'integer', default: 10, minimum: 1, maximum: 1_000_000 },
-  /** Applied entries after which the log is compacted; 0: never (paper, section 7). */
+  /**
+   * The log is compacted once this many entries have been applied since the last snapshot; 0: never (Raft paper,
+   * section 7).
+   */
   snapshotThreshold: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000 },
   /** Bytes of a snapshot in one InstallSnapshot. */
   snapshotChunk: { type: 'integer', default: 1024, minimum: 1, maximum: 1_000_000_000 },
-  /** How a read is served (dissertation, section 6.4). */
+  /** How a read is served (Ongaro's dissertation, section 6.4). */
   reads: { type: 'text', choices: ['log', 'read-index', 'lease'], default: 'read-index' },
   /**
    * The most by which clock rates may differ, in parts per million: a lease is that much shorter than an election
@@ -102,20 +109,20 @@ export const raftSettings = {
 export const raftDefaults = defaultsOf(raftSettings);
 
 /**
- * The requests that a server takes from a person, a scenario or the state machine (`told`). `ref` comes back with the
- * answer.
+ * The requests that a server takes from a user, a scenario or its state machine. `ref` is a correlation id that is
+ * returned with the answer.
  */
 export const raftRequests = {
   propose: { data: { type: 'json' }, ref: { type: 'text', optional: true } },
   /** `unchecked`: a server that believes it leads answers at once, though another may have been elected. */
   read: { ref: { type: 'text' }, unchecked: { type: 'boolean', optional: true } },
-  /** The election timeout elapses now. */
+  /** Starts an election now, as if the election timeout had elapsed. */
   campaign: {},
   transfer: { to: { type: 'node' } },
   'add-server': { server: { type: 'node' } },
   'add-learner': { server: { type: 'node' } },
   'remove-server': { server: { type: 'node' } },
-  /** Joint consensus: all voters of C_new. */
+  /** Replaces the whole set of voters, by joint consensus: `voters` is C_new. */
   'change-configuration': { voters: { type: 'node', list: true, filled: true } },
   /** The state machine's answer to `take-snapshot`, or a request to compact now where there is no state machine. */
   snapshot: { index: { type: 'integer', minimum: 0 }, data: { type: 'json' } },

@@ -29,7 +29,7 @@ export type Entry =
   | { readonly term: number; readonly kind: 'no-op' }
   | { readonly term: number; readonly kind: 'configuration'; readonly configuration: Configuration };
 
-/** What replaces the log's beginning (paper, Figure 12). */
+/** What replaces the log's beginning (Raft paper, Figure 12). */
 export type Snapshot = {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
@@ -37,7 +37,7 @@ export type Snapshot = {
   readonly data: Json;
 };
 
-/** What survives a crash (paper, Figure 2, "Persistent state"; section 7 for the snapshot). */
+/** What survives a crash (Raft paper, Figure 2, "Persistent state"; section 7 for the snapshot). */
 export type Disk = {
   readonly currentTerm: number;
   readonly votedFor: NodeId | null;
@@ -52,11 +52,11 @@ export type Message =
       readonly candidateId: NodeId;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
-      /** A Pre-Vote changes no server's term (dissertation, section 9.6). */
+      /** A Pre-Vote changes no server's term (Ongaro's dissertation, section 9.6). */
       readonly preVote: boolean;
       /**
-       * The leader asked for this election (dissertation, section 3.10), so voters grant it even though they have a
-       * leader.
+       * The leader asked for this election (Ongaro's dissertation, section 3.10), so voters grant it even though they
+       * have a leader.
        */
       readonly transfer: boolean;
     }
@@ -75,7 +75,8 @@ export type Message =
       readonly entries: readonly Entry[];
       readonly leaderCommit: number;
       /**
-       * The round of heartbeats. Replies prove to a read or a lease that the sender was leader when the round began.
+       * The number of the leader's heartbeat round. A reply echoes it, which proves for reads and leases that the
+       * sender was still leader when the round began.
        */
       readonly round: number;
     }
@@ -107,7 +108,10 @@ export type Message =
       /** The snapshot's content, which only the last chunk carries; the other chunks have only a length. */
       readonly data: Json;
       readonly done: boolean;
-      /** As in AppendEntries: a follower that is receiving a snapshot gets no other message from the leader. */
+      /**
+       * The leader's heartbeat round, as in AppendEntries. Needed here too, because a follower that is receiving a
+       * snapshot gets no other message from the leader.
+       */
       readonly round: number;
     }
   | {
@@ -128,7 +132,7 @@ export type Message =
       readonly read: boolean;
       readonly data: Json;
     }
-  /** The place of the proposal in the log, or the read index. */
+  /** The leader's answer to `Forward`: the log index of the proposal, or the read index. */
   | { readonly kind: 'ForwardReply'; readonly term: number; readonly id: string; readonly index: number };
 
 export type Timer = 'election' | 'heartbeat' | 'sync' | 'transfer' | 'stop';
@@ -137,31 +141,34 @@ export type Request = RequestOf<typeof raftRequests>;
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** What a leader knows of another server (paper, Figure 2, "Volatile state on leaders"). */
+/** What a leader knows of another server (Raft paper, Figure 2, "Volatile state on leaders"). */
 export type Progress = {
   readonly server: NodeId;
   readonly nextIndex: number;
   readonly matchIndex: number;
-  /** When the last answer of this leader's term came (own clock). */
+  /** When the follower last answered in this term, by the leader's clock. */
   readonly heardAt: Nanoseconds;
   /** The newest round of heartbeats that the follower has answered. */
   readonly round: number;
-  /** The bytes of the snapshot that the follower has; null while it is sent entries. */
+  /** How many bytes of the snapshot the follower has received; null unless a snapshot is being sent to it. */
   readonly snapshotOffset: number | null;
   /**
-   * The match point of the follower's log is unknown, so the leader sends one AppendEntries at a time, repeated by the
-   * heartbeat. Otherwise messages are pipelined.
+   * Whether the leader is still searching for the point where the follower's log matches its own. It then sends one
+   * AppendEntries at a time, repeated by the heartbeat; otherwise messages are pipelined.
    */
   readonly probing: boolean;
 };
 
-/** A read waiting for its round of heartbeats and for its index to be applied (dissertation, section 6.4). */
+/** A read waiting for its round of heartbeats and for its index to be applied (Ongaro's dissertation, section 6.4). */
 export type PendingRead = Reader & { readonly index: number; readonly round: number };
 
 /** The origin of a read: the state machine of this server, or of the follower `from`. */
 export type Reader = { readonly ref: string; readonly from: NodeId | null };
 
-/** A request of the state machine at a server that does not lead. `index` is a read's read index, once that is known. */
+/**
+ * A state machine's request that a follower forwards to the leader. `index` is a read's read index, once the leader has
+ * sent it.
+ */
 export type Forwarded = {
   readonly ref: string;
   readonly since: Nanoseconds;
@@ -186,14 +193,17 @@ export type State = Disk & {
   readonly leaderId: NodeId | null;
   readonly commitIndex: number;
   readonly lastApplied: number;
-  /** The newest configuration in the log, committed or not (dissertation, section 4.1), and where it stands. */
+  /** The newest configuration in the log, committed or not (Ongaro's dissertation, 4.1), and its log index. */
   readonly configuration: Configuration;
   readonly configurationIndex: number;
   /** Servers that have answered this candidate. */
   readonly votes: readonly { readonly server: NodeId; readonly granted: boolean }[];
   /** On a leader: the progress of each other member, in the order of the configuration. */
   readonly progress: readonly Progress[];
-  /** Rounds of heartbeats begun by this leader, and when the newest began (own clock). */
+  /**
+   * The number of this leader's latest heartbeat round. `rounds` has the start times of the recent rounds, by the
+   * leader's clock.
+   */
   readonly round: number;
   readonly rounds: readonly { readonly round: number; readonly at: Nanoseconds }[];
   readonly reads: readonly PendingRead[];
@@ -208,17 +218,17 @@ export type State = Disk & {
    * same time.
    */
   readonly recoveredAt: Nanoseconds | null;
-  /** To whom leadership is being handed (dissertation, section 3.10). */
+  /** To whom leadership is being handed (Ongaro's dissertation, section 3.10). */
   readonly transferTo: NodeId | null;
   /** This leader has sent TimeoutNow, so an election may come at any time, and the lease is void. */
   readonly timeoutNowSent: boolean;
-  /** A server being caught up before it is added (dissertation, section 4.2.1). */
+  /** A server being caught up before it is added (Ongaro's dissertation, section 4.2.1). */
   readonly catchingUp: CatchUp | null;
   /** A snapshot arriving in chunks from the leader of `term`: how many bytes of it are there. */
   readonly arriving: { readonly term: number; readonly lastIncludedIndex: number; readonly offset: number } | null;
-  /** Something was written that is not synced yet. */
+  /** Whether there are writes that have not been synced to disk yet. */
   readonly syncing: boolean;
-  /** Messages that wait for the disk. */
+  /** The outgoing messages that are held until the disk sync ends. */
   readonly outbox: readonly { readonly to: NodeId; readonly message: Message; readonly background: boolean }[];
 };
 
@@ -226,8 +236,8 @@ export type State = Disk & {
 export type Draft = { -readonly [Field in keyof State]: State[Field] };
 
 /**
- * A copy to be changed. It is written out key by key because this is done for every message, and spreading costs ten
- * times as much.
+ * A mutable shallow copy of the state. Written out key by key because this runs for every message, and object spread
+ * costs ten times as much.
  */
 export function draftOfState(state: State): Draft {
   return {

@@ -1,4 +1,7 @@
-/** Leadership transfer (dissertation, section 3.10): the target is brought up to date and told to stand at once. */
+/**
+ * Leadership transfer (Ongaro's dissertation, 3.10): the target is brought up to date, and told to start an election at
+ * once.
+ */
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { startElection } from './election.ts';
@@ -7,7 +10,10 @@ import { isVoter } from './membership/members.ts';
 import { sendWhenSynced, type Process } from './persistence.ts';
 import { stateWith, type Config, type State } from './state.ts';
 
-/** The leader takes no more proposals until the target leads, or an election timeout has passed. */
+/**
+ * Starts a leadership transfer. The leader takes no more proposals until the target leads, or an election timeout has
+ * passed.
+ */
 export function transferLeadership(self: Process, state: State, to: NodeId): State {
   const matchIndex = matchIndexOf(state, to);
   const isFree = state.role === 'leader' && state.transferTo === null;
@@ -87,8 +93,8 @@ export function handsOverAtStop({ role }: State, { stateMachine }: Config): bool
 }
 
 /**
- * A leader that is stopped hands over to one of the voters with the longest log. It runs on until it hears of its
- * successor, who may need its vote, or until `stopTimeout`.
+ * On a graceful stop, the leader transfers leadership to a responsive voter with the longest log. It keeps running
+ * until it hears from its successor, who may need its vote, or until `stopTimeout`.
  */
 export function stopLeading(self: Process, state: State): State {
   const { heartbeatInterval } = self.config;

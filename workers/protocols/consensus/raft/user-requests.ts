@@ -47,7 +47,7 @@ export function requestText(request: Json): string {
     .join(' ');
 }
 
-/** The data of a proposal. */
+/** The data of a `propose` request as text; null for any other request. */
 export function clientWrites(request: Json): string | null {
   if (typeof request !== 'object' || request === null || !('kind' in request)) return null;
   const { kind, data } = request;

@@ -1,4 +1,4 @@
-/** RequestVote, as the voter sees it (paper, Figure 2, "RequestVote RPC"; section 5.4.1). */
+/** RequestVote, as the voter sees it (Raft paper, Figure 2, "RequestVote RPC"; section 5.4.1). */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { becomeFollower, hasJustHeard, meetHigherTerm, promiseOf, resetElectionTimer } from './follower.ts';
 import { lastTerm } from './log.ts';
@@ -28,8 +28,8 @@ export function receiveRequestVote(self: Process, state: State, from: NodeId, me
 
 /**
  * Within the minimum election timeout of hearing from a leader, a server neither raises its term nor grants a vote
- * (dissertation, section 4.2.3), so that a server that was cut off cannot depose a working leader. A leadership
- * transfer is exempt (3.10).
+ * (Ongaro's dissertation, section 4.2.3), so that a server that was cut off cannot depose a working leader. A
+ * leadership transfer is exempt (3.10).
  */
 function defendsLeader(self: Process, state: State, { preVote, transfer, term }: RequestVote): boolean {
   if (transfer || term < state.currentTerm || !(self.config.checkQuorum || self.config.reads === 'lease' || preVote)) {
@@ -37,7 +37,8 @@ function defendsLeader(self: Process, state: State, { preVote, transfer, term }:
   }
   const isNewer = term > state.currentTerm;
   if (state.role === 'leader') return isNewer;
-  // The server may have learnt of this term since, without voting in it.
+  // The vote is withheld in the current term too: the server may have learnt of that term after it last heard from the
+  // leader, and not voted in it yet.
   const isOpen = isNewer || (state.votedFor === null && !self.bug('promise-ends-with-term'));
   return isOpen && hasJustHeard(self, state);
 }
@@ -70,8 +71,8 @@ function answerPreVote(self: Process, state: State, from: NodeId, message: Reque
 }
 
 /**
- * The rule by which the vote is refused, as a key of a note; null where it is granted (Figure 2, "RequestVote RPC", 1
- * and 2).
+ * Why the vote is refused, as the key of a log message; null if it is granted (Raft paper, Figure 2, "RequestVote RPC",
+ * 1 and 2).
  */
 function whyNot(self: Process, { currentTerm, votedFor, log }: State, message: RequestVote): string | null {
   if (message.term < currentTerm) return 'raft.vote-refused-term';

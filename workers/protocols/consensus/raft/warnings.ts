@@ -22,7 +22,10 @@ function etcdConflicts(config: Config, conflicts: Conflicts<keyof Config>): Prot
   ];
 }
 
-/** Members that the settings name, and on which no Raft runs. A node that is added later may be one. */
+/**
+ * Warns of nodes that the settings name as members but that do not run Raft. Names that are not in the network yet are
+ * allowed, since such a node may be added later.
+ */
 function absentMembers(scenario: Scenario): ProtocolWarning[] {
   const configs = configsOf(scenario, 'raft', raftSettings);
   const named = new Set([...configs.values()].flatMap(({ voters, learners }) => [...voters, ...learners]));

@@ -31,8 +31,8 @@ const slotAgreement = sameApplied(
 );
 
 /**
- * A ballot belongs to one server, so two leaders have two ballots, and the older leader can get no more commands
- * chosen.
+ * The invariant that no ballot is won twice. Each ballot number belongs to one server, so of two leaders one has the
+ * older ballot, and can get no more commands chosen.
  */
 const oneLeaderABallot: Invariant<{ readonly [ballot: string]: NodeId }> = {
   name: 'multi-paxos.ballot-owner',

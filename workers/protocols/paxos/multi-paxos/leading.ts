@@ -73,8 +73,9 @@ function countPromise(self: Process, state: State, from: NodeId, accepted: reado
 }
 
 /**
- * Takes the lead once a majority has promised. Any command that they have accepted may be chosen, so it is proposed
- * again in this ballot. A slot that no promise reports cannot be chosen, and a no-op fills the gap.
+ * Becomes leader once a majority has promised. Any command that those servers have accepted may already be chosen, so
+ * it is proposed again in this ballot. A slot that no promise reports cannot have been chosen, and a no-op fills the
+ * gap.
  */
 function becomeLeader(self: Process, state: State): State {
   const told = new Map<number, Accepted>();

@@ -1,4 +1,4 @@
-/** The view of a server: beside its node, and in the inspector. */
+/** What the page shows of a Multi-Paxos server: beside its node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
 import { dataText } from '../../shared/layers/command-text.ts';

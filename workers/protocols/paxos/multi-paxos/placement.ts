@@ -4,7 +4,7 @@ import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'];
 
-/** Every node is a server, which is an acceptor and may become leader. */
+/** Sets Multi-Paxos up on a user's network. Every node is an acceptor, and may become leader. */
 export const multiPaxosPlacement: Placement = {
   name: 'multi-paxos',
   title: { en: 'Multi-Paxos', zh: 'Multi-Paxos 算法' },

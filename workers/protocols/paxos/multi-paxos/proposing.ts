@@ -99,7 +99,9 @@ function sendHeartbeatRound(self: Process, state: State): State {
   return { ...state, round };
 }
 
-/** Handles the heartbeat timer, and repeats the Accepts from before the last heartbeat that are not chosen yet. */
+/**
+ * Sends the next heartbeats, and retransmits each Accept that was sent before the last heartbeat and is not chosen yet.
+ */
 export function heartbeatExpired(self: Process, state: State): State {
   const { ballot, chosen } = state;
   self.setTimer('heartbeat', self.config.heartbeatInterval, state.pending.length === 0 && state.reads.length === 0);
@@ -119,7 +121,8 @@ export function startRead(self: Process, state: State, { ref }: Extract<Request,
     notifyStateMachine(self, { kind: 'refused', ref, leader: state.leader });
     return state;
   }
-  // The previous leader's chosen commands are known once all slots that this leader took over are chosen.
+  // The read also waits for all pending slots to be chosen, because those taken over from the previous leader may hold
+  // writes that are already chosen.
   const waits: Read = { ref, round: state.round + 1, slot: state.pending.at(-1)?.slot ?? state.chosen };
   self.note('multi-paxos.read', { node: self.id, slot: waits.slot, majority: majorityOf(self) });
   return serveReads(self, sendHeartbeatRound(self, { ...state, reads: [...state.reads, waits] }));

@@ -70,7 +70,7 @@ function receive(self: Process, state: State, from: string, message: Message): S
   }
 }
 
-/** A replicated log by Paxos, with one leader. It serves the same store as Raft. */
+/** A replicated log by Paxos, with one leader. Like Raft, it can drive the key-value store. */
 export const multiPaxos: Protocol<Config, State, Message, Timer, Request> = {
   name: 'multi-paxos',
   behaviour: 2,

@@ -1,6 +1,9 @@
 import type { Pseudocode } from '../../../core/model/presentation/pseudocode.ts';
 
-/** Paxos for a log: one Prepare for all slots (Lamport, "Paxos Made Simple", section 3). */
+/**
+ * The pseudocode that the page shows: Paxos for a log, with one Prepare for all slots (Lamport, "Paxos Made Simple",
+ * section 3).
+ */
 export const pseudocode: Pseudocode = {
   listings: [
     {

@@ -1,7 +1,7 @@
 import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { electionTiming } from '../../shared/scenarios/election-timing.ts';
 
-/** The times are Raft's, so that both can be compared under the same faults. */
+/** The timeouts are the same as Raft's, so that the two protocols can be compared under the same faults. */
 export const multiPaxosSettings = {
   /** A server that hears from no leader for a random time in [min, max] starts phase 1. */
   ...electionTiming,
@@ -12,7 +12,8 @@ export const multiPaxosSettings = {
 } as const satisfies Settings;
 
 /**
- * The requests that a server takes from its state machine, a scenario or a person. `ref` comes back with the answer.
+ * The requests that a server takes from its state machine, a scenario or a user. `ref` is a correlation id that is
+ * returned with the answer.
  */
 export const multiPaxosRequests = {
   propose: { data: { type: 'json' }, ref: { type: 'text', optional: true } },

@@ -13,7 +13,10 @@ import type { multiPaxosRequests, multiPaxosSettings } from './settings.ts';
 export type Config = ConfigOf<typeof multiPaxosSettings>;
 export type Request = RequestOf<typeof multiPaxosRequests>;
 
-/** A command carries the ballot of its first proposal, by which its proposer recognises it. A no-op fills a gap. */
+/**
+ * The content of a log slot. `origin` is the ballot in which a command was first proposed, by which its proposer
+ * recognises it. A no-op fills a gap.
+ */
 export type Command =
   | { readonly kind: 'command'; readonly data: Json; readonly origin: number }
   | { readonly kind: 'no-op' };
@@ -25,7 +28,10 @@ export type Message =
   | { readonly kind: 'Prepare'; readonly ballot: number; readonly from: number }
   /** A promise lists all accepted entries from the Prepare's slot on. */
   | { readonly kind: 'Promise'; readonly ballot: number; readonly accepted: readonly Accepted[] }
-  /** All slots up to `chosen` are decided; the receiver asks for what it lacks of them. */
+  /**
+   * Phase 2 for one slot. `chosen` also announces that all slots up to that one are decided, so that the receiver can
+   * fetch those it lacks.
+   */
   | {
       readonly kind: 'Accept';
       readonly ballot: number;
@@ -41,8 +47,8 @@ export type Message =
   | { readonly kind: 'Chosen'; readonly entries: readonly Accepted[] };
 
 /**
- * A slot in phase 2: the servers that have accepted it in the leader's ballot, in their order, and the heartbeat round
- * in which it was proposed.
+ * A slot in phase 2: the servers that have accepted it in the leader's ballot (`by`), and the heartbeat round in which
+ * it was proposed.
  */
 export type Pending = { readonly slot: number; readonly by: readonly NodeId[]; readonly round: number };
 
@@ -66,9 +72,12 @@ export type State = {
   readonly promises: readonly { readonly from: NodeId; readonly accepted: readonly Accepted[] }[];
   /** As leader: slots that are not chosen yet, in their order. */
   readonly pending: readonly Pending[];
-  /** As leader: commands that found no room in the window. */
+  /** As leader: the commands that are queued because `window` slots are already in flight. */
   readonly waiting: readonly { readonly data: Json; readonly ref: string | null }[];
-  /** As leader: rounds of heartbeats, and which of them each server has answered last. */
+  /**
+   * As leader: the number of the latest heartbeat round. `confirmed` has the latest round that each server has
+   * answered.
+   */
   readonly round: number;
   readonly confirmed: readonly { readonly from: NodeId; readonly round: number }[];
   readonly reads: readonly Read[];

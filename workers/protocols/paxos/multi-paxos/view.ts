@@ -8,7 +8,10 @@ function isPropose(request: Json): request is Extract<Request, { kind: 'propose'
   return typeof request === 'object' && request !== null && 'data' in request;
 }
 
-/** How the page draws Multi-Paxos, in the colours of single-decree Paxos, and the weight of each note. */
+/**
+ * How the page draws Multi-Paxos, in the colours of single-decree Paxos, and how important each kind of log note is
+ * (`weight`).
+ */
 export const multiPaxosAppearance: ProtocolAppearance<Message> = {
   spelling: 'Multi-Paxos',
   pseudocode: true,

@@ -26,7 +26,9 @@ type Stairs = {
   readonly until: Nanoseconds;
   /** The last two majorities of promises. */
   readonly majorities: readonly Majority[];
-  /** The first refused Accept of the newest ballot that had a refusal, and the decision. */
+  /**
+   * For the chart's captions: the first refused Accept of the newest ballot that had a refusal, and the chosen value.
+   */
   readonly refused: NoteArgs | null;
   readonly chosen: NoteArgs | null;
 };
@@ -86,7 +88,10 @@ const accept: Step = ({ tallies }, args) => {
   };
 };
 
-/** A proposer that is an acceptor too accepts its own proposal without a message. */
+/**
+ * Records a proposer's majority of promises. If the proposer is in that majority, it accepts its own proposal without a
+ * message, so that acceptance is counted here.
+ */
 const gather: Step = (stairs, args, time) => {
   const members = listIn(args, 'from');
   return {
@@ -99,7 +104,7 @@ const refuse: Step = (stairs, said, time) => {
   const outdone = stairs.promised
     .find(({ name }) => name === said['node'])
     ?.points.find(([, ballot]) => ballot > Number(said['ballot']));
-  // An acceptor whose own proposal has a higher ballot has sent no promise.
+  // The chart has no higher promise of this acceptor: it refused because its own proposal has a higher ballot.
   if (!outdone) return { marks: withMark(stairs, 'paxos.chart.refused', said, time, true) };
   const args = { ...said, promised: outdone[1], late: millisecondsOf(time - outdone[0]) };
   const isNewer = Number(said['ballot']) > Number(stairs.refused?.['ballot'] ?? 0);
@@ -121,7 +126,7 @@ const steps = new Map<string, Step>([
   ['paxos.chosen', ({ chosen }, args) => ({ chosen: chosen ?? args })],
 ]);
 
-/** The sentence on quorum intersection, which makes Paxos safe, for the last two majorities of this run. */
+/** The chart's caption on whether the run's last two majorities intersect, which is what makes Paxos safe. */
 function overlapOf([one, other]: readonly Majority[]): readonly TextRef[] {
   if (!one || !other) return [];
   const shared = one.members.filter((member) => other.members.includes(member));
@@ -129,7 +134,10 @@ function overlapOf([one, other]: readonly Majority[]): readonly TextRef[] {
   return [{ key: shared.length > 0 ? 'paxos.chart.overlap' : 'paxos.chart.disjoint', args }];
 }
 
-/** The sentences on the outcome. A value is chosen once a majority has accepted it, even before any node knows that. */
+/**
+ * The chart's captions on the outcome. A value is chosen once a majority has accepted it, even before any node knows
+ * that.
+ */
 function outcomeOf({ ballots, majority, tallies: [tally], refused, chosen }: Stairs): readonly TextRef[] {
   if (chosen) return [{ key: 'paxos.chart.chosen', args: chosen }];
   const most = tally && { ballot: tally.ballot, value: tally.value, accepts: tally.by.length };

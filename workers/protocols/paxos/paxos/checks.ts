@@ -74,7 +74,7 @@ function askedFor(event: TapeEvent): string | null {
   return message.kind === 'Propose' ? message.wish.value : null;
 }
 
-/** Each acceptor's highest promise, as its answers have told it. */
+/** The highest ballot that each acceptor has promised, according to the Promise messages that it has sent. */
 type Promised = { readonly [node: NodeId]: number };
 
 const promisesKept: Invariant<Promised> = {

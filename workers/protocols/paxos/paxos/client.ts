@@ -6,7 +6,7 @@ import type { ClientState, Message } from './state.ts';
 /** The clients' values, in their order; further clients propose their own name. */
 const drinks = ['tea', 'coffee', 'milk', 'juice', 'water', 'cocoa', 'cider', 'soda', 'lemonade'];
 
-/** The proposer `further` places after the one that this client asks first. */
+/** The proposer that comes `further` positions after this client's own proposer in the list, wrapping around. */
 function proposerAt(self: Process, further: number): NodeId | undefined {
   const proposers = proposersOf(self);
   return proposers[(self.config.clients.indexOf(self.id) + further) % proposers.length];

@@ -7,7 +7,10 @@ function learn(work: AccountDraft, { node, value }: NoteArgs): void {
   work.agree('decision', String(value));
 }
 
-/** The live metrics time a proposal from the proposer's first ballot until it learns the chosen value. */
+/**
+ * For the live metrics, a proposal's latency runs from the proposer's first ballot until that proposer learns the
+ * chosen value.
+ */
 export const paxosHeadline = timedByNotes({
   unit: 'proposals',
   startsAtOnce: hasNoLowerLayer,

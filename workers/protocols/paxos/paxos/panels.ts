@@ -1,4 +1,4 @@
-/** The view of a process: beside its node, and in the inspector. */
+/** What the page shows of a Paxos node: beside the node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { TextRef, View } from '../../../core/model/presentation/view.ts';
@@ -16,7 +16,8 @@ function saysOf({
   accepts,
 }: ServerState): TextRef | null {
   if (chosen) return { key: 'paxos.says.chosen', args: { value: accepted!.wish.value } };
-  // `majority` is that of an earlier ballot until this one has as many promises.
+  // During a retry, `majority` still lists the previous ballot's promises, so phase 2 has begun only once the current
+  // ballot has as many.
   const isInPhaseTwo = accepts.length > 0 || (majority.length > 0 && promises.length >= majority.length);
   if (wish) {
     return isInPhaseTwo
@@ -69,7 +70,7 @@ function knowledgePanel({ acceptor, ballot, accepted, chosen }: ServerState): Pa
   };
 }
 
-/** The two majorities of a ballot, as far as they have answered. */
+/** The table of which acceptors have promised, and which have accepted, the proposer's current ballot. */
 function ballotPanel({ promises, accepts, wish }: ServerState): Panel {
   const nodes = [...new Set([...promises.map(({ from }) => from), ...accepts])];
   return {

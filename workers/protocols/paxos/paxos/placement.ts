@@ -2,7 +2,7 @@ import type { Placement } from '../../../core/model/placement.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
-/** One node proposes a value, and all accept. */
+/** Sets Paxos up on a user's network: by default one node proposes a value, and all nodes are acceptors. */
 export const paxosPlacement: Placement = {
   name: 'paxos',
   title: { en: 'Paxos', zh: 'Paxos 算法' },

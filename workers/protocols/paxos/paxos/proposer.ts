@@ -28,7 +28,7 @@ export function proposeValue(self: Process, state: ServerState, wish: ProposedVa
 
 /**
  * Phase 1 (a): sends Prepare with a ballot above all that the proposer has seen. The ballot is written to disk first
- * (section 2.5), so that none is used twice. If the node is also an acceptor, it promises at once.
+ * ("Paxos Made Simple", 2.5), so that none is used twice. If the node is also an acceptor, it promises at once.
  */
 export function sendPrepare(self: Process, state: ServerState): ServerState {
   const ballot = ballotAbove(self, state.ballot);
@@ -93,7 +93,7 @@ function highestProposalOf(promises: ServerState['promises']): Proposal | null {
 
 /**
  * Phase 2 (a): sends Accept with the value of the highest-numbered proposal among the promises, or with the proposer's
- * own value if there is none. This rule makes Paxos safe: only a value that may already be chosen can follow.
+ * own value if there is none. This rule makes Paxos safe: a value that may already be chosen is never replaced.
  */
 function sendAccept(self: Process, state: ServerState): ServerState {
   const { ballot, promises } = state;

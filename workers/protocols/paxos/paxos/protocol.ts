@@ -38,7 +38,10 @@ function startServer(self: Process, disk: Disk | undefined): ServerState {
   return { ...fresh, ...disk };
 }
 
-/** Only an acceptor promises and accepts. The same fields hold a learner's chosen value and a proposer's own ballot. */
+/**
+ * Logs what a restarted node has found on its disk. The message depends on the role, because the disk's fields hold an
+ * acceptor's promise and proposal, a learner's chosen value, or a proposer's own ballot.
+ */
 function noteRecovery(self: Process, { ballot, accepted, chosen }: Disk, isAcceptor: boolean): void {
   const node = self.id;
   if (accepted && chosen) self.note('paxos.recover-chosen', { node, value: accepted.wish.value });

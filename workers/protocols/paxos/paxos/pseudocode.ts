@@ -1,6 +1,6 @@
 import type { Pseudocode } from '../../../core/model/presentation/pseudocode.ts';
 
-/** Single-decree Paxos (Lamport, "Paxos Made Simple", section 2). */
+/** The pseudocode that the page shows for single-decree Paxos (Lamport, "Paxos Made Simple", section 2). */
 export const pseudocode: Pseudocode = {
   listings: [
     {

@@ -32,9 +32,9 @@ export function acceptorMajority(self: Pick<Process, 'config' | 'peers' | 'bug'>
 }
 
 /**
- * The next ballot of the proposer at this place: one round above the highest that it has met. "Different proposers
- * choose their numbers from disjoint sets" (section 2.5): of n proposers, the one at place p takes n + p in round 1, 2n
- * + p in round 2 and so on.
+ * A proposer's next ballot number, one round above the highest ballot `seen`. Of n proposers, the one with index p
+ * (`place`) takes n + p in round 1, 2n + p in round 2 and so on, so that "different proposers choose their numbers from
+ * disjoint sets" ("Paxos Made Simple", 2.5).
  */
 export function nextBallot(seen: number, place: number, count: number): number {
   return (Math.floor(seen / count) + 1) * count + place;

@@ -11,11 +11,14 @@ export const paxosSettings = {
   /** Nodes that ask a proposer to get their value chosen, and then read the chosen value. */
   clients: { type: 'node', list: true, default: [] },
   /**
-   * The distinguished proposer (section 2.4), to which the others forward their values. Empty: all proposers are
-   * active.
+   * The distinguished proposer ("Paxos Made Simple", section 2.4), to which the others forward their values. Empty: all
+   * proposers are active.
    */
   distinguished: { type: 'node', default: '' },
-  /** An acceptor tells a proposer of the higher ballot that it has promised (section 2.5). */
+  /**
+   * Whether an acceptor that refuses a ballot replies with the higher ballot that it has promised, instead of staying
+   * silent ("Paxos Made Simple", 2.5).
+   */
   refusals: { type: 'boolean', default: true },
   /** How long a proposer waits for a majority before it tries a higher ballot; 0: for ever. */
   timeout: { type: 'duration', default: 100 * MILLISECOND, maximum: DAY },

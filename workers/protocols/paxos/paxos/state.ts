@@ -39,8 +39,8 @@ export type ServerState = {
   /** The promises for the current ballot, each with its accepted proposal, in the order of the acceptors. */
   readonly promises: readonly { readonly from: NodeId; readonly accepted: Proposal | null }[];
   /**
-   * The last majority of promises, which the panel keeps showing during a retry. It is empty without refusals, so that
-   * the explored states are those of the published model.
+   * The acceptors in the last majority of promises, which the page keeps showing during a retry. Left empty when
+   * `refusals` is off, so that model checking finds the same states as in the published Paxos model.
    */
   readonly majority: readonly NodeId[];
   /** The acceptors that have accepted the current ballot, in their order. */
@@ -59,10 +59,10 @@ export type ClientState = {
 };
 
 export type State = ServerState | ClientState;
-/** The `timeout` of an attempt, and the pause after a refusal. */
+/** A proposer's timers: the timeout of an attempt, and the backoff after a refusal. */
 export type Timer = 'timeout' | 'backoff';
 /**
- * What an acceptor must remember (section 2.5): "the highest-numbered proposal that it has ever accepted and the …
- * highest-numbered prepare request to which it has responded".
+ * What an acceptor must remember ("Paxos Made Simple", section 2.5): "the highest-numbered proposal that it has ever
+ * accepted and the … highest-numbered prepare request to which it has responded".
  */
 export type Disk = { readonly ballot: number; readonly accepted: Proposal | null; readonly chosen: boolean };

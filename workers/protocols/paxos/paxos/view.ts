@@ -4,7 +4,9 @@ import type { Message, Request } from './state.ts';
 const asked = ['node', 'from', 'ballot', 'promised'];
 const counted = ['node', 'from', 'ballot', 'majority'];
 
-/** How the page draws Paxos, and the weight of each note. Phase 1 is orange, phase 2 violet. */
+/**
+ * How the page draws Paxos, and how important each kind of log note is (`weight`). Phase 1 is orange, phase 2 violet.
+ */
 export const paxosAppearance: ProtocolAppearance<Message, Request> = {
   nodes: {
     disc: { name: 'paxos.node.server', outline: 'disc' },

@@ -15,7 +15,7 @@ import {
   type ByServer,
 } from './seen.ts';
 
-/** "At most one leader can be elected in a given term." The value holds each term's leader. */
+/** Election Safety: "At most one leader can be elected in a given term." The check remembers each term's leader. */
 const electionSafety: Invariant<Table<NodeId>> = {
   name: 'raft.election-safety',
   source: 'Extended Raft paper, Figure 3 and section 5.2',
@@ -68,15 +68,18 @@ const oneVoteATerm: Invariant<Votes> = {
 };
 
 /**
- * Each server's newest vote, and all votes by server and term, because a server that forgets a term may vote in it
- * again.
+ * The votes seen so far: each server's newest, and all of them by server and term, because a server that forgets a term
+ * may vote in it again.
  */
 type Votes = {
   readonly newest: ByServer<{ readonly term: number; readonly votedFor: NodeId }>;
   readonly all: Table<NodeId>;
 };
 
-/** "Latest term server has seen (… increases monotonically)", across crashes too, because it is persistent state. */
+/**
+ * The invariant that a server's term never decreases, even across crashes, because it is persistent state: "Latest term
+ * server has seen (… increases monotonically)".
+ */
 const termMonotonic: Invariant<ByServer<number>> = {
   name: 'raft.term-monotonic',
   source: 'Extended Raft paper, section 5.1; Figure 2, "currentTerm" in "Persistent state"',
@@ -84,11 +87,13 @@ const termMonotonic: Invariant<ByServer<number>> = {
   on: [...DISK_CHANGES, 'intervention'],
   initial: nobody,
   step(terms, event, worldView, broken) {
-    // Systems on top of Raft let a node return with an empty disk. The other checks report any harm that it does.
+    // A system built on Raft may bring a node back with an empty disk, so its term may start at 0 again. The other
+    // checks report any harm that this does.
     const emptied = diskLostBy(event);
     if (emptied !== null && configOf(raft, worldView, emptied)?.stateMachine) return withServer(terms, emptied, 0);
     const state = changedServer(event, worldView);
-    // A term that is not on the disk yet has not been sent to any server.
+    // A term that is not synced to disk yet is skipped: no other server has been told of it, so a crash may safely lose
+    // it.
     if (!state || state.syncing) return terms;
     const was = isNew(event) ? undefined : ofServer(terms, event.node!);
     if (was !== undefined && state.currentTerm < was) broken({ node: event.node, was, term: state.currentTerm });
@@ -97,8 +102,8 @@ const termMonotonic: Invariant<ByServer<number>> = {
 };
 
 /**
- * "Index of highest log entry known to be committed (initialized to 0, increases monotonically)". The index starts from
- * 0 again after a restart.
+ * The invariant that commitIndex never decreases, except that it restarts from 0 after a crash: "Index of highest log
+ * entry known to be committed (initialized to 0, increases monotonically)".
  */
 const commitMonotonic: Invariant<ByServer<number>> = {
   name: 'raft.commit-monotonic',

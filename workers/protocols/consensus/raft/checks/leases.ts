@@ -8,8 +8,8 @@ import { raft } from '../protocol.ts';
 type Elected = { readonly node: NodeId; readonly term: number };
 
 /**
- * A leader may serve reads from its lease only while no other leader can have been elected. The check fails before a
- * client sees a stale read, which also takes a write. The value holds the newest leader.
+ * A leader may serve reads from its lease only while no newer leader has been elected. This check fails even if no
+ * client has seen stale data yet, which would also take a write. It remembers the newest leader.
  */
 const leaseHolds: Invariant<Elected | null> = {
   name: 'raft.lease-holds',

@@ -9,8 +9,8 @@ import { entryAt, firstDifferingIndex, termAt, type Log } from '../log.ts';
 import type { Entry, State } from '../state.ts';
 
 /**
- * "A leader never overwrites or deletes entries in its log; it only appends new entries." The fold's value holds the
- * current leaders' logs.
+ * Leader Append-Only: "A leader never overwrites or deletes entries in its log; it only appends new entries." The check
+ * remembers the current leaders' logs.
  */
 const leaderAppendOnly: Invariant<readonly Led[]> = {
   name: 'raft.leader-append-only',
@@ -78,9 +78,9 @@ type Known = { readonly node: NodeId; readonly previousTerm: number; readonly en
 type Matching = { readonly logs: ByServer<Log>; readonly known: ByIndex<readonly Known[]> };
 
 /**
- * "If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all
- * higher-numbered terms." The value holds the committed terms, and the newest leader with its log when it was elected:
- * an older leader may come to know only later that its entry was committed.
+ * Leader Completeness: "If a log entry is committed in a given term, then that entry will be present in the logs of the
+ * leaders for all higher-numbered terms." The check remembers the term of each committed entry, and the newest leader's
+ * log as of its election, because an older leader may commit an entry even after that election.
  */
 const leaderCompleteness: Invariant<Completeness> = {
   name: 'raft.leader-completeness',
@@ -166,8 +166,9 @@ const stateMachineSafety: Invariant<ByIndex<Applied>> = {
 type Applied = { readonly node: NodeId; readonly entry: Entry };
 
 /**
- * "A log entry is committed once the leader that created the entry has replicated it on a majority of the servers": of
- * each half of a joint configuration.
+ * The invariant that a committed entry is stored on a majority (in a joint configuration, of both the old and the new
+ * voters): "A log entry is committed once the leader that created the entry has replicated it on a majority of the
+ * servers".
  */
 const commitReplicated: Invariant = {
   name: 'raft.commit-replicated',
@@ -189,7 +190,10 @@ const commitReplicated: Invariant = {
   },
 };
 
-/** Whether a server may have the leader's newest committed entry. The disk of a server that is down cannot be seen. */
+/**
+ * Whether a server may have the leader's newest committed entry. A server that is down counts as having it, because its
+ * log cannot be inspected.
+ */
 function mayHold(worldView: WorldView, server: NodeId, leader: State): boolean {
   const state = stateOf(raft, worldView, server);
   if (!state || state.log.snapshotIndex >= leader.commitIndex) return true;

@@ -85,7 +85,7 @@ function elect({ since, won, total }: Elections, server: NodeId, note: string, n
     case 'raft.pre-election':
       return { since: withServer(since, server, now), won, total };
     case 'raft.election':
-      // The election continues after a Pre-Vote; a new candidacy in the next term has a note of its own.
+      // An election that follows a Pre-Vote keeps the Pre-Vote's start time.
       return { since: withServer(since, server, before ?? now), won, total };
     case 'raft.concede':
     case 'raft.give-up':

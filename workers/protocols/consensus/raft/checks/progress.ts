@@ -6,8 +6,8 @@ import { nobody, ofServer, withServer, type ByServer } from './seen.ts';
 import type { Progress } from '../state.ts';
 
 /**
- * How many answered rounds of heartbeats a follower may go without progress. A correct follower needs one; late and
- * duplicated messages cost a few more.
+ * How many rounds of heartbeats a lagging follower may answer without making progress before that counts as a
+ * violation. A correct follower needs one round; late and duplicated messages cost a few more.
  */
 const EXCHANGES_MAX = 10;
 
@@ -33,7 +33,7 @@ const followersCatchUp: Invariant<ByServer<Watch>> = {
   on: ['raft.heartbeat-sent', 'intervention'],
   initial: nobody,
   step(value, event, worldView, broken) {
-    // A restarted server may lose its progress, so the count starts again.
+    // Any intervention, such as a restart, may set a follower back, so all counts start again.
     if (event.input.kind === 'intervention') return nobody;
     const leader = event.node!;
     const state = stateOf(raft, worldView, leader);

@@ -13,11 +13,11 @@ import type { State } from '../state.ts';
 /** The events at which term, vote or log may have changed, or have become durable. */
 export const DISK_CHANGES = ['start', 'persist', 'raft.synced'] as const;
 
-/** Caches the last event's server, because all checks look at the same event in turn. */
+/** A one-entry cache for `changedServer`, because all checks ask about the same event in turn. */
 let lookedAt: TapeEvent | null = null;
 let found: State | null = null;
 
-/** The state of the server that this event changed; null for an event of another process. */
+/** The Raft state of the server at which this event took place; null if the event belongs to another protocol. */
 export function changedServer(event: TapeEvent, worldView: WorldView): State | null {
   if (event === lookedAt) return found;
   lookedAt = event;
@@ -33,7 +33,10 @@ export function runningServers(worldView: WorldView): readonly { readonly node: 
   });
 }
 
-/** Whether a node boots with an empty state. An earlier node may have had the same name. */
+/**
+ * Whether the event is a node's first boot, with an empty state, rather than a restart. A removed node may have had the
+ * same name.
+ */
 export function isNew(event: TapeEvent): boolean {
   return event.input.kind === 'start' && event.input.reason === 'boot';
 }

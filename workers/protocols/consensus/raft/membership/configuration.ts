@@ -1,6 +1,6 @@
 /**
- * Changes of membership: single servers (dissertation, sections 4.1 to 4.2), or any number by joint consensus (paper,
- * section 6). A server uses a configuration from the moment it is in its log.
+ * Changes of membership: single servers (Ongaro's dissertation, sections 4.1 to 4.2), or any number by joint consensus
+ * (Raft paper, section 6). A server uses a configuration from the moment it is in its log.
  */
 import { millisecondsOf } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -65,17 +65,17 @@ function goalOf({ voters, learners }: Configuration, change: Change): Configurat
   }
 }
 
-/** The rule that forbids the change now, as a key of a note; null where it may begin. */
+/** Why a membership change is refused now, as the key of a log message; null if the change may begin. */
 function whyNot(self: Process, state: State, goal: Configuration): string | null {
   const { configuration, configurationIndex, commitIndex, currentTerm, log } = state;
   if (state.role !== 'leader') return 'raft.change-refused-follower';
-  // Section 4.1: a change may begin only when the one before it has been committed.
+  // A change may begin only when the previous one has been committed (Ongaro's dissertation, 4.1).
   if (state.catchingUp !== null || configuration.votersOld.length > 0 || configurationIndex > commitIndex) {
     return 'raft.change-refused-busy';
   }
   if (state.transferTo !== null) return 'raft.change-refused-transfer';
-  // The correction of 2015: a change may begin only after the leader has committed an entry of its own term, so that no
-  // older leader's change can still commit.
+  // A change may begin only after the leader has committed an entry of its own term, so that no older leader's change
+  // can still commit (Ongaro's correction on raft-dev, 2015).
   if (termAt(log, commitIndex) !== currentTerm && !self.bug('change-before-own-commit')) {
     return 'raft.change-refused-term';
   }
@@ -92,9 +92,10 @@ function differences(before: Configuration, after: Configuration): number {
 }
 
 /**
- * Section 4.2.1: a new server receives the log in rounds before it gets a vote, and each round replicates the entries
- * that existed at its start. The server has caught up when a round takes less than an election timeout, because the
- * rest cannot stall the cluster for longer.
+ * Starts catching up the next new server, or begins the change if none is left (Ongaro's dissertation, 4.2.1). A new
+ * server receives the log in rounds before it gets a vote, and each round replicates the entries that existed at its
+ * start. It has caught up when a round takes less than an election timeout, because the rest cannot stall the cluster
+ * for longer.
  */
 function catchUpNext(self: Process, state: State, waiting: readonly NodeId[], goal: Configuration): State {
   const [server, ...others] = waiting;
@@ -165,7 +166,10 @@ function hasAnsweredSince({ progress }: State, server: NodeId, since: number): b
   return progress.some((follower) => follower.server === server && !follower.probing && follower.heardAt >= since);
 }
 
-/** Appends C_new; by joint consensus first C_old,new, where the voters change. */
+/**
+ * Appends the new configuration, C_new, to the log. With joint consensus and a change of voters, appends C_old,new
+ * instead, as the first step.
+ */
 function beginChange(self: Process, state: State, goal: Configuration): State {
   const { configuration } = state;
   const isJoint = self.config.membership === 'joint' && differences(configuration, goal) > 0;
@@ -201,8 +205,8 @@ function appendConfiguration(self: Process, state: State, configuration: Configu
 }
 
 /**
- * The step after a configuration commits: C_old,new is followed by C_new (paper, section 6), and a leader that is not
- * in C_new steps down (dissertation, section 4.2.2).
+ * The step after a configuration commits: C_old,new is followed by C_new (Raft paper, section 6), and a leader that is
+ * not in C_new steps down (Ongaro's dissertation, section 4.2.2).
  */
 export function followConfiguration(self: Process, state: State): State {
   const { configuration, configurationIndex, commitIndex, log, snapshot } = state;
@@ -226,8 +230,8 @@ export function followConfiguration(self: Process, state: State): State {
 }
 
 /**
- * With the bug switch that turns off the rule of section 6, a configuration is used only once it is known to be
- * committed.
+ * Implements the switchable bug `configuration-at-commit`: a server adopts a configuration only once it is committed,
+ * against section 6 of the Raft paper.
  */
 export function useCommitted(self: Process, before: State, state: State): State {
   if (state.commitIndex === before.commitIndex || !self.bug('configuration-at-commit')) return state;

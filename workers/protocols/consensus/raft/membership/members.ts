@@ -1,6 +1,6 @@
 /**
- * Who belongs to the cluster: a server always uses the newest configuration in its log, committed or not (dissertation,
- * section 4.1).
+ * Who belongs to the cluster: a server always uses the newest configuration in its log, committed or not (Ongaro's
+ * dissertation, section 4.1).
  */
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { entryAt, type Log } from '../log.ts';
@@ -8,7 +8,7 @@ import type { Process } from '../persistence.ts';
 import { majoritySize } from './quorum.ts';
 import type { Config, Configuration, Draft, Progress, Snapshot, State } from '../state.ts';
 
-/** The configuration with which the cluster was founded: it stands before the first entry of the log. */
+/** The cluster's initial configuration, which applies until the log contains a configuration entry. */
 export function firstConfiguration(self: Pick<Process, 'peers'>, { voters, learners }: Config): Configuration {
   return {
     voters: voters.length > 0 ? voters : self.peers.filter((peer) => !learners.includes(peer)),
@@ -77,7 +77,7 @@ export function isVoter({ voters, votersOld }: Configuration, server: NodeId): b
 
 /**
  * Whether a server may stand for election. A removed server still may until its removal is known to be committed,
- * because its vote can be needed until then (dissertation, section 4.2.2).
+ * because its vote can be needed until then (Ongaro's dissertation, section 4.2.2).
  */
 export function mayCampaign({ configuration, configurationIndex, commitIndex }: State, server: NodeId): boolean {
   return (
@@ -86,8 +86,8 @@ export function mayCampaign({ configuration, configurationIndex, commitIndex }: 
 }
 
 /**
- * The leader's progress record for each other member and each server that is catching up: the known one, or else a
- * new one (paper, Figure 2, "Volatile state on leaders").
+ * The leader's progress record for each other member and each server that is catching up: the known one, or else a new
+ * one (Raft paper, Figure 2, "Volatile state on leaders").
  */
 export function progressOfFollowers(
   self: Process,

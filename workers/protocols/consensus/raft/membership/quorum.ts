@@ -1,4 +1,6 @@
-/** Majorities of a configuration. In a joint one (C_old,new) it takes a majority of both halves (paper, section 6). */
+/**
+ * Majorities of a configuration. In a joint one (C_old,new) it takes a majority of both halves (Raft paper, section 6).
+ */
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Process } from '../persistence.ts';
@@ -10,7 +12,9 @@ export function majoritySize(self: Pick<Process, 'bug'>, voters: readonly NodeId
   return self.bug('majority-floor-half') ? Math.max(1, half) : half + 1;
 }
 
-/** The groups each of which needs a majority. */
+/**
+ * The sets of voters that must each reach a majority: one set, or the new and the old voters in a joint configuration.
+ */
 export function quorumGroups({ voters, votersOld }: Configuration): readonly (readonly NodeId[])[] {
   return votersOld.length === 0 ? [voters] : [voters, votersOld];
 }
@@ -30,7 +34,10 @@ function countOf(voters: readonly NodeId[], has: (server: NodeId) => boolean): n
   return count;
 }
 
-/** The highest number that a majority (of each half of a joint configuration) has reached. */
+/**
+ * The highest value of `numberOf` (a matchIndex, say) that a majority of the voters has reached; in a joint
+ * configuration, a majority of both the old and the new voters.
+ */
 export function reachedByMajority(
   self: Pick<Process, 'bug'>,
   configuration: Configuration,
@@ -43,7 +50,7 @@ export function reachedByMajority(
   return reached;
 }
 
-/** Insertion sort: voters are few, and their numbers mostly equal. */
+/** The voters' values in descending order. An insertion sort, because voters are few and their values mostly equal. */
 function descending(voters: readonly NodeId[], numberOf: (server: NodeId) => number): readonly number[] {
   const numbers: number[] = [];
   for (const server of voters) {
@@ -55,7 +62,10 @@ function descending(voters: readonly NodeId[], numberOf: (server: NodeId) => num
   return numbers;
 }
 
-/** A note's count of the voters that agree and of those that are needed; for both halves in a joint configuration. */
+/**
+ * For a log message: how many voters agree, and how many are needed. In a joint configuration, the `…Old` fields count
+ * the old voters.
+ */
 export type Tally = {
   readonly count: number;
   readonly majority: number;
@@ -83,7 +93,8 @@ export function tallyOf(
 }
 
 /**
- * Adds a tally to a note's arguments in place, because a spread is slow and this runs for every entry and every read.
+ * Adds a count of voters to a log message's arguments in place, because object spread is slow and this runs for every
+ * entry and every read.
  */
 export function withTally(args: { [slot: string]: NoteArgs[string] }, tally: Tally): NoteArgs {
   if (tally.form) return { ...args, ...tally };
@@ -93,7 +104,7 @@ export function withTally(args: { [slot: string]: NoteArgs[string] }, tally: Tal
   return args;
 }
 
-/** A tally with only this server's vote, for a note that says how many votes are needed. */
+/** A count of voters in which only this server agrees, for a log message that says how many are needed. */
 export function tallyOfOwnVote(self: Pick<Process, 'bug' | 'id'>, configuration: Configuration): Tally {
   return tallyOf(self, configuration, (server) => server === self.id);
 }

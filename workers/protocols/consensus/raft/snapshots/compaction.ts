@@ -1,6 +1,6 @@
 /**
- * Log compaction: each server replaces the committed beginning of its log by a snapshot, by itself (paper, section 7
- * and Figure 12).
+ * Log compaction: each server replaces the committed beginning of its log by a snapshot, by itself (Raft paper, section
+ * 7 and Figure 12).
  */
 import type { Json } from '../../../../core/util/json.ts';
 import { notifyStateMachine } from '../../../shared/layers/replicated-log.ts';
@@ -11,8 +11,8 @@ import type { Process } from '../persistence.ts';
 import { stateWith, type Message, type Snapshot, type State } from '../state.ts';
 
 /**
- * Asks the state machine for a snapshot when the log has grown by the threshold since the last one; without a state
- * machine there is nothing to save.
+ * Asks the state machine for a snapshot once `snapshotThreshold` entries have been applied since the last one. Without
+ * a state machine, the log is compacted at once with an empty snapshot.
  */
 export function compactIfDue(self: Process, state: State): State {
   const { snapshotThreshold, stateMachine } = self.config;
@@ -24,8 +24,8 @@ export function compactIfDue(self: Process, state: State): State {
 }
 
 /**
- * Whether a follower is receiving the snapshot. It is not replaced meanwhile, or a slow follower would never get a
- * whole one.
+ * Whether a responsive follower is receiving the snapshot. No new snapshot is taken meanwhile, or a slow follower would
+ * never get a whole one.
  */
 function isSendingSnapshot(self: Process, { progress }: State): boolean {
   return progress.some(
@@ -58,7 +58,7 @@ export function takeSnapshot(self: Process, state: State, index: number, data: J
 
 const sizes = new WeakMap<Snapshot, number>();
 
-/** Length of a snapshot's content. It is sent in many chunks and measured once. */
+/** The size in bytes of a snapshot's content. Cached, because it is needed for every chunk. */
 export function snapshotLength(snapshot: Snapshot): number {
   const known = sizes.get(snapshot);
   if (known !== undefined) return known;

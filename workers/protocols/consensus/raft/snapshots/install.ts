@@ -1,4 +1,4 @@
-/** InstallSnapshot, as the follower sees it (paper, section 7 and Figure 13). */
+/** InstallSnapshot, as the follower sees it (Raft paper, section 7 and Figure 13). */
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../../shared/layers/replicated-log.ts';
 import { hearLeader } from '../append.ts';
@@ -9,7 +9,10 @@ import { stateWith, type Message, type Snapshot, type State } from '../state.ts'
 
 type InstallSnapshot = Extract<Message, { kind: 'InstallSnapshot' }>;
 
-/** The numbers are those of Figure 13, "Receiver implementation". */
+/**
+ * Handles InstallSnapshot. The numbered comments in this file are the steps of the Raft paper's Figure 13, "Receiver
+ * implementation".
+ */
 export function receiveInstallSnapshot(self: Process, state: State, from: NodeId, message: InstallSnapshot): State {
   const { lastIncludedIndex, offset, bytes, round } = message;
   // 1. Reply immediately if term < currentTerm.

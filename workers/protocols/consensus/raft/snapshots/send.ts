@@ -1,6 +1,6 @@
 /**
- * InstallSnapshot, as the leader sees it: one chunk at a time, repeated by the heartbeat (paper, section 7 and Figure
- * 13).
+ * InstallSnapshot, as the leader sees it: one chunk at a time, repeated by the heartbeat (Raft paper, section 7 and
+ * Figure 13).
  */
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Process } from '../persistence.ts';
