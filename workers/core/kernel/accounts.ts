@@ -189,7 +189,7 @@ export function reportWork(
   { counted, time, lastEventAt, window, metrics }: Circumstances,
 ): WorkReport {
   const all = { ...own, groups: [own, ...below].flatMap(({ groups }) => groups) };
-  // Throughput counts the time after the last event only while work is waiting.
+  // Throughput is averaged up to the last event, or up to now if requests or messages are still pending.
   const elapsed = all.groups.some(({ open }) => open.length > 0) ? time : lastEventAt;
   const span = time - windowStart(time, window);
   const summarise = (

@@ -1,6 +1,6 @@
 /**
- * Several clusters of one protocol in a run (`ProcessSpec.cluster`). Checks, metrics, charts and accounts are written
- * for one cluster, so each cluster gets its own, which see only its events and its processes.
+ * Supports several clusters of one protocol in a run (`ProcessSpec.cluster`). Invariants, metrics and charts are
+ * written for a single cluster, so each cluster gets its own copies, which see only its events and processes.
  */
 import type { TapeEvent } from '../model/event.ts';
 import type { Headline } from '../model/headline.ts';
@@ -152,7 +152,10 @@ function joinChecks(checks: readonly Check[]): Invariant<readonly Json[]> {
   };
 }
 
-/** An entry for each protocol, or for each of its clusters. The metrics of a cluster are named `CLUSTER.METRIC`. */
+/**
+ * Expands the registry entries so that a protocol with several clusters has one entry per cluster. A cluster's metrics
+ * are named `CLUSTER.METRIC`.
+ */
 export function splitIntoClusters(scenario: Scenario, entries: readonly ProtocolEntry[]): readonly ClusterEntry[] {
   const names = new Set(scenario.processes.flatMap(({ cluster }) => cluster ?? []));
   const clusters = [...names].map((name) => new Cluster(scenario, name));

@@ -132,7 +132,8 @@ function sendingSocket(world: World, { sender, destination, place }: Packet): So
 export function noteLoss(world: World, packet: Packet): void {
   const socket = packet.place!.number > 0 && packet.copy === 0 && sendingSocket(world, packet);
   if (!socket) return;
-  // As in Linux, each message that was sent within the window has restarted the timer of the tail loss probe.
+  // The tail loss probe's timer is restarted here, because in Linux every message sent within the congestion window
+  // restarts it.
   if (socket.tries === 0 && socket.unsent.size * SEGMENT < INITIAL_WINDOW && !isBlocked(socket, world.time)) {
     const first = numberMapFirst(socket.unsent);
     if (first && isSilent(socket, first.place!)) {
@@ -160,7 +161,8 @@ function nextSendingAt(socket: Socket, first: Place, now: Nanoseconds): Nanoseco
     return Math.min(timeoutAt(socket, first), isProbed ? now + 2 * (roundTrip + peerAckDelay) + PROBE_SLACK : Infinity);
   }
   if (first.sentAt === null) return freeAt;
-  // The acknowledgement that shows the gap travels back, and a quarter of a round trip allows for reordering.
+  // Fast retransmit: the sender learns of the loss when the ACK of a later message has travelled back, and waits an
+  // extra quarter of a round trip in case of reordering.
   return Math.ceil(Math.max(now + roundTrip / 2, first.sentAt + 1.25 * roundTrip, freeAt));
 }
 
@@ -195,7 +197,10 @@ export function renewSocket(world: World, socket: Socket): void {
   }
 }
 
-/** Why a socket's timer sends: after the handshake or another wait, after a gap, or after a timeout. */
+/**
+ * Why a socket's timer sends messages: they have waited (for the handshake, say), a later message has arrived before
+ * them (`gap`), or a retransmission timeout has expired.
+ */
 export type SendingReason = 'waited' | 'gap' | 'timeout';
 
 /**

@@ -3,7 +3,10 @@ import type { DrawKey } from '../model/protocol.ts';
 import { mixDrawWords, nameWords, numberWords, type DrawWords } from './draws.ts';
 import type { Packet, World } from './world.ts';
 
-/** Cached hashes of the labels in draw keys. There are few labels. */
+/**
+ * Cached hashes of the string labels in random-draw keys, such as 'pick'. There are few labels, so the cache stays
+ * small.
+ */
 const purposes = new Map<string, DrawWords>();
 
 function purposeWords(name: string): DrawWords {

@@ -121,7 +121,9 @@ export class Handlers {
     return this.#sentWhileDown(index, () => sockets.forEach(({ peer, id }) => this.#self.sendReset(peer, id, false)));
   }
 
-  /** The reset that answers a reliable message for which there is no connection. */
+  /**
+   * Sends a reset in answer to a reliable message for which there is no connection. A reset itself is never answered.
+   */
   #resetsFor({ place, source, background }: Packet, index: number): readonly Effect[] {
     if (place!.number === 0) return [];
     return this.#sentWhileDown(index, () => this.#self.sendReset(source, place!.connection, background));

@@ -97,7 +97,10 @@ export class Kernel {
     return Math.max(world.time, nextTime === null ? last : Math.min(playhead, nextTime));
   }
 
-  /** Whether the run is quiescent: only background work has been left for the settling time, or nothing at all. */
+  /**
+   * Whether the run is quiescent: for the settling time, only background work such as heartbeats has been left, or
+   * nothing at all.
+   */
   get settled(): boolean {
     return this.world.settledAt !== null;
   }
@@ -260,7 +263,10 @@ export class Kernel {
     });
   }
 
-  /** An intervention or a request ends quiescence and restarts the deadlines. */
+  /**
+   * Called after an intervention or a request: the run is no longer quiescent, and the deadlines for quiescence
+   * restart.
+   */
   #disturbed(): void {
     const { world } = this;
     world.settledAt = null;

@@ -462,7 +462,7 @@ function nextPacketId(sender: NodeRecord): PacketId {
   return sender.packetStem + (count < 1000 ? String(count) : lastDigits[count % 1000]!);
 }
 
-/** How many routes were changed, added or removed. */
+/** The number of routes that differ between two forwarding tables: changed, added or removed. */
 function countChanged(before: Routes, after: Routes): number {
   let changed = 0;
   tableDifferences(before, after, () => changed++);

@@ -64,7 +64,7 @@ export type Place = {
   readonly connection: number;
   readonly number: number;
   readonly size: number;
-  /** Null until the message is first sent. */
+  /** When the message was transmitted; null if it has not been sent yet. */
   readonly sentAt: Nanoseconds | null;
 };
 
@@ -87,7 +87,8 @@ export type Socket = {
   freeAt: Nanoseconds;
   roundTrip: Nanoseconds;
   /**
-   * Since when a received message has been unacknowledged (−1: none is), and the smoothed delay of acknowledgements.
+   * When the oldest unacknowledged message was received (−1: there is none). `ackDelay` is the smoothed delay of this
+   * end's ACKs.
    */
   unansweredSince: Nanoseconds;
   ackDelay: Nanoseconds;
@@ -156,8 +157,8 @@ export type Work =
    */
   | { readonly kind: 'carried'; readonly packet: Packet; readonly way: Delay }
   /**
-   * Expires a timer. `setAt` and `due` are in the node's own time. `alarm` is the earlier queue entry that stands in
-   * for a postponed timer; null if this entry is in the queue itself.
+   * Expires a timer. `setAt` and `due` are by the node's own clock. If the timer was postponed, `alarm` is the earlier
+   * queue entry that stands in for this one; null if this entry is queued itself.
    */
   | {
       readonly kind: 'timer';
@@ -314,7 +315,7 @@ export type World = {
   time: Nanoseconds;
   /** Number of the next event. */
   event: number;
-  /** The number of events at the current instant so far, without interventions. */
+  /** The number of events so far at the current virtual instant, not counting interventions. */
   done: number;
   /**
    * The length of the longest chain of causes at the current instant, and the first event at that depth. Detects loops

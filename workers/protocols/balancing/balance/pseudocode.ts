@@ -8,7 +8,7 @@ const pick = {
   variables: { s: '<n>{target}</n>', request: '{request}' },
 };
 
-/** How each policy picks a server. */
+/** The pseudocode that the page shows for each policy. */
 export const pseudocode: Pseudocode = {
   defaults: { policy: balanceSettings.policy.default },
   listings: [
@@ -278,13 +278,13 @@ export const pseudocode: Pseudocode = {
     },
   ],
   outside: [
-    // Clients.
+    // Events without a line of pseudocode: those of clients.
     'balance.arrive',
     'balance.forgotten',
     'balance.done',
     'balance.fail',
     'balance.late',
-    // Admission, retries and replies.
+    // Events without a line of pseudocode: admission, retries and replies.
     'balance.panic',
     'balance.nobody',
     'balance.wait',
@@ -299,7 +299,7 @@ export const pseudocode: Pseudocode = {
     'balance.budget',
     'balance.bad',
     'balance.reply',
-    // The pool: health, ejection and scaling.
+    // Events without a line of pseudocode: health checks, ejection and autoscaling.
     'balance.scale',
     'balance.ready',
     'balance.suspend',
@@ -310,7 +310,7 @@ export const pseudocode: Pseudocode = {
     'balance.spare',
     'balance.return',
     'balance.readmit',
-    // Servers.
+    // Events without a line of pseudocode: those of servers.
     'balance.queue',
     'balance.check',
     'balance.checked',

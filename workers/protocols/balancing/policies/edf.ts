@@ -19,9 +19,9 @@ type Line = {
 };
 
 /**
- * Earliest deadline first: the chosen server is due again after 1 / weight, and the longest wait breaks a tie. Weights
- * 1,2 → b a b b a b. When servers come or go, the schedule is rebuilt; a server that is only full leaves it, and
- * rejoins at now + 1 / weight.
+ * Earliest deadline first: picks the server with the earliest deadline, and makes it due again 1 / weight later; on a
+ * tie, the server that has waited longest wins. Weights 1,2 → b a b b a b. The schedule is rebuilt when servers come or
+ * go. A server that is merely at its request limit drops out, and rejoins at now + 1 / weight.
  */
 export const edf: Policy<Line> = {
   id: 'edf',

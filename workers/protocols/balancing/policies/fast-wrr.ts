@@ -6,7 +6,7 @@
 import { partitionPoint } from '../../../core/util/binary-search.ts';
 import { findCandidate, type Candidate, type Policy } from './policy.ts';
 
-/** Weights are counted in sixteenths, so that a slow start has steps. */
+/** Weights are counted in sixteenths, so that slow start can raise an integer weight gradually. */
 const SCALE = 16;
 
 /**

@@ -1,6 +1,8 @@
 import type { Policy } from './policy.ts';
 
-/** The first server of the list that has room: with a limit of requests per server, the last ones stay idle. */
+/**
+ * Picks the first server of the list that has room. With a limit of requests per server, the last servers stay idle.
+ */
 export const first: Policy<null> = {
   id: 'first',
   source: 'HAProxy `balance first`',

@@ -75,7 +75,9 @@ export type Candidate = {
  */
 export type Pool = {
   readonly all: readonly Candidate[];
-  /** The servers that are up, including those that are full or have been tried. */
+  /**
+   * The servers that are up, including those that are at their request limit or that this request has already tried.
+   */
   readonly open: readonly Candidate[];
   /**
    * The index of the server that a retry should avoid although it has room, or −1. That server is a candidate only if
@@ -84,7 +86,7 @@ export type Pool = {
   readonly avoided: number;
 };
 
-/** What a policy may know of a request. `key` is what hashing goes by. */
+/** What a policy may know of a request. Hashing policies hash its `key`. */
 export type PolicyRequest = {
   readonly client: NodeId;
   readonly request: number;
@@ -127,7 +129,7 @@ export interface Policy<State extends Json = Json> {
   readonly source: string;
   /** The policy's initial state. @param servers the number of all servers, available or not */
   initial(servers: number): State;
-  /** The state after servers have come or gone, or changed weight. Default: unchanged. */
+  /** The policy's new state after servers have come, gone or changed weight. Default: unchanged. */
   anew?(state: State): State;
   /** For a policy that keeps a slot for each server: takes note of the servers that are up now, backups included. */
   follow?(state: State, usable: readonly Candidate[]): State;

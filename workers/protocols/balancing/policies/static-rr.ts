@@ -24,7 +24,7 @@ function roundFor(before: Round, all: readonly Candidate[], open: readonly Candi
   return { members: membersOf(open), table, size, at: before.at };
 }
 
-/** Goes round a table in which each server has as many entries as its weight says. */
+/** Cycles through a fixed table in which each server has a number of entries proportional to its weight. */
 export const staticRr: Policy<Round> = {
   id: 'static-rr',
   source: 'HAProxy `balance static-rr`, src/lb_map.c',

@@ -134,8 +134,8 @@ function countKnown(log: State['log'], prevLogIndex: number, entries: AppendEntr
 }
 
 /**
- * If an existing entry conflicts with a new one, delete it and all that follow it; append any new entries not already
- * in the log.
+ * Merges the received entries into the follower's log: "If an existing entry conflicts with a new one, delete it and
+ * all that follow it; append any new entries not already in the log" (after the Raft paper, Figure 2).
  */
 function appendNewEntries(
   self: Process,

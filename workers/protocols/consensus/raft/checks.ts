@@ -1,4 +1,4 @@
-/** What is checked and measured of Raft, and which of its rules can be turned off. */
+/** Raft's invariants, metrics and switchable bugs. */
 import type { Invariant } from '../../../core/model/invariant.ts';
 import { electionInvariants } from './checks/elections.ts';
 import { leaseInvariants } from './checks/leases.ts';

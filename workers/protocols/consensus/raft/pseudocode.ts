@@ -99,14 +99,14 @@ export const pseudocode: Pseudocode = {
     },
   ],
   outside: [
-    // Starts, the disk, and messages that come too late or to the wrong server.
+    // Events without a line of pseudocode: starts, disk syncs, and messages that come too late or to the wrong server.
     'raft.start',
     'raft.recover',
     'raft.synced',
     'raft.vote-late',
     'raft.reply-late',
     'raft.propose-refused',
-    // PreVote and CheckQuorum.
+    // Events without a line of pseudocode: PreVote and CheckQuorum.
     'raft.pre-election',
     'raft.pre-vote',
     'raft.pre-vote-received',
@@ -114,7 +114,7 @@ export const pseudocode: Pseudocode = {
     'raft.vote-refused-leader',
     'raft.vote-refused-leading',
     'raft.quorum-lost',
-    // Snapshots.
+    // Events without a line of pseudocode: snapshots.
     'raft.snapshot',
     'raft.snapshot-needed',
     'raft.snapshot-next',
@@ -127,7 +127,7 @@ export const pseudocode: Pseudocode = {
     'raft.snapshot-known',
     'raft.snapshot-refused-term',
     'raft.snapshot-installed',
-    // Membership changes.
+    // Events without a line of pseudocode: membership changes.
     'raft.change-refused-follower',
     'raft.change-refused-busy',
     'raft.change-refused-transfer',
@@ -144,7 +144,7 @@ export const pseudocode: Pseudocode = {
     'raft.joint-used',
     'raft.configuration-back',
     'raft.removed',
-    // Leadership transfer.
+    // Events without a line of pseudocode: leadership transfer.
     'raft.transfer',
     'raft.transfer-refused',
     'raft.propose-refused-transfer',
@@ -152,12 +152,12 @@ export const pseudocode: Pseudocode = {
     'raft.timeout-now-late',
     'raft.transfer-aborted',
     'raft.stop-unanswered',
-    // Forwarding to the leader, as in etcd.
+    // Events without a line of pseudocode: forwarding to the leader, as in etcd.
     'raft.forward',
     'raft.forward-waits',
     'raft.forward-answered',
     'raft.stalled',
-    // Reads.
+    // Events without a line of pseudocode: reads.
     'raft.read-refused',
     'raft.read-waits',
     'raft.read-index',

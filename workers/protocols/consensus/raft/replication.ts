@@ -105,7 +105,7 @@ function loseQuorum(self: Process, state: State): State {
   return becomeFollower(self, state, state.currentTerm, null);
 }
 
-/** If command received from client: append entry to local log; it is answered when it has been applied. */
+/** Handles a client's command: the leader appends it to its log and replicates it; any other server refuses it. */
 export function proposeCommand(self: Process, state: State, data: Json, ref: string | undefined): State {
   if (state.role !== 'leader' || state.transferTo !== null) {
     const { leaderId: leader, transferTo: to, currentTerm: term } = state;
@@ -232,7 +232,8 @@ function putSnapshot(
 export function receiveAppendEntriesReply(self: Process, state: State, from: NodeId, reply: Reply): State {
   const place = placeOf(state, from);
   const known = state.progress[place];
-  // Round 0 answers a message from an older term of this leader, so it proves nothing about leadership or logs.
+  // The reply is ignored if it is stale. Round 0 marks the answer to a message that this server sent in an older term,
+  // which proves nothing about leadership or logs.
   if (state.role !== 'leader' || reply.term < state.currentTerm || !known || reply.round === 0) {
     self.note('raft.reply-late', { node: self.id, from, term: reply.term, currentTerm: state.currentTerm });
     return state;

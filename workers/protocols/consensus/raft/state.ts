@@ -224,7 +224,9 @@ export type State = Disk & {
   readonly timeoutNowSent: boolean;
   /** A server being caught up before it is added (Ongaro's dissertation, section 4.2.1). */
   readonly catchingUp: CatchUp | null;
-  /** A snapshot arriving in chunks from the leader of `term`: how many bytes of it are there. */
+  /**
+   * The snapshot that is arriving in chunks from the leader of `term`. `offset` is the number of bytes received so far.
+   */
   readonly arriving: { readonly term: number; readonly lastIncludedIndex: number; readonly offset: number } | null;
   /** Whether there are writes that have not been synced to disk yet. */
   readonly syncing: boolean;

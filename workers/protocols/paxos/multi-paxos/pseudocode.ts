@@ -81,12 +81,12 @@ export const pseudocode: Pseudocode = {
     },
   ],
   outside: [
-    // Recovery from disk, and catching up.
+    // Events without a line of pseudocode: recovery from disk, and catching up.
     'multi-paxos.recover',
     'multi-paxos.follow',
     'multi-paxos.teach',
     'multi-paxos.learn',
-    // Clients.
+    // Events without a line of pseudocode: clients' requests.
     'multi-paxos.propose-refused',
     'multi-paxos.read',
   ],

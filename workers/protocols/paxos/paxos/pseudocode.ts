@@ -72,12 +72,12 @@ export const pseudocode: Pseudocode = {
     },
   ],
   outside: [
-    // Recovery from disk.
+    // Events without a line of pseudocode: recovery from disk.
     'paxos.recover',
     'paxos.recover-chosen',
     'paxos.recover-ballot',
     'paxos.recover-blank',
-    // Clients, and messages that come after the decision or the ballot.
+    // Events without a line of pseudocode: clients, and messages that come after the decision or after their ballot.
     'paxos.hand-on',
     'paxos.over',
     'paxos.tell',

@@ -17,7 +17,7 @@ export type Label = {
   readonly distance: number | null;
   /** The predecessors on all shortest paths of equal cost. */
   readonly predecessors: readonly Predecessor[];
-  /** The node's position in the order of settling, from 0; null while it is not settled. */
+  /** The node's position in the order in which nodes were settled, from 0; null while it is not settled. */
   readonly settled: number | null;
   /** The earlier paths to the node, which shorter ones have replaced. The table of steps shows them. */
   readonly replaced?: readonly StepEntry[];
@@ -42,7 +42,7 @@ export type State = {
   readonly edges: readonly Edge[];
   /** How many of `edges` have been relaxed. */
   readonly relaxed: number;
-  /** The edge that was relaxed last, until a node is settled. */
+  /** The edge that was relaxed last, for the page to show; reset to null when the next node is settled. */
   readonly tried: TriedLink | null;
   readonly routes: Routes;
   /** The forwarding table from before the current search. */

@@ -17,7 +17,7 @@ type Process = Self<Config, never, Timer>;
 
 const unknown: Label = { distance: null, predecessors: [], settled: null };
 
-/** d(source) = 0 and d(v) = ∞ for every other node; the source is all that the queue holds. */
+/** Starts a search: d(source) = 0, d(v) = ∞ for every other node, and only the source is in the queue. */
 export function initialiseSearch(self: Process, source: NodeId, previous: State | null): State {
   const map = self.map();
   const nodes = map.nodes.map((node) => node.id).sort((a, b) => (a < b ? -1 : 1));
@@ -72,7 +72,8 @@ function nearestOf(queue: Table<number>): NodeId | null {
 }
 
 /**
- * The nearest node in the queue has its final distance: any other way to it leads through a node that is not nearer.
+ * Settles the nearest node in the queue. Its distance is final, because any other path to it leads through a node that
+ * is at least as far.
  */
 function settle(self: Process, state: State, node: NodeId): State {
   const label = tableGet(state.labels, node) ?? unknown;

@@ -103,8 +103,8 @@ function summaryOf(header: Header, packet: Packet): JsonObject {
     .map(({ database }) => findLsaRecord(database, origin)?.copy.lsa)
     .find((lsa) => lsa?.sequence === sequence && lsa.checksum === header.checksum);
   const head = headOf(header, age, packet);
-  // A newer instance has replaced this one, so its content is unknown. The length is the least for its type (RFC 2328,
-  // A.4).
+  // If a newer instance has replaced this LSA in the sender's database, its content is unknown, so the length is the
+  // minimum for its type (RFC 2328, A.4).
   if (!known) return { ...head, chksum: '0x0000', length: header.other ? 28 : 24 };
   let rest = heads.get(known);
   if (!rest) {

@@ -18,7 +18,7 @@ import { linkState } from './protocol.ts';
 type Parts = { readonly notice: Nanoseconds; readonly tell: Nanoseconds; readonly wait: Nanoseconds };
 
 type Seen = Spent & {
-  /** When the network last changed, or 0. */
+  /** When the last intervention changed the network; 0 if there has been none. */
   readonly since: Nanoseconds;
   readonly announcedAt: Nanoseconds | null;
   /** For each router with a pending SPF run, when it learnt of the change. */

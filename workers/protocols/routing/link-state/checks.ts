@@ -82,7 +82,7 @@ function differenceOf(a: State, b: State): NodeId | null {
   return null;
 }
 
-/** What a router's database holds, ascending by origin. */
+/** The LSAs in a router's database, sorted by origin. */
 function lsasIn({ database }: State): Lsa[] {
   const lsas: Lsa[] = [];
   for (const { copies } of database.chunks) for (const { lsa } of copies) lsas.push(lsa);

@@ -150,7 +150,7 @@ export function gatherExpired(self: Process, state: State, neighbour: Neighbour)
   return withNeighbour(state, send(self, { ...neighbour, waiting: [] }, leaving(self, neighbour.waiting)));
 }
 
-/** Sends again what has not been acknowledged for the retransmission interval. */
+/** Retransmits the LSAs that a neighbour has not acknowledged within the retransmission interval. */
 export function resendExpired(self: Process, state: State, neighbour: Neighbour): State {
   const { times, lists } = neighbour.sent;
   const later = times.findIndex((time) => time > self.monotonic - self.config.retransmitInterval);

@@ -36,7 +36,7 @@ export const linkStatePlacement: Placement = {
       { sets: [{ protocol: 'link-state', config: 'databaseExchange' }] },
     ],
     horizon: 120 * SECOND,
-    // Slow enough to see the first LSAs on their way.
+    // The playback speed: slow enough to see the first LSAs in flight.
     speed: 0.05,
   }),
 };

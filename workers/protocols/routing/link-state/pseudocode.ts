@@ -118,7 +118,7 @@ export const pseudocode: Pseudocode = {
   outside: [
     'link-state.hello-mismatch',
     'link-state.shut-down',
-    // Shared segments and their designated routers.
+    // Events without a line of pseudocode: shared segments and their designated routers.
     'link-state.copied',
     'link-state.not-for-us',
     'link-state.elected',
@@ -127,12 +127,12 @@ export const pseudocode: Pseudocode = {
     'link-state.elected-nobody',
     'link-state.network',
     'link-state.network-flush',
-    // Areas.
+    // Events without a line of pseudocode: areas.
     'link-state.summary',
     'link-state.summary-flush',
     'link-state.summary-route',
     'link-state.summary-lost',
-    // Ageing, damage and rate limits.
+    // Events without a line of pseudocode: ageing, corruption and rate limits.
     'link-state.refresh',
     'link-state.flush',
     'link-state.aged-out',

@@ -128,8 +128,8 @@ function withOne({ copies, learnt }: DatabaseChunk, copy: Copy, time: Nanosecond
 }
 
 /**
- * A slice of a chunk. Unlike a grown array, a slice has no spare capacity, which matters with hundreds of thousands of
- * them.
+ * A slice of a database chunk. Unlike a grown array, a slice has no spare capacity, which matters with hundreds of
+ * thousands of chunks.
  */
 function part({ copies, learnt }: DatabaseChunk, start: number, end: number): DatabaseChunk {
   return { copies: copies.slice(start, end), learnt: learnt.slice(start, end) };

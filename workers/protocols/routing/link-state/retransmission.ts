@@ -24,7 +24,7 @@ export function listedOrigins(neighbour: Neighbour): ReadonlySet<NodeId> {
   return origins;
 }
 
-/** How many LSAs the neighbour has still to get or to acknowledge. */
+/** How many LSAs are waiting to be sent to the neighbour, or to be acknowledged by it. */
 export function listedCount(neighbour: Neighbour): number {
   let count = 0;
   eachList(neighbour, (copies) => (count += copies.length));

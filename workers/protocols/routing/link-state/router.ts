@@ -1,4 +1,4 @@
-/** What a router does in one area. */
+/** The handlers of an OSPF router within one area. */
 import { emptyTable } from '../../../core/util/table.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { areaBetween } from './areas.ts';

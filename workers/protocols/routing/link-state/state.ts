@@ -55,7 +55,7 @@ export type Header = Pick<Lsa, 'origin' | 'sequence' | 'checksum' | 'other'> & {
 export type Database = { readonly size: number; readonly chunks: readonly DatabaseChunk[] };
 export type DatabaseChunk = { readonly copies: readonly Copy[]; readonly learnt: readonly Nanoseconds[] };
 
-/** LSAs that were learnt at one moment, with their ages at that moment. */
+/** LSAs that were learnt together at the time `learnt`, with their ages at that time. */
 export type Batch = { readonly learnt: Nanoseconds; readonly copies: readonly Copy[] };
 
 /**

@@ -1,4 +1,4 @@
-/** What follows a failed attempt: whether the request is sent again, where, and when. */
+/** Decides whether, where and when a request is retried after a failed attempt. */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { partitionPoint } from '../../../../core/util/binary-search.ts';
@@ -20,7 +20,7 @@ import { dispatchRequest, replyToClient } from './forwarding.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** How an attempt has failed, and what the client is told if it was the last one. */
+/** How an attempt has failed, and the status that the client gets if there is no retry. */
 export type Failed = { readonly failure: Failure; readonly status: Status; readonly queue: number };
 
 /**

@@ -137,7 +137,10 @@ function placedAt(
   return { open, weights, set: before.set + 1, gained, lost, places: before.places, stayed: 0, moved: 0, layout };
 }
 
-/** On a ring a key moves only from a server that went (or lost weight), or to one that came (or gained some). */
+/**
+ * The invariant of consistent hashing: a key moves only away from a server that has left or lost weight, or to a server
+ * that has joined or gained weight.
+ */
 export const ringMonotone: Invariant<Table<Placed>> = {
   name: 'balance.ring-monotone',
   source: 'Karger et al.: "Consistent Hashing and Random Trees", STOC 1997, section 4, monotonicity',

@@ -38,9 +38,10 @@ const leaderAppendOnly: Invariant<readonly Led[]> = {
 type Led = { readonly node: NodeId; readonly term: number; readonly log: Log };
 
 /**
- * "If two logs contain an entry with the same index and term, then the logs are identical in all entries up through the
- * given index." It is enough that every entry ever seen with this index and term was the same and had a predecessor of
- * the same term: the rest follows by induction, and so each entry is looked at once, when it comes into a log.
+ * Log Matching: "If two logs contain an entry with the same index and term, then the logs are identical in all entries
+ * up through the given index." It is enough to check that all entries ever seen with one index and term are equal, and
+ * follow an entry of the same term. The rest follows by induction, so each entry is examined only once, when it enters
+ * a log.
  */
 const logMatching: Invariant<Matching> = {
   name: 'raft.log-matching',
@@ -121,8 +122,8 @@ const leaderCompleteness: Invariant<Completeness> = {
 type Completeness = { readonly committed: ByIndex<number>; readonly highest: number; readonly leader: Led | null };
 
 /**
- * "If a server has applied a log entry at a given index to its state machine, no other server will ever apply a
- * different log entry for the same index." A snapshot stands for all entries that it replaces.
+ * State Machine Safety: "If a server has applied a log entry at a given index to its state machine, no other server
+ * will ever apply a different log entry for the same index." A snapshot stands for all entries that it replaces.
  */
 const stateMachineSafety: Invariant<ByIndex<Applied>> = {
   name: 'raft.state-machine-safety',

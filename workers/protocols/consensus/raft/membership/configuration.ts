@@ -161,7 +161,10 @@ export function continueCatchUp(self: Process, state: State): State {
   return stateWith(next, { progress: progressOfFollowers(self, next, progress) });
 }
 
-/** Whether the server has answered since that time. A server that is down has not caught up, even with an empty log. */
+/**
+ * Whether a follower has answered at or after the time `since`, with a log that matches the leader's. This keeps a
+ * server that is down from counting as caught up when the log is empty.
+ */
 function hasAnsweredSince({ progress }: State, server: NodeId, since: number): boolean {
   return progress.some((follower) => follower.server === server && !follower.probing && follower.heardAt >= since);
 }

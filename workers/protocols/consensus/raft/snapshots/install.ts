@@ -60,8 +60,8 @@ function receiveChunk(
       round,
     });
   }
-  // 2., 3. The first chunk creates the file, and each other chunk is written where the last one ended. The reply asks
-  // for the missing offset.
+  // Steps 2 and 3: the first chunk creates the file, and each other chunk must begin where the last one ended.
+  // Otherwise the reply asks for the expected offset.
   const expected = arriving?.lastIncludedIndex === lastIncludedIndex ? arriving.offset : 0;
   if (offset !== expected) {
     self.note(offset < expected ? 'raft.snapshot-repeated' : 'raft.snapshot-gap', {

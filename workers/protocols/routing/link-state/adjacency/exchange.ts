@@ -138,8 +138,8 @@ function pushFlushed(self: Process, state: State, neighbour: Neighbour): State {
 }
 
 /**
- * Accepts the next Database Description: notes the LSAs that we lack, and replies with our next headers until both ends
- * are done.
+ * Accepts the next Database Description: adds the LSAs that we lack to the request list, and replies with our next
+ * headers until both ends are done.
  */
 function acceptDescription(
   self: Process,

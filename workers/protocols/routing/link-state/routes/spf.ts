@@ -151,7 +151,10 @@ export function previousRoutes(state: State): Routes {
   return routesOn(state, previous, shortestPathTree(previous, id), routes).routes;
 }
 
-/** The intra-area routes, and the forwarding table. */
+/**
+ * Computes the forwarding table (`routes`) from a shortest-path tree. With areas, also returns the intra-area routes
+ * alone (`within`).
+ */
 function routesOn(
   state: State,
   lsas: readonly Lsa[],
