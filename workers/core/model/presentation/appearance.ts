@@ -5,7 +5,7 @@ import type { Json, JsonObject } from '../../util/json.ts';
 import type { Panel } from './panel.ts';
 import type { Version, View } from './view.ts';
 
-/** The glyph of a kind of message. Shape and hue identify the kind; a hollow glyph marks a reply. */
+/** The symbol drawn for a kind of message. Shape and hue identify the kind; a hollow symbol marks a reply. */
 export type MessageGlyph = {
   readonly shape: 'square' | 'triangle' | 'hexagon' | 'diamond' | 'circle' | 'dot';
   readonly hue: 'blue' | 'orange' | 'teal' | 'violet' | 'slate';
@@ -15,8 +15,8 @@ export type MessageGlyph = {
 };
 
 /**
- * Decorations of one message's glyph: white bars for log `entries`, a stroke if `refused`, a `small` glyph for an empty
- * message, and the number of the `attempt` from the second on.
+ * Decorations on one message's symbol: white bars for the log `entries` that it carries, a stroke if it is a refusal, a
+ * `small` size if it is empty, and the `attempt` number from the second attempt on.
  */
 export type MessageMarks = {
   readonly entries?: number;
@@ -27,24 +27,26 @@ export type MessageMarks = {
 
 /** How the page draws a kind of node. `View.glyph` selects the kind; the page knows no kind by name. */
 export type NodeKind = {
-  /** The text key of the kind's name. */
+  /** The translation key of this node kind's name. */
   readonly name: string;
   /**
    * The node's shape. A `tag` is as wide as its label. A `disc` is large, with room for a timer ring, a role and a log.
    * A `box` shows requests in service and waiting (`View.line`). A `frame` holds queues (`View.queues`).
    */
   readonly outline: 'tag' | 'disc' | 'circle' | 'diamond' | 'box' | 'frame';
-  /** The column of this kind of node. A network with several columns is laid out from left to right. */
+  /** The layout column for nodes of this kind. A network with several columns is drawn from left to right. */
   readonly column?: number;
-  /** Nodes of this kind are placed side by side instead of one below the other: always, or on a low stage. */
+  /**
+   * Lays nodes of this kind out side by side instead of stacked: always, or only where the diagram has little height.
+   */
   readonly abreast?: true | 'where-low';
-  /** A box of this kind is wider, with room for a weight (`LaneChoice.weights`). */
+  /** The node's box is drawn wider, to leave room for its load-balancing weight. */
   readonly weighted?: true;
   /** Nodes of this kind are end hosts, and forward no packets. */
   readonly end?: true;
   /**
-   * The setting that names or lists the nodes of this kind. Nodes that no such setting names belong to the kind without
-   * a setting.
+   * The name of the protocol setting that says which nodes are of this kind. Nodes that appear in no such setting get
+   * the kind that has no `setting`.
    */
   readonly setting?: string;
 };
@@ -60,12 +62,17 @@ export type RoleAppearance = {
   readonly leads?: true;
 };
 
-/** A request that the inspector offers to send to a process. The label is the text `ask.ID`. */
+/**
+ * A request that the user can send to a process from the inspector panel. Its label's translation key is `ask.<id>`.
+ */
 export type Ask = {
   readonly id: string;
-  /** The input fields: a text, or a node that runs the same protocol. The labels are the texts `ask.field.NAME`. */
+  /**
+   * The request's input fields: free text, or a choice among the nodes that run the same protocol. A field's label has
+   * the translation key `ask.field.<name>`.
+   */
   readonly fields: readonly { readonly name: string; readonly kind: 'text' | 'node' }[];
-  /** Whether the request applies to a process with this view. */
+  /** Whether to offer the request, given the displayed state of the process. */
   offered(view: View): boolean;
   /**
    * Builds the request.
@@ -75,8 +82,8 @@ export type Ask = {
 };
 
 /**
- * A task under "Break it", which counts all interventions of a run, also the scenario's own.
- * The text `ID` states the task, and `ID.answer` gives the solution or explains why there is none.
+ * A challenge in the page's "Break it" list. All interventions of the run count towards it, including the scenario's
+ * own. The translation key `<id>` states the task, and `<id>.answer` gives the solution or explains why there is none.
  */
 export type Challenge = Task & { readonly id: string };
 
@@ -86,134 +93,153 @@ export interface ProtocolAppearance<Message, Request = Json> {
    * The spelling of the protocol's name in all languages, if capitalising the name is not enough: `ZooKeeper`, `TCP`.
    */
   readonly spelling?: string;
-  /** The topic label of scenarios that run this protocol. Default: the family's name. */
+  /** The topic shown as a label on scenarios that run this protocol. Default: the name of the protocol's family. */
   readonly title?: InEachLanguage;
-  /** The protocol replays a capture: its runs accept no interventions. */
+  /** The protocol only replays a packet capture, so its runs accept no interventions. */
   readonly recorded?: true;
-  /** The protocol's kinds of node, by `View.glyph`. */
+  /**
+   * How to draw each of the protocol's kinds of node. A process selects its kind by returning the key as `View.glyph`.
+   */
   readonly nodes?: { readonly [glyph: string]: NodeKind };
-  /** The term in a view: a number that rises with each new leader. */
+  /**
+   * Reads the term from a process's displayed state. As in Raft, a term is a number that rises with each new leader.
+   */
   readonly termOf?: (view: View) => number | undefined;
-  /** The protocol's own word for a term, such as "view" or "epoch": the key of a text with the slot `term`. */
+  /**
+   * The translation key of the protocol's own word for a term, such as "view" or "epoch". The text has a `{term}`
+   * placeholder.
+   */
   readonly termName?: string;
   /** The protocol uses link costs, so the page shows each link's cost. */
   readonly costs?: true;
   /** A node that is added during a run joins the protocol without any reconfiguration. */
   readonly admitsNodes?: true;
-  /** The glyphs of messages, by message name. */
+  /** The symbol drawn for each kind of message, by message name. */
   readonly glyphs: { readonly [name: string]: MessageGlyph };
   /**
-   * For a protocol that declares no kinds of message: a list of glyphs, assigned to the kinds in the order of their
-   * first use.
+   * For a protocol that does not declare its kinds of message, such as a user's algorithm: a palette of symbols,
+   * assigned to the kinds in order of first use.
    */
   readonly glyphsInTurn?: readonly MessageGlyph[];
-  /** The glyph of a message, if the glyph does not follow from the message's name. */
+  /** Picks the symbol for a message, for protocols in which the message's name alone does not decide it. */
   readonly glyph?: (message: Message) => MessageGlyph;
   /** A one-line summary of a message. Default: all fields. */
   readonly line?: (message: Message) => string;
-  /** The name of a message, if that is not its `kind`. The same in all languages. */
+  /** The display name of a message, which is never translated. Default: the message's `kind`. */
   readonly called?: (message: Message) => string;
-  /** The versions that a message spreads (see `View.knows`); empty for other messages. */
+  /** The versioned items, such as link-state advertisements, that a message spreads; empty if it spreads none. */
   readonly versionsIn: (message: Message) => readonly Version[];
-  /** The decorations of one message's glyph. */
+  /** The decorations to draw on a message's symbol, such as its retry number. */
   readonly marks?: (message: Message) => MessageMarks;
   readonly roles?: { readonly [role: string]: RoleAppearance };
-  /** For a carrier: the message of another protocol inside this message. */
+  /** For a transport protocol such as TCP: extracts the higher protocol's message that this message carries. */
   readonly holds?: (message: Message) => { readonly process: string; readonly message: Json } | undefined;
   /**
-   * When a carrier transports this protocol's messages, the page draws these messages instead of the carrier's packets.
+   * When this protocol runs over a transport such as TCP, the page draws its messages instead of the transport's
+   * packets.
    */
   readonly seenThrough?: true;
   /**
-   * The protocol only generates traffic for the layer below, as probes do for routing. Both layers are then shown at
-   * first.
+   * The protocol only generates test traffic for the layer below, as probes do for routing. The page then starts with
+   * both layers visible.
    */
   readonly workload?: true;
   /**
-   * Stepping skips messages and timers that write no note, such as heartbeats and empty fetches, unless all layers are
-   * shown.
+   * When the user steps through the run, messages and timers that write no note (log entry) are skipped, such as
+   * heartbeats and empty fetches. Nothing is skipped while all protocol layers are visible.
    */
   readonly stepsAtNotes?: true;
-  /** The drawer opens at the charts instead of the activity timeline. */
+  /** The page's drawer opens on the charts tab instead of the activity timeline. */
   readonly opensAtCharts?: true;
   /** The real system or standard that the protocol follows, with its version: `Kafka 4.0`. */
   readonly models?: string | ((config: JsonObject) => string);
-  /** The protocol's views describe byte streams (`View.stream`). */
+  /** The protocol's processes report the state of a byte stream for drawing (`View.stream`), as TCP does. */
   readonly streams?: true;
-  /** The protocol depends on its disk, so the menu offers crashes that lose data. Implied if a view has a `strip`. */
+  /**
+   * The protocol depends on its disk, so the node's menu offers crashes that lose data. Implied for a process that
+   * displays a log (`View.strip`).
+   */
   readonly remembers?: true;
-  /** Faults that the protocol does not promise to survive. A hunt injects them only where they are asked for. */
+  /**
+   * Faults that the protocol does not promise to survive. Random fault injection (a hunt) uses them only on request.
+   */
   readonly fatalFaults?: readonly FaultKind[];
-  /** The links' latencies follow from one setting, so the stage does not write them on the links. */
+  /** All link latencies come from one setting, so the network diagram does not label each link with its latency. */
   readonly hidesLatency?: true;
-  /** The requests that the inspector offers, in order. */
+  /** The requests that the user can send to a process from the inspector panel, in display order. */
   readonly asks?: readonly Ask[];
   readonly challenges?: readonly Challenge[];
   /** A short text for a request, the same in all languages. */
   readonly requestText?: (request: Request) => string;
   /**
-   * The data that a request of the workload writes; null for other requests. The workload's client is not a node, so
-   * the stage draws the data as a tag on the server.
+   * The data that a client request writes; null if the request is not a write. The scenario's scripted client is not a
+   * node, so the page draws the data as a tag on the server.
    */
   readonly clientWrites?: (request: Request) => string | null;
-  /** For a field of a message, the receiver's corresponding value, which the inspector shows beside the field. */
+  /**
+   * By message field: reads the receiver's own value for that field, such as its term, which the inspector shows next
+   * to the message's value.
+   */
   readonly compares?: { readonly [field: string]: (receiver: View) => number | undefined };
   /**
-   * Whether clients with this configuration form a closed loop. Two runs side by side then cannot get the same
-   * requests.
+   * Whether clients with this configuration wait for each answer before the next request (closed loop). If so, two runs
+   * that are compared side by side cannot be given identical requests.
    */
   readonly asksOnAnswers?: (config: JsonObject) => boolean;
   /**
-   * Whether clients with this configuration queue by ticket (`View.ticket`), as for a lock. The clients are then laid
-   * out in a row below the tickets, with all other nodes below the clients.
+   * Whether clients with this configuration take numbered tickets and wait in line, as for a lock. The page then draws
+   * the tickets on top, the clients in a row below them, and all other nodes below the clients.
    */
   readonly drawsTickets?: (config: JsonObject) => boolean;
   /** The protocol's folder has a `pseudocode.ts`, which the page loads when the panel is shown. */
   readonly pseudocode?: true;
-  /** Every note that the protocol can write, by key. */
+  /** Declares every kind of note (a structured log entry, shown as a caption) that the protocol can write, by key. */
   readonly notes: { readonly [key: string]: NoteKind };
-  /** The settings that can be changed during a run and are durations (ns). */
+  /** The names of the settings that are durations (ns), among those that can be changed during a run. */
   readonly times?: readonly string[];
 }
 
 /**
- * Notes of at least this weight are key moments: the caption shows them longer during playback, and the drawer lists
- * them.
+ * A note (a protocol's log entry) of at least this weight is a highlight of the run: its caption stays longer during
+ * playback, and the drawer lists it.
  */
 export const MOMENT_WEIGHT = 80;
 
 /**
- * Notes of at least this weight are important, and the last such note ends the interesting part of a run. Lighter notes
- * may recur for ever.
+ * A note (a protocol's log entry) of at least this weight is important: the last such note marks the end of the
+ * interesting part of a run. Notes of lower weight may recur for ever.
  */
 export const STORY_WEIGHT = 30;
 
-/** A kind of note: its weight (0 to 100) when the caption chooses among notes, and the slots that the note fills. */
+/**
+ * Declares a kind of note (a protocol's log entry). `weight` (0 to 100) is its priority for being shown as the caption;
+ * `slots` names its arguments, which fill the placeholders of the caption's text.
+ */
 export type NoteKind = {
   readonly weight: number;
   readonly slots: readonly string[];
-  /** The node that writes the note has become the leader, which is a mark on the timeline. */
+  /** This note (log entry) means that its node has become the leader, so the timeline gets a marker. */
   readonly leads?: true;
   /**
-   * The values of the note's argument `form`, each with its additional slots. The texts `KEY.sentence_FORM` and
-   * `KEY.why_FORM` are used where they exist.
+   * Variants of the note, selected by its argument `form`, each with the names of its extra arguments. A variant uses
+   * the translation keys `<key>.sentence_<form>` and `<key>.why_<form>` where they exist.
    */
   readonly forms?: { readonly [form: string]: readonly string[] };
   /**
-   * The slots that identify the note's subject. With two runs side by side, notes with the same key and subject share
-   * one caption.
+   * The arguments that identify what the note is about. When two runs are compared side by side, notes with the same
+   * key and the same values of these arguments share one caption.
    */
   readonly about?: readonly string[];
   /**
-   * The argument in which the notes of the two runs differ. The text `KEY.both` introduces the subject, and
-   * `KEY.each.VALUE` describes each run by this argument's value.
+   * For a caption shared by two compared runs: the argument in which their notes differ. The translation key
+   * `<key>.both` gives the common part, and `<key>.each.<value>` describes each run by that argument's value.
    */
   readonly each?: string;
 };
 
 /**
- * A protocol's appearance, and the functions that turn a state into a view and panels. These functions run in the
- * worker, so the page does not load their code.
+ * A protocol's appearance, plus the functions that turn a process's state into what the page draws: a summary for the
+ * diagram (`project`) and inspector panels. These functions run in the worker, so the page does not load their code.
  */
 export interface ProtocolView<State, Message, Request = Json> extends ProtocolAppearance<Message, Request> {
   readonly project: (state: State) => View;

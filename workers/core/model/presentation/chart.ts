@@ -35,13 +35,16 @@ export type Chart =
       readonly id: string;
       readonly title: TextRef;
       readonly unit: ChartUnit;
-      /** On a phone, the most severe warning replaces this chart's title. */
+      /**
+       * On a phone, the run's most severe warning, such as an overloaded server, is shown in place of this chart's
+       * title.
+       */
       readonly warned?: true;
       /** The line with the highest value is drawn heavy and labelled. */
       readonly lines: readonly ChartLine[];
       /** The time range to draw. Default: the whole run so far. */
       readonly period?: { readonly from: Nanoseconds; readonly until: Nanoseconds };
-      /** Sentences that interpret the lines with the run's numbers, shown beside the chart. */
+      /** Sentences shown beside the chart that say what it shows, using this run's numbers. */
       readonly findings?: readonly TextRef[];
       /** Markers on the lines. `title` explains the crosses. */
       readonly marks?: { readonly title: TextRef; readonly points: readonly ChartMark[] };
@@ -53,17 +56,17 @@ export type Chart =
       readonly title: TextRef;
       readonly unit: ChartUnit;
       /**
-       * The number of samples. `counted` is the key of the text that names them, such as `{shown} requests`; `KEY.both`
-       * is the text for two runs.
+       * The number of samples. `counted` is the translation key of that number's label, such as `{shown} requests`;
+       * `<counted>.both` is the label when two runs are compared.
        */
       readonly count: number;
       readonly counted: string;
       /**
-       * A sliding window in seconds, so that the effect of a change shows soon. The page puts the figures of such a
-       * chart beside the run's name.
+       * Set if the chart covers only the last so many seconds, so that the effect of a change shows soon. The page also
+       * shows such a chart's percentiles beside the run's name.
        */
       readonly seconds?: number;
-      /** The name of the metric with the percentage of failures in the same window. */
+      /** The name of the metric that gives the percentage of failures over the same sliding window as this chart. */
       readonly failed?: string;
       /** In ascending order of `percent`, 50 to 99.9; empty without samples. */
       readonly points: readonly { readonly percent: number; readonly value: number }[];
@@ -113,8 +116,8 @@ export type LogRow = {
 export type LogCell = { readonly index: number; readonly term: number; readonly text: string };
 
 /**
- * A packet between two activity rows. Transmission starts at `leaves` and lasts `transmission`. The last bit stops at
- * the time `ends`, after the fraction `part` of the way (1 if the packet arrived).
+ * A packet drawn between two rows of the activity timeline. Transmission starts at `leaves` and lasts `transmission`.
+ * The last bit stops at the time `ends`, having covered the fraction `part` of the distance (1 if the packet arrived).
  */
 export type LadderPacket = {
   readonly down: boolean;
@@ -134,7 +137,7 @@ export type ActivityRow = {
   /** The row's node. `name` labels a row that is about something else, such as a message. */
   readonly node: NodeId;
   readonly name?: string;
-  /** The row is not listed by itself: its spans are appended to a row that is already shown. */
+  /** The row gets no line of its own in the timeline; its spans are only appended to a row that is already shown. */
   readonly aside?: true;
   /**
    * Periods of waiting for others, being idle, being held by a consumer, or working. `until` is null for a period that
@@ -153,7 +156,7 @@ export type ActivityRow = {
     readonly points: readonly (readonly [time: Nanoseconds, value: number])[];
     readonly room: number;
   } | null;
-  /** The packets between this row and the next. */
+  /** The packets exchanged between this row's node and the next row's, drawn as a ladder diagram. */
   readonly ladder?: readonly LadderPacket[];
   /** Short status texts, the most important first. */
   readonly says: readonly TextRef[];
@@ -163,8 +166,8 @@ export type ActivityRow = {
 export type Timed = readonly [time: Nanoseconds, value: number];
 
 /**
- * One lane of a track, drawn along the time axis. A mark is one packet, message or decision; only the newest marks are
- * kept.
+ * One horizontal strip of a timeline chart (`Track`). Each item in `marks` is one packet, message or decision; only the
+ * newest are kept.
  */
 export type Lane = { readonly name: TextRef } & (
   | {
@@ -177,7 +180,7 @@ export type Lane = { readonly name: TextRef } & (
         readonly value: number;
       }[];
     }
-  /** Marks that are drawn as a rate: bits per second, or items per second. */
+  /** Samples that are plotted as a rate: bits per second, or items per second. */
   | { readonly kind: 'rate'; readonly unit: 'bits' | 'rate'; readonly marks: readonly Timed[] }
   | { readonly kind: 'marks'; readonly look: 'lost' | 'sent' | 'done'; readonly marks: readonly Nanoseconds[] }
   | {
@@ -191,19 +194,22 @@ export type Lane = { readonly name: TextRef } & (
     }
 );
 
-/** One number in a track's table. */
+/** One named number in the table that accompanies a timeline chart (`Track`). */
 export type TrackFigure = {
   readonly name: TextRef;
   readonly value: number;
   readonly unit: ChartUnit | 'bits' | 'bytes';
 };
 
-/** A result of the run with its evidence over time. All tracks of a run share one time axis and the playhead. */
+/**
+ * A timeline chart: one finding about the run, with the data that supports it plotted over time. All such charts of a
+ * run share one time axis and the playhead.
+ */
 export type Track = {
   readonly id: string;
-  /** The result, as a sentence. */
+  /** The finding that the chart supports, as a sentence. */
   readonly finding: TextRef;
-  /** The calculations behind the result, with the run's numbers. */
+  /** The calculations behind the finding, written out with this run's numbers. */
   readonly sums: readonly TextRef[];
   readonly lanes: readonly Lane[];
   readonly figures: readonly TrackFigure[];
@@ -218,9 +224,9 @@ export type DelayParts = { readonly queueing: number; readonly transmission: num
 export type Delays = {
   readonly finding: TextRef;
   readonly sum: TextRef;
-  /** From end to end, over all packets that arrived. */
+  /** The end-to-end breakdown, averaged over all packets that arrived. */
   readonly whole: DelayParts;
-  /** The same breakdown for each link direction, in descending order of bytes. */
+  /** The delay breakdown for each link direction, the direction with the most bytes first. */
   readonly links: readonly (DelayParts & {
     readonly link: LinkId;
     readonly from: NodeId;
@@ -238,12 +244,12 @@ export type LinkLoad = { readonly link: LinkId; readonly part: number };
 /** A stream of data between two nodes. `part` is the stream's fraction of all data. */
 export type DataStream = { readonly from: NodeId; readonly to: NodeId; readonly part: number };
 
-/** The route of a run's only stream of data. */
+/** The path that the data takes through the network, in a run with a single flow. */
 export type DataRoute = Pick<DataStream, 'from' | 'to'> & {
   /** The links and nodes that the data passes, up to the first link that is broken. */
   readonly links: readonly LinkId[];
   readonly nodes: readonly NodeId[];
-  /** The other links that the data passed before the last intervention. */
+  /** The links that the data used before the last intervention and no longer uses. */
   readonly earlier: readonly LinkId[];
 };
 
@@ -257,7 +263,7 @@ export type WaterfallSpan = {
   readonly failed: boolean;
 };
 
-/** One request on its way through a system. `omitted` counts the spans for which there was no room. */
+/** The trace of one request through a system, as a waterfall diagram. `omitted` counts the spans that did not fit. */
 export type Waterfall = {
   readonly which: 'recent' | 'slowest' | 'failed';
   readonly name: string;
@@ -265,30 +271,34 @@ export type Waterfall = {
   readonly omitted: number;
 };
 
-/** A chart's own tab on a phone. `name` is the text key of the label, and tabs are sorted by `place`. */
+/**
+ * A tab that one chart gets to itself on a phone. `name` is the label's translation key; tabs are sorted by `place`.
+ */
 export type ChartTab = { readonly chart: string; readonly name: string; readonly place: number };
 
-/** An inspector panel that needs more than one node's state, such as a node's belief beside the truth. */
+/** An inspector panel that needs more than one node's state, such as what a node believes next to what is true. */
 export type NodePanel = { readonly node: NodeId; readonly panel: Panel };
 
-/** The result of reading a chart fold at one event. */
+/** Everything that a protocol's chart reducer (`ChartFold`) has to display at one event. */
 export type ChartReading = {
   /** The charts, in display order. */
   readonly charts: readonly Chart[];
   /** Current warnings, such as an overloaded server, the most severe first. */
   readonly warnings: readonly TextRef[];
-  /** The protocol of each chart, in the order of `charts`. The kernel fills it in. */
+  /**
+   * The name of the protocol that produced each chart, in the order of `charts`. Set by the kernel, not by protocols.
+   */
   readonly chartLayers?: readonly string[];
-  /** All logs of a cluster, a row a server. */
+  /** The replicated logs of a cluster, one row per server. */
   readonly logs?: readonly LogRow[];
   /** The rows of the activity timeline. */
   readonly activity?: readonly ActivityRow[];
   /**
-   * Calculations with the run's numbers, shown with the activity timeline. A `fixed` calculation depends only on the
-   * settings, and is shown once if two runs agree.
+   * Calculations written out with this run's numbers, shown with the activity timeline. A `fixed` calculation depends
+   * only on the settings, so it is shown only once if it is the same in two compared runs.
    */
   readonly sums?: readonly (TextRef & { readonly fixed?: true })[];
-  /** Panels from a fold with `activity`, which the inspector shows first. */
+  /** Extra panels that the inspector shows above a node's own. Only used if the reducer sets `ChartFold.activity`. */
   readonly panels?: readonly NodePanel[];
   readonly tracks?: readonly Track[];
   readonly delays?: Delays;
@@ -301,30 +311,33 @@ export type ChartReading = {
 };
 
 /**
- * A fold over events that yields charts. The fold's value is JSON, is stored in keyframes, and is bounded however long
- * the run is. So a chart can be read at any event, and is the same after stepping back.
+ * A reducer over a run's events that produces charts. Its state is JSON, is saved in simulation snapshots, and stays
+ * bounded however long the run is. So a chart can be read at any event, and is the same after stepping back.
  */
 export interface ChartFold<Value extends Json = Json, Config = JsonObject> extends Fold<Value> {
-  /** The fold yields logs, for their own tab, and no charts. */
+  /** This reducer produces no charts, only replicated logs, which get their own tab. */
   readonly logs?: true;
-  /** The fold yields activity rows, for their own tab, and no charts. */
+  /** This reducer produces no charts, only the rows of the activity timeline, which gets its own tab. */
   readonly activity?: true;
-  /** The fold yields only tracks. */
+  /** This reducer produces only timeline charts (`ChartReading.tracks`). */
   readonly tracks?: true;
-  /** The fold yields link loads, drawn as link widths if the scenario lists this protocol more than once. */
+  /**
+   * This reducer produces link loads. They are drawn as link widths if the scenario has several flows, that is, lists
+   * this protocol more than once.
+   */
   readonly loads?: true;
   /** The chart that gets its own tab on a phone. All other charts share one tab. */
   readonly tab?: ChartTab;
-  /** The fold has a sliding window (`seconds`), whose figures the page shows beside the run's name. */
+  /** This reducer has a chart over a sliding time window, whose numbers the page also shows beside the run's name. */
   readonly lately?: true;
   /**
-   * Whether the fold has anything to show with these settings; a tab is hidden if none of its folds has.
-   * @param config what the scenario sets, without the defaults
+   * Whether this reducer has anything to show with these settings. A tab is hidden if none of its reducers does.
+   * @param config the settings that the scenario gives, without the defaults
    */
   readonly concerns?: (config: Partial<Config>) => boolean;
   readonly name: string;
   /**
-   * Reads the charts from the fold's value.
+   * Builds the charts from the reducer's state.
    * @param time the time of the event under the playhead
    */
   read(value: Value, time: Nanoseconds, worldView: WorldView): ChartReading;

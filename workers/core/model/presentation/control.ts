@@ -1,42 +1,55 @@
 import type { Json } from '../../util/json.ts';
 
 /**
- * How the page offers a setting during a run, where a change is a `configure` intervention. The scenario's parameter
- * for the setting gives the allowed values; without such a parameter the setting is not offered.
+ * Describes the UI control that changes a setting during a run, by a `configure` intervention. The allowed values come
+ * from the scenario's parameter for the setting; without such a parameter there is no control.
  *
- * Texts: `setting.NAME` is the name inside a sentence ("the policy"), `setting.NAME.one` names one value of a list,
- * `setting.NAME.CHOICE` names a choice, and `setting.NAME.CHOICE.how` explains the choice in one line.
+ * Translation keys: `setting.NAME` is the name inside a sentence ("the policy"), `setting.NAME.one` names one value of
+ * a list, `setting.NAME.CHOICE` names a choice, and `setting.NAME.CHOICE.how` explains the choice in one line.
  */
 export type Live = {
   /**
-   * The configuration key that lists the nodes whose inspector shows the setting; null for all nodes that no key lists.
+   * Which nodes show the control in their inspector panel: those listed under this key of the protocol's configuration.
+   * Null: the nodes that are not listed under any key.
    */
   readonly at: string | null;
-  /** The configuration key that lists the nodes which receive the change, if these differ from `at`. */
+  /**
+   * Which nodes receive a changed value: those listed under this configuration key. Default: the nodes that show the
+   * control.
+   */
   readonly to?: string;
   /**
-   * The setting is a list with one value for each node under this configuration key. Each of these nodes shows its own
-   * value too.
+   * Set if the setting is a list with one value per node, such as a weight per server: the configuration key that lists
+   * those nodes. Each of the nodes also shows its own value.
    */
   readonly each?: string;
-  /** With `each`: the last value of the list also holds for the nodes after it. */
+  /** For a list with one value per node: if the list is too short, its last value applies to the remaining nodes. */
   readonly repeats?: true;
-  /** The setting is a list of nodes, and each node shows whether it is a member. Needs no parameter. */
+  /**
+   * The setting is a list of nodes, and each node's inspector shows whether the node is in the list. Unlike other
+   * controls, this needs no scenario parameter.
+   */
   readonly members?: true;
-  /** The setting is a node id. Each node's inspector has a button, `setting.NAME.here`, that sets it to that node. */
+  /**
+   * The setting's value is a node id. Each node's inspector has a button that picks that node, labelled by the
+   * translation key `setting.NAME.here`.
+   */
   readonly here?: true;
   /** The step of the plus and minus buttons: by one, by about a tenth, or by a factor of two. */
   readonly step?: 'one' | 'tenth' | 'double';
   /**
-   * Groups of choices, named by the texts `setting.NAME.group.ID`. The value of such a setting is shown above the stage
-   * as the run's name.
+   * Sorts the setting's choices into groups, labelled by the translation keys `setting.NAME.group.ID`. The current
+   * value of a setting with groups is also shown above the network diagram, as the run's name.
    */
   readonly groups?: readonly { readonly id: string; readonly choices: readonly string[] }[];
   /** The setting only applies while another setting has a given value. */
   readonly when?: { readonly setting: string; readonly is: Json };
-  /** The setting's value is shown beside the name of its choice, with the text `setting.NAME.beside`. */
+  /**
+   * Shows this setting's value next to the name of the selected choice, using the translation key
+   * `setting.NAME.beside`.
+   */
   readonly beside?: true;
 };
 
-/** A live setting with its key in the protocol's configuration. */
+/** The UI control for a setting that can change during a run. `setting` is its key in the protocol's configuration. */
 export type Control = Live & { readonly setting: string };

@@ -14,11 +14,11 @@ export type Family = {
   readonly name: InEachLanguage;
   /** The question that the family answers, for readers who do not know its name. */
   readonly question: InEachLanguage;
-  /** The names by which its scenarios are found. */
+  /** The topics under which users can find the family's scenarios. */
   readonly topics?: readonly Topic[];
   /**
-   * The ids of scenarios that share a card of the gallery, the most instructive first, both among the cards and on each.
-   * A scenario that is not listed has a card of its own after these.
+   * Groups of scenario ids; each group shares one card in the gallery. Groups, and the ids within a group, are ordered
+   * with the most instructive first. A scenario in no group gets its own card after the groups.
    */
   readonly variants?: readonly (readonly string[])[];
   /** The scenarios, in the order of lists and menus. */

@@ -2,7 +2,10 @@
 import type { AnyProtocolAppearance } from './appearance.ts';
 import type { Scenario } from '../scenario.ts';
 
-/** The layer of interventions and shutdowns: stepping stops at these events whichever layers are hidden. */
+/**
+ * The pseudo-layer of interventions and shutdowns. Stepping through a run always stops at these events, whichever
+ * protocol layers are hidden.
+ */
 export const EVERY_LAYER = '';
 
 /**
@@ -14,14 +17,15 @@ export type StepLayer = string | null;
 /** The number of events in each layer. */
 export type StepCounts = { readonly [layer: string]: number };
 
-/** The protocols of a scenario, the highest first. */
+/** The names of a scenario's protocols, from the top of the protocol stack down. */
 export function layersOf({ processes }: Pick<Scenario, 'processes'>): readonly string[] {
   return [...new Set(processes.map(({ protocol }) => protocol))].toReversed();
 }
 
 /**
- * The layers that are hidden at first: those below the scenario's main protocol, which is the highest one that is not a
- * workload. Nothing is hidden if that protocol's messages are only visible as the packets of a connection.
+ * The protocol layers that start out hidden: those below the scenario's main protocol, which is the highest one that is
+ * not just a traffic generator. Nothing is hidden if the main protocol's messages are drawn only as the packets of its
+ * transport, such as TCP.
  */
 export function layersBelowSubject(
   scenario: Pick<Scenario, 'processes'>,
@@ -32,7 +36,7 @@ export function layersBelowSubject(
   if (subject === undefined) return [];
   const below = layers.slice(layers.indexOf(subject) + 1);
   const isInsidePackets = !appearanceOf(subject)?.seenThrough && below.some((layer) => appearanceOf(layer)?.holds);
-  // Whether a layer is visible. The clients of a user's algorithm are a lower layer, but are shown with the algorithm.
+  // Exception: the clients of a user's algorithm are a lower layer, but stay visible together with the algorithm.
   const isShown = (layer: string) => appearanceOf(subject)?.glyphsInTurn && appearanceOf(layer)?.workload;
   return isInsidePackets ? [] : below.filter((layer) => !isShown(layer));
 }

@@ -1,4 +1,7 @@
-/** Lessons: notes, questions and tasks at moments of a run. A lesson is data; `workers/analysis/lessons/` judges it. */
+/**
+ * A lesson is a series of explanations, questions and tasks, each tied to a point in a run. A lesson is plain data;
+ * `workers/analysis/lessons/` runs and grades it.
+ */
 import type { Json, JsonObject } from '../../util/json.ts';
 import type { Address, AddressedIntervention, Intervention } from '../intervention.ts';
 import type { Source } from '../scenario.ts';
@@ -8,53 +11,58 @@ import type { InEachLanguage } from './language.ts';
 
 export const STEPS_MAX = 100;
 export const CHOICES_MAX = 8;
-/** The most conditions of one goal, and the most permissions of one task. */
+/** The most entries that a task may have in its `goal`, and in its `allow` list. */
 export const CONDITIONS_MAX = 20;
 export const LESSON_TEXT_MAX = 1_000;
 
-/** Plain text, never markup. `{slot}` is replaced where the note of the step's moment has that slot. */
+/**
+ * Plain text, never markup. If the step starts at a note (a protocol's log entry), `{name}` is replaced by that note's
+ * argument of the same name.
+ */
 export type LessonText = string | InEachLanguage;
 
 /** A range of numbers that includes both ends. */
 export type Bounds = { readonly from?: number; readonly to?: number };
 
-/** Selects notes by their key, and by the values of some of their slots. */
+/**
+ * Matches notes (protocols' log entries) by their key (`note`), and optionally by the values of arguments (`slots`).
+ */
 export type NotePattern = { readonly note: string; readonly slots?: { readonly [slot: string]: Json } };
 
-/** A condition on a run at one moment. An omitted `node` means the node of the moment's event. */
+/** A condition on the state of a run at one event. If `node` is omitted, it is the node at which the event happens. */
 export type Fact =
   | { readonly kind: 'link'; readonly link: LinkId; readonly cut: boolean }
   | { readonly kind: 'node'; readonly node: NodeId; readonly up: boolean }
   /** The node has this role (`View.role`). */
   | { readonly kind: 'role'; readonly role: string; readonly node?: NodeId }
-  /** The number of running nodes with this role. */
+  /** The number of running nodes with this role is within the bounds. */
   | ({ readonly kind: 'roles'; readonly role: string } & Bounds)
-  /** A value in `View.numbers`. */
+  /** A number that the node publishes under `name` (in `View.numbers`) is within the bounds. */
   | ({ readonly kind: 'number'; readonly name: string; readonly node?: NodeId } & Bounds)
   /** A message of this kind is in flight, on `link` if given. */
   | { readonly kind: 'underway'; readonly message: string; readonly link?: LinkId }
-  /** The number of such notes since the step began. */
+  /** The number of matching notes (protocols' log entries) since the step began is within the bounds. */
   | ({ readonly kind: 'notes' } & NotePattern & Bounds)
-  /** A figure of the headline, or a metric, over the whole run so far. */
+  /** A metric such as `reliability`, measured over the whole run so far, is within the bounds. */
   | ({ readonly kind: 'metric'; readonly name: string } & Bounds)
   /** Whether this invariant has been violated so far; without a name, any invariant. */
   | { readonly kind: 'check'; readonly invariant?: string; readonly violated: boolean };
 
-/** A moment given by conditions: the first event after the previous step at which all the conditions hold. */
+/** A point in a run, found by search: the first event after the previous lesson step at which all conditions hold. */
 export type SoughtMoment = Partial<NotePattern> & {
   /** The earliest time of the event. */
   readonly time?: Nanoseconds;
   readonly facts?: readonly Fact[];
-  /** A delay after the event, so that the playhead stops while a message is in flight. */
+  /** A delay added to the time of the matching event, for example to stop the playhead while a message is in flight. */
   readonly after?: Nanoseconds;
 };
 
-/** A moment of a run: a fixed position, or conditions. */
+/** A point in a run: a fixed position, or conditions to search for. */
 export type LessonMoment = { readonly at: Address } | SoughtMoment;
 
 /**
- * An intervention at a step's moment. A packet is selected by its message, because an author cannot know the packet's
- * id.
+ * An intervention that a lesson step applies. `drop-message` picks a packet by its kind of message, because the
+ * lesson's author cannot know packet ids.
  */
 export type LessonAction = Intervention | { readonly kind: 'drop-message'; readonly message: string };
 
@@ -65,7 +73,9 @@ export type Question = {
   readonly choices: readonly Choice[];
   /** How far the run plays to show the answer. */
   readonly reveal: LessonMoment;
-  /** Shown with the answer. May use the slots of the note of `reveal`. */
+  /**
+   * The explanation shown with the answer. Its placeholders are filled from the note (log entry) that `reveal` matches.
+   */
   readonly explains?: LessonText;
 };
 
@@ -75,7 +85,7 @@ export type Question = {
  */
 export type Permission =
   | { readonly kind: 'action'; readonly action: Intervention['kind']; readonly max?: number }
-  /** A setting by its name for `--set`. */
+  /** Permission to change a setting, named as for `--set`. */
   | { readonly kind: 'setting'; readonly name: string; readonly max?: number }
   | { readonly kind: 'code' };
 
@@ -85,21 +95,25 @@ export type Task = {
    * judged at the deadline.
    */
   readonly goal: readonly Fact[];
-  /** Default: the horizon, or half a horizon after the step if that is later. */
+  /**
+   * The time by which the goal must be reached. Default: the scenario's end time, or the step's time plus half the
+   * scenario's duration if that is later.
+   */
   readonly deadline?: Nanoseconds;
-  /** Default: any intervention, but no setting and no code. */
+  /** What the learner may do to solve the task. Default: any intervention, but no change of settings or code. */
   readonly allow?: readonly Permission[];
   /** Values of settings that solve the task. */
   readonly solution?: JsonObject;
 };
 
-/** One step of a lesson: a note, a question or a task. */
+/** One step of a lesson: an explanation, a question or a task. */
 export type LessonStep = {
   readonly says: LessonText;
-  /** The step's moment. Default: the end of the previous step. */
+  /** The point in the run at which the step is shown. Default: where the previous step ended. */
   readonly when?: LessonMoment;
   /**
-   * The lesson's interventions at this moment. In a task they are the solution, and are left out of the learner's run.
+   * The interventions that the lesson applies at this step. In a task they are the model solution, and are left out of
+   * the learner's run.
    */
   readonly do?: readonly LessonAction[];
   readonly question?: Question;
@@ -116,20 +130,20 @@ export type Lesson = {
 /** A lesson of the built-in course, which `workers/protocols/course.ts` lists. */
 export type CourseLesson = Lesson & { readonly id: string; readonly scenario: string; readonly title: InEachLanguage };
 
-/** What a learner has done in a task, on top of the run that the task begins with. */
+/** A learner's changes to the run in one attempt at a task: added interventions, changed settings and edited code. */
 export type Attempt = {
   readonly interventions: readonly AddressedIntervention[];
   readonly set?: JsonObject;
   readonly code?: string;
 };
 
-/** A learner's answer to one step. Grading judges the answer again. */
+/** A learner's answer to one step. No result is stored: grading checks the answer again. */
 export type Response = {
   readonly step: number;
   readonly choice?: number;
-  /** The last attempt that has reached the goal on the page. */
+  /** The learner's latest attempt that reached the task's goal in the browser. */
   readonly attempt?: Attempt;
-  /** The last attempt, while none has reached the goal. */
+  /** The learner's latest attempt, kept only as long as no attempt has reached the goal. */
   readonly failedAttempt?: Attempt;
 };
 
@@ -143,8 +157,8 @@ export type LessonProgress = {
   /** Set while the author edits or previews the lesson. */
   readonly mode?: 'edit' | 'preview';
   /**
-   * The lesson's original scenario in the short form. The recording itself has only the version that the learner edited
-   * last.
+   * The source document of the lesson's original scenario. Kept here because the recording itself has only the
+   * learner's last edited version.
    */
   readonly source?: Source;
 };

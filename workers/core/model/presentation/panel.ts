@@ -5,24 +5,24 @@ import type { TextRef } from './view.ts';
 /** A list of nodes with optional values, shown in one line: `HSTN 902, IPLS 548`. */
 export type NodeList = readonly { readonly node: NodeId; readonly value?: number }[];
 
-/** One cell of a table. With `node`, pointing at the cell highlights that node on the stage. */
+/** One cell of an inspector table. With `node`, hovering over the cell highlights that node in the network diagram. */
 export type Cell = {
   readonly value: string | number | null;
-  /** The value is the key of a text. */
+  /** `value` is a translation key, not literal text. */
   readonly isText?: true;
   /** Nodes that are listed before the value. */
   readonly nodes?: NodeList;
   readonly node?: NodeId;
-  /** `was` is struck through, `code` set in the monospaced face. */
+  /** `was` marks an old value and is struck through; `code` is monospaced. */
   readonly style?: 'was' | 'strong' | 'code' | 'muted';
 };
 
 /** One row of a `fields` panel. `was` is the previous value. */
 export type Field = {
-  /** The key of a text, or an identifier of the protocol. */
+  /** The field's label: a translation key, or an identifier from the protocol. */
   readonly name: string | TextRef;
   readonly was?: string;
-  /** The value before the node's last step, which changed it: shown as old → new. */
+  /** The old value, if the node's last event changed the field. Shown as old → new. */
   readonly changedFrom?: string;
   /**
    * The field's value. A string is shown literally and never translated, because the string may be a user's name for
@@ -48,8 +48,8 @@ export type Panel =
     }
   | {
       /**
-       * A shortest-path tree: `links` are drawn heavy on the stage while its node is selected, distances beside the
-       * nodes.
+       * A shortest-path tree. While its node is selected, the network diagram draws `links` in bold, and each node's
+       * distance beside that node.
        */
       readonly kind: 'tree';
       readonly id: string;

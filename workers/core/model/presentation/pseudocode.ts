@@ -4,27 +4,36 @@ import type { InEachLanguage } from './language.ts';
 export type CodeLine = {
   /** The line's text, indented by leading spaces. A line without words is the same in all languages. */
   readonly code: string | InEachLanguage;
-  /** The notes that this line writes: `KEY`, or `KEY:FORM` for one form, which then overrides `KEY`. */
+  /**
+   * The keys of the notes (log entries) that the protocol writes when it runs this line. `KEY:FORM` matches only one
+   * variant of a note, and takes precedence over a plain `KEY`.
+   */
   readonly notes?: readonly string[];
-  /** The variables to show after this line has run: by name, a template with slots of the note. */
+  /**
+   * The variables to display after this line has run: for each name, a template whose placeholders are filled from the
+   * arguments of the line's note (log entry).
+   */
   readonly variables?: { readonly [name: string]: string };
-  /** A slot that lists the steps of a calculation. The steps replace the note's text `KEY.why`. */
+  /**
+   * The name of the note's argument that lists the steps of a calculation. The steps are shown instead of the note's
+   * usual explanation (translation key `<key>.why`).
+   */
   readonly steps?: string;
 };
 
 /** One procedure or role of an algorithm. */
 export type Listing = {
   readonly title: InEachLanguage;
-  /** The listing is shown only while these settings, or arguments of the latest note, have these values. */
+  /** The listing is shown only while these settings, or arguments of the latest note (log entry), have these values. */
   readonly when?: JsonObject;
   readonly lines: readonly CodeLine[];
 };
 
 /** A protocol's algorithm. `pseudocode.ts` in the protocol's folder exports this as `pseudocode`. */
 export type Pseudocode = {
-  /** The defaults of the settings that select listings. */
+  /** The default values of the settings that the listings' `when` conditions test. */
   readonly defaults?: JsonObject;
   readonly listings: readonly Listing[];
-  /** The notes that belong to no line. */
+  /** The keys of the protocol's notes (log entries) that correspond to no line of the pseudocode. */
   readonly outside: readonly string[];
 };

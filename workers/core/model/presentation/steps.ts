@@ -1,7 +1,9 @@
 /** The table of Dijkstra's algorithm as Kurose and Ross print it (Computer Networking, section 5.2.1). */
 import type { NodeId } from '../topology.ts';
 
-/** D(v) and p(v). Both are null while no path is known. */
+/**
+ * A cell of the table of Dijkstra's algorithm: a node's distance D(v) and predecessor p(v), null until a path is known.
+ */
 export type StepEntry = { readonly distance: number | null; readonly predecessor: NodeId | null };
 
 export type StepTable = {
@@ -11,7 +13,10 @@ export type StepTable = {
   readonly steps: readonly { readonly settled: NodeId; readonly entries: readonly (StepEntry | null)[] }[];
 };
 
-/** The table as texts, the first row its heading. Names of one letter stand together, as in the book: `uxy`. */
+/**
+ * Renders the table of Dijkstra's algorithm as rows of strings, header first. One-letter node names are joined without
+ * commas, as in Kurose and Ross: `uxy`.
+ */
 export function stepRows({ nodes, steps }: StepTable, nameOf: (node: NodeId) => string, step = 'step'): string[][] {
   const settled = steps.map((row) => nameOf(row.settled));
   const between = [...settled, ...nodes.map(nameOf)].every((name) => /^\p{L}$/u.test(name)) ? '' : ', ';

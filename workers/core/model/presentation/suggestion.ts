@@ -1,10 +1,10 @@
-/** What a scenario's "try" sentence asks for, as data: the page has a button that does it. */
+/** The machine-readable form of a scenario's "try this" hint, so that a button on the page can carry it out. */
 import type { JsonObject } from '../../util/json.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { NodeId } from '../topology.ts';
 import type { Fact, LessonAction, LessonText, SoughtMoment } from './lesson.ts';
 
-/** The pages of the drawer, and the two searches, that a suggestion can open. */
+/** What a suggested experiment can open: a tab of the page's drawer, or a search for violations (`hunt`, `explore`). */
 export const suggestedViews = [
   'metrics',
   'checks',
@@ -21,30 +21,30 @@ export const suggestedViews = [
  * scenario.
  */
 export type Suggestion = {
-  /** The text of the button. Default: the action in words. */
+  /** The label of the button. Default: a description generated from the action. */
   readonly label?: LessonText;
   /**
    * With two runs side by side: the only run that is changed. Default: both runs are changed, and `expect` is checked
    * on run A.
    */
   readonly in?: 'A' | 'B';
-  /** Overrides like `--set`, `--bug` and `--seed`, with which the run starts again. */
+  /** Overrides as with `--set`, `--bug` and `--seed`. Any of them restarts the run from time 0. */
   readonly set?: JsonObject;
   readonly bugs?: readonly string[];
   readonly seed?: number;
-  /** The ids of the scenario's own interventions that are taken out. */
+  /** The ids of the scenario's scripted interventions to remove. */
   readonly without?: readonly string[];
   /**
-   * The moment at which the actions in `do` are applied, and to which the playhead moves. Default: the playhead, but
-   * not before the scenario's opening time.
+   * When the actions in `do` are applied; the playhead moves there too. Default: the playhead's time, but not before
+   * the time at which the scenario opens.
    */
   readonly at?: Nanoseconds | SoughtMoment;
   readonly do?: readonly LessonAction[];
   readonly select?: NodeId;
   readonly open?: (typeof suggestedViews)[number];
   /**
-   * What holds at the end of the run: facts as in a lesson, and expectations as in `Scenario.expect`. The bound of an
-   * expectation may be `before` or `2 * before`: the figure of the run without the suggestion.
+   * What must hold at the end of the changed run: conditions as in a lesson, or assertions such as `delayP99Ms < 300`.
+   * An assertion's bound may be `before` or `2 * before`, where `before` is the value in the unchanged run.
    */
   readonly expect?: readonly (string | Fact)[];
 };

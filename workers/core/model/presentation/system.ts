@@ -1,4 +1,4 @@
-/** The load of a system's parts, and where its requests wait. */
+/** The load on the components (parts) of a system of services, and where its requests wait. */
 import type { Json } from '../../util/json.ts';
 import type { TapeEvent } from '../event.ts';
 import type { WorkReport } from '../headline.ts';
@@ -7,8 +7,9 @@ import type { Nanoseconds } from '../time.ts';
 import type { TextRef } from './view.ts';
 
 /**
- * The utilisation of a part: the mean over its running `instances`, that of the busiest instance, and the peak of any
- * instance in one second. `waiting` includes a consumer's messages in the broker.
+ * The load on one component. `utilisation` is the mean over its running instances, `utilisationMax` that of the busiest
+ * instance, and `utilisationPeak` the highest of any instance in one second. For a consumer, `waiting` includes its
+ * messages in the broker.
  */
 export type PartLoad = {
   readonly name: string;
@@ -23,8 +24,8 @@ export type PartLoad = {
 };
 
 /**
- * The part that limits a system. `count` is the number of refused requests, or, if none were refused, of those now
- * waiting.
+ * The component or link that limits a system. `count` is the number of refused requests or, if none were refused, of
+ * requests now waiting.
  */
 export type Bottleneck = {
   readonly name: string;
@@ -44,19 +45,19 @@ export type Bottleneck = {
   readonly utilisation: number;
 };
 
-/** The calls per second from one part to another. `rate` includes the `retries`. */
+/** The calls per second from one component to another. `rate` includes the `retries`. */
 export type PartFlow = { readonly from: string; readonly to: string; readonly rate: number; readonly retries: number };
 
 export type SystemLoad = {
-  /** The load of each part, the bottleneck first. */
+  /** The load on each component, the bottleneck first. */
   readonly parts: readonly PartLoad[];
   readonly bottleneck: Bottleneck | null;
   readonly flows: readonly PartFlow[];
-  /** The bottleneck in words. */
+  /** A sentence for the user that describes the bottleneck. */
   readonly warning: TextRef | null;
 };
 
-/** The inputs for reading a system's load. Over the `whole` run, utilisation is that of the last 60 s. */
+/** The inputs for computing a system's load. With `period: 'whole'`, utilisation still covers only the last 60 s. */
 export type SystemQuery = {
   readonly period: 'whole' | 'recent';
   readonly time: Nanoseconds;
@@ -67,7 +68,7 @@ export type SystemQuery = {
   readonly leaderless: readonly string[];
 };
 
-/** A fold that measures a system's load. Its functions are given the world as well as the event. */
+/** A reducer over a run's events that measures a system's load. It also gets read access to the simulation state. */
 export interface SystemFold<Value extends Json = Json> {
   readonly on: readonly string[];
   readonly initial: Value;

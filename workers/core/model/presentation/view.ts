@@ -5,16 +5,18 @@ import type { LinkId, NodeId } from '../topology.ts';
 /** A versioned item that spreads through the network, such as an LSA, a term or a rumour. */
 export type Version = readonly [item: string, version: number];
 
-/** The small projection of a process's state that the page draws. Each event in a chunk has one. */
+/** A small summary of a process's state, with only what the page draws. It is sent to the page with each event. */
 export type View = {
   /**
-   * The node's kind: a key of the protocol's `nodes`. With any other value, the processes below this one decide the
-   * kind.
+   * How to draw the node: a key of the protocol's `nodes`. With any other value, the lower protocol layers on the node
+   * decide.
    */
   readonly glyph: string;
   /** A few characters beside the node, such as a distance or a term. */
   readonly badge?: string;
-  /** A key of the protocol's `roles`. The role's name is the text `role.ROLE`. */
+  /**
+   * The node's role, such as leader: a key of the protocol's `roles`. Its name has the translation key `role.<role>`.
+   */
   readonly role?: string;
   /**
    * A running timer, drawn as a ring around the node. The kernel adds the ring for the timer that `ProtocolView.ring`
@@ -30,9 +32,11 @@ export type View = {
    * the node.
    */
   readonly queues?: readonly Queue[];
-  /** The offsets that readers have committed at this node. The stage marks each at the leader of the log of that name. */
+  /**
+   * The consumer offsets committed at this node. For each `log`, the page draws the lowest one on that log's leader.
+   */
   readonly committed?: readonly { readonly log: string; readonly offset: number }[];
-  /** A load balancer's last choice, drawn on the lanes to the servers. */
+  /** A load balancer's last choice of a server, drawn on the connections to the servers. */
   readonly choice?: LaneChoice;
   /** A short status below the role, such as the number of votes still needed. */
   readonly says?: TextRef;
@@ -40,24 +44,33 @@ export type View = {
   readonly voters?: readonly NodeId[];
   /** During joint consensus: the old voting members, whose majority is needed too. */
   readonly votersOld?: readonly NodeId[];
-  /** This process's copy of a wait queue, such as a lock's sequential znodes. The stage draws the newest copy. */
+  /**
+   * This process's copy of a wait queue, such as a ZooKeeper lock's sequential znodes. Of all processes' copies, the
+   * page draws the newest.
+   */
   readonly tickets?: Tickets;
   /**
-   * The ticket that the process believes it holds, the newest version of the queue that the process knows, and whether
-   * the process watches the whole queue.
+   * The process's place in a wait queue, such as a lock's, as it believes. `version` is the newest version of the queue
+   * that it has seen; `watchesAll` means that it watches the whole queue.
    */
   readonly ticket?: Ticket & { readonly version: number; readonly watchesAll: boolean };
-  /** The node whose ticket this process watches for deletion. */
+  /** In a wait queue such as a ZooKeeper lock's: the node whose entry this process watches for deletion. */
   readonly watches?: NodeId;
-  /** The nodes that have answered the process's current round. The stage draws an outline around them. */
+  /** The nodes that have answered the process's current round of requests. The page draws an outline around them. */
   readonly quorum?: readonly NodeId[];
-  /** The named groups to which the node belongs, such as OSPF areas. The stage draws an outline around each group. */
+  /** The named groups to which the node belongs, such as OSPF areas. The page draws an outline around each group. */
   readonly groups?: readonly TextRef[];
-  /** Labels for the links to these neighbours, such as "customer" and "provider". */
+  /** Labels for the node's links that say what each neighbour is to it, such as "customer" or "provider". */
   readonly relations?: readonly { readonly link: LinkId; readonly says: TextRef }[];
-  /** The nodes that this process points at, such as its parent. A name is shown as the text `word.NAME`, if that exists. */
+  /**
+   * Arrows to draw from this node to others, such as to its parent. An arrow's label is its `name`, translated by the
+   * key `word.<name>` if that exists.
+   */
   readonly arrows?: readonly { readonly name: string; readonly to: readonly NodeId[] }[];
-  /** A few values beside the node, each below its heading. A heading is shown like the name of an arrow, or is empty. */
+  /**
+   * A small table drawn beside the node, one value per column. A heading may be empty, and is translated by the key
+   * `word.<heading>` if that exists.
+   */
   readonly table?: readonly TableColumn[];
   /** The bytes of a connection, drawn as two strips: sent and received. */
   readonly stream?: Stream;
@@ -65,11 +78,11 @@ export type View = {
   readonly search?: Search;
   readonly numbers: { readonly [name: string]: number };
   /**
-   * The versions that this process has learnt, newest last, at most 64. The stage derives from these lists which nodes
-   * are up to date, and which messages are redundant.
+   * The versioned items, such as link-state advertisements, that this process has learnt: newest last, at most 64. From
+   * these lists the page works out which nodes are up to date, and which messages are redundant.
    */
   readonly knows?: readonly Version[];
-  /** The process knows more versions than `knows` lists, even if `knows` has fewer than 64. */
+  /** The list `knows` is incomplete, even if it has fewer than its maximum of 64 items. */
   readonly knowsMore?: true;
   /** The process's state in a gossip or broadcast protocol. */
   readonly hearsay?: GossipState;
@@ -81,7 +94,7 @@ export type View = {
  */
 export type GossipState = {
   readonly from: NodeId | null;
-  /** Absent if the protocol detects no failures. */
+  /** The members that this node suspects of having failed. Absent if the protocol has no failure detection. */
   readonly doubted?: readonly NodeId[];
   readonly gone?: readonly NodeId[];
 };
@@ -113,12 +126,12 @@ export type RequestQueue = {
   readonly rate: number | null;
 };
 
-/** A position in a ticket queue, such as a ZooKeeper lock's sequential node. `name` ends with `number`. */
+/** An entry in a wait queue, such as a ZooKeeper lock's sequential znode. `name` ends with the sequence `number`. */
 export type Ticket = { readonly owner: NodeId; readonly name: string; readonly number: number };
 
 /**
- * A ticket queue. The lowest number is first and holds the lock. Of two copies, the one with the higher `version` is
- * newer.
+ * A lock's wait queue. The entry with the lowest number comes first and holds the lock. Of two nodes' copies, the one
+ * with the higher `version` is newer.
  */
 export type Tickets = { readonly title: TextRef; readonly version: number; readonly list: readonly Ticket[] };
 
@@ -135,19 +148,27 @@ export type Queue = {
    * queues.
    */
   readonly sources?: readonly { readonly name: string; readonly says: TextRef }[];
-  /** The cells from left to right, at most 32. Further cells are left out on the left. */
+  /** The messages to draw, from left to right: at most 32. A longer queue is cut off on the left. */
   readonly cells: readonly QueueCell[];
   /** The number of messages, including those that are not drawn. */
   readonly length: number;
   /** The queue's capacity, if free slots are to be drawn. */
   readonly room?: number;
-  /** The replica's state: leader (`solid`), follower (`open`), or lagging (`hatched`). */
+  /**
+   * For a replica of a log, the style that shows its state: leader (`solid`), follower (`open`), or lagging
+   * (`hatched`).
+   */
   readonly look?: 'solid' | 'open' | 'hatched';
-  /** A replica of a log. Its leader's cells are the newest records, with their keys; a follower has none. */
+  /**
+   * The queue is a replica of a log. On the leader, `cells` has the newest records with their keys; on a follower it is
+   * empty.
+   */
   readonly isLog?: true;
-  /** The offset up to which a log can be read, and up to which its readers' lag counts. Default: its length. */
+  /**
+   * For a log: the offset up to which consumers may read, and against which their lag is measured. Default: `length`.
+   */
   readonly readable?: number;
-  /** The position of each reader, as the number of cells before that position. */
+  /** Where to draw each consumer's position: `after` is the number of cells to its left. */
   readonly readers?: readonly { readonly name: string; readonly after: number }[];
   /** A short status beside the queue. */
   readonly says?: TextRef;
@@ -206,7 +227,7 @@ export type Stream = {
   readonly allowed: number;
   readonly written: number;
   readonly received: number;
-  /** The position up to which the application has read. */
+  /** The byte number up to which the receiving application has read. */
   readonly read: number;
   readonly beyond: readonly { readonly from: number; readonly to: number }[];
   /** The first byte beyond the receive window. */
@@ -248,5 +269,5 @@ export type TriedLink = {
   readonly replaced: readonly LinkId[];
 };
 
-/** A reference to a translated text: the key, and the values of the text's slots. */
+/** A reference to a translated text: its translation key, and the values for its placeholders. */
 export type TextRef = { readonly key: string; readonly args?: NoteArgs };
