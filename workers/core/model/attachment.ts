@@ -1,17 +1,17 @@
 /**
- * A file that a scenario refers to, because it is too large for JSON: the setting `attachment` of a process. Saved, the
- * file follows the scenario's JSON.
+ * An attachment is a file too large to embed in a scenario's JSON, such as a packet capture. A process refers to it by
+ * its setting `attachment`. In a saved file, its bytes follow the scenario's JSON.
  */
 import type { Scenario } from './scenario.ts';
 
-/** How a file of packets (pcap, pcapng) is opened. */
+/** Options for opening a packet capture (pcap, pcapng). */
 export type CaptureOptions = {
-  /** Each is `PORT=PROTOCOL`. */
+  /** Which protocol to decode on which port, like Wireshark's "Decode As". Each item is `PORT=PROTOCOL`. */
   readonly decodeAs?: readonly string[];
-  /** Only the packets in this range of nanoseconds since the first packet. */
+  /** With `to`: opens only the packets in this time range, in nanoseconds since the first packet. */
   readonly from?: number;
   readonly to?: number;
-  /** Only the packets that match this display filter. */
+  /** Opens only the packets that match this Wireshark-style display filter. */
   readonly filter?: string;
 };
 

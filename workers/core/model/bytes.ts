@@ -17,7 +17,7 @@ export interface Carriage<State = Json, Config = JsonObject> {
   readonly addressOf: (node: NodeId) => string;
 }
 
-/** The layer below a protocol's messages: TCP or UDP with the receiver's port, or IP with a protocol number. */
+/** What a protocol's messages are sent over: TCP or UDP with the receiver's port, or raw IP with a protocol number. */
 export type Below = { readonly tcp: number } | { readonly udp: number } | { readonly ip: number };
 
 /** How a protocol's messages are encoded in packets. `bytes.ts` in the protocol's folder exports this. */
@@ -25,7 +25,7 @@ export interface MessageBytes<Message, State = Json, Config = JsonObject> {
   readonly below: Below;
   /** The name of the codec in `workers/wire/codecs.ts`. */
   readonly format: string;
-  /** The codec of one message, for protocols that use several. */
+  /** Picks the codec for a message, for protocols that use several wire formats. */
   readonly formatOf?: (message: Message) => string;
   /** The codec for a message's payload, if the payload is opaque data in a format of its own. */
   readonly contentOf?: (message: Message, config: Config) => string | null;
@@ -41,11 +41,11 @@ export interface MessageBytes<Message, State = Json, Config = JsonObject> {
     to: NodeId,
     state: State,
   ) => { readonly group: string | null; readonly from?: NodeId };
-  /** Messages have a configured length: zeros pad the encoded fields to that length. */
+  /** The protocol's messages have a configured length, so the encoded fields are padded with zeros to that length. */
   readonly filled?: true;
   /**
-   * The handshake of a connection that is already open when the run begins. Analysers need the handshake to decode
-   * later messages.
+   * The handshake messages to put into a capture for a connection that is already open when the run begins. Analysers
+   * such as Wireshark need the handshake to decode later messages.
    */
   readonly opening?: { readonly client: readonly JsonObject[]; readonly server: readonly JsonObject[] };
   /**
@@ -57,8 +57,8 @@ export interface MessageBytes<Message, State = Json, Config = JsonObject> {
 }
 
 /**
- * A part of the sender's byte stream in a segment. `at` is the offset in the segment; `from` and `to` are offsets in
- * the stream.
+ * A range of the sender's byte stream within a TCP segment. `at` is its offset in the segment; `from` and `to` are its
+ * offsets in the stream.
  */
 export type StreamPart = {
   readonly at: number;
@@ -66,7 +66,7 @@ export type StreamPart = {
   readonly to: number;
   readonly text?: string;
   readonly packet?: PacketId;
-  /** The carried message whose last byte is in this part. */
+  /** The higher protocol's message whose last byte is in this range. */
   readonly parcel?: CarriedMessage;
 };
 
@@ -86,15 +86,15 @@ export interface StreamBytes<Message> {
 }
 
 /**
- * Facts for decoding a packet that the packet does not contain: they come from the rest of the capture, or from the
+ * Context needed to decode a packet that is not in the packet itself, but comes from the rest of the capture or the
  * user.
  */
 export type Hints = {
-  /** The number of bytes before this segment that the capture lacks. */
+  /** How many bytes of the stream just before this segment are missing from the capture. */
   readonly missed?: number;
   /** The packet's sender, for a connection whose handshake is not in the capture. */
   readonly sender?: 'client' | 'server';
-  /** The codec that "Decode as" names. */
+  /** The codec that the user has chosen with "Decode as". */
   readonly format?: string;
 };
 
@@ -122,7 +122,7 @@ export type AnyMessageBytes = ProtocolBytes<Json, Json, JsonObject>;
 /** A codec's name without the version, as a display filter spells the protocol: `mqtt` for `mqtt-3.1.1`. */
 export const filterNameOfCodec = (format: string): string => format.replace(/[-v]?\d.*$|-tcp$/, '');
 
-/** The carried messages whose last byte is in a segment. */
+/** The higher protocols' messages that end in this transport segment; empty if `bytes` describes no byte stream. */
 export function carriedIn(bytes: AnyMessageBytes | undefined, message: Json): readonly CarriedMessage[] {
   return bytes && 'stream' in bytes ? bytes.parts(message).flatMap(({ parcel }) => parcel ?? []) : [];
 }

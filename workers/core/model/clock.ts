@@ -1,7 +1,7 @@
 /**
- * A node's own clock: an oscillator that may run fast, slow or not at all, and a reading that an intervention may set.
- * Timers run by the oscillator, so setting the reading moves no timer (as with CLOCK_MONOTONIC and CLOCK_REALTIME of
- * POSIX).
+ * A node's own clock. It has an oscillator, which may run fast, slow or not at all, and a wall-clock time, which an
+ * intervention may set. Timers use the oscillator, so setting the wall clock moves no timer (as with CLOCK_MONOTONIC
+ * and CLOCK_REALTIME of POSIX).
  */
 import { TIME_MAX, type Nanoseconds } from './time.ts';
 
@@ -15,7 +15,7 @@ export type ClockError = {
   readonly drift: number;
 };
 
-/** No clock runs backwards, or more than twice as fast as time. */
+/** The range of a clock's drift in parts per million: from standing still to running at twice the true speed. */
 export const DRIFT_MIN = -1_000_000;
 export const DRIFT_MAX = 1_000_000;
 
@@ -25,9 +25,9 @@ const PARTS = 1_000_000;
 export type Clock = {
   /** The virtual time at which the clock was last set. */
   readonly at: Nanoseconds;
-  /** The oscillator's count at that time. */
+  /** The node's monotonic time when the clock was last set. */
   readonly elapsed: Nanoseconds;
-  /** The reading's offset from virtual time at that time. */
+  /** How far the node's wall clock was ahead of virtual time when the clock was last set. */
   readonly offset: Nanoseconds;
   readonly drift: number;
 };
@@ -56,12 +56,12 @@ export function ownTime(clock: Clock, now: Nanoseconds): Nanoseconds {
   return clock.elapsed + passed + gained(passed, clock.drift);
 }
 
-/** How far the reading is ahead of virtual time. */
+/** How far the node's wall clock is ahead of virtual time. */
 export function clockOffset(clock: Clock, now: Nanoseconds): Nanoseconds {
   return clock.offset + gained(now - clock.at, clock.drift);
 }
 
-/** The clock's reading, which is never negative. */
+/** The time that the node's wall clock shows, which is never negative. */
 export function clockReading(clock: Clock, now: Nanoseconds): Nanoseconds {
   return Math.max(0, now + clockOffset(clock, now));
 }

@@ -31,40 +31,43 @@ export type Place = { readonly event: number; readonly time: Nanoseconds };
 /** A period in which the run only waits, as for a timeout, and the event that ends the period. */
 export type Wait = { readonly from: Nanoseconds; readonly until: TapeEvent };
 
-/** The nodes from a source to its destination, and the links between them. */
+/** A path through the network: its nodes from source to destination, and the links between them. */
 export type Path = { readonly nodes: readonly NodeId[]; readonly links: readonly LinkId[] };
 
-/** What has become of the traffic from one node to another. A path is null where packets do not arrive. */
+/** How the route from one node to another changed after a fault. A path is null while packets do not arrive. */
 export type RouteStory = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly before: Path | null;
   /** The path after the fault, and after each change. */
   readonly paths: readonly (Place & { readonly path: Path | null })[];
-  /** For how long packets did not arrive. */
+  /** How long the route was broken, so that packets did not arrive. */
   readonly lostFor: Nanoseconds;
 };
 
 export type Rerouting = {
   /** The most informative changed route; null if none has changed. */
   readonly example: RouteStory | null;
-  /** Whether the example is the route of the scenario's own traffic. */
+  /** Whether the `example` route is the one that the scenario's own traffic takes. */
   readonly carriesTraffic: boolean;
   /**
-   * Routes between routers that are up: all that were looked at, those that were broken for a time, and those that have
-   * no path any more. In a large network they are a `sample`.
+   * Counts of routes between running routers: all that were examined (`routes`), those that were broken for a time
+   * (`mended`), and those left without a path (`severed`). In a large network only a sample is examined (`isSample`).
    */
   readonly routes: number;
   readonly mended: number;
   readonly severed: number;
   readonly isSample: boolean;
-  /** The event that mends the last broken route; null if none is mended. */
+  /** The event at which the last broken route starts working again; null if no route recovers. */
   readonly mendedAt: Place | null;
-  /** The ends of the links that have failed, and the event at which each notices; null: it has not by the end. */
+  /**
+   * The nodes at the ends of the failed links, each with the event at which it detects the failure; null if it has not
+   * detected it by the end of the analysed period.
+   */
   readonly neighbours: readonly { readonly node: NodeId; readonly noticesAt: number | null }[];
 };
 
-/** The consequence of one fault. All figures are read at `end`. */
+/** The effects of one fault, from the event `fault` to the event `end`. All numbers are measured at `end`. */
 export type Consequence = {
   readonly fault: Place;
   readonly end: Place;
@@ -73,25 +76,28 @@ export type Consequence = {
    * events.
    */
   readonly followedUntil: Nanoseconds | null;
-  /** Another fault happens before this one's result is known. */
+  /** Another fault happened before the outcome of this fault was known. */
   readonly isOvertaken: boolean;
   readonly waits: readonly Wait[];
-  /** The outages between fault and end, merged into one. */
+  /** All outages between the fault and the end of the analysed period, merged into one. */
   readonly outage: RunOutage | null;
   readonly state: WorkState;
-  /** The counts of useful work since the fault, or of the protocol's packets if the protocol declares no work. */
+  /**
+   * With `failed`: how many requests or messages succeeded and failed since the fault. Counts packets instead if the
+   * protocol defines no such unit of work.
+   */
   readonly done: number;
   readonly failed: number;
-  /** The median delay of the trailing window (ms). */
+  /** The median delay (ms) over the most recent time window, before and after the fault. */
   readonly delay: { readonly before: number | null; readonly after: number | null };
   readonly leader: { readonly before: NodeId | null; readonly after: NodeId | null } | null;
   /** How routes have changed; null in a run without routing. */
   readonly rerouting: Rerouting | null;
   /**
-   * The event with the most important note since the fault. Notes of applications are preferred to those of routing and
-   * transport.
+   * The event with the most important note (log entry) since the fault. Notes of applications are preferred to those of
+   * routing and transport protocols.
    */
   readonly keyEvent: TapeEvent | null;
-  /** The first violation or allowed loss after the fault. */
+  /** The first violation of an invariant after the fault, including one that the system's settings allow. */
   readonly violation: Violation | null;
 };

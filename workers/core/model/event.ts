@@ -13,11 +13,13 @@ export type Input<Message = Json, Request = Json> =
       readonly kind: 'receive';
       readonly packet: PacketId;
       readonly from: NodeId;
-      /** The last hop's link; null for a local message, and for one that a carrier has delivered. */
+      /**
+       * The link of the last hop; null if the message was local, or was delivered by a transport protocol such as TCP.
+       */
       readonly link: LinkId | null;
       readonly message: Message;
       readonly bytes: number;
-      /** The three parts of the delay, over all hops (ns). */
+      /** With `transmission` and `propagation`: the parts of the packet's delay, each summed over all hops (ns). */
       readonly queueing: Nanoseconds;
       readonly transmission: Nanoseconds;
       readonly propagation: Nanoseconds;
@@ -25,7 +27,7 @@ export type Input<Message = Json, Request = Json> =
   | { readonly kind: 'timer'; readonly timer: string }
   | { readonly kind: 'request'; readonly request: Request }
   | { readonly kind: 'told'; readonly layer: string; readonly data: Json }
-  /** A link's carrier went down or came back, or the link's cost changed. */
+  /** The node has detected that a link went down or came back up, or that the link's cost changed. */
   | { readonly kind: 'link'; readonly link: LinkId; readonly up: boolean; readonly cost: number }
   /** This node forwarded a packet for another node. */
   | {
@@ -52,9 +54,9 @@ export type Input<Message = Json, Request = Json> =
   | { readonly kind: 'stop' }
   /** A graceful stop has ended, and the node is down. `killed`: a process had not exited in time. */
   | { readonly kind: 'exit'; readonly killed: boolean }
-  /** An input finds its node paused, and waits. */
+  /** A message, timer or other input has reached a paused node, and waits until the node resumes. */
   | { readonly kind: 'wait'; readonly what: 'message' | 'timer' | 'other' }
-  /** The time of a node's pause is over. */
+  /** A pause with a fixed duration has ended, and the node resumes. */
   | { readonly kind: 'resume' }
   | { readonly kind: 'intervention'; readonly intervention: AddressedIntervention; readonly applied: boolean };
 
@@ -86,10 +88,10 @@ export type Effect<Message = Json> =
   | { readonly kind: 'tell'; readonly layer: string; readonly data: Json }
   /** The forwarding table was replaced. `changed` is the number of destinations whose route differs. */
   | { readonly kind: 'routes'; readonly changed: number }
-  // The remaining effects are those of interventions.
+  // This effect and all those below it are produced by interventions.
   | { readonly kind: 'link'; readonly link: LinkId; readonly state: LinkState }
   | { readonly kind: 'node'; readonly node: NodeId; readonly up: boolean }
-  /** A graceful stop has begun; with `restarts`, a restart waits for its end. */
+  /** A graceful stop has begun. `restarts`: the node will start again as soon as it has stopped. */
   | { readonly kind: 'stopping'; readonly node: NodeId; readonly restarts: boolean }
   | { readonly kind: 'paused'; readonly node: NodeId; readonly paused: boolean }
   | { readonly kind: 'clock'; readonly node: NodeId; readonly clock: Clock }
@@ -103,7 +105,7 @@ export type Effect<Message = Json> =
       readonly message: Message;
       readonly flight: Flight;
     }
-  /** A packet was taken off its link. `position` from the hop's sender (0) to its receiver (1). */
+  /** A packet was removed from its link at `position`, from 0 at the hop's sender to 1 at its receiver. */
   | { readonly kind: 'lost'; readonly packet: PacketId; readonly link: LinkId; readonly position: number }
   | { readonly kind: 'added-node'; readonly node: NodeSpec }
   | { readonly kind: 'removed-node'; readonly node: NodeId }
@@ -114,7 +116,7 @@ export type Effect<Message = Json> =
   /** A breakpoint was set, or cleared. */
   | { readonly kind: 'breakpoint'; readonly filter: string; readonly on: boolean };
 
-/** The arguments of a note: flat values that fill the slots of a sentence. */
+/** The arguments of a note (a protocol's log entry) or other message: flat values for the placeholders of its text. */
 export type NoteArgs = { readonly [slot: string]: string | number | boolean | null | readonly (string | null)[] };
 
 /**
@@ -126,20 +128,23 @@ export type LinkState = {
   readonly directions: readonly [LinkDirection, LinkDirection];
 };
 
-/** One event of a tape. An event changes at most one process on one node. */
+/** One event of a run. An event changes at most one process on one node. */
 export type TapeEvent<Message = Json, Request = Json> = {
   readonly event: number;
   readonly time: Nanoseconds;
-  /** The event that caused this one; null for the first starts and for interventions. */
+  /** The number of the event that caused this event; null for a process's first start and for interventions. */
   readonly cause: number | null;
-  /** Null where no node takes part: a packet lost on a link, an intervention. */
+  /** The node at which the event happens; null if there is none, as for an intervention or a packet lost on a link. */
   readonly node: NodeId | null;
   readonly process: string | null;
   /** The id of the intervention that directly triggered this event. */
   readonly by?: string;
   readonly input: Input<Message, Request>;
   readonly effects: readonly Effect<Message>[];
-  /** The process's view after the event. Present only in chunks and tape files, and not part of the digest. */
+  /**
+   * What the page draws for the process after the event. Present only in events sent to the page or exported to a file,
+   * and not covered by the run's digest.
+   */
   readonly view?: View;
   /** The process's whole state after the event, if requested. Not part of the digest. */
   readonly state?: Json;

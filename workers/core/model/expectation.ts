@@ -1,4 +1,6 @@
-/** What must hold of a run's figures at its end, such as `reliability >= 99.9%` or `buy.delayP99Ms < 300`. */
+/**
+ * An expectation is an assertion on a run's final metrics, such as `reliability >= 99.9%` or `buy.delayP99Ms < 300`.
+ */
 import { MILLISECOND, parseDuration } from './time.ts';
 import { workStates } from './work/state.ts';
 
@@ -12,7 +14,10 @@ const comparisons = {
   '=': (value, bound) => value === bound,
 } as const satisfies { readonly [sign: string]: (value: number | string, bound: number | string) => boolean };
 
-/** `name` is `FIGURE` or `GROUP.FIGURE`. */
+/**
+ * A parsed assertion such as `buy.delayP99Ms < 300`. `name` is its whole left side: an optional `group` (`buy`) and the
+ * metric (`figure`).
+ */
 export type Expectation = {
   readonly name: string;
   readonly group: string | null;
@@ -21,7 +26,7 @@ export type Expectation = {
   readonly bound: number | string;
 };
 
-/** An expectation with its result. An expectation on a figure that has no value fails. */
+/** An assertion on a metric, with its result. The assertion fails if the metric has no value. */
 export type JudgedExpectation = {
   readonly text: string;
   readonly value: number | string | null;
@@ -45,7 +50,7 @@ function parseBound(text: string, figure: string): number | string | null {
   return Number(figure.endsWith('Percent') ? digits : `${digits}e-2`);
 }
 
-/** @returns null if the text is no expectation */
+/** Parses an assertion such as `reliability >= 99.9%`; null if the text is not a valid assertion. */
 export function parseExpectation(text: string): Expectation | null {
   const at = text.search(/[<>=]|!=/);
   if (at <= 0 || text.length > EXPECTATION_LENGTH_MAX) return null;

@@ -1,4 +1,7 @@
-/** The kinds of fault that a hunt can inject. A correct protocol survives all except `disk-lost`. */
+/**
+ * The kinds of fault that a hunt (a search by random fault injection) can use. A correct protocol survives all except
+ * `disk-lost`.
+ */
 export const faultKinds = [
   'cut',
   'one-way',
@@ -17,14 +20,14 @@ export const faultKinds = [
 export type FaultKind = (typeof faultKinds)[number];
 
 /**
- * The faults that a hunt injects by default. `disk-lost` is left out, because no protocol can keep its promises without
- * its disk. `pause` is left out so that each seed gives the same faults as in earlier releases.
+ * The kinds of fault that are injected by default. `disk-lost` is left out, because no protocol can keep its promises
+ * without its disk. `pause` is left out so that each seed gives the same faults as in earlier releases.
  */
 export const survivableFaults: readonly FaultKind[] = faultKinds.filter(
   (kind) => kind !== 'disk-lost' && kind !== 'pause',
 );
 
-/** The faults of a hunt by default, without those that are fatal to one of its protocols. */
+/** The default kinds of fault to inject, minus those that any of these protocols does not promise to survive. */
 export function usualFaults(
   protocols: readonly { readonly fatalFaults?: readonly FaultKind[] }[],
 ): readonly FaultKind[] {
@@ -35,8 +38,8 @@ export function usualFaults(
 export type RunningCode = { readonly code: string; readonly isLoading: boolean };
 
 /**
- * Whether a source may run. Code that was stopped in a step is loaded but not started; code that was stopped while
- * loading is not loaded again.
+ * Whether a user's code may run. `stopped`: the watchdog stopped it in a handler, so it is loaded but not started.
+ * `stopped-loading`: the watchdog stopped it while loading, so it is not loaded again.
  */
 export type CodePermission = boolean | 'stopped' | 'stopped-loading';
 
@@ -48,7 +51,7 @@ export class CodeStopped extends Error {
   override readonly name = 'CodeStopped';
 }
 
-/** What an algorithm's author has done wrong. Each has the text `code.KIND` in `workers/io/text/`. */
+/** The kinds of error in a user's algorithm. Each has the translation key `code.<kind>` in `workers/io/text/`. */
 export type MistakeKind =
   | 'error'
   | 'changed'
@@ -72,5 +75,8 @@ export type MistakeKind =
   | 'unknown-key'
   | 'definition';
 
-/** The default budget of one seed of a hunt for runs with targeted faults, in thousands of events. */
+/**
+ * The default for `hunt --effort`: how many thousand events each seed may spend on runs with faults aimed at particular
+ * protocol steps.
+ */
 export const EFFORT_USUAL = 10;

@@ -4,7 +4,7 @@ import { isObject, type Json } from '../util/json.ts';
 import { compilePattern, type Pattern, type Refusal } from '../util/pattern.ts';
 import { shown } from '../util/shown.ts';
 
-/** A syntax error in a display filter. `key` names the error's text. */
+/** A syntax error in a display filter. `key` is the translation key of the error message. */
 export class FilterError extends Error {
   readonly key: 'filter.expected' | 'filter.unfinished' | 'filter.too-long' | `filter.pattern.${Refusal}`;
   readonly args: NoteArgs;
@@ -19,7 +19,9 @@ export class FilterError extends Error {
 /** Returns a packet's values for a field name; an empty list if the packet has no such field. */
 export type Lookup = (name: string) => readonly Json[];
 
-/** The fields that a breakpoint can test besides those of the message: all that is known when the packet is sent. */
+/**
+ * The packet fields that a breakpoint's filter can test, besides the message's own: those known at the time of sending.
+ */
 export const knownWhenSent = [
   'frame.interface_name',
   'frame.len',
@@ -39,8 +41,8 @@ export interface Filter {
 }
 
 /**
- * The maximum length of a filter in characters. With `STATES_MAX`, the states of all its regular expressions, this
- * bounds the nesting depth and the time for each packet.
+ * Limits on a filter: its length in characters, and (`STATES_MAX`) the total automaton states of its regular
+ * expressions. Together they bound the nesting depth and the time spent on each packet.
  */
 export const FILTER_LENGTH_MAX = 1_000;
 const STATES_MAX = 256;
@@ -65,7 +67,8 @@ function tokensOf(text: string): readonly Token[] {
     }
     const [whole, quoted, word, sign] = match;
     const start = match.index + whole.length - whole.trimStart().length;
-    // Other backslashes stay, for regular expressions: `"\d+"` means the same as `"\\d+"`.
+    // In a quoted string only `\"` and `\\` are unescaped. Other backslashes are kept for regular expressions, so
+    // `"\d+"` means the same as `"\\d+"`.
     if (quoted !== undefined) {
       tokens.push({ kind: 'text', text: quoted.slice(1, -1).replace(/\\(["\\])/g, '$1'), at: start });
     } else tokens.push({ kind: word === undefined ? 'sign' : 'word', text: word ?? sign ?? '', at: start });
@@ -129,7 +132,9 @@ function holds(value: Json, sign: string, asked: Token): boolean {
   return order !== undefined && signs[sign]!(order);
 }
 
-/** A member of a set is a value, or a range with both ends: `2..5`. */
+/**
+ * Whether a value matches one member of a filter's `in {…}` set: a single value, or an inclusive range such as `2..5`.
+ */
 function isMember(value: Json, member: Token): boolean {
   const [low = '', high] = member.kind === 'word' ? member.text.split('..') : [];
   return high === undefined
@@ -239,7 +244,7 @@ class Parser {
     return (packet) => packet(name).some((value) => holds(value, sign, asked));
   }
 
-  /** A regular expression; as in Wireshark, case does not count. */
+  /** Parses the regular expression after `matches`. As in Wireshark, it is case-insensitive. */
   #pattern(): Pattern {
     const { text, at } = this.#value();
     const pattern = compilePattern(text, STATES_MAX - this.#states, 'is');

@@ -8,8 +8,8 @@ export type Misfit = { readonly path: string; readonly found: string; readonly e
 const isList = (value: Json): value is readonly Json[] => Array.isArray(value);
 
 /**
- * An edited message with the original's values for the fields that it leaves out. So a saved edit still applies after
- * the protocol's messages have gained a field.
+ * Fills in the fields that an edited message lacks from the original, so that a saved edit still applies after the
+ * protocol's messages have gained a field.
  */
 export function withOriginalFields(changed: Json, original: Json): Json {
   if (!isObject(changed) || !isObject(original) || changed['kind'] !== original['kind']) return changed;
@@ -39,7 +39,10 @@ export function findMessageMismatch(
   return expected === null ? null : unlike(expected);
 }
 
-/** An example of a valid replacement for a primitive value; null if the replacement is valid. */
+/**
+ * Checks an edited primitive value against the original: null if it is acceptable, otherwise an example of what would
+ * be.
+ */
 function expectedFor(changed: Json, original: Json, isNode: (name: string) => boolean): string | null {
   if (typeof original === 'number') {
     if (typeof changed === 'number' && isLike(changed, original)) return null;
@@ -79,7 +82,7 @@ function misfitIn(
     names.map((name) => {
       const value = changed[name];
       if (value === undefined) return { path: within(name), found: '–', expected: shown(original[name]) };
-      // Another kind of message would have other fields.
+      // The edit must not change `kind`, because another kind of message would have other fields.
       if (name === 'kind' && value !== original[name]) {
         return { path: within(name), found: shown(value), expected: shown(original[name]) };
       }

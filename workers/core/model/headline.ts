@@ -28,8 +28,8 @@ export const summaryFields = [
 ] as const;
 
 /**
- * The unit of work that the live metrics count. Each unit has the texts `headline.UNIT.*`. `packets` is the fallback
- * for protocols that declare no work.
+ * What the live metrics count. Each unit has the translation keys `headline.<unit>.*`. `packets` is the fallback for
+ * protocols that define no unit of work.
  */
 export type HeadlineUnit =
   | 'packets'
@@ -42,61 +42,76 @@ export type HeadlineUnit =
   | 'pieces'
   | 'batches';
 
-/** An event, with the world after it and the packet that it has dropped. */
+/** An event, the simulation state after it, and the packet that it dropped, if any. */
 export type Observed = {
   readonly event: TapeEvent;
   readonly worldView: WorldView;
   readonly dropped: DroppedPacket | null;
 };
 
-/** Where a protocol's units of work begin and end. A protocol without a headline is measured by its packets. */
+/**
+ * Defines a protocol's live metrics (delay, throughput, reliability) by saying when each unit of work, such as a
+ * request, begins and ends. A protocol without this definition is measured by its packets.
+ */
 export interface Headline<Memory extends Json = Json> {
   readonly unit: HeadlineUnit;
-  /** Whether the scenario has such work. Where it has none, the layer below is measured. Default: always. */
+  /**
+   * Whether this scenario gives the protocol any work to measure. If not, the protocol layer below is measured instead.
+   * Default: true.
+   */
   readonly concerns?: (scenario: Scenario) => boolean;
   /**
-   * This work stays in the run's groups and outages even if a higher layer is measured, because users depend on the
-   * work directly.
+   * Even if the live metrics measure a higher protocol layer, this protocol's work is still reported in the run's
+   * groups and outages, because users depend on it directly.
    */
   readonly countsBelow?: true;
   /**
-   * The latency of a group's unit of work without any queueing. The default, and the minimum, is a link's round trip.
+   * The latency of one unit of work, such as a request, in this group of clients or consumers when nothing queues. The
+   * default, and the minimum, is a link's round trip.
    */
   readonly needs?: (scenario: Scenario, group: string) => Nanoseconds;
   /**
-   * Whether work is served from time 0. Default: time is allowed for elections, connections and subscriptions at the
-   * start.
+   * Whether the protocol can serve requests from time 0. By default, extra time is allowed at the start for elections,
+   * connections and subscriptions.
    */
   readonly startsAtOnce?: (scenario: Scenario) => boolean;
-  /** Whether a group has no consumer by design, so that its units are never overdue. */
+  /** Whether a group's messages have no consumer by design, so that they never count as overdue. */
   readonly isUnread?: (scenario: Scenario, group: string) => boolean;
   /**
-   * Whether a group only repeats work that other groups count, as an endpoint of a service does. Such a group is left
-   * out of totals, health and outages.
+   * Whether a group only breaks down requests that other groups already count, as one endpoint of a service does. Such
+   * a group is left out of totals, health and outages.
    */
   readonly isDetail?: (group: string) => boolean;
-  /** The name under which a group is shown. */
+  /** The display name of a group of clients or consumers that is measured separately. */
   readonly groupName?: (scenario: Scenario, group: string) => string;
-  /** The input kinds and note keys of the events that `observe` is given, besides interventions. */
+  /** Which events `observe` is called for: those with one of these input kinds or note keys, and all interventions. */
   readonly on: readonly string[];
   readonly initial: Memory;
   /**
-   * Counts an event in the account.
-   * @returns the next value of the state that the headline keeps between events
+   * Records in `work` which requests or messages an event begins, completes or fails.
+   * @returns the next value of `memory`, the observer's own state between events
    */
   observe(work: AccountDraft, observed: Observed, memory: Memory): Memory;
 }
 
-/** The work that a run's live metrics measure. `window`: the length of the trailing window. */
+/**
+ * What a run's live metrics measure. `keyMetric` names a protocol's metric that is shown with them; `window` is the
+ * length of the sliding time window.
+ */
 export type HeadlineSubject = {
   readonly unit: HeadlineUnit;
   readonly keyMetric: string | null;
-  /** The metrics that are shown in place of delay, throughput and reliability while no work has been offered. */
+  /**
+   * The names of the metrics shown in place of delay, throughput and reliability until the first request or message.
+   */
   readonly idleMetrics: readonly string[];
   readonly window: Nanoseconds;
 };
 
-/** The figures of the trailing time window. `overdue` counts the units of work that became overdue in the window. */
+/**
+ * The live metrics over the most recent time window. `overdue` counts the requests or messages that became overdue in
+ * it.
+ */
 export type RecentFigures = HeadlineFigures & Omit<WorkCounts, 'pending'> & { readonly offeredPerS: number };
 
 /** The live metrics at one time: for the whole run so far, and for the trailing window. */
@@ -109,21 +124,26 @@ export type HeadlineReading = WorkSummary & {
    */
   readonly since: Nanoseconds | null;
   readonly lastDoneAt: Nanoseconds | null;
-  /** The current wait after which a unit is overdue, in the group with the longest limit; null before any unit. */
+  /**
+   * How long a request or message may currently wait before it counts as overdue: the longest limit of any group. Null
+   * before the first request or message.
+   */
   readonly overdueAfter: Nanoseconds | null;
   readonly agreement: Omit<Agreement, 'grace'> | null;
-  /** The values of the metrics that `HeadlineSubject` names. */
+  /** The values, by name, of the run's key metric and of the metrics shown before the first request or message. */
   readonly metrics: { readonly [name: string]: number | null };
 };
 
-/** The headline, with the figures of each named group and the outages so far. */
+/**
+ * A run's live metrics overall (`headline`) and for each named group of clients or consumers, and the outages so far.
+ */
 export type WorkReport = {
   readonly headline: HeadlineReading;
   readonly groups: readonly (WorkSummary & { readonly name: string; readonly recent: RecentFigures })[];
   readonly outages: readonly RunOutage[];
 };
 
-/** The fallback headline, which counts each packet of a protocol from the sending process to the receiving one. */
+/** Live metrics for a protocol that defines no unit of work: each packet counts as one, from sender to receiver. */
 export function packetHeadline(protocol: string): Headline<null> {
   return {
     unit: 'packets',

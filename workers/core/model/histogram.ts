@@ -1,6 +1,7 @@
 /**
- * A latency histogram with bounded memory whose percentiles are right to within 1%: the layout of HdrHistogram (G.
- * Tene) with two significant digits and 128 buckets for each doubling, as JSON that a fold can keep.
+ * A latency histogram with bounded memory whose percentiles are right to within 1%. It has the layout of HdrHistogram
+ * (G. Tene) with two significant digits, 128 buckets for each power of two, and is plain JSON so that snapshots can
+ * hold it.
  */
 import type { Nanoseconds } from './time.ts';
 import { COUNTS_CHUNK, countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../util/counts.ts';
@@ -8,14 +9,14 @@ import { COUNTS_CHUNK, countAt, mergedCounts, noCounts, plus, withCount, type Co
 /** The number of samples, and the count of each bucket (`classes`). */
 export type Histogram = { readonly count: number; readonly classes: Counts };
 
-/** The finest step (ns). */
+/** The width of the narrowest buckets (ns). */
 const UNIT = 1000;
-/** The buckets below the first doubling; each doubling adds half as many. */
+/** The number of buckets of the narrowest width. Above them, each doubling of the latency adds half as many buckets. */
 const CLASSES = 256;
 
 export const emptyHistogram: Histogram = { count: 0, classes: noCounts };
 
-/** The bucket of a latency. Buckets get twice as wide from one doubling to the next. */
+/** The index of a latency's bucket. The bucket width doubles whenever the latency does. */
 function classOf(latency: Nanoseconds): number {
   let part = Math.max(0, Math.round(latency / UNIT));
   let doubling = 0;
@@ -50,7 +51,7 @@ export function histogramOfSamples(latencies: readonly Nanoseconds[]): Histogram
   return { count: latencies.length, classes };
 }
 
-/** A histogram with the samples of both. */
+/** Adds two histograms, bucket by bucket. */
 export function mergedHistograms(a: Histogram, b: Histogram): Histogram {
   return { count: a.count + b.count, classes: mergedCounts(a.classes, b.classes, plus) };
 }

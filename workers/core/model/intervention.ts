@@ -37,11 +37,11 @@ export type Intervention =
   | { readonly kind: 'partition'; readonly cuts: readonly Cut[] }
   | { readonly kind: 'heal'; readonly links: readonly LinkId[] }
   | { readonly kind: 'crash'; readonly node: NodeId; readonly disk?: DiskFate }
-  /** A graceful stop (`Protocol.stop`). */
+  /** Stops a node gracefully, as SIGTERM does: its processes may finish their work first. */
   | { readonly kind: 'stop'; readonly node: NodeId }
   /** Starts a node that is down. A node that is still stopping starts as soon as it has stopped. */
   | { readonly kind: 'restart'; readonly node: NodeId }
-  /** Freezes a node's programs, as SIGSTOP does: for the time `for`, or else until a `resume`. */
+  /** Freezes a node's processes, as SIGSTOP does: for the duration `for`, or without `for` until a `resume`. */
   | { readonly kind: 'pause'; readonly node: NodeId; readonly for?: Nanoseconds }
   | { readonly kind: 'resume'; readonly node: NodeId }
   /** Sets a node's clock: the offset from virtual time, the drift, or both. */
@@ -78,9 +78,9 @@ export type Intervention =
     };
 
 /**
- * The position of an intervention in a run: at `time`, after `done` events of that instant (interventions not counted),
- * and after interventions with a lower `order`. An address holds no event number, so the address stays valid when an
- * earlier intervention is removed.
+ * When an intervention is applied: at `time`, after `done` ordinary events of that same instant, and after
+ * interventions with a lower `order`. An event number would not do, because it shifts when an earlier intervention is
+ * removed.
  */
 export type Address = { readonly time: Nanoseconds; readonly done: number; readonly order: number };
 
@@ -92,7 +92,7 @@ export type AddressedIntervention = {
   readonly do: Intervention;
 };
 
-/** Compares addresses by their order on the tape. */
+/** Compares the positions of two interventions: negative if `a` is applied first. */
 export function compareAddresses(a: Address, b: Address): number {
   return a.time - b.time || a.done - b.done || a.order - b.order;
 }

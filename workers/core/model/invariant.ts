@@ -19,7 +19,7 @@ export type Traffic = {
   readonly propagation: Nanoseconds;
 };
 
-/** A read-only view of the whole simulated world, for invariants, metrics and charts. */
+/** A read-only view of the whole simulation state, for invariants, metrics and charts. */
 export interface WorldView {
   readonly time: Nanoseconds;
   /** The number of events so far. */
@@ -37,13 +37,16 @@ export interface WorldView {
   isLinkUsable(link: LinkId, from: NodeId): boolean;
   /** For each link in `links`, the counters from the first end to the second, and back. */
   readonly traffic: readonly (readonly [Traffic, Traffic])[];
-  /** The counters of reliable messages; absent during `explore`, which runs no kernel. */
+  /**
+   * The counters of the kernel's built-in reliable transport. Absent in the model checker (`explore`), which runs no
+   * kernel.
+   */
   readonly connections?: ConnectionCounts;
   /** The state of a process; undefined while the process is not running. */
   state(node: NodeId, process: string): Json | undefined;
   /** What a process would read from its disk if it started now. */
   disk(node: NodeId, process: string): Json | undefined;
-  /** The messages of a protocol that are in flight: in packets, and in the buffers of carriers such as TCP. */
+  /** The messages of a protocol that are in flight: in packets, and in the buffers of transports such as TCP. */
   messages(process: string, senders?: ReadonlySet<NodeId>): readonly Json[];
   /**
    * The current configuration of a process, also on a node that is down or removed; undefined if there is no such
@@ -53,11 +56,11 @@ export interface WorldView {
   routes(node: NodeId): Routes;
 }
 
-/** `node` never received the data that event number `from` produced. "Why?" starts its search there. */
+/** Lost data: `node` never received what event number `from` produced. The page's "Why?" analysis starts there. */
 export type Missing = {
   readonly node: NodeId;
   readonly from: number;
-  /** Other nodes pass the data on, so it may have been lost on the way to one of them. */
+  /** The data reaches the node through other nodes, so it may have been lost on the way to one of those relays. */
   readonly relayed?: true;
 };
 
@@ -72,23 +75,23 @@ export type Circumstances = {
 };
 
 /**
- * A property of runs, checked by a fold over events. The fold's value is JSON, is stored in keyframes, and is not part
- * of the digest.
+ * A property of runs, checked by a reducer (`step`) over the events. The reducer's state is JSON, is saved in
+ * simulation snapshots, and is not covered by the run's digest.
  */
 export interface Invariant<Value extends Json = Json> {
   readonly name: string;
-  /** Paper and section, or RFC and section. */
+  /** Where the property is stated: a paper or an RFC, with the section. */
   readonly source: string;
   readonly sense: 'always' | 'sometimes' | 'eventually';
   /**
-   * The input kinds and note keys of the events that `step` is given; `persist` selects events that write to a disk.
-   * `intervention` also selects the `exit` of a node that was stopped.
+   * Which events `step` is called for: those with one of these input kinds or note keys. `persist` selects events that
+   * write to a disk; `intervention` also selects the `exit` of a node that was stopped.
    */
   readonly on: readonly string[];
   readonly initial: Value;
   /**
-   * Folds in one event, and calls `broken` if the invariant is violated at that event.
-   * @returns the fold's next value
+   * Processes one event, and calls `broken` if the invariant is violated at that event.
+   * @returns the check's next state
    */
   step(
     value: Value,
@@ -97,22 +100,22 @@ export interface Invariant<Value extends Json = Json> {
     broken: (args: NoteArgs, more?: Circumstances) => void,
   ): Value;
   /**
-   * Checks the current world without any history; `explore` calls this for every state.
+   * Checks the current simulation state without any history. The model checker (`explore`) calls this for every state.
    * @returns the details of a violation, or null
    */
   wrong?(worldView: WorldView): NoteArgs | null;
   /**
-   * Checks the world when the run has become quiescent.
-   * @param value the fold's value; undefined during `explore`, whose states have no history
+   * Checks the simulation state when the run has become quiescent.
+   * @param value the state that `step` has built; undefined in the model checker (`explore`), which keeps no history
    * @returns the details of a violation, or null
    */
   settled?(worldView: WorldView, value: Value | undefined): NoteArgs | null;
   /**
-   * Makes `settled` a liveness property, which is judged by time and not at rest (`kernel/liveness.ts`): how soon after
-   * the last fault the property must hold; null for the length of the run.
+   * Turns `settled` into a liveness check with a deadline, instead of a check at quiescence (`kernel/liveness.ts`). The
+   * value is how soon after the last fault the property must hold; null for the length of the run.
    */
   readonly within?: Nanoseconds | null;
-  /** With sense 'sometimes': whether the current world is the case that should be reached. */
+  /** For a `sometimes` check: whether the simulation is now in the state that some run should reach. */
   isReached?(worldView: WorldView): boolean;
   /** Whether the invariant applies to a scenario. Default: it does. */
   concerns?(scenario: Scenario): boolean;
@@ -127,13 +130,13 @@ export interface Invariant<Value extends Json = Json> {
   lapsedAt?(value: Value): number | null;
   /** With sense 'eventually': how long after the last disturbance the protocol must have become quiescent. */
   readonly deadline?: Nanoseconds;
-  /** The time that is added to `deadline` where the processes are configured with slower timers. */
+  /** Extra time to add to `deadline` if the processes are configured with slower timers than usual. */
   extension?(worldView: WorldView): Nanoseconds;
 }
 
 /**
- * An invariant that depends only on the current world, and needs no fold value.
- * @param statement `wrong` returns the details of a violation, or null
+ * Builds an invariant that depends only on the current simulation state, not on earlier events.
+ * @param statement its `wrong` returns the details of a violation, or null
  */
 export function ofState(
   statement: Pick<Invariant, 'name' | 'source' | 'on'> & Required<Pick<Invariant, 'wrong'>>,
@@ -151,8 +154,8 @@ export function ofState(
 }
 
 /**
- * A liveness property. The fold's value is the time since which the property has been true; null while it is false.
- * @param holds never throws: a property may make no sense yet, which is no error before it is judged
+ * Builds a liveness check. Its state is the time since which the property has been true; null while it is false.
+ * @param holds must not throw: before the property is due, a state in which it makes no sense is not an error
  */
 export function eventually(
   statement: Pick<Invariant, 'name' | 'source' | 'on' | 'concerns' | 'explain'> &
@@ -167,7 +170,10 @@ export function eventually(
   };
 }
 
-/** A case that some run should reach. The fold's value is the time at which it was first reached, or null. */
+/**
+ * Builds a check that some run reaches a certain state. The check's value is the time when that first happened, or
+ * null.
+ */
 export function sometimes(
   statement: Pick<Invariant, 'name' | 'source' | 'on'> & Required<Pick<Invariant, 'isReached'>>,
 ): Invariant<Nanoseconds | null> {
@@ -186,12 +192,13 @@ export function sometimes(
 export type Undecided = { readonly invariant: string; readonly why: 'budget' | 'unrepaired' | 'early' };
 
 /**
- * A value that is accumulated over the events of a run. Metrics and charts with the same `on`, `initial` and `step`
- * share one value. Only a fold's own functions are given its value, so folds of different types may stand in one list:
- * `step` and `read` are declared as methods to allow that.
+ * A reducer over the events of a run. Metrics and charts with the same `on`, `initial` and `step` share one value.
+ *
+ * `step` and `read` are declared as methods, which TypeScript checks bivariantly, so that reducers of different value
+ * types fit in one list. That is safe because a value is only passed to its own reducer's functions.
  */
 export interface Fold<Value extends Json> {
-  /** The input kinds and note keys of the events that `step` is given. */
+  /** Which events `step` is called for: those with one of these input kinds or note keys. */
   readonly on: readonly string[];
   readonly initial: Value;
   step(value: Value, event: TapeEvent): Value;
@@ -200,9 +207,12 @@ export interface Fold<Value extends Json> {
 /** A number derived from a run. The unit is part of the name (`delayMeanMs`), as in `--json`. */
 export interface Metric<Value extends Json = Json> extends Fold<Value> {
   readonly name: string;
-  /** Left out where a lower protocol has a metric of this name. */
+  /** The metric is omitted if a lower protocol layer has a metric of the same name. */
   readonly isFallback?: true;
-  /** @param work reads the account of the metric's protocol */
+  /**
+   * Computes the metric from the reducer's state.
+   * @param work returns the protocol's request or message statistics: counts, delays and outages
+   */
   read(value: Value, worldView: WorldView, work: () => AccountReading): number | null;
 }
 
@@ -211,12 +221,12 @@ export interface Metric<Value extends Json = Json> extends Fold<Value> {
  */
 export const VIOLATIONS_MAX = 20;
 /**
- * The number of allowed losses kept for each invariant. Larger, because each loss has its own cause and the page counts
- * them.
+ * How many allowed violations, such as losses that the settings permit, are kept for each invariant. More than for
+ * other violations, because each loss has its own cause and the page counts them.
  */
 export const LOSSES_MAX = 500;
 
-/** A violated invariant: where on the tape, and the arguments of the explaining text. */
+/** A violation of an invariant: the event at which it happened, and the arguments for the text that explains it. */
 export type Violation = {
   readonly invariant: string;
   readonly event: number;
@@ -225,7 +235,7 @@ export type Violation = {
   readonly missing?: Missing;
 };
 
-/** Which invariant is violated, and where on the tape. */
+/** Which invariant was violated, and at which event and time. */
 export type ViolationPlace = Pick<Violation, 'invariant' | 'event' | 'time'>;
 
 /** The first violation of each invariant: later ones mostly repeat the first. */

@@ -25,8 +25,8 @@ export function senderOfPacket(packet: PacketId, isNode: (id: NodeId) => boolean
 }
 
 /**
- * A message that a carrier protocol such as TCP transports, from a process on `from` to the same protocol's process on
- * `to`.
+ * A higher protocol's message inside a transport such as TCP, on its way from that protocol's process on node `from` to
+ * the one on node `to`.
  */
 export type CarriedMessage = {
   readonly packet: PacketId;
@@ -40,7 +40,7 @@ export type CarriedMessage = {
   readonly sentAt: Nanoseconds;
   /** The index of the connection, if there are several to the same node. Default: 0. */
   readonly connection?: number;
-  /** The stream of the message, for a carrier with independent streams, such as QUIC. */
+  /** Which stream the message is sent on, for a transport with independent streams, such as QUIC. */
   readonly stream?: number;
 };
 
@@ -50,8 +50,8 @@ export type CarriedMessage = {
 export const RESET = { kind: 'Reset' } as const;
 
 /**
- * The counters of all connections together. `read`: bytes received in order; the first left at `firstAt`, the last came
- * at `lastAt`.
+ * Totals over all connections. `halvings` counts congestion window reductions after a loss. `read` is the bytes
+ * received in order: the first was sent at `firstAt`, and the last arrived at `lastAt`.
  */
 export type ConnectionCounts = {
   readonly segments: number;
@@ -62,7 +62,7 @@ export type ConnectionCounts = {
   readonly lastAt: Nanoseconds | null;
 };
 
-/** One packet on one hop. A packet's position at any time follows from these four instants alone. */
+/** One packet on one hop. Its position at any time is computed from the timestamps here, with no further state. */
 export type Flight = {
   readonly link: LinkId;
   readonly from: NodeId;
@@ -106,7 +106,7 @@ export function arrivalTime(flight: Flight): Nanoseconds {
   return isAwaitingRelease(flight) ? Infinity : flight.arrive;
 }
 
-/** Virtual time minus the pause, which is the time that determines the packet's position. */
+/** The time to use for computing the packet's position: virtual time minus how long the packet has been held so far. */
 function flightTime(flight: Flight, time: Nanoseconds): Nanoseconds {
   const held = flight.held;
   if (!held || time <= held.at) return time;

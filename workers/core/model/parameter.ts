@@ -4,7 +4,7 @@ import { defaultsOf, type Range, type Settings } from './setting.ts';
 import { DAY } from './time.ts';
 import { defaultDirection } from './topology.ts';
 
-/** A pseudo-protocol name: a parameter that sets it changes both directions of every link. */
+/** A pseudo-protocol name. A scenario parameter that targets it changes a setting in both directions of every link. */
 export const LINKS = 'link';
 
 /** The settings of links that a parameter can set. */
@@ -24,7 +24,10 @@ export const linkSettings = {
  */
 export type ParameterDraft = Pick<Parameter, 'sets'> & Partial<Parameter>;
 
-/** The range of a setting, for use by a parameter; undefined if the setting is unknown or structured. */
+/**
+ * The allowed values of a protocol's setting, for a scenario parameter to inherit; undefined if the setting is unknown
+ * or structured.
+ */
 export function rangeOfSetting(settings: Settings | undefined, name: string): Range | undefined {
   const setting = settings?.[name];
   if (!setting || setting.type === 'object' || setting.type === 'variant' || setting.type === 'json') return undefined;

@@ -1,4 +1,4 @@
-/** Placements: how a protocol is set up on a network that a user has drawn or opened. */
+/** A placement is a recipe for setting a protocol up on any network that a user has drawn or imported. */
 import type { JsonObject } from '../util/json.ts';
 import type { InEachLanguage } from './presentation/language.ts';
 import type { NetworkChange } from './intervention.ts';
@@ -8,8 +8,8 @@ import type { Nanoseconds } from './time.ts';
 import type { NodeId, Topology } from './topology.ts';
 
 /**
- * The texts of a placement. Slots: `{first}` is the node with the first role, `{second}` the next node, `{count}` the
- * number of nodes, and `{others}` the number without the first.
+ * The descriptions of a protocol set-up. Placeholders: `{first}` is the node with the first role, `{second}` the next
+ * node, `{count}` the number of nodes, and `{others}` that number minus one.
  */
 export type PlacementText = {
   readonly title: InEachLanguage;
@@ -17,7 +17,7 @@ export type PlacementText = {
   readonly roles: InEachLanguage;
   /** What to watch for while the protocol runs. */
   readonly watch: InEachLanguage;
-  /** A first thing to try. */
+  /** A suggestion of what the user could try first. */
   readonly try?: InEachLanguage;
 };
 
@@ -26,9 +26,9 @@ export type PlacementText = {
  * this.
  */
 export type Placement = PlacementText & {
-  /** The placement's name in a scenario's `runs`. */
+  /** The name by which a scenario selects this set-up, in `runs.what`. */
   readonly name: string;
-  /** The default placement, which is also offered first. */
+  /** This is the default set-up for a drawn network, and comes first in the list of choices. */
   readonly usual?: true;
   /** The minimum number of nodes. On a smaller network no process runs. */
   readonly least: number;
@@ -39,14 +39,17 @@ export type Placement = PlacementText & {
    * `whole` restricts link costs to integers from 1 to 65,535. With `directed`, the protocol follows one-way links.
    */
   readonly routes?: { readonly costs: 'any' | 'whole'; readonly directed?: true };
-  /** A time by which the routers have converged. A fault that a user makes before the run begins happens then. */
+  /**
+   * A time by which the routers have converged. A fault that the user adds before the run has begun is scheduled for
+   * this time.
+   */
   readonly convergedBy?: Nanoseconds;
   /** The roles that the user can give a node. The last role is the default for all other nodes (`assignRoles`). */
   readonly nodeRoles?: readonly RoleChoice[];
   /**
    * Sets the protocol up on a network.
    * @param first the node chosen for the first role; by default the network's first node
-   * @param having the nodes of one of `nodeRoles`
+   * @param having returns the nodes that have a given role from `nodeRoles`
    */
   place(network: Topology, first: NodeId, having: (role: string) => readonly NodeId[]): Placed;
 };
@@ -54,8 +57,8 @@ export type Placement = PlacementText & {
 export type RoleChoice = { readonly name: string; readonly title: InEachLanguage };
 
 /**
- * The role of each node. Until the user chooses, the node `first` has the first role, and the other nodes have the
- * further roles in their order.
+ * The role of each node. Unless the user has chosen roles, `runs.first` gets the first role, the next nodes get the
+ * following roles in order, and all remaining nodes get the last role.
  */
 export function assignRoles(choices: readonly RoleChoice[], { nodes }: Topology, runs: Runs): readonly NodeRole[] {
   const names = choices.map(({ name }) => name);
@@ -70,7 +73,10 @@ export function assignRoles(choices: readonly RoleChoice[], { nodes }: Topology,
     : ids.map((node) => ({ node, role: names.find((name) => name === chosen.get(node)) ?? names.at(-1)! }));
 }
 
-/** Sets a placement up on a network that has nodes. @returns null where no node has one of the roles that it needs */
+/**
+ * Sets a protocol up on a network, which must have at least one node.
+ * @returns null if a role that the protocol requires is given to no node
+ */
 export function placedOn(placement: Placement, network: Topology, runs: Runs): Placed | null {
   const { nodeRoles = [] } = placement;
   const roles = assignRoles(nodeRoles, network, runs);
@@ -80,7 +86,7 @@ export function placedOn(placement: Placement, network: Topology, runs: Runs): P
   return placement.place(network, first.id, having);
 }
 
-/** The parts of a scenario that a placement produces. */
+/** The fields of a scenario that result from setting a protocol up on a network. */
 export type Placed = Pick<Scenario, 'processes' | 'horizon'> &
   Partial<Pick<Scenario, 'workload'>> & {
     readonly parameters?: readonly ParameterDraft[];
@@ -95,11 +101,11 @@ export type Drawing =
   /** Changes a node's label. Labels do not affect events, so all interventions stay valid. */
   | { readonly kind: 'rename'; readonly node: NodeId; readonly label: string }
   /**
-   * Replaces the scenario by a short form, and all interventions by that form's own. With `rerun`, the seed and the
-   * interventions that were added stay; no recording holds such an edit (`recordedBranches`).
+   * Replaces the scenario, and all interventions, by those of a new source document. With `rerun`, the seed and the
+   * interventions that the user added are kept; a recording cannot store such an edit (see `recordedBranches`).
    */
   | { readonly kind: 'source'; readonly source: Source; readonly rerun?: true }
   /** Changes settings, as `--set`, `--bug` and `--seed` do. */
   | { readonly kind: 'settings'; readonly set: JsonObject; readonly bugs?: readonly string[]; readonly seed?: number }
-  /** Applies `changes` to the network, and places another protocol on the network. */
+  /** Applies `changes` to the network, and sets up a different protocol on it. */
   | { readonly kind: 'run'; readonly runs: Runs; readonly changes: readonly NetworkChange[] };

@@ -33,21 +33,24 @@ export type Interface = {
   readonly up: boolean;
 };
 
-/** `refused`: the machine runs, and its process does not. `unanswered`: the machine is off, or cannot be reached. */
+/**
+ * The result of a TCP handshake. `refused`: the machine is up, but its process is not. `unanswered`: the machine is off
+ * or unreachable.
+ */
 export type Handshake = 'accepted' | 'refused' | 'unanswered';
 
 /** A lost message, with its link and its time of sending by the sender's monotonic clock. */
 export type Loss<Message> = { readonly message: Message; readonly link: LinkId; readonly sentAt: Nanoseconds };
 
-/** The key of a random draw: integers, node ids and names of purposes. */
+/** The key that determines a pseudo-random number, made of integers, node ids and names for the number's purpose. */
 export type DrawKey = readonly (number | string)[];
 
 /** A process's interface to the simulation. Each action through this object becomes an effect of the current event. */
 export interface Self<Config, Message, Timer extends string> {
   readonly id: NodeId;
   /**
-   * The current configuration. After an intervention changes the configuration, the process's `told` is called with the
-   * layer `config`.
+   * The current configuration. After an intervention changes it, the protocol's `told` handler is called with `layer`
+   * set to `config`.
    */
   readonly config: Config;
   /** The node's interfaces, in a deterministic order. */
@@ -55,8 +58,9 @@ export interface Self<Config, Message, Timer extends string> {
   /** Ids of all nodes that run this protocol, including this node, in a deterministic order. */
   readonly peers: readonly NodeId[];
   /**
-   * The configuration of one of `peers`. A real program cannot know that, so use the result only for notes, and for
-   * fields of a message that the tape leaves out. Not available during `explore`.
+   * The configuration of another node that runs this protocol. A real program cannot know that, so use the result only
+   * for notes (log entries), and for message fields that recorded events omit. Not available in the model checker
+   * (`explore`).
    */
   peerConfig?(node: NodeId): Config | undefined;
   /** The node's wall clock: virtual time plus the clock's error. Only an intervention can set this clock back. */
@@ -64,12 +68,13 @@ export interface Self<Config, Message, Timer extends string> {
   /** The node's monotonic clock, for timers and durations. Setting `now` does not change this clock. */
   readonly monotonic: Nanoseconds;
   /**
-   * Whether only checks read this run's notes, as in a hunt. A handler may then skip costly arguments that only
-   * captions need.
+   * True if no user will see this run's notes (log entries), as in an automated search for violations. A handler may
+   * then skip costly note arguments that only captions need.
    */
   readonly isUnwatched?: boolean;
   /**
-   * Reports that a decision depended on the clock. Only `explore` supplies this function, because no time passes there.
+   * Reports that a decision depended on the clock. Only the model checker (`explore`) supplies this function: no time
+   * passes there, so it may miss states.
    */
   dependOnClock?(): void;
   /** The whole current topology, for centralised algorithms such as Dijkstra's (see `Protocol.seesMap`). */
@@ -83,13 +88,15 @@ export interface Self<Config, Message, Timer extends string> {
   handshake?(node: NodeId): Handshake;
   /** Makes the next reliable message to a node open a new connection, whatever the state of the old connection. */
   reconnect?(node: NodeId): void;
-  /** Whether a bug switch is on. */
+  /** Whether the user has switched on the deliberate bug of this name. */
   bug(name: string): boolean;
-  /** A random integer in [0, below), keyed by seed, node, process and the number of the process's earlier draws. */
+  /**
+   * A random integer in [0, below), determined by the seed, node, process and how many numbers the process drew before.
+   */
   random(below: number): number;
   /**
-   * A random integer in [0, below), keyed by seed, node, process and `of`, such as (client, request, attempt). The same
-   * key always gives the same number, whatever else is drawn.
+   * A random integer in [0, below), determined by the seed, node, process and the key `of`, such as (client, request,
+   * attempt). The same key always gives the same number, whatever else is drawn.
    */
   draw(of: DrawKey, below: number): number;
   /**
@@ -110,25 +117,24 @@ export interface Self<Config, Message, Timer extends string> {
   /** Ends the process after this event. Has an effect only after `Protocol.stop` was called. */
   exit(): void;
   /**
-   * Passes data to another process on this node. That process's `told` runs in an event of its own, at the same
-   * instant.
+   * Passes data to another protocol's process on this node. That process's `told` handler receives the data in a
+   * separate event at the same instant.
    */
   tell(layer: string, data: Json): void;
   /**
-   * For a carrier: the carried protocols on this node that want notifications about their connections
-   * (`Protocol.followsConnections`).
+   * For a transport such as TCP: the protocols above it on this node that want to be notified when a connection ends.
    */
   readonly followers: readonly string[];
   /**
-   * For a carrier: `deliver` passes a message to the receiving process on this node; `abandon` reports that a message
-   * will never arrive.
+   * For a transport such as TCP: `deliver` hands a message to the receiving process on this node; `abandon` reports
+   * that a message will never arrive.
    */
   deliver(carried: CarriedMessage): void;
   abandon(carried: CarriedMessage): void;
   installRoutes(routes: Routes): void;
   /**
-   * Records what happened and why, as a key with arguments. The page turns notes into captions, and checks subscribe to
-   * notes.
+   * Writes a note: a structured log entry on what happened and why. The page turns notes into captions, and checks
+   * subscribe to them by key.
    */
   note(key: string, args: NoteArgs): void;
 }
@@ -140,11 +146,16 @@ export interface Self<Config, Message, Timer extends string> {
  */
 export interface Protocol<Config, State, Message, Timer extends string, Request> {
   readonly name: string;
-  /** The version of the protocol's behaviour. Raised whenever the same scenario gives other events. */
+  /**
+   * The version of the protocol's behaviour. Increase it whenever a change makes the same scenario produce different
+   * events.
+   */
   readonly behaviour: number;
   /** The bytes of lower-layer headers that are added to each message. */
   readonly header: number;
-  /** How long only background work must remain for the run to count as quiescent (ns). */
+  /**
+   * How long nothing but background traffic, such as heartbeats, must happen before the run counts as quiescent (ns).
+   */
   readonly settling: (config: Config) => Nanoseconds;
   /**
    * The protocol is centralised: `linkChanged` is called at once for every link that changes, anywhere in the network.
@@ -153,42 +164,49 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   /** Exact length of the message's encoding in bytes. */
   readonly size: (message: Message) => number;
   /**
-   * A key for the network's random draws on this message, such as (client, request, attempt, leg). With a key, the loss
-   * of the answer to a client's tenth request does not depend on how many other messages took the same link before.
-   * Without a key, draws use the packet's sequence number from this sender to this receiver.
+   * A stable identity for a message, such as (client, request, attempt, leg), which keys the network's random decisions
+   * about it. Then whether the answer to a client's tenth request is lost does not depend on how many other messages
+   * took the link before. Default: the packet's sequence number from this sender to this receiver.
    */
   readonly identity?: (message: Message) => DrawKey | null;
   /**
-   * Makes this protocol a carrier, like TCP: the names of the protocols on the same node whose messages the carrier
-   * transports. The carrier's `told` receives each message, and the carrier at the other end calls `self.deliver`. The
-   * carried protocols need no change. A message that is sent over an explicit link bypasses the carrier.
+   * Makes this protocol a transport, like TCP, and names the protocols on the same node whose messages it carries. The
+   * transport's `told` handler receives each outgoing message, and its peer at the other end calls `self.deliver`. The
+   * carried protocols need no change. A message that is sent over an explicit link bypasses the transport.
    */
   readonly carriedProtocols?: (config: Config) => readonly string[];
   /** The protocol is part of the operating system, like TCP, so it runs on while its node is paused. */
   readonly isOperatingSystem?: true;
-  /** For a carrier: the messages in its send and receive buffers. */
+  /** For a transport such as TCP: the higher protocols' messages in its send and receive buffers. */
   readonly buffered?: (state: State) => readonly CarriedMessage[];
   /**
-   * For a carried protocol: the index of the connection that a message uses, if there are several to the same node.
-   * Default: 0.
+   * For a protocol that runs over a transport such as TCP: which connection a message uses, if there are several to the
+   * same node. Default: 0.
    */
   readonly connection?: (message: Message) => number;
   /**
-   * For a carrier: each stream of a connection is ordered independently. The carried protocol's `stream` then gives
-   * each message's stream.
+   * For a transport such as QUIC: each stream of a connection is ordered independently. The protocol above then assigns
+   * each message to a stream with its `stream` function.
    */
   readonly hasStreams?: true;
   readonly stream?: (message: Message) => number;
-  /** For a carried protocol: the carrier calls `told` when a connection of this protocol ends. */
+  /**
+   * For a protocol that runs over a transport such as TCP: its `told` handler is called when one of its connections
+   * ends.
+   */
   readonly followsConnections?: true;
-  /** The protocol can send reliable messages (`ProcessSpec.transport`): `receive` takes `RESET`. */
+  /**
+   * The protocol can use the built-in reliable transport (`transport: 'messages'`), because its `receive` handles the
+   * `RESET` message that signals a broken connection.
+   */
   readonly takesResets?: true;
   /**
-   * For a protocol that models its own TCP between neighbours without acknowledgements on the tape: the delay until the
-   * sender notices that a message is lost (null: never). Its `told` then gets a `Loss` from the layer `connection`.
+   * For a protocol that approximates TCP between neighbours without simulating acknowledgements: how long the sender
+   * takes to notice that a message was lost (null: never). Its `told` handler then receives a `Loss`, with `layer` set
+   * to `connection`.
    */
   readonly noticesLossAfter?: (message: Message, reason: DropReason, roundTrip: Nanoseconds) => Nanoseconds | null;
-  /** Whether the scenario's settings drop this message on its first link. */
+  /** For scripted losses: whether the sender's settings say that this message is to be dropped on its first link. */
   readonly shouldDrop?: (message: Message, config: Config, sender: NodeId) => boolean;
   /**
    * Draws a latency for one packet, which replaces the link's latency. Such packets can overtake each other.
@@ -237,8 +255,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    */
   readonly receiveAfterCrash?: (self: Self<Config, Message, Timer>, from: NodeId, message: Message) => void;
   /**
-   * The part of a lost disk that survives because only the simulation keeps it there, such as the counter by which a
-   * workload names its messages. Default: nothing.
+   * When a node loses its disk: picks the data to keep anyway, because it is only the simulation's bookkeeping, such as
+   * the counter with which a workload numbers its messages. Default: nothing is kept.
    */
   readonly afterDiskLoss?: (disk: Json) => Json | undefined;
   readonly linkChanged?: (self: Self<Config, Message, Timer>, state: State, link: LinkId, up: boolean) => State;
@@ -250,7 +268,7 @@ export type AnyProtocol = Protocol<Json, Json, Json, string, Json>;
 /** A warning that a protocol gives about a scenario. */
 export type ProtocolWarning = { readonly key: `warning.${string}`; readonly args: NoteArgs };
 
-/** A rule of the protocol that can be turned off, to show which invariant then fails. */
+/** A deliberate bug: a rule of the protocol that the user can turn off, to see which invariant then fails. */
 export type BugSwitch = { readonly name: string; readonly rule: string };
 
 /**
@@ -264,26 +282,34 @@ export interface ProtocolEntry {
   readonly metrics: readonly Metric[];
   /** Defines the live metrics of runs in which this protocol is the highest layer. */
   readonly headline?: Headline;
-  /** The metric that stands beside delay, throughput and reliability. */
+  /** The name of the protocol's own metric to show next to delay, throughput and reliability. */
   readonly keyMetric?: string;
-  /** The metrics that replace delay, throughput and reliability while no work has been offered. */
+  /**
+   * The names of the metrics shown in place of delay, throughput and reliability until the first request or message.
+   */
   readonly idleMetrics?: readonly string[];
-  /** For `--set load`: the settings with which requests arrive at this share of the capacity; null if there are none. */
+  /**
+   * Implements `--set load`: the settings that make requests arrive at the fraction `load` of the system's capacity;
+   * null if no settings do.
+   */
   atLoad?(config: JsonObject, load: number): JsonObject | null;
-  /** The load of a system's parts, and its bottleneck. */
+  /** For a system of services: the reducer that measures each component's load and finds the bottleneck. */
   readonly system?: SystemFold;
   readonly charts?: readonly ChartFold[];
   readonly bugs: readonly BugSwitch[];
   /**
-   * The protocol's settings configure a test, not the system under test, so "What would have helped?" does not vary
-   * them.
+   * The protocol's settings configure a test harness, not the system under test, so the what-if analysis ("What would
+   * have helped?") does not vary them.
    */
   readonly isTest?: true;
-  /** The part of the network that a hunt may disturb, and when it repairs all faults. Default: all, by the horizon. */
+  /**
+   * Limits random fault injection: the part of the network that it may disturb, and the time by which it repairs all
+   * faults. Default: the whole network, and the scenario's end time.
+   */
   readonly faultScope?: (scenario: Scenario) => { readonly topology: Topology; readonly until: Nanoseconds };
   /** How messages are encoded in packets. Without this, the protocol's messages do not appear in captures. */
   readonly bytes?: AnyMessageBytes;
-  /** The network size that the protocol runs well. Only the small protocols of tests have no limit. */
+  /** The largest network on which the protocol runs well. Omitted only by the small protocols used in tests. */
   readonly limit?: SizeLimit;
   /** The protocol's settings, with their ranges and defaults. */
   readonly settings: Settings;
@@ -294,16 +320,23 @@ export interface ProtocolEntry {
   /** The process accepts any JSON as a request, so `requests` is not declared. */
   readonly takesAnyRequest?: true;
   /**
-   * Ways to set the protocol up on any network. Without a placement, the protocol runs only in scenarios that name it.
+   * Recipes for setting the protocol up on any network, such as one that the user draws. Without any, the protocol runs
+   * only in scenarios that list it.
    */
   readonly placements?: readonly Placement[];
-  /** Values that the short form gives in place of the real system's defaults, where those do not suit a short run. */
+  /**
+   * Defaults for scenarios written in the short form, replacing those of the real system's defaults that do not suit a
+   * short run.
+   */
   readonly shortDefaults?: JsonObject;
-  /** The processes that this protocol needs below it, lowest first. The short form of a scenario adds them. */
+  /**
+   * The processes that this protocol needs below it, lowest first. They are added when a short-form scenario is
+   * expanded.
+   */
   readonly lowerLayers?: (config: JsonObject, nodes: readonly NodeId[]) => readonly ProcessSpec[];
   /**
    * Warnings about a scenario that runs this protocol: a set-up that cannot work, or a departure from the real system.
-   * Each `key` is a text `warning.CODE` in `workers/io/text/`.
+   * Each `key` is a translation key `warning.<code>` in `workers/io/text/`.
    */
   readonly warnings?: (scenario: Scenario) => readonly ProtocolWarning[];
   /**
@@ -312,15 +345,16 @@ export interface ProtocolEntry {
    */
   readonly isRecorded?: (scenario: Scenario) => boolean;
   /**
-   * For a user's algorithm: the first and last line of each key of its definition, and its default scenario in the
-   * short form.
+   * For a user's algorithm: the first and last source line of each property of its definition, such as a handler, and
+   * its default scenario in the short form.
    */
   readonly code?: {
     readonly keys: { readonly [key: string]: readonly [number, number] };
     readonly scenario: JsonObject;
   };
   /**
-   * The texts, by language and key, of a protocol that is written with the public interface and so has no text files.
+   * The translations, by language and key, of a protocol that is written with the public API and so has no translation
+   * files.
    */
   readonly texts?: { readonly [language in 'en' | 'zh']: { readonly [key: string]: string } };
   /** The id of the protocol's family, which the catalog adds when it loads the family. */
@@ -362,7 +396,7 @@ export function defineEntry<
   return erased as ProtocolEntry;
 }
 
-/** A family with its protocols. */
+/** A family (one section of the scenario gallery) together with its protocols. */
 export type FamilyDefinition = Family & { readonly protocols: readonly ProtocolEntry[] };
 
 /** The protocols that a run may use. The kernel is given a registry, and imports no protocol itself. */

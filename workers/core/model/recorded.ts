@@ -1,14 +1,14 @@
 /**
- * The key `recorded` of a short form: for a model that was fitted to real traffic, what was measured and what was
- * assumed.
+ * Reads and edits the `recorded` section of a scenario document. For a model that was fitted to real traffic, that
+ * section says what was measured and what was assumed.
  */
 import { isObject, type Json, type JsonObject } from '../util/json.ts';
 import { parseDuration, type Nanoseconds } from './time.ts';
 
-/** The shares of the requests, in percent, whose delays an endpoint's `curve` lists. */
+/** The percentiles at which an endpoint's latency `curve` is sampled. */
 export const CURVE_PERCENTS = [1, 5, 10, 25, 50, 75, 90, 95, 99, 100];
 
-/** A number of workers or connections, by the name that `--set` takes. */
+/** The size of a worker pool or connection pool. `name` is the setting's name for `--set`. */
 export type PoolSize = {
   readonly name: string;
   readonly value: number;
@@ -17,14 +17,15 @@ export type PoolSize = {
   /** The fewest workers that explain the recorded traffic, if a worker is blocked during its calls. */
   readonly atLeast: number | null;
   /**
-   * Whether a worker is blocked during its calls; null for a connection pool, and if the part does not specify that.
+   * Whether a worker is blocked while it calls other services; null for a connection pool, or if the model does not
+   * say.
    */
   readonly isBlocking: boolean | null;
 };
 
 export const objectIn = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 
-/** Reads one of the lists under the short form's key `recorded`. */
+/** Reads one of the lists in the scenario document's `recorded` section. */
 function listRecorded(document: JsonObject, key: 'endpoints' | 'workers' | 'unanswered'): readonly JsonObject[] {
   const list = objectIn(document['recorded'])[key];
   return Array.isArray(list) ? list.filter(isObject) : [];
@@ -55,7 +56,7 @@ function readFigures(written: Json | undefined): EndpointFigures {
   };
 }
 
-/** The busiest endpoints, each with its recorded figures and the figures that the model gave when it was fitted. */
+/** The busiest endpoints, each with its recorded statistics and those that the model produced when it was fitted. */
 export function listEndpoints(document: JsonObject = {}) {
   return listRecorded(document, 'endpoints').map(({ name, recorded, simulated, misses }) => ({
     name: textIn(name),
@@ -65,7 +66,9 @@ export function listEndpoints(document: JsonObject = {}) {
   }));
 }
 
-/** The parts that were down or unreachable during the recording: `count` calls went unanswered, out of `of` calls. */
+/**
+ * The components that were down or unreachable during the recording: `count` calls went unanswered, out of `of` calls.
+ */
 export function listUnansweredParts(document: JsonObject) {
   return listRecorded(document, 'unanswered').map(({ name, count, of }) => ({
     name: textIn(name),
@@ -80,14 +83,17 @@ export function splitSettingName(name: string): readonly [part: string, setting:
   return [name.slice(0, dot), name.slice(dot + 1)];
 }
 
-/** The parts at which nearly all recorded requests waited, so that their workers and times of work are rough. */
+/**
+ * The components at which nearly all recorded requests queued, so that their fitted worker counts and service times are
+ * only rough.
+ */
 export function listOverloadedParts(document: JsonObject): readonly string[] {
   return listRecorded(document, 'workers').flatMap(({ name, overloaded }) =>
     overloaded === true ? splitSettingName(textIn(name))[0] : [],
   );
 }
 
-/** The current sizes of the document's worker and connection pools. Pools of removed parts are left out. */
+/** The current sizes of the model's worker and connection pools. Pools of components that were removed are left out. */
 export function listPoolSizes(document: JsonObject): readonly PoolSize[] {
   return listRecorded(document, 'workers').flatMap(({ name, value: fitted, atLeast, given }): PoolSize | [] => {
     if (typeof name !== 'string') return [];
@@ -108,8 +114,8 @@ export function withPartSettings(document: JsonObject, partName: string, setting
 }
 
 /**
- * The document with a pool set to its real size. If that many blocking workers could not have served the recorded
- * requests, the workers are made non-blocking.
+ * Sets a pool in the scenario document to the real size that the user has given. If that many blocking workers could
+ * not have served the recorded requests, the workers are made non-blocking.
  */
 export function withPoolSize(document: JsonObject, name: string, value: number): JsonObject {
   const [partName, setting] = splitSettingName(name);

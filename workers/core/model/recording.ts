@@ -1,4 +1,4 @@
-/** The version of recordings and tapes. */
+/** The version of the file formats for recordings and for exported event logs (tapes). */
 export const RECORDING_VERSION = 4;
 
 /** The maximum length of a recording's comment, in characters. */
@@ -9,5 +9,5 @@ export const EVENTS_MAX = 20_000_000;
 
 export const BRANCHES_MAX = 1_000;
 
-/** The latest start of a branch, as a multiple of the scenario's horizon. */
+/** A loaded recording may have no intervention later than this multiple of the scenario's duration (`horizon`). */
 export const HORIZONS_MAX = 100;

@@ -32,29 +32,31 @@ export type ProcessSpec = {
 };
 
 /**
- * A setting as a scenario offers it to `--set NAME=VALUE` and the settings dialog: with a name, and with where its value
- * goes. Range and default come from the protocol's declaration unless the scenario overrides them (`completeParameter`).
+ * A setting that a scenario exposes to `--set NAME=VALUE` and the settings dialog: its name, and the protocol settings
+ * that receive its value. Range and default come from the protocol's declaration unless the scenario overrides them
+ * (`completeParameter`).
  */
 export type Parameter = SettingOf<Range> & {
   readonly name: string;
   /**
-   * The settings that receive the parameter's value. With `places`, the value names nodes, and the protocol's process
-   * moves to those nodes.
+   * The protocol settings that receive the parameter's value. With `places`, the value is one or more node ids, and
+   * that protocol's process is moved to those nodes.
    */
   readonly sets: readonly { readonly protocol: string; readonly config: string }[];
   readonly places?: { readonly protocol: string };
   /**
-   * The value is a protocol's name. That protocol replaces the one that runs, and inherits the settings that both have.
+   * The parameter's value is a protocol's name. Setting it swaps that protocol in for the current one, keeping the
+   * values of the settings that both have.
    */
   readonly exchanges?: true;
   /**
-   * Values for other parameters, applied when this parameter is set and the others are not. For example, setting a
-   * trace switches arrivals to the trace.
+   * Values that other parameters take when the user sets this parameter but not them. For example, giving a trace file
+   * also switches the arrival process to that trace.
    */
   readonly implies?: JsonObject;
   /**
-   * A setting that lists nodes. The network grows or shrinks so that the list has as many nodes as this parameter's
-   * number, or the length of this parameter's list.
+   * Makes the parameter resize the network. Names a setting that lists nodes: nodes are added or removed until that
+   * list is as long as the parameter's value (or, for a list value, as long as that list).
    */
   readonly counts?: { readonly protocol: string; readonly config: string };
 };
@@ -68,22 +70,22 @@ export type WorkloadRequest = {
 };
 
 /**
- * The placement on a drawn network: `what` is the placement's name (default: the usual placement), and `first` is the
- * node with the first role. `roles` has the roles that somebody has chosen (`Placement.nodeRoles`).
+ * Which protocol set-up (`Placement`) runs on a drawn network. `what` is its name (omitted for the default), `first` is
+ * the node with its first role, and `roles` has the roles that were assigned explicitly.
  */
 export type Runs = { readonly what?: string; readonly first?: NodeId; readonly roles?: readonly NodeRole[] };
 
 export type NodeRole = { readonly node: NodeId; readonly role: string };
 
 /**
- * The maximum number of faults on one path of `explore`. With `duplicates: 'any'`, a delivered message stays in the
- * network and can arrive again.
+ * The most faults of each kind that the model checker (`explore`) injects on one path. With `duplicates: 'any'`, a
+ * delivered message stays in the network and can arrive again.
  */
 export type Allowance = { readonly losses: number; readonly duplicates: number | 'any'; readonly crashes: number };
 
 /**
- * The short form from which a scenario was expanded. `text` is the document as it was typed, kept for its comments and
- * layout; if the two differ, `document` counts.
+ * The concise, user-written document (short form) from which a scenario was expanded. `text` is that document as typed,
+ * kept for its comments and layout; if the two differ, `document` wins.
  */
 export type Source = { readonly document: JsonObject; readonly text?: string };
 
@@ -96,17 +98,17 @@ export type Scenario = {
    * except to its wording, raises the revision.
    */
   readonly revision?: number;
-  /** The id of the scenario's family. */
+  /** The id of the scenario's protocol family, which is its section in the gallery. */
   readonly family: string;
   readonly text: InEachLanguage<ScenarioText>;
-  /** The action that the text `try` suggests, with its expected result. */
+  /** The machine-readable form of the scenario's hint `text.try`: the action, and its expected result. */
   readonly suggestion?: Suggestion;
   readonly seed: number;
   readonly topology: Topology;
   readonly processes: readonly ProcessSpec[];
   /**
-   * Marks a drawn network: `processes` are derived from the topology by a placement, and are derived again after each
-   * edit.
+   * Set for a network that the user has drawn: the protocol set-up from which `processes` is generated, and regenerated
+   * after each edit of the topology.
    */
   readonly runs?: Runs;
   readonly source?: Source;
@@ -114,7 +116,7 @@ export type Scenario = {
   readonly workload: readonly WorkloadRequest[];
   /** The interventions that are part of the scenario. */
   readonly interventions: readonly AddressedIntervention[];
-  /** Bug switches that are on. */
+  /** The names of the deliberate protocol bugs that are switched on. */
   readonly bugs: readonly string[];
   /** The maximum number of hops of a packet. */
   readonly ttl: number;
@@ -122,9 +124,9 @@ export type Scenario = {
   readonly horizon: Nanoseconds;
   /** The time after which a pending request or message counts as overdue. Default: derived from the run's delays. */
   readonly overdueAfter?: Nanoseconds;
-  /** What must hold of the figures at the end (`expectation.ts`). */
+  /** Assertions on the metrics at the end of the run, such as `reliability >= 99.9%`. */
   readonly expect?: readonly string[];
-  /** The faults that `explore` may inject. Default: none. */
+  /** The faults that the model checker (`explore`) may inject. Default: none. */
   readonly allows?: Partial<Allowance>;
   /**
    * How the page first shows the run: the start time, the speed (virtual seconds per second, or 'even' for equal time
@@ -141,13 +143,13 @@ export type Scenario = {
   };
 };
 
-/** The source of the algorithm that a scenario brings along. */
+/** The source code of the user's algorithm, if the scenario includes one. */
 export function algorithmCode({ source }: Pick<Scenario, 'source'>): string | undefined {
   const code = source?.document['code'];
   return typeof code === 'string' ? code : undefined;
 }
 
-/** Removes the suggestion from a scenario that has been changed, because it was written for the original. */
+/** Removes the suggested experiment from an edited scenario, because the suggestion was written for the original. */
 export function withoutSuggestion({ suggestion: _suggestion, ...scenario }: Scenario): Scenario {
   if (!scenario.source) return scenario;
   const { suggestion: _written, ...document } = scenario.source.document;

@@ -19,7 +19,7 @@ export type Range = {
   readonly filled?: true;
   readonly minimum?: number;
   readonly maximum?: number;
-  /** What a number measures, where the setting's name does not tell (`quantityOf`). */
+  /** What the number measures. Only needed if that cannot be inferred from the setting's name (see `quantityOf`). */
   readonly unit?: 'share' | 'rate' | 'bytes';
   /** For type 'integer': the value must be a prime. */
   readonly prime?: true;
@@ -41,7 +41,7 @@ type Composed =
       readonly of: { readonly [name: string]: Fields };
       readonly list?: true;
     }
-  /** Any JSON value, or those in which `misfit` finds no error. */
+  /** Any JSON value. If `misfit` is given, it validates the value, and returns an error or null. */
   | { readonly type: 'json'; readonly misfit?: (value: Json, name: string) => Misfit | null };
 
 export type Shape = Range | Composed;
@@ -52,34 +52,41 @@ export type Fields = { readonly [name: string]: Shape & { readonly optional?: tr
 export type Bounds = { readonly minimum?: number; readonly maximum?: number; readonly because: string };
 
 /**
- * The one description of a setting: its allowed values, and its default, which always counts as valid. Protocols and
- * parts declare settings this way, and a scenario offers them this way (`Parameter`).
+ * Describes a setting: its allowed values, and its default, which always counts as valid. Shared by the settings of
+ * protocols and of system components, and by a scenario's parameters.
  */
 export type SettingOf<Values extends Shape> = Values & { readonly default: Json };
 
-/** A setting of a protocol or a part, with the rules that apply only there. */
+/** A setting of a protocol or a system component, with the options that a scenario's parameters do not have. */
 export type Setting = SettingOf<Shape> & {
   /** The setting cannot be changed during a run. */
   readonly fixed?: true;
-  /** Added after a release. At its default it is left off the tape, so that earlier recordings keep their digests. */
+  /**
+   * The setting was added after a release. While it has its default value it is omitted from recorded events, so that
+   * older recordings keep their digests.
+   */
   readonly isAdded?: true;
-  /** For a choice such as `like`: the defaults that each value gives to other settings. */
+  /** For a setting that selects a preset: for each choice, the defaults that it gives to other settings. */
   readonly presets?: { readonly [choice: string]: JsonObject };
-  /** The default that follows from the settings that are given; undefined where they imply none. */
+  /**
+   * Computes this setting's default from the settings that were given explicitly; undefined falls back to `default`.
+   */
   readonly follows?: (given: JsonObject) => Json | undefined;
   /** The smallest allowed value above 0, for a setting that 0 turns off. */
   readonly least?: number;
   /** Narrower bounds that follow from the values of other settings; null if there are none. */
   readonly bounds?: (config: JsonObject) => Bounds | null;
-  /** The setting's group in the settings dialog. The group's name is the text `setting.group.ID`. */
+  /**
+   * The setting's group in the settings dialog. The group's heading has the translation key `setting.group.<group>`.
+   */
   readonly group?: string;
-  /** Where the page offers the setting during a run. Without `live`, the page offers the setting only before a run. */
+  /**
+   * The UI control for changing the setting during a run. Without it, the page offers the setting only before a run.
+   */
   readonly live?: Live;
 };
 
-/**
- * All settings of a protocol, by their names. A `Config` type follows from them (`ConfigOf`), and so do the defaults.
- */
+/** All settings of a protocol, by name. The configuration's type (`ConfigOf`) and defaults are derived from this. */
 export type Settings = { readonly [name: string]: Setting };
 
 /** The requests that a process accepts, by `kind`. */
@@ -122,7 +129,7 @@ export type RequestOf<R extends Requests> = VariantOf<'kind', R>;
 
 // ── Validation ──
 
-/** A validation error: a text key, and the text's arguments. */
+/** A validation error: the translation key of its message, and the message's arguments. */
 export type Misfit = {
   readonly key:
     | `settings.${'integer' | 'number' | 'boolean' | 'text' | 'choice' | 'between' | 'duration' | 'node' | 'trace' | 'prime' | 'list' | 'minimum' | 'maximum' | 'least' | 'too-long' | 'minimum-with' | 'maximum-with'}`
@@ -190,7 +197,7 @@ function misfitOfOne(range: Range, value: Json, name: string, nodes: Nodes): Mis
   }
 }
 
-/** The nodes that a value of a setting names. */
+/** The ids of the nodes that a setting's value refers to. */
 export function namedBy(setting: Setting, value: string): readonly NodeId[] {
   if (setting.type === 'node') return [value];
   return setting.type === 'text' && setting.between !== undefined ? splitNames(value, setting.between) : [];
@@ -349,9 +356,9 @@ export function validateDependentBounds(
 }
 
 /**
- * The default configuration. Keys keep the order of the declaration, because a configuration appears on the tape when
- * an intervention changes it.
- * @param given the values for `presets` and `follows`
+ * The default configuration. Keys keep their declared order, because the configuration is serialised into the run's
+ * events when an intervention changes it.
+ * @param given the explicitly given values, on which other defaults may depend (`presets`, `follows`)
  */
 export function defaultsOf<const S extends Settings>(settings: S, given: JsonObject = {}): ConfigOf<S> {
   const entries = Object.entries<Setting>(settings);

@@ -3,7 +3,7 @@ import { SCENARIO_VERSION, type Runs, type Scenario } from './scenario.ts';
 import { SECOND } from './time.ts';
 import type { Topology } from './topology.ts';
 
-/** A scenario for a drawn or opened network, before a placement has added the processes. */
+/** An empty scenario for a drawn or imported network, before any protocol is set up on it. */
 export function scenarioForDrawing(
   id: string,
   title: InEachLanguage,

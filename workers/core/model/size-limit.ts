@@ -1,23 +1,23 @@
 /**
- * The network size that a protocol runs well, as `limit` in the protocol's `definition.ts` states it. docs/limits.md
- * has the method of measurement.
+ * The largest network on which a protocol runs well, declared as `limit` in the protocol's `definition.ts`.
+ * docs/limits.md says how it is measured.
  */
 import type { JsonObject } from '../util/json.ts';
 import type { Nanoseconds } from './time.ts';
 
 export type SizeLimit = {
-  /** The number of nodes that run the protocol. A larger run gets a warning that it may be slow. */
+  /** The most nodes that should run the protocol. A larger run gets a warning that it may be slow. */
   readonly nodes: number;
   /**
-   * For flooding protocols: the number of links at `nodes` nodes. A network with fewer nodes may have proportionally
-   * more links.
+   * For flooding protocols: the most links in a network of `nodes` nodes. A network with fewer nodes may have
+   * proportionally more links.
    */
   readonly links?: number;
   /** For routing protocols whose tables may exceed the memory: an estimate of the tables' size. */
   readonly memory?: RouteMemory;
 };
 
-/** Lower bounds on the memory for routes, so that no run is refused that would fit. */
+/** Estimates the memory of routing tables. The estimate is a lower bound, so that no run is refused that would fit. */
 export type RouteMemory = {
   /** Bytes for each route of a node. `bytesPerLink` is added for each route and each link of that node. */
   readonly bytes: number;

@@ -22,9 +22,11 @@ export type NodeSpec = {
   readonly position?: GeographicPosition;
   /** The node's position in the drawing, for a node without a geographic position. */
   readonly drawn?: DrawingPosition;
-  /** The node's column on the stage, from the left, in the place of the column that its kind has. */
+  /**
+   * The node's column in the network diagram, counted from the left. Overrides the default column for its kind of node.
+   */
   readonly column?: number;
-  /** The region in which the node is drawn. The latencies between regions are those of the links. */
+  /** The region in which the node is drawn. Only for display: latencies between regions come from the links. */
   readonly region?: string;
   /** The initial error of the node's clock. By default the clock shows virtual time. */
   readonly clock?: ClockError;
@@ -52,8 +54,8 @@ export type LinkDirection = {
   /** Probability in [0, 1] that a packet arrives twice. */
   readonly duplication: number;
   /**
-   * Probability in [0, 1] that a packet takes longer, by a uniform share of the latency, so that later packets overtake
-   * it. Absent: 0.
+   * Probability in [0, 1] that a packet is delayed by a uniformly random fraction of the latency, so that later packets
+   * can overtake it. Default: 0.
    */
   readonly reordering?: number;
 };
@@ -70,8 +72,8 @@ export type LinkSpec = {
    */
   readonly detection: Nanoseconds | null;
   /**
-   * An edge of a directed graph: paths lead over it only from `ends[0]` to `ends[1]`. Packets cross it both ways, so it
-   * means something only to a protocol that computes on the map.
+   * The link is an edge of a directed graph: routes may use it only from `ends[0]` to `ends[1]`. Packets still cross it
+   * both ways, so only a protocol that computes routes from the whole topology is affected.
    */
   readonly oneWay?: true;
 };
@@ -93,7 +95,7 @@ export const defaultDirection: LinkDirection = {
 /** The default delay until an interface detects the loss or return of carrier. */
 export const DEFAULT_DETECTION: Nanoseconds = 10_000_000;
 
-/** Whether a path may enter a link at this end. */
+/** Whether a route may use the link starting from `node`: false only at the far end of a one-way link. */
 export function leadsFrom(link: LinkSpec, node: NodeId): boolean {
   return !link.oneWay || link.ends[0] === node;
 }

@@ -15,7 +15,7 @@ function isTime(value: Json | undefined): boolean {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0 && value <= TIME_MAX;
 }
 
-/** Whether a JSON value is a valid `Traced`. */
+/** Whether a JSON value is a valid request of a trace. */
 export function isTraced(value: Json): value is Traced {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return isTime(value);
   const { time, key, work, ...others } = value as { readonly [name: string]: Json };

@@ -13,7 +13,7 @@ const times = (second: number): Units => [
   ['ns', second / 1e9],
 ];
 
-/** The units of each quantity, with their sizes in the numbers that settings hold. */
+/** The units of each quantity: their spellings, and the factor that converts them to the number stored in a setting. */
 const units = {
   duration: times(1e9),
   milliseconds: times(1e3),
@@ -50,7 +50,7 @@ const units = {
 
 export type Quantity = keyof typeof units;
 
-/** The quantity that a setting's name implies. */
+/** Patterns that infer what a setting measures from its name. */
 const named: readonly (readonly [RegExp, Quantity])[] = [
   [/\.ms$|(^|\.)(heartbeat-interval|election-timeout)$/, 'milliseconds'],
   [/^drift$/, 'drift'],
@@ -59,7 +59,7 @@ const named: readonly (readonly [RegExp, Quantity])[] = [
   [/bytes$|(^|\.)(receiveBuffer|SNDBUF|batch\.size|max\.request\.size|max_message_size)$/i, 'bytes'],
 ];
 
-/** What a setting measures; null for a plain number, and for what is no number. */
+/** What a setting measures, such as a duration or a bandwidth; null if it is a unitless number, or not a number. */
 export function quantityOf({ type, maximum = Infinity, unit }: Range, name: string): Quantity | null {
   if (type === 'duration') return 'duration';
   if (type !== 'integer' && type !== 'number') return null;
@@ -68,7 +68,7 @@ export function quantityOf({ type, maximum = Infinity, unit }: Range, name: stri
   return named.find(([pattern]) => pattern.test(name))?.[1] ?? null;
 }
 
-/** @returns null where the text is no number with a unit of this quantity */
+/** Parses a number with a unit, such as `10Mbit/s`; null if the text is not a number with a unit of this quantity. */
 export function readQuantity(text: string, quantity: Quantity): number | null {
   const [, digits, unit = ''] = /^([+-]?(?:\d+\.?\d*|\.\d+))\s*(\S+)$/.exec(text.trim()) ?? [];
   const size = units[quantity].find(([names]) => names.split(' ').includes(unit))?.[1];
@@ -94,7 +94,9 @@ export function writeQuantity(value: number, quantity: Quantity): string | numbe
   return quantity === 'duration' ? `${value}ns` : value;
 }
 
-/** The units of axes and tables, the largest first: those in which round numbers stay round. */
+/**
+ * The units used on chart axes and in tables, largest first. Only units in which round numbers stay round are listed.
+ */
 const usualUnits: { readonly [quantity in Quantity]: readonly string[] } = {
   duration: ['s', 'ms', 'us', 'ns'],
   milliseconds: ['ms'],
@@ -105,7 +107,7 @@ const usualUnits: { readonly [quantity in Quantity]: readonly string[] } = {
   bytes: ['B'],
 };
 
-/** The unit for numbers up to this one, and its size. */
+/** The display unit for values up to `largest`: its symbol, and the number to divide the values by. */
 export function unitFor(quantity: Quantity, largest: number): readonly [symbol: string, size: number] {
   const sized = usualUnits[quantity].map((symbol) => [symbol, readQuantity(`1${symbol}`, quantity)!] as const);
   return sized.find(([, size]) => size <= largest) ?? sized.at(-1)!;
