@@ -1,6 +1,6 @@
 /**
- * The account of a protocol's useful work. Each unit (a request, a message, an entry, a probe) is offered once, and is
- * then pending, overdue, done or failed.
+ * Tracks a protocol's useful work, for its delay, throughput and reliability. Each unit of work (a request, a message,
+ * a log entry, a probe) is offered (submitted) once, and is then pending, overdue, done or failed.
  */
 import type { Json } from '../../util/json.ts';
 import {
@@ -23,8 +23,8 @@ import type { Fault, Outage } from './trouble.ts';
 import type { Allowance } from './usual-delay.ts';
 
 /**
- * Units that have not ended yet. `client`: the node that waits for the answer, and gives up by crashing. `had`: the
- * receivers that already have a message.
+ * A request or message that has not finished. `client` is the node that waits for a request's answer; the request fails
+ * if that node crashes. `had` lists the receivers that already have a message.
  */
 export type OpenUnits = Units & {
   readonly group: string;
@@ -33,27 +33,27 @@ export type OpenUnits = Units & {
 };
 
 /**
- * A protocol's current leader or decision: `value` is null while there is none. For a lock it is null while clients
- * wait and no running client holds it.
+ * A protocol's current leader, decision or lock holder; `value` is null while there is none. For a lock, null means
+ * that clients are waiting and no running client holds it.
  */
 export type Agreement = {
   readonly on: 'leader' | 'decision' | 'lock';
   readonly value: string | null;
   readonly since: Nanoseconds;
-  /** The longest time without a value that is no outage; null: no limit. */
+  /** How long there may be no leader, decision or lock holder before that counts as an outage; null: no limit. */
   readonly grace: Nanoseconds | null;
 };
 
 export type Account = {
-  /** The group '' has the work that belongs to no named group. */
+  /** The statistics of each group of clients or consumers, by name. Work outside any named group is under ''. */
   readonly groups: Table<Tally>;
   readonly open: Table<OpenUnits>;
-  /** Units that count as failed, and may still turn up. */
+  /** Messages or requests that are counted as failed, but may still be delivered. */
   readonly lost: Table<OpenUnits>;
-  /** The last interventions. */
+  /** The most recent interventions, kept as possible causes of outages. */
   readonly faults: readonly Fault[];
   readonly agreement: Agreement | null;
-  /** The past times without a leader. */
+  /** The past periods in which there was no leader for too long. */
   readonly outages: readonly Outage[];
 };
 
@@ -66,7 +66,7 @@ export const emptyAccount: Account = {
   outages: [],
 };
 
-/** The scenario's parameters for an account. `window`: the length of the trailing window. */
+/** A scenario's parameters for tracking work: the length of the sliding window, and each group's expected delay. */
 export type AccountRules = { readonly window: Nanoseconds; readonly allowance: (group: string) => Allowance };
 
 /** The packet that an event has dropped. */
@@ -78,20 +78,26 @@ export type DroppedPacket = {
 };
 
 const FAULTS_MAX = 16;
-/** The most lost units that are tracked. Beyond it some are forgotten, and stay failed even if they arrive. */
+/**
+ * The most lost messages or requests that are remembered. Beyond this, some are forgotten, and still count as failed if
+ * they arrive later.
+ */
 const LOST_MAX = 10_000;
 const REPAIRS: readonly Intervention['kind'][] = ['restore', 'heal', 'restart', 'resume', 'release'];
 const NO_FAULTS: readonly Intervention['kind'][] = ['request', 'set-breakpoint', 'clear-breakpoint'];
 const nobody: readonly NodeId[] = [];
 
-/** The outage of a cluster that has had no leader for longer than its grace; null if there is none at this time. */
+/** The ongoing outage if the cluster has had no leader for longer than its grace period; otherwise null. */
 export function outageOfAgreement({ agreement, faults }: Account, now: Nanoseconds): Outage | null {
   if (agreement?.value !== null || agreement.grace === null || now - agreement.since <= agreement.grace) return null;
   const cause = faults.findLast(({ time }) => time <= agreement.since) ?? null;
   return { from: agreement.since, to: null, failed: 0, late: 0, cause };
 }
 
-/** An account while one event changes it, or while it is read at a time. Units are known by their keys. */
+/**
+ * A mutable working copy of a protocol's work statistics, used for one event or one reading. Each unit of work (a
+ * request or a message) is identified by a key.
+ */
 export class AccountDraft {
   readonly #account: { -readonly [Field in keyof Account]: Account[Field] };
   readonly #rules: AccountRules;
@@ -99,7 +105,7 @@ export class AccountDraft {
   readonly #node: NodeId | null;
   readonly #drafts: { readonly group: string; readonly draft: TallyDraft }[] = [];
 
-  /** @param node where the event happens */
+  /** @param node the node at which the current event happens */
   constructor(account: Account, rules: AccountRules, now: Nanoseconds, node: NodeId | null = null) {
     const { groups, open, lost, faults, agreement, outages } = account;
     this.#account = { groups, open, lost, faults, agreement, outages };
@@ -114,7 +120,7 @@ export class AccountDraft {
     return account;
   }
 
-  /** Every group, brought up to this time. */
+  /** The statistics of every group of clients or consumers, updated to the current time. */
   allGroups(): readonly { readonly group: string; readonly draft: TallyDraft }[] {
     tableForEach(this.#account.groups, (_tally, group) => this.#tally(group));
     return this.#drafts;
@@ -128,17 +134,25 @@ export class AccountDraft {
     return tableGet(this.#account.open, key) !== undefined;
   }
 
-  /** This node begins a request. A retry keeps the time of the first attempt. */
+  /**
+   * Records that the current node begins a request. A retry with the same key keeps the start time of the first
+   * attempt.
+   */
   request(key: string, group = ''): void {
     this.#offer({ key, group, since: this.#now, count: 1, bad: null, client: this.#node, had: nobody });
   }
 
-  /** A message, which outlives its sender, and is one unit for each receiver. */
+  /**
+   * Records that a message was sent. It counts once for each receiver, and, unlike a request, survives its sender's
+   * crash.
+   */
   send(key: string, receivers = 1, group = '', since = this.#now): void {
     if (receivers > 0) this.#offer({ key, group, since, count: receivers, bad: null, client: null, had: nobody });
   }
 
-  /** The unit is done at this node, however late. A second delivery counts for nothing. */
+  /**
+   * Records that a request or message was completed at the current node, however late. A duplicate delivery is ignored.
+   */
   deliver(key: string): void {
     const open = this.#find(key);
     const units = open ?? tableGet(this.#account.lost, key);
@@ -152,12 +166,18 @@ export class AccountDraft {
         : tableSet(this.#account[table], key, { ...units, count: units.count - 1, had: [...units.had, this.#node!] });
   }
 
-  /** The unit has failed for good. It counts in the delay only if it was overdue: a quick refusal is no quick answer. */
+  /**
+   * Records that a request or message has failed for good. Its wait counts in the delay statistics only if it was
+   * already overdue, so that quick refusals do not look like quick answers.
+   */
   fail(key: string): void {
     this.#fail(key, false);
   }
 
-  /** Nobody wants the unit any more, so it counts as never offered. One that was overdue by then has failed. */
+  /**
+   * Records that a request or message was cancelled, so it counts as never submitted. If it was already overdue, it
+   * counts as failed instead.
+   */
   withdraw(key: string): void {
     const units = this.#find(key);
     if (!units || units.bad) return this.fail(key);
@@ -165,21 +185,24 @@ export class AccountDraft {
     this.#account.open = tableRemove(this.#account.open, key);
   }
 
-  /** The unit is refused for want of a leader. Before the first election that is no failure: its client asks again. */
+  /**
+   * Records that a request was refused because there is no leader. That is a failure, except during start-up before the
+   * first election, when the client simply asks again.
+   */
   refuse(key: string): void {
     const units = this.#find(key);
     if (units && this.#tally(units.group).isStarting) this.withdraw(key);
     else this.fail(key);
   }
 
-  /** The unit has failed, and counts in the delay with the time that it has waited. */
+  /** Records that a request or message has timed out: it fails, and its wait counts in the delay statistics. */
   timeOut(key: string): void {
     this.#fail(key, true);
   }
 
   /**
-   * The unit has failed, unless it is delivered after all.
-   * @param receivers how many of a message's receivers are without it in all; default: all that are left
+   * Records that a request or message was lost. It counts as failed, unless it is delivered later after all.
+   * @param receivers the total number of receivers that have lost the message; default: all that do not have it yet
    */
   lose(key: string, receivers = Infinity): void {
     const known = tableGet(this.#account.lost, key)?.count ?? 0;
@@ -190,7 +213,7 @@ export class AccountDraft {
     this.#account.lost = tableSet(kept, key, { ...units, count: known + units.count });
   }
 
-  /** Removes a unit from the account, because other keys track it from now on. */
+  /** Stops tracking a request or message under this key, because it is tracked under other keys from now on. */
   passOn(key: string): void {
     const open = this.#find(key);
     const lost = tableGet(this.#account.lost, key);
@@ -200,12 +223,12 @@ export class AccountDraft {
     this.#account.lost = tableRemove(this.#account.lost, key);
   }
 
-  /** The keys of a client's open requests; with null, of the open messages. */
+  /** The keys of a client's unfinished requests; with `client` null, the keys of all undelivered messages. */
   openKeys(client: NodeId | null): readonly string[] {
     return tableValues(this.#account.open).flatMap((units) => (units.client === client ? [units.key] : []));
   }
 
-  /** Fails the open units in the order of their keys, for as long as the condition holds. */
+  /** Fails unfinished requests or messages in key order, stopping at the first for which `hasFailed` is false. */
   failOldest(hasFailed: (key: string) => boolean): void {
     for (let first; (first = tableFirst(this.#account.open)) && hasFailed(first.key);) this.fail(first.key);
   }
@@ -228,8 +251,8 @@ export class AccountDraft {
   }
 
   /**
-   * Remembers an intervention as a possible cause of an outage. Must be called before anything else that its event
-   * records.
+   * Remembers an intervention as a possible cause of an outage. Call this before recording anything else for the same
+   * event.
    */
   noteIntervention({ input }: TapeEvent): void {
     if (input.kind !== 'intervention' || !input.applied || NO_FAULTS.includes(input.intervention.do.kind)) return;
@@ -251,7 +274,7 @@ export class AccountDraft {
     this.#account.open = tableSet(this.#account.open, key, units);
   }
 
-  /** @returns the units that have failed */
+  /** Fails up to `most` of the unfinished units of work under a key, and returns those that failed. */
   #fail(key: string, hasTimedOut: boolean, most = Infinity): OpenUnits | undefined {
     const units = this.#find(key);
     if (!units) return units;
@@ -263,7 +286,10 @@ export class AccountDraft {
     return { ...units, count, bad };
   }
 
-  /** The open units of a key, after their group has marked the overdue ones. */
+  /**
+   * Looks up the unfinished work under a key. Its group is updated first, so that the result says whether it is
+   * overdue.
+   */
   #find(key: string): OpenUnits | undefined {
     const { open } = this.#account;
     const units = tableGet(open, key);

@@ -1,8 +1,11 @@
-/** Detects overload: whether a group's pending units pile up by more than chance explains at a load of up to 85%. */
+/**
+ * Detects overload: whether pending requests or messages pile up by more than chance would explain at a load of up to
+ * 85%.
+ */
 import type { Nanoseconds } from '../time.ts';
 import type { UsualDelay } from './usual-delay.ts';
 
-/** The last moment at which the backlog did not grow, and the usual delay as it was known then. */
+/** A baseline for measuring growth: the backlog when it was last not growing, and the normal delays as known then. */
 type Calm = {
   readonly time: Nanoseconds;
   readonly size: number;
@@ -11,26 +14,37 @@ type Calm = {
 };
 
 export type Backlog = {
-  /** The number of pending units, and the sum of the times at which they were offered. */
+  /**
+   * The number of pending requests or messages. `sinceSum` is the sum of their start times, which gives their mean age.
+   */
   readonly size: number;
   readonly sinceSum: number;
-  /** The variance that the size would have if arrivals and ends came at random. */
+  /** The variance that the backlog's size would have if arrivals and completions came at random. */
   readonly variance: number;
-  /** The units that were offered together at the last instant of an offer. */
+  /** How many requests or messages arrived together, at the instant of the latest arrival. */
   readonly burst: number;
   readonly calm: Calm;
 };
 
 export type BacklogDraft = { -readonly [Field in keyof Backlog]: Backlog[Field] };
 
-/** The backlog's growth, in standard deviations, beyond which it is not put down to chance. */
+/** A backlog that grows by more than this many standard deviations counts as overload, not as chance. */
 const DEVIATIONS = 4.7;
-/** At 85% load a backlog shrinks by this much with each arrival or end, so a long growth needs less evidence. */
+/**
+ * At 85% load, a backlog shrinks on average by this much with each arrival or completion. So the longer a growth lasts,
+ * the fewer standard deviations it needs to count as overload.
+ */
 const SPARE_DRIFT = 0.08;
 const DEVIATIONS_MIN = 2;
-/** Where nothing queues, the pending units are on average no older than the time of work, however many there are. */
+/**
+ * If the mean age of pending requests is at most this multiple of the service time, nothing is queueing, however many
+ * requests are pending.
+ */
 const AGE_WITHOUT_QUEUE = 1.1;
-/** Many separate queues fill slowly at 85% load, but stay below this age. Before it, only steep growth is an overload. */
+/**
+ * A mean age of pending requests, in service times. Many separate queues fill slowly at 85% load, but stay below this
+ * age; so below it, only steep growth counts as overload.
+ */
 const AGE_AT_HIGH_LOAD = 16;
 const STEEP_GROWTH = 0.25;
 
@@ -38,21 +52,23 @@ export function emptyBacklog(time: Nanoseconds): Backlog {
   return { size: 0, sinceSum: 0, variance: 0, burst: 0, calm: { time, size: 0, variance: 0, usual: null } };
 }
 
-/** @param count negative for units that leave */
+/** Adds `count` requests or messages that started at `since` to the backlog; a negative `count` removes them. */
 export function resizeBacklog(backlog: BacklogDraft, since: Nanoseconds, count: number): void {
   backlog.size += count;
-  // Sums of large times are rounded, and the error must not outlast the units.
+  // Reset the sum when the backlog is empty, so that rounding errors from adding large times do not accumulate.
   backlog.sinceSum = backlog.size === 0 ? 0 : backlog.sinceSum + since * count;
 }
 
-/** Units that come at one instant are one large step of the backlog, and not several small ones. */
+/**
+ * Adds arrivals to the backlog's variance. Simultaneous arrivals count as one large step, not as several small ones.
+ */
 export function countArrival(backlog: BacklogDraft, count: number, isSameInstant: boolean): void {
   const together = isSameInstant ? backlog.burst : 0;
   backlog.burst = together + count;
   backlog.variance += backlog.burst * backlog.burst - together * together;
 }
 
-/** The mean age of the pending units, as a multiple of the time that one unit needs. */
+/** The mean age of the pending requests or messages, as a multiple of the service time `needs`. */
 export function relativeAge({ size, sinceSum }: Backlog, now: Nanoseconds, needs: Nanoseconds): number {
   return size > 0 ? (now - sinceSum / size) / needs : 0;
 }

@@ -1,4 +1,4 @@
-/** The delays of units of work: their histogram, with the exact sum and maximum. */
+/** The delays of requests or messages: a histogram, with the exact sum and maximum. */
 import { mergedCounts } from '../../util/counts.ts';
 import { emptyHistogram, histogramOfSamples, mergedHistograms, withSample, type Histogram } from '../histogram.ts';
 import type { Nanoseconds } from '../time.ts';
@@ -23,7 +23,10 @@ export function addDelays(a: DelaySamples, b: DelaySamples): DelaySamples {
   return { histogram: mergedHistograms(a.histogram, b.histogram), sum: a.sum + b.sum, max: Math.max(a.max, b.max) };
 }
 
-/** The delays that `all` has gained since it was `early`. The maximum stays that of all. */
+/**
+ * The samples added between an earlier snapshot (`early`) and `all`. The maximum cannot be subtracted, so it is that of
+ * `all`.
+ */
 export function subtractDelays(all: DelaySamples, early: DelaySamples): DelaySamples {
   const classes = mergedCounts(all.histogram.classes, early.histogram.classes, (later, earlier) => later - earlier);
   const histogram = { count: all.histogram.count - early.histogram.count, classes };

@@ -1,6 +1,6 @@
 /**
- * Reads the accounts of work at a time: the figures of the whole run and of the trailing window, the state, and the
- * outages.
+ * Computes a protocol's work statistics at a given time: the metrics of the whole run and of the sliding window, the
+ * health state, and the outages.
  */
 import { countAt } from '../../util/counts.ts';
 import { tableValues } from '../../util/table.ts';
@@ -12,28 +12,31 @@ import { noTotals, SLOTS, windowIndex, type Tally, type TallyDraft, type Totals,
 import { isWell, workStates, type WorkState } from './state.ts';
 import type { Outage } from './trouble.ts';
 
-/** The five figures of `headline` in `run --json`. */
+/** A run's main metrics (delay, throughput, reliability), as `run --json` prints them under `headline`. */
 export type HeadlineFigures = {
   readonly delayMeanMs: number | null;
   readonly delayP50Ms: number | null;
   readonly delayP99Ms: number | null;
-  /** Done ÷ time. */
+  /** Completed requests or messages per second. */
   readonly throughputPerS: number | null;
-  /** Done ÷ (done + failed + overdue). */
+  /** The fraction of requests or messages that succeeded: done ÷ (done + failed + overdue). */
   readonly reliability: number | null;
 };
 
-/** `offered` is the sum of the others. */
+/** Numbers of requests or messages by outcome. `offered` (all that were submitted) is the sum of the other four. */
 export type WorkCounts = { readonly [count in 'offered' | 'done' | 'failed' | 'overdue' | 'pending']: number };
 
-/** `headline` of `run --json`, and each of its `groups`. */
+/** The metrics, counts and health that `run --json` prints under `headline`, and for each of its `groups`. */
 export type WorkSummary = HeadlineFigures & WorkCounts & { readonly state: WorkState };
 
-/** The totals of a period, and the waits of the units that are overdue at its end. */
+/**
+ * The counts and delays of a period. `waits` has how long each request or message still overdue at its end has waited.
+ */
 export type Outcomes = Totals & { readonly waits: readonly Nanoseconds[] };
 
 /**
- * One group's figures at a time. In `recent`, `overdue` counts the units that have become overdue within the window.
+ * The statistics of one group of clients or consumers, for the `whole` run and for the `recent` time window.
+ * `recent.overdue` counts the requests or messages that became overdue within the window.
  */
 export type GroupReading = {
   readonly name: string;
@@ -50,20 +53,25 @@ export type GroupReading = {
 export type AccountReading = {
   readonly time: Nanoseconds;
   readonly groups: readonly GroupReading[];
-  /** The groups that have figures of their own, and count nowhere else. */
+  /**
+   * Groups that only break other groups down, such as a service's endpoints. They are left out of totals and health.
+   */
   readonly details?: readonly GroupReading[];
   readonly agreement: Agreement | null;
-  /** The times without a leader. */
+  /** The periods in which there was no leader for too long. */
   readonly outages: readonly Outage[];
 };
 
 /**
- * An outage of a run. `late` counts only the units that were done late, and `overdue` those that still wait. `groups`:
- * the named groups that suffered.
+ * An outage as reported for a run. `late` counts the requests or messages that finished late, and `overdue` those still
+ * waiting. `groups` names the affected groups of clients or consumers.
  */
 export type RunOutage = Outage & { readonly overdue: number; readonly groups: readonly string[] };
 
-/** The beginning of the trailing window: at most one window ago, and at least nine tenths of one. */
+/**
+ * The start of the sliding window that ends at `time`. The start moves in steps, so the window has 90% to 100% of its
+ * nominal length.
+ */
 export function windowStart(time: Nanoseconds, window: Nanoseconds): Nanoseconds {
   return (Math.max(0, Math.ceil((time * SLOTS) / window) - SLOTS) * window) / SLOTS;
 }
@@ -102,7 +110,8 @@ function readGroup(
   };
   const start = windowStart(time, window);
   const before = tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? tally;
-  // Units that a past outage left stuck for good must not count against the window after the recovery.
+  // Requests that a past outage left stuck for ever must not count in the recent delays. So count only those that
+  // became overdue in the ongoing outage or, if there is none, in the window.
   const lasting = outages.at(-1)?.to === null ? outages.at(-1)!.from : start;
   const recent = { ...totalsBetween(before, tally), waits: waitsFrom(lasting), overdue: waitsFrom(start).length };
   const whole = { ...totalsBetween(noTotals, tally), waits: waitsFrom(0) };
@@ -110,7 +119,7 @@ function readGroup(
 }
 
 export function totalsBetween(first: Totals, last: Totals): Totals {
-  // The differences can be negative, because a lost unit may arrive after all, and a message may move to another group.
+  // Clamp at 0: a total can fall, because a lost message may arrive after all, or a message may move to another group.
   return {
     offered: Math.max(0, last.offered - first.offered),
     done: last.done - first.done,
@@ -132,7 +141,7 @@ export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
   return { ...totals, waits: ([] as Nanoseconds[]).concat(...all.map(({ waits }) => waits)) };
 }
 
-/** An overdue unit counts with the time that it has waited. */
+/** The delays of finished requests or messages, plus the time that each overdue one has waited so far. */
 export function allDelays({ delays, waits }: Outcomes): DelaySamples {
   return addDelays(delays, collectDelays(waits));
 }
@@ -168,7 +177,10 @@ export function summariseWork(outcomes: Outcomes, span: Nanoseconds, state: Work
   return { ...computeFigures(outcomes, span), offered, done, failed, overdue: waits.length, pending, state };
 }
 
-/** The state of the worst group. The whole is stalled only if no other group has been served meanwhile. */
+/**
+ * The health of a whole run: that of its worst group of clients or consumers. But if one group is stalled while another
+ * is still being served, the run is only `failing`.
+ */
 export function overallState({
   groups,
   agreement,
@@ -189,7 +201,10 @@ export function overallState({
   return { state: state === 'stalled' && groups.some(isServed) ? 'failing' : state, since };
 }
 
-/** A group's outages, each with its unanswered units counted apart from those that were answered late. */
+/**
+ * The outages of a group of clients or consumers, with the requests that still wait (`overdue`) counted separately from
+ * those that were answered `late`.
+ */
 function groupOutages({ name, outages, open }: Pick<GroupReading, 'name' | 'outages' | 'open'>): RunOutage[] {
   return outages.map((outage, at) => {
     const until = outages[at + 1]?.from ?? Infinity;
@@ -201,7 +216,7 @@ function groupOutages({ name, outages, open }: Pick<GroupReading, 'name' | 'outa
   });
 }
 
-/** Merges an outage with one that begins no earlier. */
+/** Merges two outages into one. `next` must not begin before `first`. */
 export function joinOutages(first: RunOutage, next: RunOutage): RunOutage {
   return {
     from: first.from,
@@ -214,7 +229,7 @@ export function joinOutages(first: RunOutage, next: RunOutage): RunOutage {
   };
 }
 
-/** The outages of all groups in the order of time. Those that overlap are one. */
+/** The outages of all groups of clients or consumers in time order, with overlapping outages merged. */
 export function mergeOutages({ groups, outages }: AccountReading): readonly RunOutage[] {
   const all = [{ name: '', outages, open: [] }, ...groups].flatMap(groupOutages).sort((a, b) => a.from - b.from);
   const merged: RunOutage[] = [];
@@ -226,7 +241,7 @@ export function mergeOutages({ groups, outages }: AccountReading): readonly RunO
   return merged;
 }
 
-/** What has become of the units that were offered in each window, from time 0 on. */
+/** For each time window from time 0 on: how many requests or messages began in it, and how they have turned out. */
 export function countByWindow(groups: readonly GroupReading[], window: Nanoseconds, time: Nanoseconds): WorkCounts[] {
   const windows = Array.from({ length: windowIndex(time, window) + 1 }, (_window, index) => {
     const offered = groups.reduce((sum, { tally }) => sum + countAt(tally.offeredIn, index), 0);

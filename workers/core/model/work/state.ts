@@ -1,4 +1,4 @@
-/** The health states of a group's work, or a run's; the worst first. */
+/** The health states of a run, or of one group of its clients or consumers, from worst to best. */
 export const workStates = ['stalled', 'failing', 'falling-behind', 'healthy', 'idle'] as const;
 export type WorkState = (typeof workStates)[number];
 

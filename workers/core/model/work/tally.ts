@@ -1,4 +1,7 @@
-/** The account of one group of clients or consumers: its counts and delays, and the health that follows from them. */
+/**
+ * The statistics of one group of clients or consumers: counts and delays of its units of work (requests or messages),
+ * and the health state derived from them.
+ */
 import { countAt, noCounts, withCount, type Counts } from '../../util/counts.ts';
 import { emptyTable, tableFirst, tableRemove, tableSet, type Table } from '../../util/table.ts';
 import type { Nanoseconds } from '../time.ts';
@@ -30,7 +33,10 @@ import {
 } from './trouble.ts';
 import { overdueLimit, slowestUsual, withUsualDelay, type Allowance, type UsualDelay } from './usual-delay.ts';
 
-/** `delays`: of the units that are done, and of those that failed after a timeout or when they were overdue. */
+/**
+ * Running totals of requests or messages. `delays` covers those that completed, and those that failed by a timeout or
+ * while overdue.
+ */
 export type Totals = {
   readonly offered: number;
   readonly done: number;
@@ -40,10 +46,16 @@ export type Totals = {
 
 export const noTotals: Totals = { offered: 0, done: 0, failed: 0, delays: noDelays };
 
-/** When units became overdue or failed, and the number of their trouble: a run of bad units (`trouble.ts`). */
+/**
+ * When a request or message became overdue or failed, and the number of the streak of failures (`Trouble`) that it is
+ * part of.
+ */
 export type Verdict = { readonly at: Nanoseconds; readonly trouble: number };
 
-/** `count` units that were offered together. */
+/**
+ * `count` units of work submitted together at `since`, such as one message for several receivers. `bad` is set once
+ * they are overdue or have failed.
+ */
 export type Units = {
   readonly key: string;
   readonly since: Nanoseconds;
@@ -54,34 +66,48 @@ export type Units = {
 export type Tally = Totals & {
   readonly allowance: Allowance;
   readonly usual: UsualDelay | null;
-  /** The open units that are not overdue, the oldest first. */
+  /** The unfinished requests or messages that are not overdue yet, oldest first. */
   readonly pending: Table<Units>;
   readonly backlog: Backlog;
-  /** The units that were done, or passed on to another group, and the longest pause between two. */
+  /**
+   * How many requests or messages were completed or passed on to another group. `servedAt` is the time of the last, and
+   * `pauseMax` the longest gap between two.
+   */
   readonly served: number;
   readonly servedAt: Nanoseconds | null;
   readonly pauseMax: Nanoseconds;
   readonly offersUnserved: number;
   readonly firstOfferedAt: Nanoseconds;
   readonly lastOfferedAt: Nanoseconds;
-  /** The current trouble, whose number is that of all troubles so far, and the outages among the earlier ones. */
+  /**
+   * The current streak of failed or overdue requests, if any. `troubles` counts the streaks so far, and so numbers the
+   * current one; `outages` has the earlier streaks that amounted to an outage.
+   */
   readonly trouble: Trouble | null;
   readonly troubles: number;
   readonly outages: readonly { readonly trouble: number; readonly outage: Outage }[];
-  /** The totals at the beginning of each recent slot in which something happened. */
+  /** For the sliding window: the running totals at the start of each recent time slot in which something happened. */
   readonly slots: readonly (Totals & { readonly slot: number })[];
-  /** Counts of the units, by the window in which they were offered. */
+  /**
+   * With `failedIn`: how many requests or messages were submitted in each time window, and how many of those failed.
+   */
   readonly offeredIn: Counts;
   readonly failedIn: Counts;
 };
 
-/** The trailing window moves in this many steps. */
+/** The sliding window is divided into this many time slots, and advances one slot at a time. */
 export const SLOTS = 10;
-/** A group that serves its units late is stalled only after this many of its longest pauses. */
+/**
+ * A group whose requests are still answered, though late, counts as stalled only after a silence this many times as
+ * long as its longest gap between late answers.
+ */
 const STALLED_PAUSES = 4;
-/** After an intervention, a delay of more than this many times the usual one does not raise the limit. */
+/**
+ * After an intervention, a delay above this multiple of the longest normal delay is not learnt as normal, so it does
+ * not raise the overdue limit.
+ */
 const SUDDEN_TIMES = 2;
-/** A group is idle after this many mean gaps between its arrivals. */
+/** A group of clients or consumers counts as idle after a silence of this many times its mean time between arrivals. */
 const IDLE_GAPS = 10;
 
 export function emptyTally(allowance: Allowance, time: Nanoseconds): Tally {
@@ -108,17 +134,20 @@ export function emptyTally(allowance: Allowance, time: Nanoseconds): Tally {
 
 export type Moment = { readonly now: Nanoseconds; readonly window: Nanoseconds; readonly faults: readonly Fault[] };
 
-/** The most windows that are counted apart; the last one takes the rest of a run that goes far beyond its horizon. */
+/**
+ * The most time windows with counts of their own. If a run goes far beyond its planned end, the last window takes the
+ * rest.
+ */
 const WINDOWS_MAX = 4096;
 
 export function windowIndex(time: Nanoseconds, window: Nanoseconds): number {
   return Math.min(WINDOWS_MAX - 1, Math.floor(time / window));
 }
 
-/** A table key that sorts units by the time of their offer. */
+/** A table key that sorts requests or messages by their start time. */
 const placeInLine = ({ since, key }: Units): string => String(since).padStart(16, '0') + key;
 
-/** A tally while one event changes it, or while it is read. */
+/** A mutable working copy of one group's statistics (`Tally`), used for one event or one reading. */
 export class TallyDraft {
   readonly tally: { -readonly [Field in keyof Tally]: Tally[Field] } & {
     backlog: BacklogDraft;
@@ -126,10 +155,13 @@ export class TallyDraft {
   };
   readonly #moment: Moment;
 
-  /** Brings the tally up to the moment. @param markOverdue is told of the units that have become overdue meanwhile */
+  /**
+   * Copies the statistics, and updates them to the current time.
+   * @param markOverdue called for each request or message that has become overdue since the last update
+   */
   constructor(before: Tally, moment: Moment, markOverdue: (key: string, bad: Verdict) => void) {
     const { size, sinceSum, variance, burst, calm } = before.backlog;
-    // The tally is copied key by key: this runs twice for every unit, and a spread costs ten times as much.
+    // Copy field by field: this runs twice for every request or message, and a spread costs ten times as much.
     this.tally = {
       offered: before.offered,
       done: before.done,
@@ -158,12 +190,15 @@ export class TallyDraft {
     if (this.tally.trouble) this.#judgeTrouble(this.tally.trouble);
   }
 
-  /** The time after which an open unit is overdue. */
+  /** How long an unfinished request or message may currently wait before it is overdue. */
   get limit(): Nanoseconds {
     return overdueLimit(this.tally, this.#moment.now, this.#moment.faults.at(-1)?.time ?? 0);
   }
 
-  /** Whether the time for elections and connections still runs, with nothing served and no intervention. */
+  /**
+   * Whether the start-up grace period for elections and connections still applies: it has not run out, nothing has been
+   * served yet, and there has been no intervention.
+   */
   get isStarting(): boolean {
     const { now, faults } = this.#moment;
     return this.tally.served === 0 && faults.length === 0 && now < this.tally.allowance.startup;
@@ -180,7 +215,10 @@ export class TallyDraft {
     return hasFailed ? 'failing' : 'falling-behind';
   }
 
-  /** When the group stalled, began to fail or to fall behind, or else recovered; null if it has always been well. */
+  /**
+   * When the current health state began: when the group stalled, began to fail or fall behind, or recovered. Null if
+   * the group has never had a problem.
+   */
   get stateSince(): Nanoseconds | null {
     const { trouble, servedAt, backlog } = this.tally;
     if (!trouble?.isOutage || this.#isOver(trouble)) {
@@ -208,27 +246,32 @@ export class TallyDraft {
     this.#watchBacklog();
   }
 
-  /** One of the open units is done. */
+  /**
+   * Records the completion of one of these units of work, such as the delivery of a message to one of its receivers.
+   */
   complete(units: Units): void {
     this.#close(units, 1);
     this.#countDone(units.since);
     this.#serve(units);
   }
 
-  /** The open units have reached the point where they are counted in other groups. */
+  /**
+   * Hands unfinished messages over to other groups, which count them from now on. For this group's health, that is
+   * progress.
+   */
   passOn(units: Units): void {
     this.withdraw(units);
     this.#serve(units);
   }
 
-  /** The open units count as never offered. */
+  /** Removes unfinished requests or messages from the counts, as if they had never been submitted. */
   withdraw(units: Units): void {
     this.#close(units, units.count);
     this.#countOffered(units.since, -units.count);
     this.tally.offersUnserved = Math.max(0, this.tally.offersUnserved - 1);
   }
 
-  /** `count` of the open units have failed. */
+  /** Records that `count` of these unfinished requests or messages have failed. */
   fail(units: Units, count: number, hasTimedOut: boolean): Verdict {
     const { tally } = this;
     const { since, bad } = units;
@@ -248,7 +291,10 @@ export class TallyDraft {
     return verdict;
   }
 
-  /** Units that seemed lost have turned up: `count` of them are done, or are counted in other groups from now on. */
+  /**
+   * Takes back the failure of `count` messages that seemed lost. They count as completed if `isDone`; otherwise other
+   * groups count them from now on.
+   */
   revive({ since, bad }: Units, count: number, isDone: boolean): void {
     this.#countFailed(since, -count);
     this.#correctOutage(bad!, -count, count);
@@ -256,7 +302,10 @@ export class TallyDraft {
     else this.#countOffered(since, -count);
   }
 
-  /** Counts a packet that is no useful work, and so says nothing of health. @param delay null if it was dropped */
+  /**
+   * Counts a plain packet, for protocols that define no unit of work. Packets do not affect the health state.
+   * @param delay null if the packet was dropped
+   */
   countPacket(delay: Nanoseconds | null): void {
     const { tally } = this;
     tally.offered++;
@@ -264,7 +313,10 @@ export class TallyDraft {
     else this.#countDone(this.#moment.now - delay);
   }
 
-  /** Notes an intervention: the next bad unit begins a new outage, and the earlier failure rate no longer counts. */
+  /**
+   * Called at an intervention. If the current streak of failures is over, closes it, so that the next failure starts a
+   * new outage. Otherwise forgets the streak's earlier successes, because its failure rate may now change.
+   */
   expectChange(): void {
     const { trouble } = this.tally;
     if (!trouble) return;
@@ -273,9 +325,10 @@ export class TallyDraft {
   }
 
   /**
-   * For a reading only: a new leader or a decision ends an unbroken run of bad units, once a unit is done and none is
-   * open. A run with little work may never have enough good ones to prove it.
-   * @param isFinal no unit follows, so none has to be done: an abort ends a transaction's wait too
+   * Ends an unbroken streak of failures once there is a new leader or a decision, a request has completed since, and
+   * none is unfinished. A run with few requests may never have enough successes to prove a recovery otherwise. Call
+   * this only when reading the statistics, not at an event.
+   * @param isFinal no more requests follow, so none has to complete: an abort ends a transaction's wait too
    */
   assumeRecovery(agreedAt: Nanoseconds, isFinal: boolean): void {
     const { trouble, pending, servedAt } = this.tally;
@@ -307,7 +360,7 @@ export class TallyDraft {
   #judgeTrouble(trouble: TroubleDraft): void {
     if (this.#isStalled(trouble) && trouble.waiting > 0) trouble.isOutage = true;
     const isForgotten = trouble.goodInARow >= GOOD_TO_FORGET && this.#isOver(trouble);
-    // Where work stops coming, an outage is over only if its last unit was answered.
+    // When requests stop coming, an outage counts as over only if something was answered after its last failure.
     const hasRunOut = this.#isIdle && trouble.waiting === 0 && (!trouble.isOutage || trouble.unanswered === 0);
     if (isForgotten || hasRunOut) this.#endTrouble(trouble);
   }
@@ -321,8 +374,8 @@ export class TallyDraft {
   }
 
   /**
-   * Whether a trouble has ended: enough units in a row were good, no earlier one can still turn out bad, and no late
-   * ones are draining.
+   * Whether a streak of failures has ended: enough requests in a row succeeded, no earlier request is still pending and
+   * could fail, and no backlog of overdue requests is still draining.
    */
   #isOver({ provedSince, waiting, lateDoneAt }: Trouble): boolean {
     if (provedSince === null) return false;
@@ -330,7 +383,10 @@ export class TallyDraft {
     return !isDraining && (tableFirst(this.tally.pending)?.value.since ?? Infinity) >= provedSince;
   }
 
-  /** A group without waiting or new units is not stalled: it has nothing to do. */
+  /**
+   * Whether requests go unanswered and nothing has been served for too long. A group with no waiting or new requests is
+   * not stalled: it has nothing to do.
+   */
   #isStalled(trouble: Trouble): boolean {
     const { servedAt } = this.tally;
     return (
@@ -345,7 +401,10 @@ export class TallyDraft {
     return this.#isQuietFor(IDLE_GAPS);
   }
 
-  /** Whether nothing is pending, and nothing was offered or served for a window and this many mean gaps. */
+  /**
+   * Whether nothing is pending, and nothing has arrived or been served for longer than both one window and `gaps` times
+   * the mean time between arrivals.
+   */
   #isQuietFor(gaps: number): boolean {
     const { pending, offered, firstOfferedAt, lastOfferedAt, servedAt } = this.tally;
     const gap = (lastOfferedAt - firstOfferedAt) / Math.max(1, offered - 1);
@@ -391,12 +450,12 @@ export class TallyDraft {
     return withCount(counts, index, countAt(counts, index) + count);
   }
 
-  /** The trouble of bad units, unless it has ended. */
+  /** The current streak of failures if `bad` belongs to it; null if `bad` is null or its streak has ended. */
   #lastingTrouble(bad: Verdict | null): TroubleDraft | null {
     return bad?.trouble === this.tally.troubles ? this.tally.trouble : null;
   }
 
-  /** `count` of the units are open no longer. */
+  /** Removes `count` of these requests or messages from the bookkeeping of unfinished work. */
   #close(units: Units, count: number): void {
     const { tally } = this;
     const { key, since, bad } = units;
@@ -429,7 +488,10 @@ export class TallyDraft {
     this.#watchBacklog();
   }
 
-  /** A trouble without failures is over when its last unit is done and no other is open. */
+  /**
+   * Records that an overdue request has completed. A streak in which requests were only late, and none failed, is over
+   * once no request is unfinished.
+   */
   #serveLate(trouble: TroubleDraft): void {
     trouble.badUntil = this.#moment.now;
     const wasDraining = this.#moment.now - (trouble.lateDoneAt ?? -Infinity) <= this.limit;
@@ -439,7 +501,11 @@ export class TallyDraft {
     trouble.provedSince ??= this.#moment.now;
   }
 
-  /** @param wrongFrom when the units began to go wrong: their offer if they waited too long, or else their failure */
+  /**
+   * Adds failed or overdue requests to the current streak of failures, starting a streak if there is none.
+   * @param wrongFrom when the problem began: the requests' start time if they waited too long, otherwise the time of
+   * failure
+   */
   #countBad(since: Nanoseconds, count: number, wrongFrom = since): TroubleDraft {
     const trouble = (this.tally.trouble ??= this.#beginTrouble(since, wrongFrom));
     countBad(trouble, since, count);
@@ -450,7 +516,8 @@ export class TallyDraft {
     const { backlog, served, outages, allowance, usual } = this.tally;
     const { now, faults, window } = this.#moment;
     const began = this.#isGrowing ? Math.min(since, backlog.calm.time) : since;
-    // Units that a fault destroys may have waited for long without being late, so their trouble begins at the fault.
+    // A fault at this very instant is taken as the cause. Requests that it destroys may have waited long without being
+    // late, so the streak of failures starts at the fault, not when they were submitted.
     const destroying = faults.findLast(({ time, isRepair }) => time === now && !isRepair);
     const cause = destroying ?? causeOfTrouble(faults, began, began + slowestUsual(allowance, usual));
     const isExplained = cause !== null && !cause.isRepair && since - cause.time <= Math.max(this.limit, window);
@@ -460,7 +527,7 @@ export class TallyDraft {
     return beginTrouble(from, cause, isExplained || served === 0);
   }
 
-  /** Changes the counts of the outage in which units turned bad. */
+  /** Adds to the `failed` and `late` counts of the outage, current or past, to which the failure `bad` belongs. */
   #correctOutage(bad: Verdict, failed: number, late: number): void {
     const trouble = this.#lastingTrouble(bad);
     if (trouble) {

@@ -1,7 +1,7 @@
 /**
- * Outages, found in the verdicts on a group's units. A unit is good if it is done in time, and bad if it fails or
- * becomes overdue. A run of bad units, with few good ones between them, is a trouble; an outage is a trouble that is
- * more than a stray failure.
+ * Detects outages from the outcomes of a group's units of work (requests or messages). A unit is good if it completes
+ * in time, and bad if it fails or becomes overdue. A "trouble" is a streak of bad units with few good ones between
+ * them; it counts as an outage if it is more than a stray failure.
  */
 import type { Nanoseconds } from '../time.ts';
 
@@ -10,9 +10,12 @@ export type Fault = { readonly id: string; readonly time: Nanoseconds; readonly 
 
 export type Outage = {
   readonly from: Nanoseconds;
-  /** Null while the outage lasts. */
+  /** When the outage ended; null while it lasts. */
   readonly to: Nanoseconds | null;
-  /** The units that failed, and those that did not fail but were overdue for a time, or still are. */
+  /**
+   * How many requests or messages failed in the outage. `late` counts those that did not fail but were, or still are,
+   * overdue.
+   */
   readonly failed: number;
   readonly late: number;
   /** The intervention before the outage, if any. */
@@ -21,42 +24,66 @@ export type Outage = {
 
 export type Trouble = Omit<Outage, 'to'> & {
   readonly isOutage: boolean;
-  /** The numbers of bad units, of good units between bad ones, and of good units after the last bad one. */
+  /**
+   * Counts for this streak of failures: requests that failed or became overdue (`bad`), that succeeded in between
+   * (`good`), and that succeeded since the last bad request (`goodInARow`).
+   */
   readonly bad: number;
   readonly good: number;
   readonly goodInARow: number;
-  /** The units that were done, in time or late, since the last failure; null before any failure. */
+  /** How many requests have completed, in time or late, since the last failure; null before any failure. */
   readonly doneSinceFailure: number | null;
-  /** The bad units since anything was done, and when the first of them was offered. */
+  /**
+   * How many requests have failed or become overdue since the last completion. `unansweredSince` is when the first of
+   * them started.
+   */
   readonly unanswered: number;
   readonly unansweredSince: Nanoseconds;
-  /** The longest pause between two units that were done late; null before the first. */
+  /** The longest gap between two completions of overdue requests; null before the first such completion. */
   readonly latePause: Nanoseconds | null;
-  /** When a late unit was last done, before the trouble was over. */
+  /** When an overdue request last completed, not counting completions after this streak of failures was over. */
   readonly lateDoneAt: Nanoseconds | null;
-  /** The units of this trouble that are overdue now. */
+  /** How many requests in this streak of failures are overdue and still unfinished. */
   readonly waiting: number;
-  /** When the newest bad unit was offered, and when the last one ended. */
+  /**
+   * The start time of the newest request that failed or became overdue. `badUntil` is when such a request last
+   * finished.
+   */
   readonly badSince: Nanoseconds;
   readonly badUntil: Nanoseconds;
-  /** When the first good unit after all bad ones was offered, and when it was done. */
+  /**
+   * The first request that succeeded after all the failed or overdue ones: when it started (`since`) and completed
+   * (`at`).
+   */
   readonly recovery: { readonly since: Nanoseconds; readonly at: Nanoseconds } | null;
-  /** When the unit was offered that made the run of good ones long enough for a recovery. */
+  /**
+   * The start time of the request whose success made the series of successes long enough to prove a recovery; null
+   * until then.
+   */
   readonly provedSince: Nanoseconds | null;
 };
 
 export type TroubleDraft = { -readonly [Field in keyof Trouble]: Trouble[Field] };
 
-/** The bad units that make an outage if no fault explains them, and the good units in a row that end a total outage. */
+/**
+ * This many failed or overdue requests make an outage even if no fault explains them. As many successes in a row end a
+ * total outage.
+ */
 export const EVIDENCE = 3;
-/** After this many good units in a row, a bad one begins a new trouble. */
+/**
+ * After this many successes in a row, the next failure starts a new streak of failures instead of extending the old
+ * one.
+ */
 export const GOOD_TO_FORGET = 50;
-/** A run of ten times the usual length comes by chance once in 22,000 times. */
+/**
+ * A series of successes or of failures is significant at this many times its expected length: by chance, that happens
+ * once in 22,000 times.
+ */
 const TIMES_USUAL_RUN = 10;
 
 /**
- * The first fault while a unit was at work, from `since` to `until`, or else the last intervention before that.
- * Of a fault and a repair at one instant, the fault is the cause.
+ * The intervention to blame for a failed request: the first fault while the request was in progress, from `since` to
+ * `until`, or else the last intervention before that. Of a fault and a repair at one instant, the fault is blamed.
  */
 export function causeOfTrouble(faults: readonly Fault[], since: Nanoseconds, until: Nanoseconds): Fault | null {
   const last = faults.findLast(({ time }) => time < since);
@@ -90,7 +117,8 @@ export function beginTrouble(from: Nanoseconds, cause: Fault | null, isOutage: b
 export function countBad(trouble: TroubleDraft, since: Nanoseconds, units: number): void {
   if (trouble.unanswered === 0) trouble.unansweredSince = Math.max(since, trouble.from);
   if (trouble.recovery && since >= trouble.recovery.since) trouble.recovery = null;
-  // A unit from before the recovery is only judged late: the good units since then still count.
+  // If `recovery` is still set, this request started before the recovery and has only now turned out bad. The successes
+  // since then still count, so they are not reset.
   if (!trouble.recovery) {
     trouble.good += trouble.goodInARow;
     trouble.goodInARow = 0;
@@ -111,12 +139,12 @@ export function countDone(trouble: TroubleDraft, since: Nanoseconds, now: Nanose
   if (trouble.goodInARow >= goodToRecover(trouble)) trouble.provedSince ??= since;
 }
 
-/** The good units in a row that prove a recovery, given this trouble's share of bad ones. */
+/** How many successes in a row prove a recovery. The rarer failures were during the streak, the more are needed. */
 export function goodToRecover({ good, bad }: Trouble): number {
   return EVIDENCE + Math.ceil((TIMES_USUAL_RUN * good) / bad);
 }
 
-/** Whether the run of bad units is too long to be chance, at this trouble's share of good ones. */
+/** Whether too many requests in a row have gone unanswered to be chance, given how many succeeded during the streak. */
 export function isUnanswered({ unanswered, good, bad, waiting }: Trouble): boolean {
   return unanswered >= (waiting > 0 ? 1 : EVIDENCE) + (TIMES_USUAL_RUN * good) / bad;
 }

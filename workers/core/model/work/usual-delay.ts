@@ -1,48 +1,71 @@
-/** When a unit of work is overdue: the limit follows the delays that a group has while it is well. */
+/** Decides when a request or message is overdue. The limit adapts to the delays that its group has while healthy. */
 import type { Nanoseconds } from '../time.ts';
 
-/** The delay that a scenario implies for a group, before anything is measured. */
+/** The delays to expect for a group of clients or consumers, derived from the scenario before anything is measured. */
 export type Allowance = {
-  /** The time that a unit needs if it waits nowhere, by the scenario's times of work and latencies. */
+  /** How long a request or message takes without any queueing, from the scenario's service times and latencies. */
   readonly needs: Nanoseconds;
-  /** Whether the scenario states a time of work. Otherwise `needs` is only a round trip. */
+  /** Whether the scenario states a service time. If not, `needs` is only a network round trip. */
   readonly isKnown?: boolean;
-  /** The further time that the first units may wait for elections, connections and subscriptions. */
+  /** The extra time that the first requests or messages may wait for elections, connections and subscriptions. */
   readonly startup: Nanoseconds;
-  /** The scenario's own limit, which replaces the rule. */
+  /** The overdue limit that the scenario sets explicitly, if any. It replaces the adaptive limit. */
   readonly stated: Nanoseconds | null;
 };
 
-/** The extreme delays of the current block of units, and the longest of the block before it. */
+/**
+ * A group's normal delays, learnt in blocks of consecutive requests: the shortest delay so far, the longest in the
+ * current block, and the longest in the previous block.
+ */
 export type UsualDelay = {
   readonly fastest: Nanoseconds;
   readonly slowest: Nanoseconds;
   readonly slowestBefore: Nanoseconds;
-  /** The size of the current block, and the number of units that it still takes. */
+  /** The number of delay samples in the current block when it is full. `left` is how many are still missing. */
   readonly block: number;
   readonly left: number;
-  /** When the first unit was done. */
+  /** When the group's first request or message completed. */
   readonly firstAt: Nanoseconds;
 };
 
-/** An exponential delay exceeds four times the longest of 64 others once in a million times. */
+/**
+ * A request is overdue after this multiple of the longest recent delay. An exponentially distributed delay exceeds four
+ * times the longest of 64 others once in a million times.
+ */
 const TIMES_SLOWEST = 4;
 const TIMES_NEEDED = 10;
-/** At 85% load a single server keeps one request in three million for longer than this many times of work. */
+/**
+ * The cap on the learnt overdue limit, in service times. At 85% load, a single server takes longer than this for one
+ * request in three million.
+ */
 const TIMES_NEEDED_MAX = 100;
-/** Blocks begin small, so that a slow start is soon forgotten. */
+/**
+ * Normal delays are learnt in blocks of samples. The first blocks are small, so that a slow start is soon forgotten.
+ */
 const BLOCK_MIN = 8;
 const BLOCK_MAX = 64;
-/** Where a scenario states no time of work, the time for the start is allowed until this many units are served. */
+/**
+ * If the scenario states no service time, the extra time allowed for start-up applies until this many requests are
+ * served.
+ */
 const STARTING_UNITS = 20;
-/** At 85% load, a server sees this many arrivals during one unit's work a few times in a million. */
+/**
+ * This many arrivals without any completion suggest an outage: at 85% load, a server sees as many during one request's
+ * service only a few times in a million.
+ */
 const SILENT_OFFERS = 16;
 const SILENT_OFFERS_AFTER_FAULT = 5;
 const SILENT_TIMES_NEEDED = 4;
-/** An exchange such as three-phase commit takes three round trips, and some work. */
+/**
+ * Until a delay has been measured, this multiple of the minimum delay counts as normal: an exchange such as three-phase
+ * commit takes three round trips, plus some work.
+ */
 const FIRST_TIMES_NEEDED = 4;
 
-/** What a group's limit depends on. `offersUnserved`: the instants of offers since a unit was last served. */
+/**
+ * The inputs for computing a group's overdue limit. `offersUnserved` counts the arrivals since a request was last
+ * served; simultaneous arrivals count once.
+ */
 type Service = {
   readonly allowance: Allowance;
   readonly usual: UsualDelay | null;
@@ -52,7 +75,7 @@ type Service = {
 };
 
 /**
- * The wait after which a group's unit is overdue.
+ * How long a request or message of this group may wait before it is overdue.
  * @param faultAt the time of the last intervention; 0 if there was none
  */
 export function overdueLimit(service: Service, now: Nanoseconds, faultAt: Nanoseconds): Nanoseconds {
@@ -64,7 +87,10 @@ export function overdueLimit(service: Service, now: Nanoseconds, faultAt: Nanose
   return isStarting ? limit : Math.min(limit, limitBySilence(service, now, faultAt));
 }
 
-/** A shorter limit for a group whose units keep arriving while none is served; shorter still after a fault. */
+/**
+ * A shorter overdue limit for when requests keep arriving and none is served, shorter still after a fault. Infinity if
+ * that is not the case.
+ */
 function limitBySilence(service: Service, now: Nanoseconds, faultAt: Nanoseconds): Nanoseconds {
   const { allowance, usual, servedAt, offersUnserved } = service;
   if (servedAt === null) return Infinity;
@@ -82,12 +108,12 @@ function limitByDelays({ allowance, usual }: Service, isStarting: boolean): Nano
   return Math.max(needed, Math.min(learned, TIMES_NEEDED_MAX * Math.max(allowance.needs, usual.fastest)));
 }
 
-/** The longest that a unit takes while its group is well. The first unit may take several round trips. */
+/** The longest delay that is normal for a healthy group. Before any is measured, several round trips are allowed. */
 export function slowestUsual({ needs }: Allowance, usual: UsualDelay | null): Nanoseconds {
   return usual ? Math.max(needs, usual.slowest, usual.slowestBefore) : FIRST_TIMES_NEEDED * needs;
 }
 
-/** Learns the delay of a unit that was offered at `since`, and is done at `now`. */
+/** Updates a group's normal delays with a request that started at `since` and completed at `now`. */
 export function withUsualDelay(usual: UsualDelay | null, since: Nanoseconds, now: Nanoseconds): UsualDelay {
   const delay = now - since;
   if (!usual) {
@@ -95,7 +121,8 @@ export function withUsualDelay(usual: UsualDelay | null, since: Nanoseconds, now
   }
   const { slowestBefore, block, left, firstAt } = usual;
   const fastest = Math.min(usual.fastest, delay);
-  // A unit that waited for the system to start belongs to the block that is forgotten first.
+  // This request began before the first completion, so it may have waited for start-up. Count its delay in the previous
+  // block, which is forgotten first.
   if (since < firstAt) return { ...usual, fastest, slowestBefore: Math.max(slowestBefore, delay) };
   const slowest = Math.max(usual.slowest, delay);
   if (left > 1) return { fastest, slowest, slowestBefore, block, left: left - 1, firstAt };
