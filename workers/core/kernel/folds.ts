@@ -148,8 +148,8 @@ export function behavioursOf(scenario: Scenario, registry: Registry): { readonly
 }
 
 /**
- * A scenario's invariants, metrics and charts: reducers over events, indexed by the input kinds and log-note keys that
- * they subscribe to.
+ * A scenario's invariants, metrics and charts: reducers over events, indexed by the input kinds and event-log message
+ * keys that they subscribe to.
  */
 export class Folds {
   readonly invariants: readonly Invariant[];
@@ -251,7 +251,7 @@ export class Folds {
 
   /**
    * Feeds an event to the reducers that subscribe to it. Each reducer runs once, even if it matches both the event's
-   * input and several of its log notes.
+   * input and several of its event-log messages.
    */
   step(world: World, event: TapeEvent, worldView: WorldView): void {
     if (this.#interested.size === 0) return;
@@ -266,8 +266,8 @@ export class Folds {
   }
 
   /**
-   * Feeds an event to the reducers that subscribe to `asked` (an input kind or a log-note key) and have not seen the
-   * event yet.
+   * Feeds an event to the reducers that subscribe to `asked` (an input kind or an event-log message key) and have not
+   * seen the event yet.
    */
   #show(world: World, asked: string, event: TapeEvent, worldView: WorldView): void {
     const wanting = this.#interested.get(asked);

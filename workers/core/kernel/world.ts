@@ -362,7 +362,7 @@ export type World = {
   sent: number;
   dropped: number;
   readonly connectionCounts: { -readonly [Count in keyof ConnectionCounts]: ConnectionCounts[Count] };
-  /** The time of the last important log note, meaning one whose weight is at least `STORY_WEIGHT`. */
+  /** The time of the last important event-log message, meaning one whose weight is at least `STORY_WEIGHT`. */
   storyEnd: Nanoseconds;
   /** The number of events so far in each protocol layer. */
   readonly steps: { [layer: string]: number };

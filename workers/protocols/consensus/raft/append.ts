@@ -120,7 +120,7 @@ function refuse(
   });
 }
 
-/** The most deleted entries that the log message about a truncation lists. */
+/** The most deleted entries that the event-log message about a truncation lists. */
 const DELETED_TOLD = 16;
 
 /** How many of the received entries, from the first on, are already in the follower's log. */

@@ -72,7 +72,7 @@ export function startElection(self: Process, state: State, cause: Cause): State 
   return tallyVotes(self, requestVotes(self, after, term, false, cause === 'transfer'));
 }
 
-/** Selects the wording of the log message by the election's cause. A timeout uses the default wording. */
+/** Selects the wording of the event-log message by the election's cause. A timeout uses the default wording. */
 function formOf(cause: Cause): { readonly form?: Cause } {
   return cause === 'timeout' ? {} : { form: cause };
 }

@@ -23,7 +23,7 @@ export function hasJustHeard(self: Process, { leaderHeardAt }: State): boolean {
 }
 
 /**
- * The figures for the log message about a withheld vote: the time since the server last heard from a leader or
+ * The figures for the event-log message about a withheld vote: the time since the server last heard from a leader or
  * restarted, and the election timeout.
  */
 export function promiseOf(

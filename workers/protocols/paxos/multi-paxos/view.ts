@@ -9,8 +9,8 @@ function isPropose(request: Json): request is Extract<Request, { kind: 'propose'
 }
 
 /**
- * How the page draws Multi-Paxos, in the colours of single-decree Paxos, and how important each kind of log note is
- * (`weight`).
+ * How the page draws Multi-Paxos, in the colours of single-decree Paxos, and how important each kind of event-log
+ * message is (`weight`).
  */
 export const multiPaxosAppearance: ProtocolAppearance<Message> = {
   spelling: 'Multi-Paxos',

@@ -5,7 +5,8 @@ const asked = ['node', 'from', 'ballot', 'promised'];
 const counted = ['node', 'from', 'ballot', 'majority'];
 
 /**
- * How the page draws Paxos, and how important each kind of log note is (`weight`). Phase 1 is orange, phase 2 violet.
+ * How the page draws Paxos, and how important each kind of event-log message is (`weight`). Phase 1 is orange, phase 2
+ * violet.
  */
 export const paxosAppearance: ProtocolAppearance<Message, Request> = {
   nodes: {

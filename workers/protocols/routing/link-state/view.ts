@@ -14,7 +14,7 @@ export function versionOfLsa({ origin, sequence, area }: Lsa): Version {
 /** The badge of a router that advertises the maximum cost, so that others route around it. */
 export const WITHDRAWN = 'max';
 
-/** How the page draws Link-State routing, and how important each kind of log note is (`weight`). */
+/** How the page draws Link-State routing, and how important each kind of event-log message is (`weight`). */
 export const linkStateAppearance: ProtocolAppearance<Message> = {
   spelling: 'Link-State',
   title: { en: 'Link-State', zh: '链路状态' },

@@ -14,7 +14,7 @@ import type { ServerState } from '../state.ts';
 type Slice = { readonly waiting: Counts; readonly picks: Counts };
 
 type Seen = {
-  /** The name of each server, by its index; empty until the server has appeared in a log note. */
+  /** The name of each server, by its index; empty until the server has appeared in an event-log message. */
   readonly names: readonly NodeId[];
   readonly waiting: Counts;
   readonly picks: Counts;

@@ -65,7 +65,7 @@ function goalOf({ voters, learners }: Configuration, change: Change): Configurat
   }
 }
 
-/** Why a membership change is refused now, as the key of a log message; null if the change may begin. */
+/** Why a membership change is refused now, as the key of an event-log message; null if the change may begin. */
 function whyNot(self: Process, state: State, goal: Configuration): string | null {
   const { configuration, configurationIndex, commitIndex, currentTerm, log } = state;
   if (state.role !== 'leader') return 'raft.change-refused-follower';
