@@ -2,7 +2,7 @@
 import type { Address, Intervention } from '../model/intervention.ts';
 import type { Drawing } from '../model/placement.ts';
 
-/** The number of a branch, in order of creation. Branch 0 is the scenario without edits. */
+/** A branch's number. Branches are numbered in order of creation; branch 0 is the scenario without edits. */
 export type BranchId = number;
 
 /** An edit that creates a branch: a change to the interventions, or to the scenario itself. */

@@ -29,7 +29,7 @@ export type PlannedStep = FoundMoment &
     readonly answer?: FoundMoment & { readonly correct: readonly number[] };
     /** For a task: the interventions of the model solution, which the lesson applies before its next step. */
     readonly solution?: readonly AddressedIntervention[];
-    /** For a task: the settings that the learner may change. */
+    /** For a lesson's task: the settings that the learner may change. */
     readonly settings?: readonly Parameter[];
     /**
      * An error in the step, such as a start condition that the run never meets. A step with an error earns no point.

@@ -33,7 +33,7 @@ export type OpenFileRequest = {
   readonly source?: NodeId;
   /** The edge attribute that holds the link cost. Default: cost 1 for every link. */
   readonly cost?: string;
-  /** Costs are divided by this and rounded, to at least 1. */
+  /** Link costs are divided by this number and rounded, to at least 1. */
   readonly costDivide?: number;
   /** Treats a directed edge without a reverse edge as a one-way link. Default: every link works in both directions. */
   readonly directed?: boolean;
@@ -53,7 +53,7 @@ export type PacketsSummary = {
 /** A routing protocol that can run on any imported graph. */
 export type GraphProtocol = {
   readonly name: string;
-  /** The protocol starts from one source node. */
+  /** The protocol computes routes from a single source node, which the user must choose. */
   readonly hasSource: boolean;
   /** The protocol needs integer link costs, so costs are rounded, and scaled down first if they are too large. */
   readonly wholeCosts: boolean;
@@ -76,13 +76,13 @@ export type GraphSummary = {
    * range.
    */
   readonly divisors: { readonly [cost: string]: number };
-  /** Whether the file has positions of nodes, geographic or drawn. */
+  /** Whether the file gives positions for its nodes, geographic or in a drawing. */
   readonly places: boolean;
   /** The number of directed edges without a reverse edge. */
   readonly oneWay: number;
   /** The number of links that are one-way if the graph is taken as directed. */
   readonly directable: number;
-  /** The attribute that is most likely the cost. */
+  /** The edge attribute that most likely holds the link cost. */
   readonly likelyCost?: string;
   /** A preview of the file's first links, each with its value for every candidate cost attribute. */
   readonly sample: readonly {

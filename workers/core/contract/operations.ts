@@ -10,7 +10,9 @@ export type ClientOperation = {
   readonly key: string;
   /** The operation as a short text, with the value read if there is one: `x = 3`. */
   readonly text: string;
-  /** `fail`: certainly had no effect. `info`: the effect is unknown. `open`: not answered so far. */
+  /**
+   * The operation's result. `fail`: it certainly had no effect. `info`: its effect is unknown. `open`: no answer yet.
+   */
   readonly outcome: 'ok' | 'fail' | 'info' | 'open';
   /**
    * The time of the invocation. `returnedAt` is the time of the response or timeout; null while the operation is open.
@@ -32,7 +34,7 @@ export type OperationOrder = {
   /** Indices into `OperationHistory.operations`. Older operations are left out, and counted in `before`. */
   readonly operations: readonly number[];
   readonly before: number;
-  /** The key's value after these operations, as text. */
+  /** The key's value after the operations of this linearization, as text. */
   readonly value: string;
   /**
    * The operation at which the linearization got stuck: it had to come next, but could not. Null if all are placed; −1
@@ -45,7 +47,7 @@ export type OperationOrder = {
 export type OperationHistory = {
   /** The newest 2,000 operations, in the order of their invocations. */
   readonly operations: readonly ClientOperation[];
-  /** The number of older operations that are left out. */
+  /** The number of older operations that are omitted from `operations`. */
   readonly before: number;
   readonly orders: readonly OperationOrder[];
   readonly keys: readonly { readonly key: string; readonly verdict: 'linearizable' | 'violation' | 'unknown' }[];

@@ -16,7 +16,7 @@ export type PacketRow = {
   readonly time: Nanoseconds;
   readonly packet: PacketId;
   readonly process: string;
-  /** The protocol's name as analysers write it in filters. */
+  /** The protocol's name as it is written in a Wireshark-style display filter, such as `mqtt`. */
   readonly protocol: string;
   /** For a packet from a capture file: the protocol's display name. A simulated protocol declares its own name. */
   readonly spelling?: string;
@@ -32,7 +32,7 @@ export type PacketRow = {
   readonly changed?: true;
   /** An intervention damaged the packet on this link. */
   readonly damaged?: true;
-  /** The packet's values for the requested fields, in the requested order. */
+  /** The packet's values for the fields that the caller asked for, in the order asked. */
   readonly values?: readonly string[];
 };
 
@@ -52,9 +52,9 @@ export type PacketList = {
   readonly packets: readonly PacketId[] | null;
   /** The export formats that apply to this run. */
   readonly forms: readonly CaptureForm[];
-  /** The field names that a filter can use. */
+  /** The field names that a display filter can use in this run. */
   readonly names: readonly string[];
-  /** The possible values of enumerated fields, for completion. */
+  /** The possible values of enumerated fields, for autocompletion in the filter box. */
   readonly values: readonly { readonly name: string; readonly values: readonly string[] }[];
   readonly addresses: readonly { readonly node: NodeId; readonly ip: string }[];
 };

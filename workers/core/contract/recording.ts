@@ -24,7 +24,7 @@ export type ViewState = {
   readonly speed?: number | 'even';
   /** The positions of nodes that the user has moved, in layout units. */
   readonly positions?: { readonly [node: NodeId]: readonly [x: number, y: number] };
-  /** Branches that were undone, the latest last. */
+  /** The branches whose edits the user has undone, the most recently undone last. */
   readonly undone?: readonly BranchId[];
   /** The names of the protocol layers that the user does not see. */
   readonly hidden?: readonly string[];
@@ -47,16 +47,16 @@ export type Recording = ViewState & {
   readonly interventions: readonly AddressedIntervention[];
   /** Branches 1, 2, … in order of creation. */
   readonly branches: readonly RecordedBranch[];
-  /** The current branch. `playhead` is the current event in that branch (−1: before the first). */
+  /** The branch that is being viewed. `playhead` is the number of its current event (−1: before the first). */
   readonly branch: BranchId;
   readonly playhead: number;
   readonly behaviours: { readonly [protocol: string]: number };
-  /** The number of events of the current branch that `digest` covers. Runs that the page autosaves have no digest. */
+  /** How many events of the current branch the hash `digest` covers. Runs that the page autosaves have no digest. */
   readonly events: number;
   readonly digest?: string;
   /**
-   * The first violation of each invariant in the current branch, as far as the branch was computed. Missing before
-   * version 4.
+   * The first violation of each invariant in the current branch, as far as the branch was simulated. Absent in
+   * recordings older than format version 4.
    */
   readonly violations?: readonly ViolationPlace[];
   /** The second run, if two runs are compared side by side. */

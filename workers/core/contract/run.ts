@@ -39,7 +39,7 @@ export type Answer<Value> =
 export type RunInfo = RunFacts & {
   readonly run: RunId;
   readonly branches: readonly BranchInfo[];
-  /** Present if the run was opened from a recording. */
+  /** Present if the run was opened from a recording: the view to restore, and the recorded results to compare with. */
   readonly recorded?: Recorded;
 };
 
@@ -50,7 +50,7 @@ export type RunFacts = {
   readonly warnings?: readonly Problem[];
   /** The deliberate bugs that can be switched on in the scenario's protocols. */
   readonly bugs?: readonly BugSwitch[];
-  /** The run replays a capture or real processes, and accepts no interventions. */
+  /** The run replays a packet capture or a recording of real processes, so it accepts no interventions. */
   readonly fixed?: boolean;
   readonly isCapture?: boolean;
   /** What the live metrics (delay, throughput, reliability) count in this run, such as requests or packets. */
@@ -68,7 +68,7 @@ export type RunFacts = {
    * The protocol layers below the scenario's main protocol, such as TCP below an application. They start out hidden.
    */
   readonly belowSubject?: readonly string[];
-  /** The load of each link is drawn as the link's width. */
+  /** The run has several flows of data, so the page draws each link's load as the link's width. */
   readonly loads?: boolean;
   /** The run has exactly one flow of data, so the page highlights the flow's route. */
   readonly route?: boolean;
@@ -76,7 +76,7 @@ export type RunFacts = {
   readonly texts?: NonNullable<ProtocolEntry['texts']>;
   /** The node roles of a protocol that has no `view.ts`, such as a user's algorithm. */
   readonly roles?: NonNullable<ProtocolEntry['view']['roles']>;
-  /** The first and last line of each handler and check in the scenario's code. */
+  /** The first and last source line of each handler and check in the user's algorithm. */
   readonly codeLines?: NonNullable<ProtocolEntry['code']>['keys'];
   /** Each protocol's behaviour version (`Protocol.behaviour`), by protocol name. */
   readonly behaviours: Recording['behaviours'];

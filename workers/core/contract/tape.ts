@@ -21,7 +21,7 @@ import type { Problem, RunId } from './run.ts';
 export type PacketInFlight = {
   readonly packet: PacketId;
   readonly process: string;
-  /** The destination. */
+  /** The packet's final destination node. */
   readonly to: NodeId;
   readonly bytes: number;
   readonly message: Json;
@@ -51,7 +51,7 @@ export type LinkFrame = { readonly spec: LinkSpec; readonly state: LinkState };
 export type Opening = {
   readonly event: number;
   readonly time: Nanoseconds;
-  /** For each protocol layer, the number of its events up to and including this event. */
+  /** For each protocol layer, how many events it has had so far, including the event of this snapshot. */
   readonly steps?: StepCounts;
   readonly nodes: readonly NodeFrame[];
   readonly links: readonly LinkFrame[];
@@ -91,10 +91,10 @@ export type ChunkPort = { postMessage(part: ChunkPart | null): void };
 export type ChunkRequest = {
   readonly run: RunId;
   readonly branch: BranchId;
-  /** Events `first` to `first + length − 1`. */
+  /** The chunk covers the event numbers `first` to `first + length − 1`. */
   readonly first: number;
   readonly length: number;
-  /** The selected node, whose panels are included in the chunk. */
+  /** The selected node, whose inspector panels are included in the chunk. */
   readonly watch: NodeId | null;
 };
 
@@ -144,7 +144,7 @@ export type TapeIndex = {
   readonly bucket: Nanoseconds;
   readonly sent: readonly number[];
   readonly dropped: readonly number[];
-  /** Number of events before each bucket's start. */
+  /** For each time bucket, the number of events before its start. */
   readonly eventsBefore: readonly number[];
   /** The live metrics over time, for the computed part of the run. */
   readonly headlines?: readonly HeadlineReading[];
@@ -171,11 +171,11 @@ export type Check = {
    * The event from which the invariant is no longer checked, because a setting that the invariant assumes was changed.
    */
   readonly lapsedAt?: number;
-  /** Why there is no verdict. */
+  /** Set if the check could not decide whether the invariant holds: the reason. */
   readonly undecided?: Undecided['why'];
   /** For a liveness property: how soon after the last fault it must hold. */
   readonly within?: Nanoseconds;
-  /** The check is a `sometimes`: a case that some run should reach, not an invariant. */
+  /** This is a `sometimes` check, not an invariant: it names a state that at least one run should reach. */
   readonly isSometimes?: boolean;
   /**
    * For a liveness property, the time since which it has held; for a `sometimes` check, when it was first met. Null:
@@ -193,7 +193,7 @@ export type Inspection = { readonly event: number; readonly state: Json; readonl
  */
 export type MeasuredAt = 'playhead' | 'ahead';
 
-/** The parts of `Measures` that hold thousands of points. Sending such a part blocks the page for milliseconds. */
+/** The fields of `Measures` that hold thousands of points. Receiving such a field blocks the page for milliseconds. */
 export type LargePart = 'charts' | 'tracks' | 'activity';
 
 /**

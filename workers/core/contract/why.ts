@@ -11,7 +11,7 @@ export type Reason = {
   readonly event: TapeEvent;
   /** For a drop event, which holds only the packet's id: the packet that was lost. */
   readonly packet?: PacketInFlight;
-  /** The numbers of the omitted events between this step and the next. */
+  /** The numbers of the events that are omitted between this step of the causal chain and the next. */
   readonly via?: readonly number[];
 };
 
@@ -32,7 +32,7 @@ export type Course = {
   readonly queueing: Nanoseconds;
   readonly transmission: Nanoseconds;
   readonly propagation: Nanoseconds;
-  /** All other time: packets held by an intervention, and the detection of link failures. */
+  /** The rest of the latency: time for which interventions held packets, and time taken to detect link failures. */
   readonly rest: Nanoseconds;
   /** The last change to a forwarding table during the operation, and the protocol that made the change. */
   readonly rerouted: { readonly process: string; readonly time: Nanoseconds } | null;
@@ -48,7 +48,7 @@ export type Course = {
 export type Why = {
   readonly missing: readonly Reason[];
   readonly happened: readonly Reason[];
-  /** The latency breakdown; null if the chain does not lead back to the start of an operation. */
+  /** Where the operation's latency went; null if the causal chain does not lead back to the start of an operation. */
   readonly course: Course | null;
 };
 

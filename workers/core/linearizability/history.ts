@@ -26,7 +26,7 @@ export type HistoryOperation = {
   readonly request: number | null;
   readonly op: 'get' | 'put' | 'cas';
   readonly key: string;
-  /** The value read by a successful get; otherwise the value of the invocation. */
+  /** The value that a successful get returned; for any other operation, the value given in the invocation. */
   readonly value: Json;
   /**
    * `fail`: certainly had no effect. `info`: timed out, so the effect is unknown. `open`: still pending at the end of

@@ -27,7 +27,8 @@ export type Judgement = {
   /** The longest valid order found. If the history is linearizable, this order has all answered operations. */
   readonly longest: Linearization;
   /**
-   * The longest valid order that contains this operation; `longest` if no order does. Equal orders are the same object.
+   * The longest valid order of operations that contains the given operation, or `longest` if no order does. Equal
+   * orders are returned as the same object.
    */
   longestWith(operation: number): Linearization;
 };
@@ -146,7 +147,7 @@ function afterOne({ op, value, expected }: Operation, from: readonly Configurati
     : [];
 }
 
-/** Whether `other` dominates `end`: every continuation of `end` is also a continuation of `other`. */
+/** Whether the register state `other` dominates `end`: any operations that can follow `end` can also follow `other`. */
 function doesAll(other: Configuration, end: Configuration): boolean {
   return other.value === end.value && other.used.every((operation) => end.used.includes(operation));
 }

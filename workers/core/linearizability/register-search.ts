@@ -6,8 +6,8 @@ export type Operation = {
   readonly op: 'get' | 'put' | 'cas';
   readonly invoked: number;
   /**
-   * Null for an unanswered operation, which takes effect at any time after `invoked`, or never. Unanswered gets are
-   * left out beforehand.
+   * The position of the response in the history. Null for an unanswered operation, which may take effect at any time
+   * after `invoked`, or never. Callers leave out unanswered gets.
    */
   readonly returned: number | null;
   /** The value that a get read, or that a put or compare-and-set writes. */
@@ -26,9 +26,12 @@ export type Configuration = { readonly value: Json; readonly used: readonly numb
 export type Linearization = {
   /** Indices of operations, in the order of their linearization points. */
   readonly order: readonly number[];
-  /** The register's value after these operations. */
+  /** The register's value after the operations in `order`. */
   readonly value: Json;
-  /** The operation that had to come next but could not; null if all answered operations are placed. */
+  /**
+   * The operation at which the order got stuck: it had to come next, but could not. Null if all answered operations are
+   * in the order.
+   */
   readonly blocked: number | null;
 };
 

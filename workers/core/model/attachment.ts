@@ -32,7 +32,7 @@ export type Attachment = {
   /** The file's length in bytes. */
   readonly size: number;
   readonly options: CaptureOptions;
-  /** The file itself, if the user has opened it in the browser; absent on the command line. */
+  /** The file's handle, if the user has opened it in the browser; absent on the command line. */
   readonly picked?: PickedFile;
 };
 

@@ -39,7 +39,7 @@ export type RouteStory = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly before: Path | null;
-  /** The path after the fault, and after each change. */
+  /** The route's path right after the fault, and after each later change. */
   readonly paths: readonly (Place & { readonly path: Path | null })[];
   /** How long the route was broken, so that packets did not arrive. */
   readonly lostFor: Nanoseconds;
@@ -72,8 +72,8 @@ export type Consequence = {
   readonly fault: Place;
   readonly end: Place;
   /**
-   * If an outage continues at `end`: the time until which the outage is known to last; null if the run has no more
-   * events.
+   * If an outage is still going on at the end of the analysed period: the time until which it is known to last. Null if
+   * the run has no more events.
    */
   readonly followedUntil: Nanoseconds | null;
   /** Another fault happened before the outcome of this fault was known. */

@@ -65,13 +65,16 @@ export type Effect<Message = Json> =
   | {
       readonly kind: 'send';
       readonly packet: PacketId;
-      /** The destination. */
+      /** The packet's final destination node. */
       readonly to: NodeId;
       /** The first link of the path; null if the packet reached no link, or is local. */
       readonly link: LinkId | null;
       readonly bytes: number;
       readonly message: Message;
-      /** Null if the packet was put on no link. If the packet was dropped, a drop event gives the reason. */
+      /**
+       * The timing of the packet's first hop; null if it was put on no link. If it was dropped, a drop event gives the
+       * reason.
+       */
       readonly flight: Flight | null;
       /** For a retransmission of a reliable message: the packet that was lost. */
       readonly again?: PacketId;

@@ -58,7 +58,7 @@ export function mergedHistograms(a: Histogram, b: Histogram): Histogram {
 
 /** A percentile (ns, with `percent` to a tenth), as the upper end of its bucket; null without samples. */
 export function percentile({ count, classes }: Histogram, percent: number): Nanoseconds | null {
-  // Computed in tenths of a percent, so that 99.9% of 1,000 samples are 999, and are not rounded up to 1,000.
+  // Use whole tenths of a percent: with floating-point error, 99.9% of 1,000 samples would round up to 1,000, not 999.
   let left = Math.max(1, Math.ceil((count * Math.round(percent * 10)) / 1000));
   for (let place = 0; place < classes.length; place++) {
     const chunk = classes[place]!;

@@ -86,7 +86,7 @@ export type Address = { readonly time: Nanoseconds; readonly done: number; reado
 
 /** An intervention with its id and its position in the run. */
 export type AddressedIntervention = {
-  /** Unique within a recording. Events that the intervention triggers have this id in `by`. */
+  /** The intervention's id, unique within a recording. Events that the intervention triggers have this id in `by`. */
   readonly id: string;
   readonly at: Address;
   readonly do: Intervention;

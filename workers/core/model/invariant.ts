@@ -128,7 +128,7 @@ export interface Invariant<Value extends Json = Json> {
    * null while it is checked.
    */
   lapsedAt?(value: Value): number | null;
-  /** With sense 'eventually': how long after the last disturbance the protocol must have become quiescent. */
+  /** For an `eventually` invariant: how soon after the last disturbance the protocol must have become quiescent. */
   readonly deadline?: Nanoseconds;
   /** Extra time to add to `deadline` if the processes are configured with slower timers than usual. */
   extension?(worldView: WorldView): Nanoseconds;

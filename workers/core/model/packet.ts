@@ -9,7 +9,8 @@ import type { LinkId, NodeId } from './topology.ts';
 export type PacketId = string;
 
 /**
- * The id of the packet that a duplicate was made from. Zeros before the duplicate's number are padding: see `duplicatePacket`.
+ * The id of the packet that a duplicate was made from. Any `.0` parts before the duplicate's number are padding (see
+ * `duplicatePacket`), and are removed too.
  */
 export function originalPacketId(copy: PacketId): PacketId {
   return copy.replace(/(\.0)*\.\d+$/, '');
@@ -38,14 +39,15 @@ export type CarriedMessage = {
   readonly message: Json;
   readonly background: boolean;
   readonly sentAt: Nanoseconds;
-  /** The index of the connection, if there are several to the same node. Default: 0. */
+  /** Which connection carries the message, if there are several to the same node. Default: 0. */
   readonly connection?: number;
   /** Which stream the message is sent on, for a transport with independent streams, such as QUIC. */
   readonly stream?: number;
 };
 
 /**
- * The input that the kernel passes to `receive` instead of a message when a connection for reliable messages has ended.
+ * The pseudo-message that the kernel passes to a protocol's `receive` when a connection of the built-in reliable
+ * transport has ended.
  */
 export const RESET = { kind: 'Reset' } as const;
 
@@ -80,8 +82,8 @@ export type Flight = {
    */
   readonly arrive: Nanoseconds;
   /**
-   * A pause by an intervention: from the time `at`, for the duration `for` (null: until released). Only `arrive`
-   * includes the pause.
+   * Set if an intervention holds the packet: from the time `at`, for the duration `for` (null: until released). Of the
+   * timestamps above, only `arrive` includes this delay.
    */
   readonly held?: { readonly at: Nanoseconds; readonly for: Nanoseconds | null };
 };

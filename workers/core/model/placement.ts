@@ -13,7 +13,7 @@ import type { NodeId, Topology } from './topology.ts';
  */
 export type PlacementText = {
   readonly title: InEachLanguage;
-  /** The roles of the nodes, in a few words. */
+  /** A few words for the user on which node does what. */
   readonly roles: InEachLanguage;
   /** What to watch for while the protocol runs. */
   readonly watch: InEachLanguage;
@@ -30,7 +30,7 @@ export type Placement = PlacementText & {
   readonly name: string;
   /** This is the default set-up for a drawn network, and comes first in the list of choices. */
   readonly usual?: true;
-  /** The minimum number of nodes. On a smaller network no process runs. */
+  /** The minimum number of nodes that the protocol needs. On a smaller network no process is started. */
   readonly least: number;
   /** The maximum number of nodes. A larger network is refused, because the run would not fit into memory. */
   readonly most?: number;

@@ -216,9 +216,9 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    */
   readonly latencyOf?: (config: Config, mean: Nanoseconds, fraction: () => number) => Nanoseconds | null;
   /**
-   * Returns the initial state.
+   * Starts the process, and returns its initial state.
    * @param disk the contents last written by `self.persist`, if any
-   * @param reason first boot or restart after a crash; after a lost disk, only this tells the two apart
+   * @param reason first boot, or restart after a crash. If the crash lost the disk, `disk` is empty in both cases.
    */
   readonly start: (
     self: Self<Config, Message, Timer>,
@@ -241,7 +241,9 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    * or is killed 30 s later. Without this handler the process exits at once.
    */
   readonly stop?: (self: Self<Config, Message, Timer>, state: State) => State;
-  /** Whether `stop` has anything to do. If not, the process exits at once. Default: it has. */
+  /**
+   * Whether a graceful stop needs the `stop` handler in this state. If not, the process exits at once. Default: true.
+   */
   readonly needsStop?: (state: State, config: Config) => boolean;
   /**
    * Sends what the operating system still sends after a process crash while the machine keeps running (`DiskFate`
@@ -357,7 +359,9 @@ export interface ProtocolEntry {
    * files.
    */
   readonly texts?: { readonly [language in 'en' | 'zh']: { readonly [key: string]: string } };
-  /** The id of the protocol's family, which the catalog adds when it loads the family. */
+  /**
+   * The id of the protocol's family (its section in the gallery). The catalog fills this in when it loads the family.
+   */
   readonly family?: string;
 }
 

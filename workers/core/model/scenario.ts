@@ -19,9 +19,9 @@ export type ProcessSpec = {
   /** Settings that override the protocol's defaults. */
   readonly config: JsonObject;
   /**
-   * With 'messages', each message is one packet that arrives in order, and is retransmitted as TCP would do. The
-   * protocol must handle the message `Reset`. Default: packets may be lost, unless another process such as TCP
-   * transports them.
+   * With 'messages', the protocol uses the built-in reliable transport: each message is one packet that arrives in
+   * order, and is retransmitted as TCP would do. The protocol must then handle the message `Reset`. Default: packets
+   * may be lost, unless another process such as TCP transports them.
    */
   readonly transport?: 'messages';
   /**

@@ -15,7 +15,7 @@ import { isTraced, type Traced } from './trace.ts';
 export type Range = {
   readonly type: 'integer' | 'number' | 'boolean' | 'text' | 'duration' | 'node' | 'trace';
   readonly list?: true;
-  /** For a list: at least one item is required. */
+  /** For a list setting: the list must not be empty. */
   readonly filled?: true;
   readonly minimum?: number;
   readonly maximum?: number;
@@ -136,7 +136,7 @@ export type Misfit = {
     | `value.${'missing' | 'type' | 'unknown-key' | 'one-of' | 'too-few'}`
     | 'scenario.duplicate';
   readonly args: NoteArgs;
-  /** The numeric arguments are durations (ns). */
+  /** The numbers among the error message's arguments are durations (ns), and must be formatted as such. */
   readonly times?: boolean;
   /** An unknown word and the known words, for a "did you mean" suggestion. */
   readonly slip?: { readonly word: string; readonly known: Iterable<string> };

@@ -23,8 +23,8 @@ export type RouteMemory = {
   readonly bytes: number;
   readonly bytesPerLink: number;
   /**
-   * The distance in hops within which a node knows all routes after `time`, if no link has a higher cost or latency
-   * than `worst`.
+   * Within how many hops a node knows all routes after `time`, assuming no link has a higher cost or latency than
+   * `worst`.
    */
   hops(config: JsonObject, time: Nanoseconds, worst: { readonly cost: number; readonly latency: Nanoseconds }): number;
 };

@@ -49,7 +49,7 @@ export class Digest {
     this.blocks = blocks.slice();
   }
 
-  /** The number of events added so far. */
+  /** The number of events hashed so far. */
   get events(): number {
     return this.blocks.length * BLOCK_EVENTS + this.#events;
   }

@@ -8,7 +8,7 @@ import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
  */
 const PARTS = 96;
 
-/** One reading of the live metrics. `event` is the first event after the reading. */
+/** One sample of the live metrics. `event` is the number of the first event after the sample. */
 type Sample = { readonly event: number; readonly reading: HeadlineReading };
 
 /**
@@ -18,7 +18,7 @@ type Sample = { readonly event: number; readonly reading: HeadlineReading };
 export class HeadlineHistory {
   readonly #horizon: Nanoseconds;
   readonly #samples: Sample[];
-  /** The time of the next reading. */
+  /** The virtual time at which the next sample of the metrics is due. */
   #due: Nanoseconds;
 
   constructor(horizon: Nanoseconds, samples: Sample[] = []) {

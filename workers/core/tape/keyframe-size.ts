@@ -24,9 +24,9 @@ type Structure = readonly Json[] | { readonly [key: string]: Json };
 
 /** Compares two versions of a value, and skips the parts that both share. */
 class Comparison {
-  /** Bytes of the later version that the earlier one does not have. */
+  /** The bytes that the later version of the value does not share with the earlier version. */
   added = 0;
-  /** Bytes of the earlier version that the later one does not have any more. */
+  /** The bytes of the earlier version of the value that the later version no longer uses. */
   replaced = 0;
   /** Objects already counted in this comparison. */
   readonly #met = new Set<object>();

@@ -16,7 +16,7 @@ export class TapeRates {
   #bucket: Nanoseconds;
   /** For each time bucket, the running totals at its start. */
   #before: Totals[];
-  /** Totals after the last added event. */
+  /** The running totals of events and packets, after the last event that was added. */
   #now: Totals = { events: 0, sent: 0, dropped: 0 };
 
   /** @param horizon The expected length of the run, which sets the initial bucket width. */

@@ -22,8 +22,8 @@ export type Steps<Result> = Generator<void, Result, void>;
 const PAUSE_EVENTS = 16;
 
 /**
- * The spacing of waypoints: temporary keyframes near the playhead, so that stepping back need not replay from a distant
- * keyframe.
+ * The number of events between waypoints: temporary snapshots near the playhead, kept so that stepping back need not
+ * replay from a distant keyframe.
  */
 const WAYPOINT_GAP = 512;
 const WAYPOINTS_MAX = 4;
@@ -242,7 +242,7 @@ export class Tape {
     return digest.value();
   }
 
-  /** The number of events in the blocks whose digest is known. */
+  /** How many events are covered by the block digests that are already computed. */
   get digested(): number {
     return this.#blocks.length * BLOCK_EVENTS;
   }

@@ -6,7 +6,10 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 
 export type JsonObject = { readonly [key: string]: Json };
 
-/** JSON in which integers too large for a `number` have the given type. */
+/**
+ * A JSON value that may also contain integers too large for a `number`, represented by the type `Long`, such as
+ * `bigint`.
+ */
 export type JsonWith<Long> = Json | Long | readonly JsonWith<Long>[] | { readonly [key: string]: JsonWith<Long> };
 
 /** Whether a value is an object: neither null nor an array. */

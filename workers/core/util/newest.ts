@@ -16,8 +16,8 @@ export type Newest<Item extends Json> = {
 type Added<Item extends Json> = { readonly added: readonly Item[]; readonly before: Added<Item> | null };
 
 /**
- * Items in a chunk. Near the square root of the usual capacity, so that both the last chunk and the list of chunks stay
- * short.
+ * The number of items in a chunk. It is near the square root of the usual capacity, so that both the last chunk and the
+ * list of chunks stay short.
  */
 const CHUNK = 48;
 

@@ -18,7 +18,7 @@ type State = {
 type Part = (next: State) => State;
 
 export type Pattern = {
-  /** The number of states, which is the cost for each character of a text. */
+  /** The number of states of the automaton. Matching takes time proportional to this for each character of the text. */
   readonly size: number;
   test(text: string): boolean;
 };
@@ -68,8 +68,8 @@ class Compiler {
   }
 
   /**
-   * Counts a new state.
-   * @throws RangeError beyond the maximum number of states
+   * Counts a new state of the automaton, and returns it.
+   * @throws RangeError if that exceeds the maximum number of states
    */
   #state(state: State): State {
     if (++this.size > this.#sizeMax) throw new RangeError('too many states');

@@ -183,7 +183,7 @@ export function tableDifferences<Value>(
   }
 }
 
-/** The entry with the lowest key: the oldest, where keys count up. */
+/** The entry with the lowest key, which is the oldest entry if keys count up. */
 export function tableFirst<Value>(table: Table<Value>): { readonly key: string; readonly value: Value } | undefined {
   const first = table.chunks[0];
   return first && ('chunks' in first ? tableFirst(first) : { key: first.keys[0]!, value: first.values[0]! });

@@ -243,7 +243,7 @@ export type NoteKind = {
  */
 export interface ProtocolView<State, Message, Request = Json> extends ProtocolAppearance<Message, Request> {
   readonly project: (state: State) => View;
-  /** The name of the timer that is drawn as a ring around the node, if any. */
+  /** The name of the timer whose countdown is drawn as a ring around the node, if any. */
   readonly ring?: (state: State) => string | null;
   readonly panels: (state: State) => readonly Panel[];
 }

@@ -40,7 +40,7 @@ export type Chart =
        * title.
        */
       readonly warned?: true;
-      /** The line with the highest value is drawn heavy and labelled. */
+      /** The chart's lines. The line with the highest value is drawn bold and labelled. */
       readonly lines: readonly ChartLine[];
       /** The time range to draw. Default: the whole run so far. */
       readonly period?: { readonly from: Nanoseconds; readonly until: Nanoseconds };
@@ -68,7 +68,9 @@ export type Chart =
       readonly seconds?: number;
       /** The name of the metric that gives the percentage of failures over the same sliding window as this chart. */
       readonly failed?: string;
-      /** In ascending order of `percent`, 50 to 99.9; empty without samples. */
+      /**
+       * The value at each percentile, in ascending order of `percent` from 50 to 99.9; empty if there are no samples.
+       */
       readonly points: readonly { readonly percent: number; readonly value: number }[];
     }
   | {
@@ -76,7 +78,7 @@ export type Chart =
       readonly kind: 'shares';
       readonly id: string;
       readonly title: TextRef;
-      /** The total count. */
+      /** The total of which the bars show shares. */
       readonly count: number;
       readonly bars: readonly { readonly node: NodeId; readonly part: number; readonly capacity?: number }[];
     }
@@ -134,7 +136,7 @@ export type LadderPacket = {
  * newest items.
  */
 export type ActivityRow = {
-  /** The row's node. `name` labels a row that is about something else, such as a message. */
+  /** The node that the row describes. A row about something else, such as a message, is labelled with `name`. */
   readonly node: NodeId;
   readonly name?: string;
   /** The row gets no line of its own in the timeline; its spans are only appended to a row that is already shown. */
@@ -158,7 +160,7 @@ export type ActivityRow = {
   } | null;
   /** The packets exchanged between this row's node and the next row's, drawn as a ladder diagram. */
   readonly ladder?: readonly LadderPacket[];
-  /** Short status texts, the most important first. */
+  /** Short status texts for the row, the most important first. */
   readonly says: readonly TextRef[];
 };
 
@@ -246,7 +248,7 @@ export type DataStream = { readonly from: NodeId; readonly to: NodeId; readonly 
 
 /** The path that the data takes through the network, in a run with a single flow. */
 export type DataRoute = Pick<DataStream, 'from' | 'to'> & {
-  /** The links and nodes that the data passes, up to the first link that is broken. */
+  /** The links and nodes that the data passes through, up to the first broken link. */
   readonly links: readonly LinkId[];
   readonly nodes: readonly NodeId[];
   /** The links that the data used before the last intervention and no longer uses. */

@@ -42,7 +42,7 @@ export type Live = {
    * value of a setting with groups is also shown above the network diagram, as the run's name.
    */
   readonly groups?: readonly { readonly id: string; readonly choices: readonly string[] }[];
-  /** The setting only applies while another setting has a given value. */
+  /** The control only applies while the setting named here has the value `is`. */
   readonly when?: { readonly setting: string; readonly is: Json };
   /**
    * Shows this setting's value next to the name of the selected choice, using the translation key

@@ -71,7 +71,7 @@ export type Choice = { readonly says: LessonText; readonly correct?: true; reado
 
 export type Question = {
   readonly choices: readonly Choice[];
-  /** How far the run plays to show the answer. */
+  /** The point up to which the run plays to reveal the answer. */
   readonly reveal: LessonMoment;
   /**
    * The explanation shown with the answer. Its placeholders are filled from the note (log entry) that `reveal` matches.
@@ -102,7 +102,7 @@ export type Task = {
   readonly deadline?: Nanoseconds;
   /** What the learner may do to solve the task. Default: any intervention, but no change of settings or code. */
   readonly allow?: readonly Permission[];
-  /** Values of settings that solve the task. */
+  /** The model solution: values of settings that solve the task. */
   readonly solution?: JsonObject;
 };
 
@@ -151,7 +151,7 @@ export type LessonProgress = {
   /** The index of the current step. */
   readonly step: number;
   readonly responses: readonly Response[];
-  /** The last step has been shown. */
+  /** The learner has reached the lesson's last step. */
   readonly finished?: true;
   readonly learner?: string;
   /** Set while the author edits or previews the lesson. */

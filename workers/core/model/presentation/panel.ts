@@ -10,7 +10,7 @@ export type Cell = {
   readonly value: string | number | null;
   /** `value` is a translation key, not literal text. */
   readonly isText?: true;
-  /** Nodes that are listed before the value. */
+  /** Nodes to list in the cell, before its value. */
   readonly nodes?: NodeList;
   readonly node?: NodeId;
   /** `was` marks an old value and is struck through; `code` is monospaced. */
@@ -81,7 +81,7 @@ export type Panel =
       readonly title: TextRef;
       readonly aside?: TextRef;
       readonly entries: readonly { readonly index: number; readonly term: number; readonly command: string }[];
-      /** The prefix of term numbers. Default: `T`. */
+      /** The letter shown before each term number, as in `T3`. Default: `T`. */
       readonly sign?: string;
       readonly commitIndex: number;
       readonly lastApplied: number;

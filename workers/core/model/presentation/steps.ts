@@ -9,7 +9,10 @@ export type StepEntry = { readonly distance: number | null; readonly predecessor
 export type StepTable = {
   /** All nodes except the source. */
   readonly nodes: readonly NodeId[];
-  /** The node that each step settles, and an entry for each of `nodes`: null for those that are settled. */
+  /**
+   * One row per step of Dijkstra's algorithm: the node that the step settles, and a cell for each of `nodes` (null once
+   * that node is settled).
+   */
   readonly steps: readonly { readonly settled: NodeId; readonly entries: readonly (StepEntry | null)[] }[];
 };
 

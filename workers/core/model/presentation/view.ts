@@ -23,7 +23,7 @@ export type View = {
    * names.
    */
   readonly ring?: Ring;
-  /** A log, drawn as a strip of its newest entries. */
+  /** The process's replicated log, drawn as a strip of its newest entries. */
   readonly strip?: Strip;
   /** The requests that wait at a server, drawn as slots in front of the node. */
   readonly line?: RequestQueue;
@@ -38,9 +38,9 @@ export type View = {
   readonly committed?: readonly { readonly log: string; readonly offset: number }[];
   /** A load balancer's last choice of a server, drawn on the connections to the servers. */
   readonly choice?: LaneChoice;
-  /** A short status below the role, such as the number of votes still needed. */
+  /** A short status text drawn below the node's role, such as the number of votes still needed. */
   readonly says?: TextRef;
-  /** The voting members, as far as this process knows. */
+  /** The cluster's voting members, as far as this process knows. */
   readonly voters?: readonly NodeId[];
   /** During joint consensus: the old voting members, whose majority is needed too. */
   readonly votersOld?: readonly NodeId[];
@@ -192,7 +192,7 @@ export type QueueCell = {
  */
 export type LaneChoice = {
   readonly to: NodeId | null;
-  /** The candidates that were compared and not chosen; at most 8. */
+  /** The servers that the load balancer compared and did not choose; at most 8. */
   readonly among: readonly NodeId[];
   /** The servers' weights, if the weights differ and the policy uses them. */
   readonly weights?: readonly (readonly [server: NodeId, weight: number])[];
@@ -230,7 +230,7 @@ export type Stream = {
   /** The byte number up to which the receiving application has read. */
   readonly read: number;
   readonly beyond: readonly { readonly from: number; readonly to: number }[];
-  /** The first byte beyond the receive window. */
+  /** The number of the first byte beyond the receive window. */
   readonly room: number;
 };
 
@@ -261,11 +261,11 @@ export type TriedLink = {
   readonly distance: number;
   readonly cost: number;
   readonly sum: number;
-  /** The far end's best distance before this step; null if there was none. */
+  /** The best known distance to the link's far end before this step; null if no path was known. */
   readonly known: number | null;
   /** Whether the new path is shorter (`taken`), equally long, or longer (`refused`). */
   readonly outcome: 'taken' | 'equal' | 'refused';
-  /** The last links of the far end's earlier paths, if the new path replaces them. */
+  /** If the new path is shorter: the last links of the earlier paths to the same node, which it replaces. */
   readonly replaced: readonly LinkId[];
 };
 

@@ -147,7 +147,7 @@ export function windowIndex(time: Nanoseconds, window: Nanoseconds): number {
 /** A table key that sorts requests or messages by their start time. */
 const placeInLine = ({ since, key }: Units): string => String(since).padStart(16, '0') + key;
 
-/** A mutable working copy of one group's statistics (`Tally`), used for one event or one reading. */
+/** A mutable copy of the statistics of one group of clients or consumers, used to process one event or to read them. */
 export class TallyDraft {
   readonly tally: { -readonly [Field in keyof Tally]: Tally[Field] } & {
     backlog: BacklogDraft;

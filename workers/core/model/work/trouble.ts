@@ -76,8 +76,8 @@ export const EVIDENCE = 3;
  */
 export const GOOD_TO_FORGET = 50;
 /**
- * A series of successes or of failures is significant at this many times its expected length: by chance, that happens
- * once in 22,000 times.
+ * A series of successes or failures counts as evidence once it is this many times its expected length. A series that
+ * long occurs by chance once in 22,000 times.
  */
 const TIMES_USUAL_RUN = 10;
 
