@@ -348,7 +348,7 @@ export const balanceSettings = {
   /** Circuit breaker: the most requests in flight at one server; 0: no limit. */
   requestsMax: { type: 'integer', default: 0, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
   /**
-   * A limit like `requestsMax` for each server, in their order; `requestsMax` holds for the servers beyond the list.
+   * The most requests in flight at each server, in the order of `servers`. Servers beyond the list use `requestsMax`.
    */
   serverLimits: {
     type: 'integer',

@@ -81,7 +81,8 @@ export function hearLeader(self: Process, state: State, leader: NodeId, term: nu
     return hearing;
   }
   if (state.role === 'follower') self.note('raft.follow', args);
-  // A candidate gives up here. A leader gets here only if a bug is switched on, since a term has at most one leader.
+  // A candidate that hears from the leader of its term gives up. A leader can hear from another leader of the same term
+  // only if a bug is switched on.
   else self.note('raft.concede', { ...args, ...(state.role === 'leader' && { form: 'leader' }) });
   const follower = becomeFollower(self, state, term, leader);
   follower.leaderHeardAt = self.monotonic;
@@ -134,8 +135,8 @@ function countKnown(log: State['log'], prevLogIndex: number, entries: AppendEntr
 }
 
 /**
- * Merges the received entries into the follower's log: "If an existing entry conflicts with a new one, delete it and
- * all that follow it; append any new entries not already in the log" (after the Raft paper, Figure 2).
+ * Merges the received entries into the follower's log: deletes a conflicting entry and all that follow it, and appends
+ * the entries that the log lacks (Raft paper, Figure 2).
  */
 function appendNewEntries(
   self: Process,

@@ -92,7 +92,10 @@ export type Message =
        */
       readonly conflictTerm: number;
       readonly conflictIndex: number;
-      /** The round that is answered; 0 for a message of an older term, which proves nothing to the current leader. */
+      /**
+       * The heartbeat round of the AppendEntries that is answered; 0 if that message was of an older term, so that the
+       * reply proves nothing to the current leader.
+       */
       readonly round: number;
     }
   | {

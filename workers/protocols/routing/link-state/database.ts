@@ -19,7 +19,10 @@ function matters(before: Copy | undefined, after: Copy): boolean {
   return !sameLinks(before.lsa.links, after.lsa.links);
 }
 
-/** The LSAs just installed, by origin, and the instances that they replaced. */
+/**
+ * The result of installing LSAs: the new state, the installed LSAs sorted by origin, and the instances that they
+ * replaced.
+ */
 export type Installed = { readonly state: State; readonly batch: Batch; readonly replaced: readonly Lsa[] };
 
 /** Installs instances in the database (RFC 2328, 13.2), and schedules an SPF run if their content has changed. */
