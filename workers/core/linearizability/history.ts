@@ -29,8 +29,8 @@ export type HistoryOperation = {
   /** The value that a successful get returned; for any other operation, the value given in the invocation. */
   readonly value: Json;
   /**
-   * `fail`: certainly had no effect. `info`: timed out, so the effect is unknown. `open`: still pending at the end of
-   * the history.
+   * The operation's result. `fail`: it certainly had no effect. `info`: it timed out, so its effect is unknown. `open`:
+   * it is still pending at the end of the history.
    */
   readonly outcome: 'ok' | 'fail' | 'info' | 'open';
   /** The positions of the invocation and of the response in the history. */

@@ -79,9 +79,12 @@ export class Search {
   readonly #operations: readonly Operation[];
   /** The indices of the answered operations, in the order of their invocations. */
   readonly #answered: readonly number[];
-  /** The unanswered operations whose value is observed. Other unanswered operations can be left out of any order. */
+  /**
+   * The unanswered writes whose value some operation read or expected. The search can ignore all other unanswered
+   * writes.
+   */
   readonly #unanswered: readonly number[];
-  /** For each operation, whether it is an answered put whose value is never observed. */
+  /** For each operation, whether it is an answered put whose value no operation ever read or expected. */
   readonly #unasked: readonly boolean[];
   readonly #numbers = new Map<string, number>();
   readonly #values: Json[] = [];

@@ -11,8 +11,8 @@ import type { LinkDirection, LinkId, LinkSpec, NodeId, NodeSpec } from './topolo
 export type Cut = { readonly link: LinkId; readonly position?: number; readonly from?: NodeId };
 
 /**
- * What a crash leaves on a node's disk: all writes (`kept`: a process crash, the default), synced writes (`synced`: a
- * power failure), or nothing (`lost`).
+ * What a crash leaves on a node's disk. `kept` (a process crash, the default): all writes. `synced` (a power failure):
+ * only flushed writes. `lost`: nothing.
  */
 export type DiskFate = 'kept' | 'synced' | 'lost';
 

@@ -186,8 +186,8 @@ export function sometimes(
 }
 
 /**
- * Why a check has no verdict: its search has exceeded the `budget`, a fault is `unrepaired`, or the run has ended too
- * `early`.
+ * Why a check has no verdict. `budget`: its search was too long. `unrepaired`: a fault was never repaired. `early`: the
+ * run ended too soon.
  */
 export type Undecided = { readonly invariant: string; readonly why: 'budget' | 'unrepaired' | 'early' };
 

@@ -218,7 +218,7 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   /**
    * Starts the process, and returns its initial state.
    * @param disk the contents last written by `self.persist`, if any
-   * @param reason first boot, or restart after a crash. If the crash lost the disk, `disk` is empty in both cases.
+   * @param reason first boot, or restart after a crash; if the crash lost the disk, only `reason` tells the two apart
    */
   readonly start: (
     self: Self<Config, Message, Timer>,
@@ -327,13 +327,13 @@ export interface ProtocolEntry {
    */
   readonly placements?: readonly Placement[];
   /**
-   * Defaults for scenarios written in the short form, replacing those of the real system's defaults that do not suit a
+   * Default settings for user-written (short-form) scenarios. They replace real-system defaults that do not suit a
    * short run.
    */
   readonly shortDefaults?: JsonObject;
   /**
-   * The processes that this protocol needs below it, lowest first. They are added when a short-form scenario is
-   * expanded.
+   * The processes that this protocol needs below it, lowest first. They are added automatically when a user-written
+   * (short-form) scenario is expanded.
    */
   readonly lowerLayers?: (config: JsonObject, nodes: readonly NodeId[]) => readonly ProcessSpec[];
   /**

@@ -12,7 +12,10 @@ export const CURVE_PERCENTS = [1, 5, 10, 25, 50, 75, 90, 95, 99, 100];
 export type PoolSize = {
   readonly name: string;
   readonly value: number;
-  /** Where the number comes from. `given`: the user has changed or confirmed the number. */
+  /**
+   * Where the pool size comes from: `inferred` from the recorded traffic, `assumed` because the traffic gives only a
+   * lower bound, or `given` (changed or confirmed) by the user.
+   */
   readonly origin: 'inferred' | 'assumed' | 'given';
   /** The fewest workers that explain the recorded traffic, if a worker is blocked during its calls. */
   readonly atLeast: number | null;

@@ -57,7 +57,9 @@ export type Bounds = { readonly minimum?: number; readonly maximum?: number; rea
  */
 export type SettingOf<Values extends Shape> = Values & { readonly default: Json };
 
-/** A setting of a protocol or a system component, with the options that a scenario's parameters do not have. */
+/**
+ * Declares a setting of a protocol or a system component: its allowed values, its default, and the further rules below.
+ */
 export type Setting = SettingOf<Shape> & {
   /** The setting cannot be changed during a run. */
   readonly fixed?: true;

@@ -23,7 +23,10 @@ export type Pattern = {
   test(text: string): boolean;
 };
 
-/** Why an expression is refused: invalid or in need of backtracking (`\1`, `(?<=`, `a(?=`), or too many states. */
+/**
+ * Why a regular expression is refused. `unsupported`: it is invalid or needs backtracking (`\1`, `(?<=`, `a(?=`).
+ * `too-large`: its automaton has too many states.
+ */
 export type Refusal = 'unsupported' | 'too-large';
 
 const repetition = String.raw`(?:[*+?]|\{\d+(?:,\d*)?\})\??`;

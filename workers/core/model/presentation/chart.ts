@@ -139,7 +139,10 @@ export type ActivityRow = {
   /** The node that the row describes. A row about something else, such as a message, is labelled with `name`. */
   readonly node: NodeId;
   readonly name?: string;
-  /** The row gets no line of its own in the timeline; its spans are only appended to a row that is already shown. */
+  /**
+   * The row is not listed. It only supplies the later spans of a row that is listed at the playhead, for drawing ahead
+   * of it.
+   */
   readonly aside?: true;
   /**
    * Periods of waiting for others, being idle, being held by a consumer, or working. `until` is null for a period that

@@ -89,8 +89,8 @@ export type View = {
 };
 
 /**
- * The node that sent this node's latest update, and the members that this node suspects or considers dead. Drawn as an
- * arrow, and as rings around those members.
+ * A node's state in a gossip protocol. `from` is the sender of its latest update, drawn as an arrow. The members that
+ * it suspects (`doubted`) or considers dead (`gone`) are drawn with rings.
  */
 export type GossipState = {
   readonly from: NodeId | null;
