@@ -26,9 +26,10 @@ function compareNumbers(a: Json | undefined, b: Json | undefined): string {
   return result;
 }
 
-/** Numbers compare by size. Lists of records, such as logs, compare by length and by their last common place. */
+/** Numbers compare by size, and texts by whether they differ. Lists of records, such as logs, compare by length and by their last common place. */
 function compare(a: Json | undefined, b: Json | undefined): string {
   if (typeof a === 'number' && typeof b === 'number') return order(a, b);
+  if (typeof a === 'string' && typeof b === 'string') return a === b ? '' : '!';
   if (!Array.isArray(a) || !Array.isArray(b)) return compareNumbers(a, b);
   if (typeof (a[0] ?? b[0]) !== 'object') return '';
   const last = Math.min(a.length, b.length) - 1;

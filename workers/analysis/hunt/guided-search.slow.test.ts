@@ -23,8 +23,10 @@ describe('a guided search', async () => {
   const correct = await huntFor([]);
   const trials = [...new GuidedSearch(correct, 1, 0).runs(5000)];
 
-  test('builds on earlier runs: some have more faults than one run adds', () => {
-    expect(Math.max(...trials.map(({ faults }) => faults.length))).toBeGreaterThan(6);
+  test('builds on earlier runs: some begin with all the faults of another, and add more', () => {
+    const starts = trials.map(({ faults }) => faults.map(([first]) => JSON.stringify(first)).join());
+    const isExtended = (start: string) => starts.some((other) => other !== start && other.startsWith(start));
+    expect(starts.filter((start) => start !== '' && isExtended(start))).not.toEqual([]);
   });
 
   test('calls no run unknown because it has cut the run short', () => {

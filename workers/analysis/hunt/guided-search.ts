@@ -35,15 +35,20 @@ const WATCHED_EVENTS = 100;
 const WATCHED_PART = 1 / 32;
 /** The share of all events for runs that go on to a verdict on liveness and expectations. */
 const FINISHING_SHARE = 0.2;
+/** After this many runs without a new feature, a run has `DENSITY` times as many faults. */
+const STALLED_RUNS = 3;
+const DENSITY = 4;
 /** By depth. Most features are shallow, and most bugs are not. */
 const DEPTH_WEIGHTS = [1, 1.5, 2.25, 3.4, 5];
+/** A checkpoint with more faults than these is chosen less often. */
+const FAULTS_FREE = 6;
 /** The nearness of a feature that the goal's failure does not have. */
 const NEARNESS_MIN = 0.0004;
 
-/** Prefers rare features, and checkpoints that were seldom used. */
+/** Prefers rare features, and checkpoints that were seldom used and have not needed many faults. */
 function weighNovelty({ start, reached, uses }: Entry): number {
-  const visits = reached + 2 * uses;
-  return DEPTH_WEIGHTS[Math.min(start.depth, DEPTH_WEIGHTS.length - 1)]! / (visits * visits);
+  const cost = (reached + 2 * uses) * Math.max(FAULTS_FREE, start.checkpoint.rules.length);
+  return DEPTH_WEIGHTS[Math.min(start.depth, DEPTH_WEIGHTS.length - 1)]! / (cost * cost);
 }
 
 /** Prefers checkpoints that are near the goal after few faults. */
@@ -74,6 +79,7 @@ export class GuidedSearch {
   readonly #shapes = new StepShapes();
   readonly #corpus = new Corpus();
   #finishingEvents = 0;
+  #runsWithoutNews = 0;
 
   /** @param usualEvents the length of an ordinary run */
   constructor(hunt: Hunt, seed: number, usualEvents: number) {
@@ -94,7 +100,8 @@ export class GuidedSearch {
       if (!start) return;
       yield this.#runFrom(start, number);
       spent += Math.max(EVENTS_MIN, this.events - events);
-      if (this.#corpus.size > known) lastNew = spent;
+      if (this.#corpus.size > known) [lastNew, this.#runsWithoutNews] = [spent, 0];
+      else this.#runsWithoutNews++;
     }
   }
 
@@ -131,8 +138,12 @@ export class GuidedSearch {
     redrawRepairs(run, dice, timers.at(-1)!);
     const first = dice.fraction(Slot.atStart) < 0.5 ? start.shape : undefined;
     const material = { allowed: this.#hunt.faults, shapes: this.#shapes.all, first, known: this.goal?.rules ?? [] };
-    const aimer = new Aimer(this.#seed, drawRules(this.#seed, number, material), links, timers);
-    const most = Math.min(this.goal?.faultsMax ?? Infinity, run.rules.length + dice.pick(Slot.faults, [1, 2, 4, 6]));
+    // Where single faults reach nothing new, the features are too coarse to guide the search, and more faults at once must do.
+    const density = !this.goal && this.#runsWithoutNews >= STALLED_RUNS ? DENSITY : 1;
+    const rules = drawRules(this.#seed, number, material).map((rule) => ({ ...rule, most: density * rule.most }));
+    const aimer = new Aimer(this.#seed, rules, links, timers);
+    const added = density * dice.pick(Slot.faults, [1, 2, 4, 6]);
+    const most = Math.min(this.goal?.faultsMax ?? Infinity, run.rules.length + added);
     return ({ event, shape }) => {
       const left = most - run.rules.length;
       const faults = left > 0 ? aimer.aim(run.kernel.world, event, shape).slice(0, left) : [];
