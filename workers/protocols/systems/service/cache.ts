@@ -31,26 +31,31 @@ export const emptyCache: Cache = {
   misses: 0,
 };
 
+/** The clock and the settings of the process that holds the cache. Every operation gets both. */
+type Host = { readonly monotonic: Nanoseconds; readonly config: Config };
+
 /** Looks a key up, and counts the hit or the miss. */
-export function lookedUp(
-  cache: Cache,
-  key: string,
-  now: Nanoseconds,
-): { readonly cache: Cache; readonly isHit: boolean } {
+export function lookedUp(cache: Cache, key: string, self: Host): { readonly cache: Cache; readonly isHit: boolean } {
   const entry = tableGet(cache.entries, key);
-  if (!entry || (entry.expires !== null && entry.expires <= now)) {
+  if (!entry || (entry.expires !== null && entry.expires <= self.monotonic)) {
     return { cache: { ...without(cache, key), misses: cache.misses + 1 }, isHit: false };
   }
   return { cache: { ...used(cache, key, entry.expires), hits: cache.hits + 1 }, isHit: true };
 }
 
-export function stored(cache: Cache, key: string, now: Nanoseconds, { size, ttl }: Config): Cache {
-  let after = used(cache, key, ttl === 0 ? null : now + ttl);
+export function stored(cache: Cache, key: string, self: Host): Cache {
+  const { size, ttl } = self.config;
+  let after = used(cache, key, ttl === 0 ? null : self.monotonic + ttl);
   while (after.entries.size > size) after = without(after, numberMapFirst(after.byUse)!);
   return after;
 }
 
-export function without(cache: Cache, key: string): Cache {
+/** The cache after a write to `key`. */
+export function invalidated(cache: Cache, key: string, _self: Host): Cache {
+  return without(cache, key);
+}
+
+function without(cache: Cache, key: string): Cache {
   const entry = tableGet(cache.entries, key);
   if (!entry) return cache;
   return { ...cache, entries: tableRemove(cache.entries, key), byUse: numberMapRemove(cache.byUse, entry.used) };

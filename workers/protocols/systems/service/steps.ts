@@ -7,7 +7,7 @@ import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/
 import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { Publish, StoreOperation } from '../../shared/layers/application.ts';
 import { answer, releaseWorker } from './answer.ts';
-import { CACHE_GET, CACHE_SET, LEASE_TIME, lookedUp, stored, without } from './cache.ts';
+import { CACHE_GET, CACHE_SET, invalidated, LEASE_TIME, lookedUp, stored } from './cache.ts';
 import { beginCall, type Ended } from './calls.ts';
 import { listSteps } from './endpoints.ts';
 import { beginWork, happens, queueForWork } from './jobs.ts';
@@ -104,7 +104,7 @@ function askCache(self: Process, instance: Instance, job: Job): void {
   const { key, write, trace } = job.scope;
   if (job.endpoint === CACHE_SET) return finish(self, instance, job, 'ok');
   if (write) return takeSteps(self, instance, job, 1);
-  const { cache, isHit } = lookedUp(instance.cache, key, self.monotonic);
+  const { cache, isHit } = lookedUp(instance.cache, key, self);
   const isAside = job.endpoint === CACHE_GET;
   const waiting = tableGet(cache.fetching, key);
   const form = isHit ? 'hit' : waiting ? 'joined' : isAside ? 'absent' : 'miss';
@@ -130,11 +130,11 @@ function updateCache(self: Process, instance: Instance, { scope, endpoint }: Job
   const { key, write } = scope;
   const { cache } = instance;
   if (write) {
-    instance.cache = without(cache, key);
+    instance.cache = invalidated(cache, key, self);
     return;
   }
   if (endpoint === CACHE_SET && tableGet(cache.fetching, key)) self.clearTimer(`lease:${key}`);
-  const kept = outcome === 'ok' ? stored(cache, key, self.monotonic, self.config) : cache;
+  const kept = outcome === 'ok' ? stored(cache, key, self) : cache;
   instance.cache = { ...kept, fetching: tableRemove(cache.fetching, key) };
   for (const other of tableGet(cache.fetching, key) ?? []) answer(self, instance, other, outcome);
 }
