@@ -416,7 +416,7 @@ describe('what is wrong is one line on standard error, with exit status 2', () =
     [
       'run',
       '<graphml><graph edgedefault="undirected"><node id="a"/></graph></graphml>',
-      'This is a graph, but a scenario is expected.',
+      'This is a graph, but a scenario is expected. netsplit routes FILE runs a routing protocol on a graph.',
     ],
     ['routes', JSON.stringify(square), 'This is a scenario, but a graph is expected.'],
     ['replay', JSON.stringify(square), 'This is a scenario, but a recording is expected.'],

@@ -181,6 +181,7 @@ export function asGraph(opened: Opened): Graph {
 /** @throws InputError when the file holds something else */
 export function asScenario(opened: Opened): Scenario {
   if (opened.kind === 'scenario' || opened.kind === 'capture') return opened.scenario;
+  if (opened.kind === 'graph') throw fileError('file.graph-for-scenario');
   throw fileError('file.no-scenario', { kind: opened.kind });
 }
 

@@ -1,4 +1,4 @@
-// What takes its list from the table of formats. `npx vitest run workers/io/formats -u` writes the manual's page again.
+// What takes its list from the table of formats. `npx vitest run workers/io/formats -u` writes both files again.
 import { expect, test } from 'vitest';
 import { formats } from './formats.ts';
 
@@ -6,12 +6,13 @@ const [manifest] = Object.values(
   import.meta.glob<string>('/public/manifest.webmanifest', { eager: true, query: '?raw', import: 'default' }),
 );
 
-test('the installed page offers to open every format that has a media type', () => {
+test('the installed page offers to open every format that has a media type', async () => {
   const accept: { [mediaType: string]: string[] } = {};
   for (const { mediaType, endings } of formats) {
     if (mediaType) accept[mediaType] = [...new Set([...(accept[mediaType] ?? []), ...endings])];
   }
-  expect(JSON.parse(manifest!)).toHaveProperty('file_handlers', [{ action: './', accept }]);
+  const written = { ...(JSON.parse(manifest!) as object), file_handlers: [{ action: './', accept }] };
+  await expect(`${JSON.stringify(written, null, 2)}\n`).toMatchFileSnapshot('../../public/manifest.webmanifest');
 });
 
 test('docs/format-list.md lists the formats', async () => {

@@ -3,6 +3,7 @@ import { atPlaces } from '../placed.ts';
 
 /** These happen at a place in a file: each is made into two sentences, one with line and column and one with a path. */
 const placed = {
+  'file.syntax': 'found {found}; the form {expected} is expected',
   'graph.duplicate-node': 'the id {id} belongs to two nodes; every node needs its own',
   'graph.long-id': 'the id {id} is longer than {maximum} characters',
   'graph.unknown-end': 'the edge from {source} to {target} names the node {id}, which the file does not have',
@@ -66,6 +67,8 @@ const plain = {
   'file.runs': 'This file holds all runs of a gallery; open it on the page, and save there the run that you need.',
   'file.no-graph': 'This is a {kind}, but a graph is expected.',
   'file.no-scenario': 'This is a {kind}, but a scenario is expected.',
+  'file.graph-for-scenario':
+    'This is a graph, but a scenario is expected. netsplit routes FILE runs a routing protocol on a graph.',
   'file.no-recording': 'This is a {kind}, but a recording is expected.',
   'file.unknown-document':
     'This JSON is neither a graph ("nodes" and "links" or "edges") nor a scenario ("version", "topology" …) nor a recording ("netsplit").',

@@ -2,6 +2,7 @@ import { atPlaces } from '../placed.ts';
 import type { Placed, Plain } from './text.en.ts';
 
 const placed: Placed = {
+  'file.syntax': '这里是 {found}，应写成 {expected} 的形式',
   'graph.duplicate-node': '有两个节点的 id 都是 {id}，每个节点要有自己的 id',
   'graph.long-id': 'id {id} 超过了 {maximum} 个字符',
   'graph.unknown-end': '从 {source} 到 {target} 的边指向节点 {id}，文件里没有这个节点',
@@ -59,6 +60,7 @@ const plain: Plain = {
   'file.runs': '这个文件包含从场景总览导出的全部运行；请在页面里打开它，再单独保存需要的那一次。',
   'file.no-graph': '这个文件的类型是 {kind}，这里需要的是图文件。',
   'file.no-scenario': '这个文件的类型是 {kind}，这里需要的是场景。',
+  'file.graph-for-scenario': '这是图文件，这里需要的是场景。要在图上运行路由协议，请用 netsplit routes FILE。',
   'file.no-recording': '这个文件的类型是 {kind}，这里需要的是录像。',
   'file.unknown-document':
     '这份 JSON 既不是图（"nodes" 加 "links" 或 "edges"），也不是场景（"version"、"topology" 等），也不是录像（"netsplit"）。',
