@@ -28,10 +28,10 @@ function pathText({ nodes }: Path, names: DisplayNames): string {
   return (labels.length > PATH_MAX ? [...labels.slice(0, 4), '…', ...labels.slice(-3)] : labels).join(' → ');
 }
 
-function tellOutage(outage: RunOutage, units: string, { followedUntil, leader }: Consequence): Sentence {
+function tellOutage(outage: RunOutage, units: string, { followedUntil, leader, end }: Consequence): Sentence {
   const { from, to, failed, late, overdue } = outage;
   const kind = failed + late + overdue > 0 ? 'outage' : leader ? 'leaderless' : 'locked';
-  const args = { units, counts: outageCounts(outage, translate) };
+  const args = { units, counts: outageCounts(outage, translate), counted: shortInstant(end.time) };
   if (to !== null) return { key: `consequence.${kind}`, args: { ...args, span: formatSpan(to - from) } };
   if (followedUntil === null && failed > 0 && overdue === 0) return { key: 'consequence.outage.last', args };
   const lasting = { ...args, since: shortInstant(from), until: shortInstant(followedUntil ?? from) };
