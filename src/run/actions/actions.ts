@@ -14,26 +14,26 @@ import { newLink, newNode } from './new-elements.ts';
 import type { IdsUnder } from '../../base/i18n/keys.ts';
 
 export type OfferedAction = {
-  /** The action's label is the text `act.ID`. */
+  /** Also selects the label, whose translation key is `act.<id>`. */
   readonly id: IdsUnder<'act.'>;
   readonly icon: IconName;
   /** The keyboard shortcut as it is displayed: `⇧D` is Shift and D. */
   readonly shortcut?: string;
   readonly intervention: Intervention;
-  /** The links that the action cuts, for a preview. */
+  /** The links that the action would cut, so that the page can preview the cut. */
   readonly cuts?: readonly LinkId[];
 };
 
 /**
- * The actions that a node offers.
- * @param frame the network around the node, if known, because a copy of a node gets its links
+ * The actions that a node offers in its current state.
+ * @param frame the whole network, whose links "copy node" needs; without it, that action is not offered
  */
 export function actionsOnNode(
   { spec, up, paused, clock, processes }: NodeAt,
   frame: Frame | null = null,
 ): readonly OfferedAction[] {
   const { id: node } = spec;
-  // A node with a log or a promise on its disk also offers the crashes that lose more than memory.
+  // A node that keeps a log or a promise on disk also offers two crashes that lose disk contents.
   const hasDisk = up && processes.some(({ process, view }) => view.strip || appearanceOf(process)?.remembers);
   const pause: OfferedAction = paused
     ? { id: 'resume-node', icon: 'play', shortcut: '⇧K', intervention: { kind: 'resume', node } }
@@ -84,8 +84,8 @@ function freshLabel(label: string, taken: ReadonlySet<string>): string {
 }
 
 /**
- * The actions that a link offers.
- * @param at the position of a cut, and the end that a one-way cut silences
+ * The actions that a link offers in its current state.
+ * @param at where along the link a cut is made, and the sending end whose packets a one-way cut blocks
  */
 export function actionsOnLink(
   { spec: { id: link, ends }, state }: LinkAt,
@@ -109,7 +109,7 @@ export function actionsOnPacket({
   packet,
   flight,
 }: Pick<PacketInFlight, 'packet' | 'flight'>): readonly OfferedAction[] {
-  // The action delays a packet by its link's latency, so that the delay shows at every speed.
+  // The "delay" action adds the packet's own propagation time (at least 1 µs), so the delay is visible on any link.
   const by = Math.max(1000, flight.arrive - flight.transmitEnd);
   return [
     { id: 'drop', icon: 'close', shortcut: '⌫', intervention: { kind: 'drop', packet } },

@@ -1,4 +1,4 @@
-/** Turns an edge list into the changes that make the drawn network match the list. Pure. */
+/** Computes the changes that make the drawn network match an edge list that the user has typed. Pure. */
 import {
   DEFAULT_DETECTION,
   defaultDirection,
@@ -17,7 +17,7 @@ export type EdgeList = {
   readonly links: readonly { readonly ends: readonly [string, string]; readonly costs: readonly [number, number] }[];
 };
 
-/** The topology of a frame, including its cut links. */
+/** The nodes and links of a frame as a topology. Links that are cut are included. */
 export function topologyOfFrame({ nodes, links }: Pick<Frame, 'nodes' | 'links'>): Topology {
   return {
     nodes: nodes.map(({ spec }) => spec),
@@ -25,7 +25,7 @@ export function topologyOfFrame({ nodes, links }: Pick<Frame, 'nodes' | 'links'>
   };
 }
 
-/** The removals, additions and settings that turn one network into another. */
+/** The changes that turn the network `before` into `after`: remove or add nodes and links, and set link parameters. */
 export function changesBetween(before: Topology, after: Topology): readonly NetworkChange[] {
   const [nodes, links] = [
     new Map(after.nodes.map((node) => [node.id, node])),
@@ -53,7 +53,10 @@ export function changesBetween(before: Topology, after: Topology): readonly Netw
   ];
 }
 
-/** The network of an edge list. Nodes that keep their names, and links between the same two nodes, keep their ids. */
+/**
+ * Builds the topology that the edge list `plan` describes. A node whose label is in the existing topology keeps its id,
+ * and so does a link between the same two nodes.
+ */
 export function applyEdgeList({ nodes, links }: Topology, plan: EdgeList): Topology {
   const byLabel = new Map(nodes.map((node) => [node.label, node]));
   const taken = new Set(nodes.map(({ id }) => id));
@@ -95,7 +98,7 @@ export function applyEdgeList({ nodes, links }: Topology, plan: EdgeList): Topol
   };
 }
 
-/** The renamed node, if the edge list differs from the network's nodes by exactly one name. */
+/** Detects a rename: if exactly one node's label differs in the edge list, returns that node and its new label. */
 export function renamedIn(
   { nodes }: Topology,
   plan: EdgeList,

@@ -14,7 +14,7 @@ export function newNode(isTaken: (id: NodeId) => boolean): NodeSpec {
   return { id: `n${number}`, label: `n${number}` };
 }
 
-/** A new link, of the default kind unless one is given. Its id differs from those of parallel links. */
+/** A new link between two nodes. Its id is `FROM-TO`, with a number appended if a parallel link already has that id. */
 export function newLink(
   isTaken: (id: LinkId) => boolean,
   from: NodeId,

@@ -6,8 +6,9 @@ import type { Frame } from '../state/types.ts';
 import { changesBetween, topologyOfFrame } from './network-changes.ts';
 
 /**
- * The edit that restarts a run with a newly drawn node, for protocols whose members are fixed at the start.
- * @returns null where the run can go on
+ * Some protocols cannot take in a new member while they run. If `action` adds a node under such a protocol, returns an
+ * edit that restarts the run from time 0 on the enlarged network.
+ * @returns null if no restart is needed
  */
 export function restartForNewNode(
   action: Intervention,

@@ -1,4 +1,7 @@
-/** The ids of runs whose scenario is made on the page. Each such run has its own URL, under which it is stored. */
+/**
+ * Run ids for the user's own code: an algorithm, a Maelstrom node, or a file of `netsplit serve`. The id is part of the
+ * run's URL, under which the run is stored.
+ */
 
 const ALGORITHM = /^my-algorithm-(?:([a-z0-9-]+)-)?[a-z0-9]+$/;
 const NODE = /^my-node-(\d[a-z]?)-[a-z0-9]+$/;
@@ -12,7 +15,9 @@ export function newAlgorithmId(example?: string): string {
   return ['my-algorithm', ...(example === undefined ? [] : [example]), Date.now().toString(36)].join('-');
 }
 
-/** A fresh id for a new Maelstrom node. The default challenge is the first with both gossip and faults. */
+/**
+ * A fresh run id for a new Maelstrom node. Challenge 3c is the default: it is the first with both gossip and faults.
+ */
 export function newMaelstromNodeId(challenge = '3c'): string {
   return `my-node-${challenge}-${Date.now().toString(36)}`;
 }
@@ -25,7 +30,7 @@ export function exampleInRunId(id: string): string | undefined {
   return ALGORITHM.exec(id)?.[1];
 }
 
-/** Whether an id is that of the file which `netsplit serve FILE` shows. */
+/** Whether a run id refers to the file given to `netsplit serve FILE`. */
 export function isServed(id: string): boolean {
   return SERVED.test(id);
 }

@@ -1,12 +1,14 @@
-/** The code that the user has written or has agreed to run. The device remembers each source by its SHA-256. */
+/** Remembers which source code the user has written or has agreed to run, as SHA-256 hashes in `localStorage`. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
 const STORAGE_KEY = 'netsplit.agreed';
-/** The most sources that are remembered; every saved draft counts. For a forgotten source, the user is asked again. */
+/**
+ * The maximum number of remembered hashes; each saved draft adds one. Once a hash is evicted, the user is asked again.
+ */
 const REMEMBERED_MAX = 5_000;
 
-/** A fallback in memory, for a browser that refuses storage. */
+/** The hashes agreed to since this page was loaded; the fallback if the browser refuses `localStorage`. */
 const agreedOnPage = new Set<string>();
 
 const digestOf = (code: string): string => bytesToHex(sha256(utf8ToBytes(code)));
@@ -26,7 +28,7 @@ export function agreeTo(code: string): void {
   try {
     localStorage.setItem(STORAGE_KEY, digests.join(' '));
   } catch {
-    // Refused storage is reported when the run is autosaved.
+    // The browser refuses storage. Autosave warns the user of that, so the error is ignored here.
   }
 }
 

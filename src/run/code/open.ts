@@ -31,6 +31,6 @@ export async function openOwnCode(simulator: Simulator, id: string): Promise<Ans
   if ('error' in served) return { ok: false, problem: { key: 'served.error', args: served } };
   if ('source' in served) return openSource(simulator, id, served.source);
   const opened = await openCode(simulator, id, served.code);
-  // The editor shows the file's errors at their lines, but needs an open run, so an empty algorithm is opened.
+  // If the served code has errors, open an empty algorithm: the editor needs an open run to show those errors.
   return opened.ok ? opened : openCode(simulator, id, await exampleCode(EMPTY));
 }

@@ -3,9 +3,10 @@ import type { Served } from '../../../workers/service/contract.ts';
 import { agreeTo } from './consent.ts';
 
 /**
- * Follows the file of `netsplit serve FILE`. Naming a file there counts as consent to its code.
+ * Subscribes to changes of the file given to `netsplit serve FILE`. The user named that file on the command line, which
+ * counts as consent to run its code.
  * @param missing called when no server has the file, or the server has stopped
- * @returns a function that stops following
+ * @returns a function that unsubscribes
  */
 export function followServed(id: string, take: (served: Served) => void, missing: () => void): () => void {
   const events = new EventSource(id);

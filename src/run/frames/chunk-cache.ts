@@ -1,5 +1,6 @@
 /**
- * The few chunks that the page holds: the one under the playhead, and what lies ahead of it in the direction of travel.
+ * The page's LRU cache of chunks (blocks of consecutive events, fetched from the worker). It loads the chunk under the
+ * playhead, and prefetches the next one in the direction of playback.
  */
 import type { BranchId, EventChunk, ChunkRequest, RunId, Simulator } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
@@ -31,7 +32,7 @@ export class ChunkCache {
   private readonly asked: { [slot in Slot]: ChunkRequest | null } = { current: null, ahead: null };
   /** For each branch, the first event that is known not to exist. */
   private readonly ends = new Map<BranchId, number>();
-  /** The promises that wait for the worker's next answer, whichever chunk it brings. */
+  /** The pending `load` calls. All are woken by the worker's next answer, whichever chunk that answer holds. */
   private waiting: { readonly resolve: () => void; readonly reject: (reason: unknown) => void }[] = [];
   private run: RunId;
   private watch: NodeId | null = null;
@@ -56,15 +57,15 @@ export class ChunkCache {
   }
 
   /**
-   * Stops waiting for the chunk under the playhead. The worker answers a cancelled request with null, which must not be
-   * taken for the end of the tape.
+   * Abandons the pending request for the playhead's chunk. The worker answers a cancelled request with null, which
+   * would otherwise be mistaken for the end of the run.
    */
   giveUp(): void {
     this.asked.current = null;
     for (const { resolve } of this.waiting.splice(0)) resolve();
   }
 
-  /** The chunk that holds this event, from the worker if need be. */
+  /** The chunk that contains `event`; fetches it from the worker if it is not cached. */
   async load(branch: BranchId, event: number): Promise<EventChunk> {
     for (;;) {
       const chunk = this.get(branch, event);
@@ -74,7 +75,10 @@ export class ChunkCache {
     }
   }
 
-  /** Sets the node whose panels the chunks include. Loaded chunks stay until they have been fetched again. */
+  /**
+   * Sets the node whose inspector panels the worker includes in each chunk. Chunks cached for another node stay usable
+   * until they have been fetched again.
+   */
   setWatch(node: NodeId | null): void {
     this.watch = node;
   }
@@ -101,7 +105,10 @@ export class ChunkCache {
     return chunk && (eventInChunk(chunk, event + 1)?.time ?? chunk.nextTime);
   }
 
-  /** The next wanted event after `from`, or else the first event that is not loaded. */
+  /**
+   * Searches the cached chunks from event `from` (exclusive) in `direction` for an event that passes `isWanted`. If the
+   * search reaches an event that is not cached, returns that event's number with `found: false`.
+   */
   find(
     branch: BranchId,
     isWanted: (event: TapeEvent, chunk: EventChunk) => boolean,
@@ -115,7 +122,7 @@ export class ChunkCache {
     }
   }
 
-  /** The last event at or before this time (−1: none), if a loaded chunk can tell; otherwise null. */
+  /** The number of the last event at or before `time`: −1 if there is none, null if no cached chunk covers `time`. */
   locate(branch: BranchId, time: Nanoseconds): number | null {
     for (const chunk of this.loaded.values()) {
       if (chunk.branch !== branch || !covers(chunk, time)) continue;
@@ -125,8 +132,8 @@ export class ChunkCache {
   }
 
   /**
-   * Requests the chunk under a playhead at `event`, and the next one in the direction of travel.
-   * @returns whether the first is loaded and up to date
+   * Requests the chunk that contains `event`; once that is cached, prefetches the next chunk in `direction`.
+   * @returns whether the chunk of `event` is cached, with the panels of the node that is now watched
    */
   want(branch: BranchId, event: number, direction: 1 | -1): boolean {
     const number = this.number(event);
@@ -142,19 +149,21 @@ export class ChunkCache {
   }
 
   /**
-   * Requests the chunk of the event after a playhead. The playhead's own chunk goes first, or the two requests would
-   * cancel each other in every frame.
+   * Requests the chunk of `event + 1`, but only once the chunk of `event` is cached: otherwise the two requests would
+   * cancel each other in every animation frame.
    */
   wantNext(branch: BranchId, event: number): void {
     this.want(branch, this.fresh(branch, this.number(event)) ? event + 1 : event, 1);
   }
 
-  /** The first event that is known not to exist in this branch, or null while none is known. */
+  /**
+   * The number of events in a branch (so the first event number that does not exist); null while its end is unknown.
+   */
   end(branch: BranchId): number | null {
     return this.ends.get(branch) ?? null;
   }
 
-  /** Whether it is known that there is no such event. */
+  /** Whether the branch is known to end before `event`. */
   isBeyondEnd(branch: BranchId, event: number): boolean {
     const end = this.end(branch);
     return end !== null && event >= end;
@@ -186,7 +195,7 @@ export class ChunkCache {
     this.asked[slot] = request;
     ask(request, slot).then(
       (chunk) => this.receive(slot, request, chunk),
-      // The worker's client reports a dead worker, so the error is ignored here and the last frame stays.
+      // The worker has failed. `worker/client.ts` tells the user; here, only the pending `load` calls are rejected.
       (reason: unknown) => {
         for (const { reject } of this.waiting.splice(0)) reject(reason);
       },
@@ -203,7 +212,7 @@ export class ChunkCache {
       const key = this.key(chunk.branch, this.number(request.first));
       this.loaded.delete(key);
       this.loaded.set(key, chunk);
-      // A short chunk is the last one.
+      // A chunk with no event after it, or with fewer events than requested, is the last of its branch.
       if (chunk.nextTime === null || chunk.events.length < request.length) {
         this.ends.set(chunk.branch, lastEvent(chunk) + 1);
       }
@@ -223,7 +232,9 @@ export function lastEvent(chunk: EventChunk): number {
   return chunk.opening.event + chunk.events.length;
 }
 
-/** Whether the last event at or before this time is one of this chunk (or lies before the first event of all). */
+/**
+ * Whether the last event at or before `time` is in this chunk. The first chunk also covers the time before any event.
+ */
 function covers(chunk: EventChunk, time: Nanoseconds): boolean {
   const first = chunk.events[0];
   const from = chunk.opening.event === -1 ? 0 : (first?.time ?? Infinity);

@@ -1,23 +1,28 @@
-/** Cut links and connected components: the one source for islands, cracks, lifelines and the reading order of nodes. */
+/**
+ * Finds cut links and connected components. Every view that shows partitions or orders nodes by them uses this file.
+ */
 import type { LinkState } from '../../../workers/core/model/event.ts';
 import type { Cut, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { LinkId, LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 
 type Ends = Pick<LinkSpec, 'ends'>;
 
-/** Where a link is cut, as a fraction from its first end, and whether only one of its directions is. */
+/**
+ * Where a link is cut; null if it is intact. `at` is the fraction of its length from its first end. `oneWay` is the
+ * index of the only direction that is cut, or null if both are.
+ */
 export function cutOf({ cut }: Pick<LinkState, 'cut'>): { readonly at: number; readonly oneWay: 0 | 1 | null } | null {
   const [there, back] = cut;
   if (there !== null) return { at: there, oneWay: back === null ? 0 : null };
   return back === null ? null : { at: 1 - back, oneWay: 1 };
 }
 
-/** Whether a link still joins its ends: one that is cut in one direction does. */
+/** Whether a link still connects its two nodes. A link that is cut in only one direction counts as connecting them. */
 export function linkJoinsEnds({ cut }: Pick<LinkState, 'cut'>): boolean {
   return cut[0] === null || cut[1] === null;
 }
 
-/** Numbers the connected components of a network, in the order of their first nodes. */
+/** For each node, the number of its connected component. Components are numbered from 0, in the order of `nodes`. */
 export function connectedComponents(nodes: readonly NodeId[], links: Iterable<Ends>): readonly number[] {
   const indexOf = new Map(nodes.map((node, index) => [node, index]));
   const root = nodes.map((_, index) => index);
@@ -49,7 +54,10 @@ export class CutLinks {
     this.ends = new Map(links.map(({ id, ends }) => [id, ends]));
   }
 
-  /** @returns whether the action cuts or mends anything */
+  /**
+   * Applies an intervention.
+   * @returns whether it is of a kind that cuts or restores links
+   */
   do(action: Intervention): boolean {
     switch (action.kind) {
       case 'cut':
@@ -69,7 +77,7 @@ export class CutLinks {
     }
   }
 
-  /** Whether a link still joins its ends. */
+  /** Whether at least one direction of the link is not cut. */
   joins(link: LinkId): boolean {
     return !this.cut.has(`${link} 0`) || !this.cut.has(`${link} 1`);
   }

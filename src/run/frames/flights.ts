@@ -1,4 +1,4 @@
-/** The packets in flight during one chunk: the events between which each one flies, and its position. */
+/** Indexes a chunk (a block of consecutive events) to find the packets in flight, or just lost, after any event. */
 import type { PacketInFlight, EventChunk } from '../../../workers/service/contract.ts';
 import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { DropReason, Flight, PacketId } from '../../../workers/core/model/packet.ts';
@@ -7,12 +7,12 @@ import type { TornPacket } from '../state/types.ts';
 import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
 /**
- * How long a lost packet stays visible, torn in two. It is virtual time, so that playing backward mirrors playing
- * forward.
+ * How long a lost packet stays on screen, drawn torn in two. This is simulated time, so that playing backward mirrors
+ * playing forward.
  */
 export const TORN_FOR: Nanoseconds = 40_000_000;
 
-/** Events between two stored sets of flights. Any event's set is a short walk from a stored one. */
+/** The index stores the packets in flight every this many events; a lookup scans on from the last such checkpoint. */
 const CHECKPOINT_EVERY = 64;
 
 /** One packet on one hop, from the event that puts the packet on the link to the event that takes the packet off. */
@@ -22,16 +22,16 @@ type Loss = Omit<TornPacket, 'age'> & { readonly event: number; readonly time: N
 
 export type FlightIndex = {
   readonly first: number;
-  /** The spans, in the order of their starts. */
+  /** Each packet's crossing of a link, in the order of departure. */
   readonly spans: readonly Span[];
   /** For each event from `first` on, the number of spans that start before it. */
   readonly startsBefore: readonly number[];
-  /** The spans that are in flight after every `CHECKPOINT_EVERY`-th event, counted from the chunk's start. */
+  /** The packets in flight at the chunk's start, and then after every `CHECKPOINT_EVERY` events. */
   readonly checkpoints: readonly (readonly Span[])[];
   readonly losses: readonly Loss[];
 };
 
-/** Follows the packets through the events of a chunk. */
+/** Reads a chunk's events in order, and records when each packet enters a link, leaves it, or is lost. */
 class FlightRecorder {
   readonly spans: Span[] = [];
   readonly losses: Loss[] = [];
@@ -80,10 +80,7 @@ class FlightRecorder {
     }
   }
 
-  /**
-   * Records a packet that its sender, or a forwarding node, puts on a link. A forwarded packet keeps its sender's
-   * process.
-   */
+  /** Records that a packet enters a link. A forwarded packet stays attributed to the process that first sent it. */
   private send(
     { packet, to, bytes, message }: Extract<Effect, { kind: 'send' }>,
     flight: Flight,
@@ -93,7 +90,7 @@ class FlightRecorder {
     this.depart({ packet, process, to, bytes, message, flight, sent: event.event }, event.event);
   }
 
-  /** Records a packet whose flight was rescheduled, or a duplicate of one. */
+  /** Records a packet in flight whose arrival was rescheduled, or a new duplicate of such a packet. */
   private flight(
     { packet, process, to, bytes, message, flight }: Extract<Effect, { kind: 'flight' }>,
     event: TapeEvent,
@@ -121,7 +118,7 @@ class FlightRecorder {
 export function indexFlights(chunk: EventChunk): FlightIndex {
   const recorder = new FlightRecorder();
   const first = chunk.opening.event + 1;
-  // Packets are sorted by age, so that the order of drawing stays the same from one chunk to the next.
+  // Sort the packets already in flight by when they were sent, so that their drawing order is the same in every chunk.
   for (const packet of [...chunk.opening.flights].sort((a, b) => a.sent - b.sent)) {
     recorder.depart(packet, chunk.opening.event);
   }
@@ -164,7 +161,9 @@ export function packetsAfter(index: FlightIndex, event: number): PacketInFlight[
   return packets;
 }
 
-/** The packets lost up to `event` and less than `TORN_FOR` before `time`, oldest first. */
+/**
+ * The lost packets that are still drawn: lost at or before `event`, less than `TORN_FOR` before `time`. Oldest first.
+ */
 export function tornAt(index: FlightIndex, event: number, time: Nanoseconds): TornPacket[] {
   const torn: TornPacket[] = [];
   for (let at = lastIndexWhere(index.losses, (loss) => loss.event <= event); at >= 0; at--) {

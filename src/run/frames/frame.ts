@@ -1,4 +1,7 @@
-/** The frame to draw at a playhead: a pure function of (chunk, playhead), fast enough for every animation frame. */
+/**
+ * Computes what to draw at a playhead position: a pure function of a chunk of events and the playhead, fast enough to
+ * call in every animation frame.
+ */
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import { indexFlights, packetsAfter, tornAt, type FlightIndex } from './flights.ts';
@@ -16,7 +19,7 @@ type ChunkIndex = {
   still: Still | null;
 };
 
-/** Each chunk's index, built once and collected with the chunk. */
+/** Each chunk's index, built once and garbage-collected with the chunk. */
 const indices = new WeakMap<EventChunk, ChunkIndex>();
 
 function indexOf(chunk: EventChunk): ChunkIndex {
@@ -32,7 +35,7 @@ export function prepareChunk(chunk: EventChunk): void {
   indexOf(chunk);
 }
 
-/** Returns the previous list if it has the same items, so that a comparison by identity finds no change. */
+/** Returns `previous` if it has the same items as `next`, so that callers who compare with `===` see no change. */
 function reuse<Item>(previous: readonly Item[] | undefined, next: readonly Item[]): readonly Item[] {
   return previous !== next && previous?.length === next.length && previous.every((item, at) => item === next[at])
     ? previous
@@ -56,14 +59,14 @@ function stillAt(index: ChunkIndex, chunk: EventChunk, event: number): Still {
   return still;
 }
 
-/** The event of that number, if the chunk holds it. */
+/** The event with the number `event`; null if it is not in this chunk. */
 export function eventInChunk(chunk: EventChunk, event: number): TapeEvent | null {
   return chunk.events[event - chunk.opening.event - 1] ?? null;
 }
 
 /**
- * The frame after `playhead.event` at `playhead.time`. The event must lie in the chunk or directly before it, and the
- * time between that event's time and the next event's.
+ * What to draw after `playhead.event`, at `playhead.time`. The event must be in the chunk or be the last one before it,
+ * and the time must lie between that event and the next.
  */
 export function frameAt(chunk: EventChunk, playhead: Playhead): Frame {
   const index = indexOf(chunk);

@@ -1,11 +1,14 @@
-/** Filters a run's packets and steps when some protocol layers are hidden. */
+/** When the user hides a protocol layer (such as TCP), its packets are not drawn and stepping skips its events. */
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame, SessionState } from '../state/types.ts';
 
 type Packet = Pick<Frame['flights'][number], 'message' | 'process'>;
 
-/** A packet is shown if its own protocol is shown, or the protocol of the message that the packet carries. */
+/**
+ * A packet is shown unless its protocol is hidden. A hidden protocol's packet is still shown if it carries a message of
+ * a protocol that is shown.
+ */
 export function isPacketShown({ message, process }: Packet, hidden: readonly string[] = []): boolean {
   if (!hidden.includes(process)) return true;
   const held = appearanceOf(process)?.holds?.(message);
@@ -19,10 +22,7 @@ export function withoutHidden(frame: Frame, hidden: readonly string[] = []): Fra
   return { ...frame, flights: frame.flights.filter(isShown), torn: frame.torn.filter(isShown) };
 }
 
-/**
- * Whether stepping stops at an event, given the protocols that are shown. Stepping always stops at a violation or a
- * loss.
- */
+/** Whether single-stepping stops at an event. It skips events of hidden protocols, but never a violation or a loss. */
 export function isStep(
   { layers, opening }: EventChunk,
   event: number,

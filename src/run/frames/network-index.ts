@@ -1,6 +1,6 @@
 /**
- * The state of nodes, links and processes after any event of a chunk. It is found by search, so stepping back undoes
- * nothing.
+ * Indexes a chunk of events to give the state of nodes, links and processes after any of them. Each value's history is
+ * binary-searched, so stepping backward needs no undo.
  */
 import type { ProcessPanels, EventChunk } from '../../../workers/service/contract.ts';
 import { clockOf, isTrue, type Clock } from '../../../workers/core/model/clock.ts';
@@ -14,14 +14,14 @@ import { lastAtMost, lastIndexWhere } from '../../../workers/core/util/binary-se
 /** A value's history: the events that changed it, oldest first, and the value after each. */
 type Track<Value> = { readonly events: number[]; readonly values: Value[] };
 
-/** The set of nodes and links from an event on. */
+/** The nodes and links that exist from `event` until a node or link is next added or removed. */
 type Epoch = {
   readonly event: number;
   readonly nodes: readonly Track<NodeAt>[];
   readonly links: readonly Track<LinkAt>[];
 };
 
-/** Reads the values of several tracks after an event. */
+/** Returns the state of each node, or of each link, after `event`. */
 type Reading<Value> = (event: number) => readonly Value[];
 
 export type NetworkIndex = {
@@ -30,7 +30,7 @@ export type NetworkIndex = {
     readonly nodes: Reading<NodeAt>;
     readonly links: Reading<LinkAt>;
   }[];
-  /** One track of panels for each process of the watched node. */
+  /** For each process of the watched (inspected) node, the history of its inspector panels. */
   readonly panels: readonly Track<ProcessPanels | null>[];
 };
 
@@ -43,7 +43,7 @@ function latest<Value>(track: Track<Value>): Value {
 }
 
 function record<Value>(track: Track<Value>, event: number, value: Value): void {
-  // Several effects of one event make one change: a playhead stands after an event, never inside it.
+  // If one event changes the value twice, keep only the last value: the playhead never stops inside an event.
   if (track.events[track.events.length - 1] === event) track.values[track.values.length - 1] = value;
   else {
     track.events.push(event);
@@ -63,13 +63,13 @@ function withView(node: NodeAt, process: string, view: View): NodeAt {
   return { ...node, processes };
 }
 
-/** A node has a `clock` only if that clock is skewed. */
+/** Sets a node's `clock`, or omits the field if the clock has neither offset nor drift. */
 function withClock(node: NodeAt, clock: Clock): NodeAt {
   const { clock: _before, ...rest } = node;
   return isTrue(clock) ? rest : { ...rest, clock };
 }
 
-/** Follows the network through the events of a chunk. */
+/** Reads a chunk's events in order, and records the history of every node and link. */
 class NetworkRecorder {
   private readonly nodes = new Map<NodeId, Track<NodeAt>>();
   private readonly links = new Map<LinkId, Track<LinkAt>>();
@@ -95,7 +95,7 @@ class NetworkRecorder {
     this.closeEpoch(event.event);
   }
 
-  /** Begins a new epoch if the set of nodes or links changed. */
+  /** If a node or link was added or removed since the last call, records the new set of nodes and links. */
   closeEpoch(event: number): void {
     if (!this.changed) return;
     this.epochs.push({ event, nodes: [...this.nodes.values()], links: [...this.links.values()] });
@@ -139,7 +139,7 @@ class NetworkRecorder {
 
   private setUp(event: number, node: NodeId, up: boolean): void {
     const track = this.nodes.get(node);
-    // A crash erases the processes' state; their start events bring the new one.
+    // A crash erases the state of the node's processes; after a restart, their start events supply new state.
     if (track) record(track, event, { ...latest(track), up, ...(up ? {} : { processes: [] }) });
   }
 
@@ -162,7 +162,7 @@ class NetworkRecorder {
   }
 }
 
-/** The events at which the watched node crashed or was removed, and so lost its processes. */
+/** The events at which the watched (inspected) node crashed or was removed, and so lost its processes. */
 function endsOfWatched({ watch, events }: EventChunk): readonly number[] {
   const ends = (effect: Effect): boolean =>
     effect.kind === 'node' && !effect.up
@@ -206,7 +206,10 @@ export function indexNetwork(chunk: EventChunk): NetworkIndex {
   };
 }
 
-/** Most of a large network is constant within a chunk, so only the tracks that change are searched. */
+/**
+ * Returns a function that gives every track's value after an event. Most of a large network does not change within a
+ * chunk, so only the tracks with several values are searched.
+ */
 function readingOf<Value>(tracks: readonly Track<Value>[]): Reading<Value> {
   const last = tracks.map(latest);
   const changing = [...tracks.keys()].filter((at) => tracks[at]!.values.length > 1);
@@ -226,7 +229,10 @@ function valuesAt<Value>(tracks: readonly Track<Value | null>[], event: number):
   return values;
 }
 
-/** The network and the watched node's panels after `event`. `topology` is the number of the epoch. */
+/**
+ * The nodes, links and inspector panels after `event`. Within a chunk, the number `topology` rises whenever a node or
+ * link is added or removed.
+ */
 export function networkAfter(
   index: NetworkIndex,
   event: number,

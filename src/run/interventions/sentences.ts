@@ -12,18 +12,18 @@ import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
 import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
 
-/** A text by its key, with what fills its slots. */
+/** A translation key, and the values for its placeholders. */
 export type Sentence = { readonly key: TextKey; readonly args: NoteArgs };
 
-/** Special cases of actions, which have their own texts instead of those of their kind. */
+/** Variants of an action that have their own translation keys, such as a cut in one direction only. */
 type Variant = 'cut-one-way' | 'crash-lost' | 'power-failure' | 'stop-clock' | 'run-clock' | 'pause-for';
 
 /** An intervention at the playhead, or an edit of the run's initial network. */
 type Action = Intervention | Drawing;
 
 /**
- * The part of a text key that names an action. One-way cuts, crashes that lose data, and stopping or resuming a clock
- * have their own texts.
+ * The last part of an action's translation key: the action's kind, or a variant for a one-way cut, a crash that loses
+ * data, a timed pause, or stopping or resuming a clock.
  */
 function kindOf<Done extends Action>(action: Done): Done['kind'] | Variant {
   if (action.kind === 'cut' && action.from !== undefined) return 'cut-one-way';
@@ -35,7 +35,7 @@ function kindOf<Done extends Action>(action: Done): Done['kind'] | Variant {
   return action.drift === DRIFT_MIN ? 'stop-clock' : action.drift === 0 ? 'run-clock' : action.kind;
 }
 
-/** The arguments for the slots of an intervention's texts. */
+/** The values for the placeholders in an action's label and caption. */
 function actionArgs(action: Action): NoteArgs {
   switch (action.kind) {
     case 'cut':
@@ -108,14 +108,14 @@ function actionArgs(action: Action): NoteArgs {
   }
 }
 
-/** A few words for what was done: `Cut Denver–Kansas City`. They label branches and undo. */
+/** A short label for an action, such as `Cut Denver–Kansas City`. Used to name branches and undo steps. */
 export function actionLabel(action: Action): Sentence {
   const key: TextKey =
     action.kind === 'configure' ? runtimeKey(`action.${settingKind(action)}`) : `action.${kindOf(action)}`;
   return { key, args: actionArgs(action) };
 }
 
-/** The name of a mark for changed routes or another leader; null for other marks. */
+/** The label of a timeline marker for changed routes or a new leader; null for other kinds of marker. */
 export function changeText({ kind, id }: Mark, names: DisplayNames): string | null {
   return kind === 'routes' || kind === 'new-leader' ? translate(`timeline.mark.${kind}`, { node: id }, names) : null;
 }
@@ -125,7 +125,7 @@ export function actionText(action: Action, names: DisplayNames): string {
   return translate(key, args, names);
 }
 
-/** The caption of an intervention: who made the intervention, and that later steps are computed again. */
+/** The caption for an intervention. It says who intervened, and that the later events are computed again. */
 export function actionSentence(action: Intervention, who: string): Sentence {
   const key: TextKey =
     action.kind === 'configure' ? runtimeKey(`caption.did.${settingKind(action)}`) : `caption.did.${kindOf(action)}`;
@@ -141,12 +141,12 @@ function clockText({ offset, drift }: Partial<ClockError>): string {
   return parts.join(', ');
 }
 
-/** What a clock gains on virtual time, in parts per million. */
+/** Formats a clock's drift against simulated time: `500 ppm`. */
 export function formatDrift(drift: number): string {
   return `${formatNumber(drift)} ppm`;
 }
 
-/** How a value of a link's direction is written, with its unit. */
+/** A formatter, with unit, for each parameter of a link direction. */
 export const directionFormats: { readonly [Name in keyof LinkDirection]-?: (value: number) => string } = {
   cost: String,
   latency: formatDuration,
@@ -182,8 +182,9 @@ function directionText(set: Partial<LinkDirection>): string {
 type Configure = Extract<Intervention, { kind: 'configure' }>;
 
 /**
- * The text key of a change of settings: one named setting for all nodes or for one, a node added to or removed from a
- * list, or else the generic form.
+ * The last part of the translation key for a change of settings: `NAME.on` or `NAME.off` if a node is added to or
+ * removed from a list, `set-of` for one node's entry in a list, `set` for a single setting with a translated name, and
+ * otherwise the generic `configure`.
  */
 function settingKind({ node, set, of }: Configure): string {
   const [setting, ...others] = Object.entries(set);
@@ -196,7 +197,7 @@ function settingKind({ node, set, of }: Configure): string {
   return hasText(`setting.${name}`) ? 'set' : 'configure';
 }
 
-/** What a setting is called, and its new value in words. */
+/** The placeholders `setting` and `value` of a settings change: the first changed setting's label and new value. */
 function settingArgs({ process, set, of }: Configure): NoteArgs {
   const [setting] = Object.entries(set);
   if (!setting) return {};
@@ -213,12 +214,12 @@ function settingArgs({ process, set, of }: Configure): NoteArgs {
   };
 }
 
-/** A setting's name for use in a sentence, without the remark on what 0 means. */
+/** Strips a remark in parentheses about the value 0 from a setting's label, so that the label fits into a sentence. */
 export function withoutRemark(name: string): string {
   return name.replace(/\s*[(（][^()（）]*0(?:[:：]| 为)[^()（）]*[)）]/, '');
 }
 
-/** A setting's value as text, with the value's own label if the setting has one. */
+/** Formats a setting's value for display. A string is translated if there is a key `setting.<name>.<value>`. */
 export function settingValueText(process: string, name: string, value: Json): string {
   if (typeof value === 'boolean') return translate(value ? 'setting.on' : 'setting.off');
   if (typeof value === 'string') {
@@ -234,7 +235,10 @@ export function settingValueText(process: string, name: string, value: Json): st
     : items.map((item) => settingValueText(process, name, item)).join(', ');
 }
 
-/** @param times the settings that are durations */
+/**
+ * Formats settings as `name = value, …`.
+ * @param times the names of the settings that are durations
+ */
 function settingsText(set: JsonObject, times: readonly string[] = []): string {
   const written = (name: string, value: Json): string => {
     if (typeof value === 'number' && times.includes(name)) return formatDuration(value);

@@ -1,12 +1,15 @@
 /**
- * IndexedDB for a page that may be frozen. WebKit puts a page into its back-forward cache with its transactions open,
- * and every other page of the origin then waits for them for ever. So they are aborted, and repeated if the page returns.
+ * IndexedDB access that is safe with the back-forward cache. WebKit freezes a page there with its transactions open,
+ * which blocks every other page of the origin for ever. So open transactions are aborted when the page is frozen, and
+ * retried if it returns.
  */
 import { promisifyRequest, type UseStore } from 'idb-keyval';
 
 const running = new Set<IDBTransaction>();
 
-/** The pending open requests: creating a database is a transaction too, and only its request can abort it. */
+/**
+ * Pending `indexedDB.open` requests. Creating a database runs a transaction that is reachable only through its request.
+ */
 const opening = new Set<IDBOpenDBRequest>();
 
 /** Resolves when the page returns from the back-forward cache. Replaced each time that the page enters the cache. */
@@ -24,7 +27,7 @@ function freeze({ persisted }: PageTransitionEvent): void {
   }
 }
 
-// Tests in Node have no page.
+// `addEventListener` does not exist when tests run in Node.
 globalThis.addEventListener?.('pagehide', freeze);
 
 /** @returns a function that gives the connection, and reopens it after it has failed or the browser has closed it */

@@ -1,8 +1,10 @@
-/** Records when a run could not be stored, by its URL, so that an older stored state does not pass for the latest. */
+/**
+ * Records, by a run's URL hash, when saving the run failed, so that an older saved state can be flagged as outdated.
+ */
 
 const keyOf = (hash: string): string => `netsplit.failed-write ${hash}`;
 
-/** @param at null once a write has succeeded */
+/** @param at the time of the state that could not be saved; null clears the entry after a successful write */
 export function noteFailedWrite(hash: string, at: number | null): void {
   try {
     if (at === null) localStorage.removeItem(keyOf(hash));

@@ -1,6 +1,6 @@
 /**
- * Autosave. A tab stores its run in `sessionStorage`, for a reload or a crash, and in IndexedDB among the recent runs.
- * A record holds all of a person's work: drawings, lessons, code and drafts.
+ * Autosave. A tab saves its run in `sessionStorage`, to survive a reload or a crash, and in IndexedDB, for the list of
+ * recent runs. A saved record holds all of the user's work: drawings, lessons, code and drafts.
  */
 import {
   assembleRecording,
@@ -36,13 +36,13 @@ const TAB_MAX = 5_000_000;
 
 const writer = randomId();
 
-/** A session as a recording. It has no digest, because autosaving must not wait for one. */
+/** Converts a session to a recording. The digest is left out, so that autosave need not wait for the worker. */
 function recordingOf(session: Session, second?: Session): Recording {
   const { info, index, branches, branch, comment: written } = session.store.getState();
   const playhead = session.player.frame() ? session.player.playhead.event : (info.recorded?.playhead ?? -1);
-  // A dismissed comment still belongs to the run.
+  // If the user has dismissed the comment that came with the recording, that comment is still saved.
   const comment = written || info.recorded?.comment;
-  // The first branch has the original scenario; later edits of it are stored as branches.
+  // Save the original scenario, which branch 0 has; edits of the scenario are saved as further branches.
   const { scenario } = branches[0]?.facts ?? info;
   const { undone, ...viewState } = viewStateOf(session);
   return {
@@ -66,7 +66,7 @@ function recordedDrafts({ branches, branch, drafts }: SessionState): readonly Dr
   });
 }
 
-/** A session's storage id, the record version that it continues, and the time of its last change. */
+/** A session's storage id, the version of the stored record that it was restored from, and when it last changed. */
 type Name = { id: string; readonly from: Version | null; at: number };
 
 const names = new WeakMap<OpenSession, Name>();
@@ -85,18 +85,18 @@ function nameOf(session: OpenSession): Name {
   return name;
 }
 
-/** Stamps a change with a strictly later time, whatever the clock says, because tabs order states by that time. */
+/** Updates the time of the last change. It always rises, even if the clock goes back: tabs order saved states by it. */
 function advance(name: Name): void {
   name.at = Math.max(Date.now(), name.at + 1);
 }
 
-/** The user's work in a run: everything but the playhead and the view. */
+/** The parts of a recording that count as the user's work; the playhead and the view settings do not. */
 function workIn({ scenario, branches, positions, comment, lesson, progress, beside }: Recording): Json {
   const written = [comment ?? null, lesson ?? null, progress ?? null];
   return [scenario, branches, positions ?? null, written, beside ? workIn(beside) : null];
 }
 
-/** A restarted run reuses the record of the run before it, if that record holds no other work. */
+/** After a restart, lets the new session overwrite the record saved last, if URL, work and drafts are all the same. */
 function reuseRecord(session: OpenSession, hash: string, recording: Recording, drafts: readonly Draft[]): void {
   if (names.has(session) || restoredRecordOf(session) || lastSaved?.run.hash !== hash) return;
   const { name, run } = lastSaved;
@@ -118,11 +118,11 @@ function setUnstored(session: OpenSession, unstored: boolean): void {
 }
 
 /**
- * Warns of a failed write. A dismissed warning returns with the next change; for runs that were only viewed, it comes
- * once a page load.
+ * Shows the warning that saving failed. Once dismissed, the warning returns with the next change; for runs that were
+ * only viewed, it is shown once per page load.
  */
 function warn(session: OpenSession, { viewed, at }: RecentRun): void {
-  // Browsers commonly refuse storage to a frame, where a result can be saved all the same.
+  // No warning in an embedded page: browsers often deny storage to iframes, and the user can still save a result.
   if (embedding || (viewed ? warnedAt !== undefined : warnedAt === at)) return;
   warnedAt = at;
   setUnstored(session, true);
@@ -148,8 +148,8 @@ async function saveToRecentRuns(session: OpenSession, run: RecentRun): Promise<v
 }
 
 /**
- * Writes a run to `sessionStorage`.
- * @param leaving the page is closing, so even a large scenario is written: IndexedDB may have refused it
+ * Writes a run to `sessionStorage`, normally with a stub in place of a large scenario.
+ * @param leaving the page is closing: try to write the full scenario too, since IndexedDB may have refused it
  */
 function saveToTabStorage(run: KeptRun, leaving: boolean): void {
   const forms =
@@ -158,19 +158,19 @@ function saveToTabStorage(run: KeptRun, leaving: boolean): void {
       : [withScenarioOutlines(run)];
   for (const form of forms) {
     try {
-      // An older state must not outlive a write that fails.
+      // Remove the old state first, so that it is not restored if the write fails.
       sessionStorage.removeItem(TAB_KEY);
       sessionStorage.setItem(TAB_KEY, JSON.stringify(form));
       return;
     } catch {
-      // Storage is refused or full: a reload looks among the recent runs.
+      // `sessionStorage` is refused or full. A reload then falls back on the recent runs in IndexedDB.
     }
   }
 }
 
 /**
- * Whether the user supplied the run or its settings, so that it is worth saving before any change. A blank sheet is
- * not.
+ * Whether the user supplied the run's file, code or settings, so that the run is worth saving even before any change.
+ * An empty network never is.
  */
 function isChosen({ source, store }: OpenSession): boolean {
   if (store.getState().info.scenario.topology.nodes.length === 0) return false;
@@ -206,8 +206,8 @@ function runOf(first: OpenSession, second: OpenSession | undefined, hash: string
 }
 
 /**
- * Stores a file before it is shown: a reload would cut the write short, and the tab's own storage has no room for a
- * large one.
+ * Saves the run of an opened file to IndexedDB before it is shown: a reload could interrupt a later write, and
+ * `sessionStorage` is too small for a large file.
  */
 export async function saveOpenedFile(session: OpenSession, pair: Pair | null): Promise<void> {
   const hash = currentHash();
@@ -216,20 +216,23 @@ export async function saveOpenedFile(session: OpenSession, pair: Pair | null): P
 }
 
 /**
- * Continues the record from which a session was opened.
+ * For a session restored from storage: reuses the key of its stored scenario, and warns if the record is outdated.
  * @returns whether the record has to be written again
  */
 function resume(session: OpenSession): boolean {
   const kept = restoredRecordOf(session);
   if (!kept) return false;
   const [key] = kept.scenarioKeys ?? [];
-  // A scenario that was migrated is no longer the one that is stored.
+  // Reuse the key only if the recording has the current format: a migrated scenario differs from the stored copy.
   if (key !== undefined && kept.recording.netsplit === RECORDING_VERSION) setKey(recordingOf(session).scenario, key);
   if (kept.outdated) session.store.setState({ problem: { key: 'app.outdated', args: {} } });
   return kept.touched === true;
 }
 
-/** A run that restarts, with the same or other settings, keeps the unsaved draft of its code. */
+/**
+ * The unsaved editor text that a new session takes over: a draft stored by an earlier release, or the draft of the
+ * previous run if the same code was restarted (with the same or other settings).
+ */
 function inheritedDraft({ source, store }: OpenSession, hash: string): Omit<Draft, 'branch'> | undefined {
   const code = algorithmCode(store.getState().info.scenario);
   const text = embedding ? null : takeReleasedDraft(hash, code !== undefined);
@@ -240,16 +243,16 @@ function inheritedDraft({ source, store }: OpenSession, hash: string): Omit<Draf
 
 /**
  * Registers a session for autosave.
- * @returns whether it already differs from its record
+ * @returns whether the session already has something that is not saved
  */
 function registerForAutosave(session: OpenSession, hash: string): boolean {
   const { store } = session;
   const name = names.get(session);
-  // The session was registered before: a second run has been opened or closed beside it.
+  // Registering the same session again means that a side-by-side run was opened or closed, which is a change.
   if (name) advance(name);
   const draft = name || currentDraft(store.getState()) ? undefined : inheritedDraft(session, hash);
   if (draft) store.setState((state) => ({ drafts: withDraft(state, draft), writing: true }));
-  // An editor may have opened before this module was loaded.
+  // This module is loaded lazily, so the user may already have typed a draft, which must be saved too.
   const kept = restoredRecordOf(session);
   const { drafts } = store.getState();
   const isDrafted = drafts.length > 0 && drafts !== kept?.drafts;
@@ -257,14 +260,14 @@ function registerForAutosave(session: OpenSession, hash: string): boolean {
   return resume(session) || isChosen(session) || isDrafted;
 }
 
-/** The fields that a session inherits from its record until the first change. */
+/** The `writer` and `outdated` fields of the record that a session was restored from; kept until the first change. */
 function originOf(session: OpenSession): Partial<KeptRun> {
   const kept = restoredRecordOf(session);
   return kept ? { writer: kept.writer, outdated: kept.outdated === true } : {};
 }
 
 /**
- * Autosaves a session, and the one beside it, after every change.
+ * Autosaves a session, and its side-by-side run if any, after every change.
  * @returns a function that stops autosaving
  */
 export function startAutosave(session: OpenSession, pair: Pair | null): () => void {
@@ -304,7 +307,7 @@ export function startAutosave(session: OpenSession, pair: Pair | null): () => vo
       timer = setTimeout(() => keep(false), DRAGGING);
     }
   };
-  // An imported run is saved with its first frame, because a write that begins when the page is left may not finish.
+  // Save an imported run as soon as its first frame is there: a write that starts at page unload may not finish.
   const pictured = (): void => {
     if (!runs.every(({ player }) => player.frame())) return;
     for (const stop of waiting) stop();
@@ -314,7 +317,7 @@ export function startAutosave(session: OpenSession, pair: Pair | null): () => vo
   if (waiting.length > 0) pictured();
   const stops = [...waiting, ...runs.map(({ store }) => store.subscribe(changed))];
   const leave = (): void => keep(true);
-  // A phone ends a page in the background without `pagehide`.
+  // Save when the tab is hidden: mobile browsers kill background pages without firing `pagehide`.
   const hide = (): void => {
     if (document.hidden && timer !== undefined) keep(false);
   };

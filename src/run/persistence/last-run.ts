@@ -1,4 +1,4 @@
-/** Migrates the last run from the storage format that the page used before recordings. */
+/** Migrates `netsplit.last-run`, in which an early release stored the last run, to a recording. */
 import type { BranchId, OpenRequest, Recording, RunId, Simulator } from '../../../workers/service/contract.ts';
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
@@ -9,7 +9,7 @@ type LastRun = {
   readonly scenario: string;
   readonly event: number;
   readonly interventions: readonly AddressedIntervention[];
-  /** The interventions of the second run alone, if two runs stood side by side. */
+  /** If two runs were shown side by side: the interventions that applied to the second run only. */
   readonly beside?: readonly AddressedIntervention[];
 };
 
@@ -18,7 +18,9 @@ const KEY = 'netsplit.last-run';
 /** The revision of all built-in scenarios in the release that wrote this format. */
 const REVISION = 1;
 
-/** Converts the old record to a recording and stores it, once. */
+/**
+ * Converts the old `localStorage` entry, if there is one, to a recording, passes it to `keep`, and deletes the entry.
+ */
 export async function takeLastRun(simulator: Simulator, keep: (run: RecentRun) => Promise<unknown>): Promise<void> {
   const last = lastRun();
   if (!last) return;
@@ -42,7 +44,7 @@ function lastRun(): LastRun | null {
     const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? 'null');
     return isLastRun(kept) ? kept : null;
   } catch {
-    // Storage is refused, or holds foreign data.
+    // `localStorage` is refused, or the entry is not valid JSON.
     return null;
   }
 }

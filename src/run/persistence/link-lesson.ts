@@ -1,9 +1,9 @@
-/** The longest link that is unpacked here: a longer one could expand to gigabytes. */
+/** The longest share link (in characters) that is decompressed here: a longer one could expand to gigabytes. */
 const LENGTH_MAX = 8_000;
 
 /**
- * Whether a link may hold a lesson, and so may have a learner's progress among the recent runs. This only searches the
- * link's JSON for a key: the worker parses and validates the link.
+ * Whether a share link may contain a lesson, in which case the learner's progress may be among the recent runs. This is
+ * only a quick text search in the link's JSON; the worker parses and validates the link.
  */
 export async function mayHoldLesson(link: string): Promise<boolean> {
   if (link.length > LENGTH_MAX) return true;

@@ -1,6 +1,6 @@
 /**
- * A scenario may hold a capture of 64 MB. A large one is stored once, apart from the record that changes with every
- * step.
+ * A scenario can be large (it may hold a capture of 64 MB). A large scenario is stored once under its own key, and the
+ * run's record, which is rewritten at every change, holds only a stub of it: its "outline".
  */
 import type { Recording } from '../../../workers/service/contract.ts';
 import { attachmentOf } from '../../../workers/core/model/attachment.ts';
@@ -28,7 +28,7 @@ export function withScenarios(recording: Recording, [first, second]: readonly Sc
 }
 
 function lengthOf(scenario: Scenario): number {
-  // Only IndexedDB can hold the file of an attachment.
+  // A scenario with an attached file counts as too large to inline, since only IndexedDB can store the file.
   if (attachmentOf(scenario)) return Infinity;
   try {
     return JSON.stringify(scenario).length;
@@ -59,7 +59,7 @@ function keyOf(scenario: Scenario): string {
 }
 
 /**
- * A scenario reduced to what the gallery shows. Without nodes and without `runs`, an outline cannot be opened by
+ * A stub of a scenario, with only what the gallery shows. It has no nodes and no `runs`, so it cannot be opened by
  * mistake.
  */
 function outlineOf({ runs: _runs, ...scenario }: Scenario): Scenario {
@@ -73,7 +73,7 @@ function outlineOf({ runs: _runs, ...scenario }: Scenario): Scenario {
   };
 }
 
-/** The record of a run: the run itself, or with outlines in place of large scenarios. */
+/** The run as it is stored: unchanged if its scenarios are small, else with stubs of them and their storage keys. */
 export function withScenarioOutlines<Run extends KeptRun>(run: Run): Run {
   if (scenarioJsonLength(run.recording) <= INLINE_MAX) return run;
   const scenarios = scenariosInRecording(run.recording);

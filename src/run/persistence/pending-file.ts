@@ -1,6 +1,6 @@
 /**
- * The file that is being opened, from the click on Open until its run is stored. That takes seconds for a large file,
- * and a reload meanwhile opens the file again.
+ * Keeps a file in IndexedDB from the click on "Open" until its run is saved. That takes seconds for a large file, and a
+ * reload during that time opens the file again.
  */
 import { del, get, set } from 'idb-keyval';
 import type { OpenFileRequest } from '../../../workers/service/contract.ts';
@@ -12,7 +12,7 @@ export type OpenedFile = { readonly hash: string; readonly request: OpenFileRequ
 
 const store = storeIn('netsplit-pending', 'files');
 
-/** One key for all files, so that openings that were given up do not pile up. */
+/** All files share one key, so that files whose opening was abandoned do not pile up. */
 const KEY = 'file';
 
 function withBytes({ hash, request }: OpenedFile, bytes: OpenFileRequest['bytes']): OpenedFile {

@@ -1,6 +1,6 @@
 /**
- * A write-ahead copy of records on their way into IndexedDB. A write to IndexedDB dies with its tab, but `localStorage`
- * is written at once, so the next page that uses the recent runs stores what a closed tab has left here.
+ * A write-ahead log in `localStorage` for runs that are being saved to IndexedDB. Closing a tab aborts its IndexedDB
+ * writes, but `localStorage` is synchronous, so the next page can finish the writes that a closed tab left here.
  */
 import { isObject, type Json } from '../../../workers/core/util/json.ts';
 import { isKept } from './tab-run.ts';
@@ -10,7 +10,7 @@ const PREFIX = 'netsplit.pending-run ';
 
 export type PendingRun = { readonly run: RecentRun; readonly from: Version | null };
 
-/** Another tab may have put a later state under the key meanwhile. */
+/** Removes the entry only if it still holds `text`: another tab may have written a later state under the same key. */
 function removeUnchanged(key: string, text: string): void {
   if (localStorage.getItem(key) === text) localStorage.removeItem(key);
 }
@@ -27,7 +27,7 @@ export function addPendingRun(pending: PendingRun): () => void {
     localStorage.setItem(key, text);
     return () => removeUnchanged(key, text);
   } catch {
-    // This storage is refused or full. IndexedDB may still take the record.
+    // `localStorage` is refused or full. The write to IndexedDB may still succeed without this copy.
     return () => {};
   }
 }

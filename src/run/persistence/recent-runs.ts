@@ -1,4 +1,4 @@
-/** The runs that this browser keeps in IndexedDB: each is a record of its own. */
+/** The list of recent runs, kept in IndexedDB with one record per run. */
 import { del, delMany, get, getMany, keys, set, update, values } from 'idb-keyval';
 import type { Simulator } from '../../../workers/service/contract.ts';
 import { attachmentOf, type PickedFile } from '../../../workers/core/model/attachment.ts';
@@ -21,7 +21,10 @@ const VIEWED_MAX = 30;
 const runStore = storeIn('netsplit', 'runs');
 const scenarioStore = storeIn('netsplit-scenarios', 'scenarios');
 
-/** Whether a run descends from a record, so that it may overwrite the record. */
+/**
+ * Whether `run` may overwrite a stored record: the same page wrote both, or `run` was restored from the version `from`
+ * and the record has not changed since.
+ */
 function isContinuedBy(record: RecentRun, run: RecentRun, from: Version | null): boolean {
   return record.writer === run.writer || (record.writer === from?.writer && record.at <= (from.at ?? Infinity));
 }
@@ -38,13 +41,13 @@ export async function storeRecentRun(run: RecentRun, from: Version | null): Prom
   const replace = (there: RecentRun | undefined): RecentRun => {
     before = there;
     if (!there) return record;
-    // A pending record may be stored by another page after its writer has stored a later one.
+    // A write-ahead copy that another page replays may be older than what its own page has stored since.
     const isLate = there.writer === run.writer && there.at > run.at;
     if (isLate || !isContinuedBy(there, run, from)) return there;
     return there.name === undefined ? record : { ...record, name: there.name };
   };
   try {
-    // The scenarios go first, so that no record names one that is missing.
+    // Store the scenarios before the run's record, so that no record refers to a missing scenario.
     if (record !== run) await storeScenarios(scenarioKeys, scenariosInRecording(run.recording));
     await update(run.id, replace, runStore);
   } catch (error) {
@@ -58,16 +61,17 @@ export async function storeRecentRun(run: RecentRun, from: Version | null): Prom
 }
 
 /**
- * Stores the records that closed tabs have left unwritten. A record that IndexedDB refuses stays for the next attempt.
- * @param except the calling page, whose own records are still being written
+ * Writes to IndexedDB the runs that closed tabs left in the write-ahead log. A run that IndexedDB refuses stays in the
+ * log for the next attempt.
+ * @param except the writer id of the calling page, whose own writes are still in progress
  */
 export async function keepPending(except?: string): Promise<void> {
   const pending = listPendingRuns();
   for (const { run, from, remove } of pending) {
     if (run.writer === except) continue;
     try {
-      // A large scenario was only in the closed tab's memory, and is lost unless that tab had stored the scenario
-      // earlier.
+      // The write-ahead copy has only a stub of a large scenario. Unless the closed tab had stored the full scenario,
+      // the run is lost.
       const stored = await keys(scenarioStore);
       const isWhole = (run.scenarioKeys ?? []).every((key) => stored.includes(key));
       if (isWhole) await storeRecentRun(run, from);
@@ -75,7 +79,7 @@ export async function keepPending(except?: string): Promise<void> {
       remove();
     } catch {
       noteFailedWrite(run.hash, run.at);
-      // A record that a later pending one continues is dropped, or each reload would leave one more.
+      // Drop this entry if a later one in the log supersedes it; otherwise each reload would add one more.
       const later = pending.filter((next) => next.run !== run && next.run.id === run.id);
       if (later.some((next) => isContinuedBy(run, next.run, next.from))) remove();
     }
@@ -107,7 +111,7 @@ async function storeScenarios(scenarioKeys: readonly string[], scenarios: readon
   }
 }
 
-/** Deletes those of these scenarios that no record names. */
+/** Deletes the scenarios with the given keys, except those that a stored run still refers to. */
 async function deleteUnused(scenarioKeys: readonly string[] = []): Promise<void> {
   if (scenarioKeys.length === 0) return;
   const used = new Set((await values<RecentRun>(runStore)).flatMap((run) => run.scenarioKeys ?? []));
@@ -139,7 +143,7 @@ async function all(): Promise<readonly RecentRun[]> {
   return runs.map((run) => (hasFailedSince(run.hash, run.at) && isNewestThere(run) ? { ...run, outdated: true } : run));
 }
 
-/** Gives an old record its current URL: earlier versions stored all files under one URL, and a lesson under two. */
+/** Updates an old record's URL: earlier releases stored all files under one URL, and a lesson under two. */
 function withOwnAddress(run: RecentRun): RecentRun {
   return { ...run, hash: run.hash === FILE_HASH ? fileHash(run.id) : normalizeHash(run.hash) };
 }
@@ -155,12 +159,15 @@ function titled<Run extends KeptRun & Pick<RecentRun, 'name'>>(run: Run): Run {
   return { ...run, recording: withScenarios(recording, retitled) };
 }
 
-/** A record with its scenarios in place of their outlines. @returns null where they are not stored */
+/**
+ * Replaces the scenario stubs in a stored run by the full scenarios from IndexedDB.
+ * @returns null if a scenario is missing
+ */
 export async function withStoredScenarios<Run extends KeptRun>(run: Run): Promise<Run | null> {
   if (!run.scenarioKeys) return run;
   const stored = await getMany<Scenario | undefined>([...run.scenarioKeys], scenarioStore);
   if (!stored.every((scenario) => scenario !== undefined)) return null;
-  // The outline's title is used, because the user may have renamed the run since the scenario was stored.
+  // Keep the stub's title: the user may have renamed the run since the full scenario was stored.
   const scenarios = scenariosInRecording(run.recording).map(({ text }, at) => ({
     ...restoreScenario(stored[at]!),
     text,
@@ -179,7 +186,7 @@ export async function deleteRun(id: string): Promise<void> {
   await deleteUnused(run?.scenarioKeys);
 }
 
-/** Adds back a run that was deleted or exported. If its id has another state by now, both are kept. */
+/** Stores a deleted or exported run again. If a different state is stored under its id by now, both are kept. */
 export async function restoreRun({ scenarioKeys: _keys, outdated: _outdated, ...run }: RecentRun): Promise<void> {
   const there = await get<RecentRun>(run.id, runStore);
   if (there?.at === run.at) return;

@@ -1,8 +1,8 @@
 /**
- * Migrates drafts from before they were part of a run's record: code from `localStorage`, YAML from `sessionStorage`.
+ * Migrates editor drafts that earlier releases stored on their own: code in `localStorage`, YAML in `sessionStorage`.
  */
 
-/** Returns the old draft of a URL, and deletes it. */
+/** Returns the draft that an earlier release stored for this URL hash, and deletes it from storage. */
 export function takeReleasedDraft(hash: string, isCode: boolean): string | null {
   const key = `netsplit.draft${hash}`;
   try {

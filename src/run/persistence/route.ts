@@ -1,22 +1,19 @@
 import { useSyncExternalStore } from 'react';
 import type { CourseLesson } from '../../../workers/core/model/presentation/lesson.ts';
 
-/**
- * What the address names: the gallery, a built-in scenario, a run of a scenario that was shared, or a file that was
- * opened in this browser.
- */
+/** What the URL hash refers to: the gallery, a built-in scenario, a share link, or a file opened in this browser. */
 export type Route =
   | { readonly kind: 'gallery' }
   | { readonly kind: 'scenario'; readonly id: string; /** A lesson of the course. */ readonly lesson?: string }
-  /** `beside`: a link to a second run, as older links to two have it. */
+  /** `beside`: the link to a second run, which older share links of two side-by-side runs contain. */
   | { readonly kind: 'link'; readonly id: string; readonly link: string; readonly beside?: string }
   | { readonly kind: 'file' };
 
-/** The scenario that opens when the URL names none: a real network, running. */
+/** The scenario that opens when the URL names none: routing on a real network, Abilene. */
 export const FIRST_SCENARIO = 'routing-abilene';
 
 /**
- * The address that earlier versions gave to every file. It leads to the newest file that is kept, or to the gallery.
+ * The URL hash that earlier releases used for every opened file. It opens the newest stored file, or else the gallery.
  */
 export const FILE_HASH = '#/file';
 
@@ -25,7 +22,7 @@ export function fileHash(id: string): string {
   return `${FILE_HASH}/${encodeURIComponent(id)}`;
 }
 
-/** The gallery, scrolled to the course. */
+/** The URL hash of the gallery, scrolled to the course. */
 export const COURSE_HASH = '#/course';
 
 /** The URL hash of a lesson: `#/SCENARIO?lesson=ID`. */
@@ -42,7 +39,7 @@ export function nameFirstRoute(): void {
   if (location.hash === '' || location.hash === '#') history.replaceState('first', '', scenarioHash(FIRST_SCENARIO));
 }
 
-/** Whether the page was opened without an address. The entry of the history remembers that through a reload. */
+/** Whether the page was opened without a URL hash. This is stored in `history.state`, so it survives a reload. */
 export function isFirstRoute(): boolean {
   return history.state === 'first';
 }
@@ -51,7 +48,7 @@ export function forgetFirstRoute(): void {
   if (isFirstRoute()) history.replaceState(null, '');
 }
 
-/** @param hash The address from `#` on, as it stands in the bar of the browser. */
+/** @param hash the URL from `#` on, still percent-encoded, like `location.hash` */
 export function parseRoute(hash: string): Route {
   if (hash === '' || hash === '#') return { kind: 'scenario', id: FIRST_SCENARIO };
   if (hash === FILE_HASH || hash.startsWith(`${FILE_HASH}/`)) return { kind: 'file' };
@@ -70,12 +67,12 @@ function decoded(written: string): string {
   try {
     return decodeURIComponent(written);
   } catch {
-    // A malformed escape is kept as it is, and then names no scenario.
+    // Malformed percent-encoding: keep the text as it is. It will match no scenario.
     return written;
   }
 }
 
-/** A lesson has one address, under which its progress is kept. Earlier releases called a lesson a story. */
+/** Rewrites the old URL parameter `story=` to `lesson=`, so that a lesson's progress is stored under one URL only. */
 export function normalizeHash(hash: string): string {
   return hash.replace(/([?&])story=/, '$1lesson=');
 }
@@ -93,12 +90,12 @@ export function withoutStartOptions(hash: string): string {
   });
 }
 
-/** The address of what is open, from `#` on. Runs and drafts are kept under it. */
+/** The normalised URL hash of the page. It is the key under which runs and drafts are stored. */
 export function currentHash(): string {
   return normalizeHash(withoutStartOptions(location.hash));
 }
 
-/** `currentHash`; components are drawn again when it changes. */
+/** A hook that returns `currentHash()`, and re-renders the component when the hash changes. */
 export function useHash(): string {
   return useSyncExternalStore(subscribe, currentHash);
 }

@@ -23,7 +23,7 @@ export async function recentRuns(simulator: Simulator): Promise<readonly RecentR
   }
 }
 
-/** A record as a run that can be opened; null where its scenario is not stored. */
+/** Completes a stored run by loading its large scenarios, which are stored separately; null if one is missing. */
 export async function completedRun(run: KeptRun): Promise<KeptRun | null> {
   return run.scenarioKeys ? withRecent((recent) => recent.withStoredScenarios(run)).catch(() => null) : run;
 }
@@ -35,7 +35,7 @@ export function announceRuns(): void {
   changes.dispatchEvent(new Event('change'));
 }
 
-/** @returns stops listening */
+/** @returns a function that unsubscribes */
 export function onRunsChanged(listener: () => void): () => void {
   changes.addEventListener('change', listener);
   return () => changes.removeEventListener('change', listener);
@@ -48,7 +48,7 @@ let hasAsked = false;
  * once there is work to lose.
  */
 export function askForPersistence(): void {
-  // A page from a plain http address has no `navigator.storage`.
+  // `navigator.storage` is undefined on a page that is served over plain HTTP.
   if (!hasAsked) navigator.storage?.persist?.().catch(() => {});
   hasAsked = true;
 }

@@ -18,7 +18,10 @@ const HEADER = '{"netsplitRuns":1,';
 /** The maximum length of a run's name, in characters. */
 export const NAME_MAX = 200;
 
-/** @throws where a run cannot be read from storage */
+/**
+ * The runs as one JSON Lines file.
+ * @throws if a run cannot be read from storage
+ */
 export async function exportRuns(runs: readonly RecentRun[]): Promise<Blob> {
   const lines = [new Blob([`${HEADER}"count":${runs.length}}\n`])];
   for (const record of runs) {
@@ -33,7 +36,10 @@ export async function exportRuns(runs: readonly RecentRun[]): Promise<Blob> {
   return new Blob(lines, { type: 'application/jsonl' });
 }
 
-/** How many runs a file says that it holds; null where it is no such file. @param start its first characters */
+/**
+ * The number of runs stated in an export file's header; null if the file is not an export of runs.
+ * @param start the file's first characters
+ */
 export function countOfRuns(start: string): number | null {
   const count = start.startsWith(HEADER) ? /"count":(\d+)/.exec(start)?.[1] : undefined;
   return count === undefined ? null : Number(count);
@@ -49,7 +55,7 @@ type Reader = Pick<Simulator, 'readRecording'>;
 
 const damaged: Problem = { key: 'open.runs.damaged', args: {} };
 
-/** Adds the runs of a file to those that are kept. No kept run is replaced. */
+/** Imports the runs of an export file into the browser's storage. No stored run is overwritten. */
 export async function importRuns(file: Blob, simulator: Reader): Promise<Imported> {
   const failures = [];
   let [line, count] = [0, 0];

@@ -1,13 +1,13 @@
 /**
- * Picked files in IndexedDB. In a private window WebKit refuses every `Blob`, even of one byte, but takes the same
- * bytes as an `ArrayBuffer`.
+ * Stores files that the user has picked in IndexedDB. In a private window WebKit refuses every `Blob`, even of one
+ * byte, but accepts the same bytes as an `ArrayBuffer`.
  */
 import type { PickedFile } from '../../../workers/core/model/attachment.ts';
 
-/** A file as it is read from storage. */
+/** A file in IndexedDB. If the browser refused its `Blob`, `buffer` holds the bytes instead. */
 type StoredFile = PickedFile & { readonly buffer?: ArrayBuffer };
 
-/** Stores a file as it is, or else by its bytes, which have to be read into memory for that. */
+/** Stores a file as a `Blob`. If the browser refuses that, reads the file into memory and stores an `ArrayBuffer`. */
 export async function storeFile(file: PickedFile, store: (file: StoredFile) => Promise<void>): Promise<void> {
   try {
     await store(file);

@@ -1,13 +1,13 @@
 /**
- * Reads the run that a tab has stored for a reload. This file is in the first script; the writer, `kept-run.ts`, loads
- * later.
+ * Reads the run that a tab has saved in `sessionStorage` to survive a reload. This file is in the initial bundle; the
+ * code that saves the run, `kept-run.ts`, is loaded lazily.
  */
 import type { KeptRun } from '../state/source.ts';
 import { normalizeHash } from './route.ts';
 
 export const TAB_KEY = 'netsplit.run';
 
-/** Whether the page was reloaded or reached through the history, rather than newly opened. */
+/** Whether the page was reloaded or reached with the browser's Back or Forward button, rather than newly opened. */
 export function isReturn(): boolean {
   const [navigation] = performance.getEntriesByType('navigation');
   return navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
@@ -20,12 +20,12 @@ export function keptRun(): KeptRun | null {
     const kept: unknown = JSON.parse(sessionStorage.getItem(TAB_KEY) ?? 'null');
     return isKept(kept) ? { ...kept, hash: normalizeHash(kept.hash) } : null;
   } catch {
-    // Storage is refused, or holds foreign data.
+    // `sessionStorage` is refused, or the entry is not valid JSON.
     return null;
   }
 }
 
-/** Only a rough check of the record: the worker validates the recording like an imported one. */
+/** Checks only the rough shape of a stored run; the worker later validates its recording like an imported one. */
 export function isKept(value: unknown): value is KeptRun {
   return (
     typeof value === 'object' &&

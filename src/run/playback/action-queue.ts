@@ -1,17 +1,19 @@
-/** Runs a person's actions on the runs of one clock strictly one after the other, however slow the machine is. */
+/**
+ * Serialises the user's actions (such as cut or undo): each starts only when the previous one's result is on screen.
+ */
 export class ActionQueue {
   private readonly arrived: () => Promise<void>;
   private last: Promise<void> = Promise.resolve();
   private waiting = 0;
 
-  /** @param arrived resolves when every run has drawn the frame that was requested last */
+  /** @param arrived resolves when no run has a seek pending, and every run has a frame to show */
   constructor(arrived: () => Promise<void>) {
     this.arrived = arrived;
   }
 
   /**
-   * Runs `work` once the results of all earlier actions are on screen.
-   * @returns resolves when its own result is on screen
+   * Calls `work` once the results of all earlier actions are on screen.
+   * @returns a promise that resolves when the result of `work` is on screen
    */
   take(work: () => Promise<void>): Promise<void> {
     const turn = this.inTurn(work);
@@ -19,7 +21,7 @@ export class ActionQueue {
     return turn;
   }
 
-  /** Runs `work` at once if the queue is empty, and otherwise at its end. */
+  /** Calls `work` synchronously if the queue is empty; otherwise appends it to the queue. */
   now(work: () => void): void {
     if (this.waiting === 0) work();
     else void this.take(async () => work());

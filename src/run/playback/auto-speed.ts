@@ -1,6 +1,7 @@
 /**
- * The speed "Auto": the scenario's own speed while messages of the shown layers are in flight, fast while only timers
- * run, and from a fault to its result within a few seconds. It moves the playhead, never the run.
+ * The playback speed "Auto". It uses the scenario's speed while visible messages are in flight, fast-forwards while
+ * only timers run, and plays from a fault to its outcome within a few seconds. It only moves the playhead; the
+ * simulation is not affected.
  */
 import { MILLISECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import { isPacketShown, isStep } from '../frames/hidden.ts';
@@ -12,23 +13,29 @@ import type { TapePlayer } from './player.ts';
 import type { Played } from './playing.ts';
 import type { Screen } from './screen.ts';
 
-/** The longest that the gap between two steps plays while no message is in flight (ms). */
+/** While no message is in flight, the gap between two events takes at most this long to play (wall-clock ms). */
 const IDLE_LONGEST = 1500;
-/** The playing time from a fault to its result (ms), and its minimum if the result took long to compute. */
+/**
+ * How long playing from a fault to its outcome takes (wall-clock ms). Time spent computing the outcome is subtracted,
+ * down to `HURRY_SHORTEST`.
+ */
 const HURRY = 4000;
 const HURRY_SHORTEST = 1500;
-/** Where chunks come more slowly than they are played, the playhead jumps once it is this far behind (ms). */
+/** If events load too slowly and the playhead falls this far behind schedule (wall-clock ms), it jumps ahead. */
 const LAG_MAX = 300;
-/** A tab that was hidden for longer than this (ms) resumes where it was left. */
+/** After a gap between frames longer than this (ms), as in a hidden tab, playback resumes without catching up. */
 const ABSENCE = 2000;
-/** At the speed "even", a fault's result that is at most this many events away is reached without skipping events. */
+/**
+ * At the speed "even" (equal time per event), a fault whose outcome is at most this many events later is played event
+ * by event, without skipping.
+ */
 const FEW_EVENTS = 200;
 
 type Ahead = { readonly run: Screen; readonly followed: FollowedFault };
 
 const pauses = ({ isOwn, isOvertaken }: FollowedFault): boolean => isOwn && !isOvertaken;
 
-/** Among the faults whose result lies after the playhead, the fault with the latest result. */
+/** Finds a run whose playhead is between a fault and that fault's outcome; among several, the one that ends latest. */
 function findAhead(runs: readonly Screen[]): Ahead | undefined {
   return runs
     .flatMap((run): Ahead[] => {
@@ -40,7 +47,10 @@ function findAhead(runs: readonly Screen[]): Ahead | undefined {
     .toSorted((a, b) => b.followed.end.time - a.followed.end.time)[0];
 }
 
-/** The time between the visible steps before and after the playhead; null while a visible message is in flight. */
+/**
+ * The idle period around the playhead: the times of the previous and the next visible event. Null while a visible
+ * message is in flight.
+ */
 function findIdleTime(run: Screen): { readonly from: Nanoseconds; readonly to: Nanoseconds } | null {
   const { branch, chunks, playhead, store } = run;
   const state = store.getState();
@@ -56,14 +66,21 @@ function findIdleTime(run: Screen): { readonly from: Nanoseconds; readonly to: N
 
 export class AutoSpeed {
   readonly #player: TapePlayer;
-  /** The playhead's planned position (ms) as of a frame, and the target of its last jump. */
+  /**
+   * The schedule from a fault to its outcome, as of the animation frame at `at`: `wallTime` is how far into it (ms)
+   * playback should be, and `jumpedTo` the simulated time to which the playhead last jumped to catch up.
+   */
   #due: { readonly wallTime: number; readonly at: number; readonly played: Played; jumpedTo?: number } | null = null;
 
   constructor(player: TapePlayer) {
     this.#player = player;
   }
 
-  /** @returns how far this frame plays; null where the playhead jumps instead */
+  /**
+   * The speed and elapsed time with which to play this animation frame.
+   * @param own the frame at the scenario's speed
+   * @returns null if the playhead has jumped instead
+   */
   pace(runs: readonly Screen[], played: Played, own: PaceStep): PaceStep | null {
     const ahead = findAhead(runs);
     for (const run of runs) run.pausesAt = null;
@@ -98,7 +115,7 @@ export class AutoSpeed {
   }
 
   /**
-   * Jumps towards the target, but never past a violation, at which playing stops.
+   * Jumps towards the simulated time `target`, but never past an invariant violation, where playback must stop.
    * @returns whether the playhead has jumped
    */
   #jump({ run, followed }: Ahead, target: Nanoseconds): boolean {
@@ -127,7 +144,7 @@ function skipIdleTime(runs: readonly Screen[], own: PaceStep): PaceStep {
   const to = Math.min(...idle.map((each) => each.to));
   if (idle.length < runs.length || to === Infinity) return own;
   const quick = (to - Math.max(...idle.map(({ from }) => from))) / IDLE_LONGEST;
-  // Fast-forwarding ends at the next step, so that the step's messages play at normal speed.
+  // Do not fast-forward past the next visible event, so that the messages it sends play at normal speed.
   const upToStep = (to - runs[0]!.playhead.time) / own.elapsed;
   return { ...own, speed: Math.max(own.speed, Math.min(quick, upToStep) / MILLISECOND) };
 }

@@ -1,6 +1,6 @@
 /**
- * The target of a seek, for all runs on one clock. Some runs have their own target event, and the other runs move to
- * the same time. The last frame stays until all chunks have arrived.
+ * A pending seek of all runs that play in sync. Runs with a target event go to that event, and the others move to the
+ * same time. The old frame stays on screen until all the needed chunks of events have loaded.
  */
 import type { BranchId } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -8,7 +8,7 @@ import type { Screen } from './screen.ts';
 import { passedUntil, type Stop } from './shared-clock.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** Awaits the worker's answer to which event is at a time, and passes it to `answered`. */
+/** Awaits the worker's answer to "which event is the last at or before this time?", and passes it to `answered`. */
 type Ask = (question: Promise<number>, answered: (event: number) => void) => void;
 
 export type Arrival = { readonly run: Screen; readonly branch: BranchId; readonly playhead: Playhead };
@@ -25,12 +25,12 @@ export class Destination {
     }
   }
 
-  /** A run's target event; undefined if it is not known yet, or the run only follows. */
+  /** The event that a run is seeking; undefined while that event is not known yet. */
   eventOf(run: Screen): number | undefined {
     return this.stops.get(run)?.event ?? undefined;
   }
 
-  /** A run's own target; undefined if the run only moves to the time of the other runs. */
+  /** The position that a run is seeking; undefined if the run has none yet and will follow the other runs' time. */
   stopOf(run: Screen): Stop | undefined {
     return this.stops.get(run);
   }
@@ -56,7 +56,7 @@ export class Destination {
     }
     return [...this.stops].flatMap(([run, { branch, event }]) => {
       if (event === null) return [];
-      // After the tape's last event, time still advances, though the frame stays the same.
+      // The playhead's time may lie beyond the run's last event, but never beyond the time of a next event.
       const until = run.chunks.timeAfter(branch, event) ?? Infinity;
       return [
         {
@@ -68,7 +68,9 @@ export class Destination {
     });
   }
 
-  /** A stop's time once its chunk is loaded; until then, requests the chunk and returns null. */
+  /**
+   * The time of a run's seek target, if the target's chunk is loaded; otherwise requests the chunk and returns null.
+   */
   private reach(run: Screen, { branch, event, time }: Stop, direction: 1 | -1): Nanoseconds | null {
     if (event === null) return null;
     const { chunks } = run;
@@ -80,7 +82,7 @@ export class Destination {
     return null;
   }
 
-  /** Gives a run without its own target the position that matches the other runs' targets at `time`. */
+  /** For a run without a seek target, sets one that keeps the run in sync with the other runs at `time`. */
   private goAlong(runs: readonly Screen[], run: Screen, time: Nanoseconds): void {
     const [lead, stop] = [...this.stops].find(([, { event }]) => event !== null) ?? [];
     const until =
@@ -90,7 +92,10 @@ export class Destination {
     this.locate(run, run.store.getState().branch, until, time);
   }
 
-  /** Makes the last event at or before `until` the target of a run, to be shown at `time`. */
+  /**
+   * Sets a run's seek target to its last event at or before `until`, with the playhead at `time`. Asks the worker for
+   * that event if no cached chunk has it.
+   */
   private locate(run: Screen, branch: BranchId, until: Nanoseconds, time: Nanoseconds): void {
     const event = until < 0 ? -1 : run.chunks.locate(branch, until);
     this.stops.set(run, { branch, event, time });

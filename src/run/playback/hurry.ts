@@ -1,8 +1,8 @@
-/** Spreads the virtual time from a fault to its result over a few seconds of wall-clock time. Pure. */
+/** Plans how the simulated time from a fault to its outcome is compressed into a few seconds of playback. Pure. */
 import type { Consequence } from '../../../workers/core/model/consequence.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
 
-/** A period of the run, and for how long it is shown (ms). */
+/** A period of simulated time, and how long it takes to play (wall-clock ms). */
 export type Stretch = {
   readonly from: Nanoseconds;
   readonly to: Nanoseconds;
@@ -10,17 +10,18 @@ export type Stretch = {
   readonly isWait: boolean;
 };
 
-/** The share of the playing time that waits get, if there are any, so that their countdown can be read. */
+/** The share of the playback time given to periods of waiting for a timer, so that the countdown can be read. */
 const WAITS_SHARE = 0.55;
 
 const lengthOfAll = (periods: readonly Pick<Stretch, 'from' | 'to'>[]): Nanoseconds =>
   periods.reduce((sum, { from, to }) => sum + to - from, 0);
 
 /**
- * Plans the playing time of each stretch. None plays more slowly than the scenario's own speed.
- * @param speed that speed; 0 if it is not based on time
- * @param duration the total playing time (ms)
- * @param onlyWaits whether all but the waits keep the scenario's speed
+ * Splits the time from a fault to its outcome into waits for a timer and busy periods, and gives each a playback
+ * duration. No period plays more slowly than the scenario's speed.
+ * @param speed the scenario's speed; 0 if the scenario plays event by event
+ * @param duration the total playback time (ms)
+ * @param onlyWaits speed up only the waits; busy periods keep the scenario's speed
  */
 export function planHurry(
   { fault, end, waits }: Pick<Consequence, 'fault' | 'end' | 'waits'>,
@@ -37,20 +38,21 @@ export function planHurry(
     .filter(({ from, to }) => to > from)
     .map((period) => {
       const length = period.to - period.from;
-      // Each busy period gets the same playing time, whether it is a flood of milliseconds or a second of recovery.
+      // Waits share their playback time by length. Busy periods all get the same, whether they last milliseconds (a
+      // flood of updates) or a second (a recovery).
       const hurried = period.isWait ? (forWaits * length) / waited : (duration - forWaits) / busy.length;
       const own = length / MILLISECOND / speed;
       return { ...period, duration: onlyWaits && !period.isWait ? own : Math.min(own, hurried) };
     });
 }
 
-/** When a time of the run is shown, counted from the fault (ms). */
+/** Converts a simulated time to the playback time since the fault (ms), according to `plan`. */
 export function wallTimeAt(plan: readonly Stretch[], time: Nanoseconds): number {
   const passed = ({ from, to }: Stretch): number => Math.min(1, Math.max(0, (time - from) / (to - from)));
   return plan.reduce((sum, stretch) => sum + stretch.duration * passed(stretch), 0);
 }
 
-/** The reverse of `wallTimeAt`; null after the last stretch. */
+/** Converts playback time since the fault (ms) to simulated time; null if that is beyond the end of `plan`. */
 export function runTimeAt(plan: readonly Stretch[], wallTime: number): Nanoseconds | null {
   let left = wallTime;
   for (const { from, to, duration } of plan) {

@@ -1,16 +1,13 @@
-/**
- * Merges several tapes for playing: their events in the order of (time, tape). Pure. Merging a single tape changes
- * nothing.
- */
+/** Merges the event sequences ("tapes") of side-by-side runs into one, ordered by time and then by run. Pure. */
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Road } from './travel.ts';
 
-/** How far each tape has been played: the number of its last event (−1: none). */
+/** A position in several runs at once: for each run, the number of the last event played (−1: none). */
 export type MergedPosition = readonly number[];
 
 /**
- * The tape with the next event after a position, and that event's time; the earlier tape wins a tie. Null if no next
- * event is known.
+ * Which run has the earliest next event after the position `place` (`tape` is the run's index; the lower index wins a
+ * tie), and that event's time. Null if no next event is loaded.
  */
 export function nextAfter(
   roads: readonly Road[],
@@ -24,7 +21,7 @@ export function nextAfter(
   return next;
 }
 
-/** The time of the last event before a merged position (0 at the start); null if that event is not loaded. */
+/** The time of the latest event that any run has played at `place` (0 at the start); null if an event is not loaded. */
 export function timeOfPlace(roads: readonly Road[], place: MergedPosition): Nanoseconds | null {
   let last = 0;
   for (const [tape, road] of roads.entries()) {
@@ -35,13 +32,11 @@ export function timeOfPlace(roads: readonly Road[], place: MergedPosition): Nano
   return last;
 }
 
-/**
- * The merged tapes from a position on: event 0 is that position, and each further event is the next one of any tape.
- */
+/** The events of several runs, lazily merged by time. Step 0 is the position `from`; each step adds one event. */
 export class MergedRoad implements Road {
   private readonly roads: readonly Road[];
   private readonly from: MergedPosition;
-  /** The events merged so far: the position reached, and each step's tape, event number and time. */
+  /** The merge so far: the position reached in each run, and for each step its run, event number and time. */
   private readonly place: number[];
   private readonly passed: { readonly tape: number; readonly event: number }[] = [];
   private readonly times: (Nanoseconds | null)[];
@@ -76,8 +71,8 @@ export class MergedRoad implements Road {
   }
 
   /**
-   * Merges one more event.
-   * @returns whether that event is loaded
+   * Appends the earliest next event of any run to the merged sequence.
+   * @returns false if that event is not loaded
    */
   private look(): boolean {
     const next = nextAfter(this.roads, this.place);

@@ -4,17 +4,20 @@
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** The shortest animation of a step, in wall-clock time (ms). */
+/** The shortest and the longest animation of a single step (wall-clock ms). */
 export const STEP_SHORTEST = 120;
 export const STEP_LONGEST = 420;
 
-/** At speed 'even' every event gets this long (ms). */
+/** At the speed 'even', which ignores simulated time, each event plays for this long (wall-clock ms). */
 export const EVEN_INTERVAL = 420;
 
 /** The interval between steps when playing with reduced motion (ms). */
 export const STILL_INTERVAL = 800;
 
-/** The duration of a step's animation (ms): it grows with the logarithm of the gap, and is 0 without a gap. */
+/**
+ * How long a step's animation takes (ms). It grows with the logarithm of `gap`, the simulated time between the two
+ * events, and is 0 for events at the same time.
+ */
 export function stepDuration(gap: Nanoseconds): number {
   if (gap <= 0) return 0;
   const longer = 50 * Math.log10(Math.max(1, gap / 1_000));
@@ -30,8 +33,9 @@ export type Tween = {
 };
 
 /**
- * The playhead at an instant of an animation. `locate` gives the last event at or before a time. Among events with the
- * same time, the playhead passes only those that belong to the animation.
+ * The playhead at the wall-clock time `now` of an animation. Its event stays between the animation's first and last,
+ * even if other events have the same time.
+ * @param locate gives the last event at or before a simulated time
  */
 export function tweenAt(
   tween: Tween,

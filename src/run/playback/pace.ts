@@ -3,13 +3,19 @@ import { EVEN_INTERVAL, STILL_INTERVAL } from './motion.ts';
 import { partOfWay, travelEvents, travelTime, type Road, type Travelled } from './travel.ts';
 import type { Playhead, Speed } from '../state/types.ts';
 
-/** The unit in which playing advances, and the fraction of it that is carried over to the next frame. */
+/**
+ * How playback advances (by simulated time, evenly by event, or in jumps for reduced motion), and the fraction of a
+ * nanosecond or of an event that is carried over to the next frame.
+ */
 export type Pace = { pace: 'time' | 'even' | 'still' | null; rest: number };
 
-/** `elapsed`: wall-clock time (ms). `still`: reduced motion, so nothing moves between two events. */
+/**
+ * One animation frame of playback. `elapsed`: wall-clock ms since the last frame. `still`: the user prefers reduced
+ * motion, so the playhead jumps from event to event.
+ */
 export type PaceStep = { readonly speed: Speed; readonly still: boolean; readonly elapsed: number };
 
-/** Advances the playhead by one frame, and carries the remaining fraction over. */
+/** Advances the playhead by one animation frame, and stores the fraction that is left over in `played`. */
 export function travelAtPace(road: Road, from: Playhead, played: Pace, way: PaceStep): Travelled {
   const pace = way.still ? 'still' : way.speed === 'even' ? 'even' : 'time';
   if (pace !== played.pace) {

@@ -1,4 +1,4 @@
-/** The one `requestAnimationFrame` of the page: moves the playheads of all runs on it along one clock. */
+/** The page's one `requestAnimationFrame` loop, which moves the playheads of all shown runs in sync. */
 import type { BranchId } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
@@ -12,7 +12,7 @@ import { Steps } from './steps.ts';
 import { ActionQueue } from './action-queue.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** The animation frames of a window, or of a test. Times are wall-clock time (ms). */
+/** `requestAnimationFrame` and `performance.now`, behind a type that tests can fake. Times are wall-clock ms. */
 export type AnimationClock = {
   now(): number;
   request(tick: (now: number) => void): number;
@@ -21,7 +21,7 @@ export type AnimationClock = {
 
 export type PlaybackOptions = { readonly clock: AnimationClock; readonly reducedMotion: () => boolean };
 
-/** An animated move of all playheads between two positions, over the same span of time. */
+/** An animation that moves every run's playhead from `from` to `to`. `began` and `duration` are wall-clock ms. */
 type Glide = {
   readonly from: readonly Playhead[];
   readonly to: readonly Playhead[];
@@ -30,13 +30,13 @@ type Glide = {
 };
 
 /**
- * Plays runs on one clock. All playheads stand at the same time, and pass events in the order of (time, run). While one
- * run stands on an event, the other runs have passed all events that precede that run's next event. An intervention
- * that is made in several runs at one instant appears in all of them together.
+ * Plays one run, or several side by side in sync. All playheads have the same simulated time, and events are played in
+ * order of time, then of run. When one run is at an event, the others have played all events that come before that
+ * run's next event. So an intervention made in several runs at one instant appears in all of them together.
  */
 export class Playback {
   readonly turns = new ActionQueue(() => this.arrived());
-  /** Callbacks that run as soon as every run shows its target. */
+  /** Callbacks to call once no seek is pending and every run has a frame. */
   private arrivals: (() => void)[] = [];
   private readonly options: PlaybackOptions;
   private runs: readonly Screen[];
@@ -62,12 +62,12 @@ export class Playback {
     this.runs = [run];
   }
 
-  /** Adds a run to this clock, after the others, and moves it to their time. */
+  /** Adds a run to be played in sync with the existing runs, and seeks it to their time. */
   join(run: Screen): void {
     const before = this.runs;
     this.runs = [...before, run];
     run.store.setState({ playing: this.playing });
-    // The earlier runs stay where they are, and the new run follows them.
+    // Seek the existing runs to where they already are, which makes the new run move to their time.
     if (!this.target) this.goTo(new Map(before.map((other) => [other, currentStop(other)])));
     else this.arrive();
   }
@@ -115,7 +115,7 @@ export class Playback {
     this.tellIdle();
   }
 
-  /** Animates a run to a later playhead in `duration` ms. The other runs follow. */
+  /** Animates a run to a later playhead in `duration` ms. The other runs move to the same time. */
   passTo(run: Screen, { event, time }: Playhead, duration: number): void {
     this.beginStep(1);
     this.steps.stopSearching();
@@ -131,8 +131,8 @@ export class Playback {
   }
 
   /**
-   * Seeks to the next or previous timeline mark of any run. Runs that have a mark at the same time each go to their own
-   * mark.
+   * Seeks to the next or previous timeline marker, or start or end of an outage, in any run. Runs that have a marker at
+   * that time each go to their own marker's event.
    */
   seekMark(direction: 1 | -1): void {
     const [first] = this.runs;
@@ -151,7 +151,7 @@ export class Playback {
     }
   }
 
-  /** Seeks to the stops without animation, at once if their chunks are loaded. */
+  /** Seeks each run in `stops` to its position, without animation; synchronously if the needed chunks are loaded. */
   goTo(stops: ReadonlyMap<Screen, Stop>): void {
     this.glide = null;
     this.steps.forget();
@@ -172,12 +172,12 @@ export class Playback {
     this.arrive();
   }
 
-  /** The stop that a run is seeking, if any. */
+  /** The position that a run's pending seek is heading for, if any. */
   sought(run: Screen): Stop | undefined {
     return this.target?.stopOf(run);
   }
 
-  /** Marks the picture as loading until `work` has settled. */
+  /** Keeps the sessions' `idle` flag false until `work` has settled. */
   async during<Value>(work: Promise<Value>): Promise<Value> {
     this.awaited++;
     this.tellIdle();
@@ -224,7 +224,7 @@ export class Playback {
     if (run.show(branch, playhead, this.direction)) this.wake();
   }
 
-  /** Makes sure that there is a next animation frame. */
+  /** Requests an animation frame, unless one is already requested. */
   private wake(): void {
     this.handle ??= this.options.clock.request(this.tick);
   }
@@ -263,7 +263,7 @@ export class Playback {
     this.moveTo(place, time, atOnce ? 0 : stepDuration(Math.abs(time - (this.runs[0]?.playhead.time ?? time))));
   }
 
-  /** Moves to a position whose events are all loaded, with a tween of `duration` ms. */
+  /** Moves every run to its event in `place`, animated over `duration` ms. All these events must be loaded. */
   private moveTo(place: MergedPosition, time: Nanoseconds, duration: number): void {
     const from = this.runs.map((run) => run.playhead);
     const to = place.map((event) => ({ event, time }));

@@ -1,4 +1,4 @@
-/** The playback controls of one run. They delegate to `Playback`, which moves all runs that share the clock. */
+/** The playback controls of one run. They delegate to `Playback`, which also moves any side-by-side run. */
 import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
@@ -17,12 +17,12 @@ export class TapePlayer implements Player {
     this.shared = new Playback({ clock, reducedMotion }, this.screen);
   }
 
-  /** The shared playback: runs side by side have the same one. */
+  /** The playback loop; side-by-side runs share one. */
   get playback(): Playback {
     return this.shared;
   }
 
-  /** Puts another run on this run's clock, and moves it to this run's time. */
+  /** Makes another run play in sync with this run, and seeks it to this run's time. */
   join(other: TapePlayer): void {
     other.shared.leave(other.screen);
     other.shared = this.shared;

@@ -1,22 +1,25 @@
-/** Advances the runs on one clock while they play. */
+/** Advances the playheads of all shown runs by one animation frame during playback. */
 import { MergedRoad, nextAfter, type MergedPosition } from './merge.ts';
 import { travelAtPace, type Pace } from './pace.ts';
 import type { Screen } from './screen.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** The time of the last frame while playing, and the fraction of a step that is carried over. */
+/** The wall-clock time (ms) of the last animation frame played, and the fraction that it left over for the next. */
 export type Played = { at: number } & Pace;
 
-/** The playheads after a frame. `starved`: a run's next chunk has not arrived, and the clock waits for it. */
+/**
+ * The playheads after an animation frame. `halt` is `starved` if playback must wait for a chunk of events to load, and
+ * `stopped` if it must pause.
+ */
 export type Advance = { readonly playheads: readonly Playhead[]; readonly halt: 'starved' | 'stopped' | null };
 
 /** The most time that one frame may advance (ms), so that a hidden tab resumes where it was left. */
 const LONGEST_FRAME = 100;
 
 /**
- * Plays on until `now` (ms).
- * @param still whether motion is to be reduced
- * @returns null while a run shows nothing yet, and where "Auto" jumps
+ * Advances playback to the wall-clock time `now` (ms).
+ * @param still the user prefers reduced motion
+ * @returns null if a run has no frame yet, or if the speed "Auto" has made the playhead jump instead
  */
 export function advancePlayback(runs: readonly Screen[], played: Played, now: number, still: boolean): Advance | null {
   const [first] = runs;
@@ -39,8 +42,8 @@ export function advancePlayback(runs: readonly Screen[], played: Played, now: nu
 }
 
 /**
- * Requests the chunk of the next event.
- * @returns whether there is such an event
+ * Playback has run out of loaded events: requests the chunk with the next event.
+ * @returns false if the run has ended, so that there is nothing to wait for
  */
 function waits(runs: readonly Screen[], place: MergedPosition): boolean {
   const next = nextAfter(

@@ -1,4 +1,4 @@
-/** The loaded chunk and the current frame of one run. `Playback` moves the playhead. */
+/** What one run shows: its current chunk of events and its current frame. `Playback` moves the playhead. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -11,7 +11,7 @@ import type { Frame, Playhead, SessionState } from '../state/types.ts';
 export type ScreenOptions = {
   readonly store: StoreApi<SessionState>;
   readonly chunks: ChunkCache;
-  /** The worker's answer to which event is the last at or before a time. */
+  /** Asks the worker for the last event at or before a time. */
   readonly locate: (branch: BranchId, time: Nanoseconds) => Promise<number>;
 };
 
@@ -21,9 +21,9 @@ export class Screen {
   readonly store: StoreApi<SessionState>;
   readonly chunks: ChunkCache;
   readonly locate: ScreenOptions['locate'];
-  /** The speed "Auto", whose code is loaded after the first picture. */
+  /** The controller of the playback speed "Auto"; null until its code has been loaded, after the first frame. */
   auto: AutoSpeed | null = null;
-  /** The event at which "Auto" pauses. */
+  /** The event at which playback in "Auto" mode pauses: the outcome of a fault that the user caused. */
   pausesAt: number | null = null;
   private readonly listeners = new Set<(frame: Frame) => void>();
   private shown: Shown | null = null;
@@ -31,7 +31,7 @@ export class Screen {
   private beginning: Shown | null = null;
   private picture: Frame | null = null;
   private drawn: Frame | null = null;
-  /** Whether the chunk under the playhead is up to date, with the panels of the watched node. */
+  /** Whether the playhead's chunk was fetched with the inspector panels of the node that is now watched. */
   private fresh = true;
 
   constructor({ store, chunks, locate }: ScreenOptions) {
@@ -62,7 +62,10 @@ export class Screen {
     return (this.shown ?? this.beginning)?.chunk ?? null;
   }
 
-  /** Draws the network before its first event, unless a frame is shown by the time that its chunk arrives. */
+  /**
+   * Draws the network in its initial state as a placeholder, unless the first seek finishes before the first chunk
+   * loads.
+   */
   async showBeginning(branch: BranchId): Promise<void> {
     const chunk = await this.chunks.load(branch, -1);
     if (this.shown) return;
@@ -75,12 +78,11 @@ export class Screen {
     return () => this.listeners.delete(draw);
   }
 
-  /** Removes all frame listeners. */
   dispose(): void {
     this.listeners.clear();
   }
 
-  /** Releases the chunk and the frame. */
+  /** Drops the cached chunks and the current frame, to free their memory. */
   forget(): void {
     this.shown = null;
     this.beginning = null;
@@ -122,7 +124,7 @@ export class Screen {
     for (const draw of this.listeners) draw(frame);
   }
 
-  /** The loaded part of the current branch's tape. */
+  /** A view of a branch's loaded events for the playback code: their times, and at which ones to pause. */
   road(branch = this.branch ?? 0): Road {
     const { chunks } = this;
     return {
@@ -132,7 +134,9 @@ export class Screen {
     };
   }
 
-  /** Playing stops on the first violation of each invariant, and where "Auto" has come to a fault's result. */
+  /**
+   * Playback pauses at the first violation of each invariant, and in "Auto" mode at the outcome of the user's fault.
+   */
   private stopsAt(event: number): boolean {
     const { index, isAuto } = this.store.getState();
     if (isAuto && event === this.pausesAt) return true;

@@ -1,32 +1,32 @@
-/** Finds the positions of the other runs on one clock from the position of the leading run. */
+/** Keeps side-by-side runs in sync: from the position of the run that is being moved, finds those of the others. */
 import type { BranchId, Mark } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { MergedPosition } from './merge.ts';
 import type { Screen } from './screen.ts';
 
-/** A playhead's destination. A null event is still being located; a null time means the event's own time. */
+/** A seek target. `event: null` means the last event at or before `time`; `time: null` means the event's own time. */
 export type Stop = { readonly branch: BranchId; readonly event: number | null; readonly time: Nanoseconds | null };
 
-/** A run's current position, as a destination. */
+/** A run's current playhead position, as a seek target. */
 export function currentStop(run: Screen): Stop {
   return { branch: run.branch ?? run.store.getState().branch, ...run.playhead };
 }
 
-/** The run that leads a seek, with its event and time. */
+/** The run that is being moved, and its target event and time. Side-by-side runs follow this run. */
 type Lead = { readonly lead: Screen; readonly branch: BranchId; readonly event: number; readonly time: Nanoseconds };
 
 /**
- * The time up to which a following run has passed its events: all that precede the lead's next event in the order of
- * (time, run).
+ * The time up to which `run` must have played its events to be in sync with `lead`. Events at the same time play in the
+ * order of `runs`, so the result is `time - 1` if `lead` comes first and has more events at `time`.
  */
 export function passedUntil(runs: readonly Screen[], run: Screen, { lead, branch, event, time }: Lead): Nanoseconds {
-  // While the lead stands before its first event, so do the other runs.
+  // If the leading run is before its first event, so are the other runs.
   if (event === -1 && time === 0) return -1;
   const isBefore = runs.indexOf(run) < runs.indexOf(lead);
   return isBefore || lead.chunks.timeAfter(branch, event) !== time ? time : time - 1;
 }
 
-/** The positions of all runs when one run stands on an event; null if a needed chunk is not loaded. */
+/** The event that each run is at when the run `lead` is at `event`; null if a needed chunk is not loaded. */
 export function placeWith(
   runs: readonly Screen[],
   lead: Screen,

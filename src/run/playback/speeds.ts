@@ -1,6 +1,6 @@
 import type { Speed } from '../state/types.ts';
 
-/** Speeds to choose from, slowest first; `even` gives every event the same time. */
+/** The playback speeds offered, slowest first. At `even`, every event takes the same wall-clock time. */
 export const SPEEDS: readonly Speed[] = [
   'even',
   0.001,
@@ -23,7 +23,7 @@ export const SPEEDS: readonly Speed[] = [
 
 const rank = (speed: Speed): number => (speed === 'even' ? 0 : speed);
 
-/** The next slower or faster speed of the list; at its ends the same. */
+/** The next slower (−1) or faster (1) of the offered speeds; `speed` itself if there is none. */
 export function nextSpeed(speed: Speed, direction: 1 | -1): Speed {
   const next =
     direction === 1

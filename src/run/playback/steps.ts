@@ -8,29 +8,29 @@ import type { MergedPosition } from './merge.ts';
 import type { Screen } from './screen.ts';
 import { placeWith, type Stop } from './shared-clock.ts';
 
-/** The part of the playback that steps use to move the runs. */
+/** The operations of `Playback` that single-stepping needs. */
 export type Mover = {
   readonly runs: () => readonly Screen[];
   /** The pending seek, if any. */
   readonly target: () => Destination | null;
-  /** Moves to a position whose events are all loaded. */
+  /** Moves every run to its event in `place`; all these events must be loaded. `atOnce` skips the animation. */
   readonly stepTowards: (place: MergedPosition, atOnce: boolean) => void;
   readonly goTo: (stops: ReadonlyMap<Screen, Stop>) => void;
 };
 
-/** A search for an event, which may have to wait for chunks. */
+/** A search for the next event that passes `isWanted`. It is suspended while chunks of events load. */
 type Search = {
   readonly run: Screen;
   readonly isWanted: (event: TapeEvent, chunk: EventChunk) => boolean;
   readonly direction: 1 | -1;
   readonly from: number;
-  /** Whether the playhead goes to the end of the tape if nothing is found. */
+  /** If no event is found, move the playhead to the run's end (or, searching backward, to its start). */
   readonly toEnd: boolean;
 };
 
 export class Steps {
   private readonly mover: Mover;
-  /** The steps that were requested while a seek or a search was pending. */
+  /** The steps that the user requested while a seek or a search was pending; negative for steps backward. */
   private owed: { readonly run: Screen; readonly steps: number } | null = null;
   /** The search that is waiting for chunks, if any. */
   private search: Search | null = null;
@@ -43,14 +43,14 @@ export class Steps {
     return this.search !== null;
   }
 
-  /** To the next event of the layers that are shown. */
+  /** Steps to the next or previous event, skipping events of hidden protocol layers. */
   step(run: Screen, direction: 1 | -1): void {
     if (!this.search?.toEnd) this.search = null;
     if (this.isWaiting) this.owed = { run, steps: (this.owed?.run === run ? this.owed.steps : 0) + direction };
     else this.walk(run, direction, false);
   }
 
-  /** To a node's next event in the layers that are shown. */
+  /** Steps to a node's next or previous event, skipping events of hidden protocol layers. */
   stepTo(run: Screen, node: NodeId, direction: 1 | -1): void {
     const state = run.store.getState();
     const isWanted: Search['isWanted'] = (event, chunk) => event.node === node && isStep(chunk, event.event, state);
@@ -68,12 +68,12 @@ export class Steps {
     }
   }
 
-  /** Continues the search in the chunks that have arrived. */
+  /** Resumes the suspended search, if any, after a chunk of events has arrived. */
   goOnSearching(): void {
     const { search, owed } = this;
     if (!search) return;
     this.look(search, owed !== null && owed.steps !== 0);
-    // A seek clears the queued steps, so they are restored.
+    // `look` may have started a seek, which clears the queued steps; restore them.
     this.owed = owed;
     this.payOwed();
   }
@@ -109,8 +109,8 @@ export class Steps {
   }
 
   /**
-   * Goes to the wanted event, or requests the next chunk. Heartbeats never end, so the search stops after the length of
-   * the scenario's horizon.
+   * Moves to the next event that the search wants, or requests a missing chunk and suspends the search. A run with
+   * heartbeats never ends, so the search stops at most `horizon` of simulated time after the playhead.
    */
   private look(search: Search, atOnce: boolean): void {
     const { run, isWanted, direction, from, toEnd } = search;

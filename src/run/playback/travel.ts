@@ -1,8 +1,8 @@
-/** Advances a playhead over the loaded part of a tape, by time or by events. Pure. */
+/** Advances a playhead over the loaded events of a run, by simulated time or by a number of events. Pure. */
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** The loaded part of a branch's tape, as playback needs it. */
+/** What playback needs to know about the loaded events of a branch. */
 export interface Road {
   /** The time of an event (0 for event −1, the start); null if the event is not loaded or does not exist. */
   timeOf(event: number): Nanoseconds | null;
@@ -23,7 +23,7 @@ export type Travelled = {
   readonly halt: 'stop' | 'edge' | null;
 };
 
-/** Travels for some virtual time (ns, which may have a fraction). */
+/** Advances the playhead by `duration` of simulated time (ns, possibly fractional). */
 export function travelTime(road: Road, from: Playhead, duration: number): Travelled {
   const exact = from.time + duration;
   const time = Math.floor(exact);
@@ -39,7 +39,7 @@ export function travelTime(road: Road, from: Playhead, duration: number): Travel
   }
 }
 
-/** Travels over a number of events, which may have a fraction: every event counts the same. */
+/** Advances the playhead by a number of events. A fraction puts it part of the way to the next event. */
 export function travelEvents(road: Road, from: Playhead, events: number): Travelled {
   let { event } = from;
   let rest = events;
@@ -60,7 +60,7 @@ export function travelEvents(road: Road, from: Playhead, events: number): Travel
   return { playhead: { event, time: Math.round(start + (until - start) * rest) }, rest, halt: null };
 }
 
-/** The fraction (0 to 1) of the time between its event and the next event that a playhead has covered. */
+/** How far the playhead is between its event and the next event, as a fraction (0 to 1) of the time between them. */
 export function partOfWay(road: Road, { event, time }: Playhead): number {
   const start = road.timeOf(event) ?? time;
   const gap = (road.timeAfter(event) ?? start) - start;

@@ -7,10 +7,10 @@ const ProgressBar = lazyComponent(
   (module) => module.ProgressBar,
 );
 
-/** Work that takes longer than this (ms) is shown. */
+/** The progress bar appears only after this delay (ms). */
 const SLOW = 500;
 
-/** A progress bar that is mounted while long work runs. Work that ends quickly shows nothing. */
+/** Mount this while a task runs: it shows a progress bar, but only after a delay, so that quick tasks show nothing. */
 export function Progress(props: ProgressProps): ReactNode {
   const [slow, setSlow] = useState(false);
   useEffect(() => {

@@ -22,11 +22,11 @@ export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode
     let wanted = true;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const ask = async (): Promise<void> => {
-      // The session reports a dead worker, so the error is ignored here.
+      // If the worker has died, the session tells the user, so the error is ignored here.
       const answer = await simulator.progress(task).catch(() => null);
       if (!wanted) return;
       setProgress(answer);
-      // The work may be several requests in a row, such as one for each of two runs.
+      // The user pressed Stop, but a task is still running: it may be the next of several requests, so stop that too.
       if (stopping && answer) stopAgain();
       timer = setTimeout(() => void ask(), INTERVAL);
     };
@@ -40,7 +40,7 @@ export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode
     setStopping(true);
     stop();
   };
-  // Opening a run may begin with reading the run's capture file.
+  // Progress without an event number means that the worker is still reading a capture file, not yet simulating.
   const doing = progress && progress.event === undefined ? 'read' : task;
   const name = text(stopping ? 'app.task.stopping' : `app.task.${doing}`);
   return (

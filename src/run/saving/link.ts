@@ -4,15 +4,15 @@ import type { RunOnPage } from '../state/runs.ts';
 import type { Session } from '../state/types.ts';
 import { extrasOf, sharedEvent } from '../state/view-state.ts';
 
-/** The address of the whole page, also from inside a frame. */
+/** The absolute URL of the full page with this hash. In an embedded frame, the frame's query string is dropped. */
 export function pageAddress(hash: string): string {
   const url = new URL(embedding ? location.pathname + hash : hash, location.href);
-  // A link holds its own playhead, so the start options are removed.
+  // A share link has its own playhead position, so remove the query options that would override it.
   for (const option of ['paused', 'at']) url.searchParams.delete(option);
   return url.href;
 }
 
-/** The address of a link to the current branch, at an event; null where the recording is too long for a link. */
+/** The URL of a share link to the current branch at `event`; null if the recording is too long for a link. */
 export async function linkWith(
   { simulator, store }: Session,
   event: number,

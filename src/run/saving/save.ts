@@ -20,8 +20,8 @@ export async function saveRecording(runs: readonly RunOnPage[], comment = ''): P
 }
 
 /**
- * Downloads the current branch, at an event, as the file `SCENARIO.KIND.json`.
- * @returns why nothing was saved
+ * Downloads a recording that opens at `event` of the current branch, as `SCENARIO.KIND.json`.
+ * @returns why nothing was saved; null on success
  */
 export async function saveWith(
   session: Session,
@@ -59,7 +59,10 @@ export function saveScenario(session: Session): Promise<Problem | null> {
   );
 }
 
-/** @returns why nothing was saved; null where it was */
+/**
+ * Downloads a document as JSON, followed by the scenario's attached file if it has one.
+ * @returns why nothing was saved; null on success
+ */
 async function saveJson({ simulator, store }: Session, document: Json, name: string): Promise<Problem | null> {
   const file = await simulator.save(document);
   if (!file.ok) return file.problem;

@@ -1,11 +1,13 @@
-/** Cancels a long seek of the runs on one clock, and resumes the seek later. */
+/** Lets the user stop a seek that takes long to compute, and resume it later. Covers side-by-side runs too. */
 import type { TapeIndex } from '../../../workers/service/contract.ts';
 import type { OpenSession } from './session.ts';
 import { currentStop, type Stop } from '../playback/shared-clock.ts';
 
 type Computed = { readonly run: OpenSession; readonly index: TapeIndex; readonly sought: Stop | undefined };
 
-/** Stops computing, shows the runs as far as they have got, and remembers their destinations. */
+/**
+ * Stops the worker's computing, shows the runs as far as they are computed, and keeps the seek targets for resuming.
+ */
 export async function cancelSeek(runs: readonly OpenSession[]): Promise<void> {
   const [first] = runs;
   if (!first) return;
@@ -13,7 +15,7 @@ export async function cancelSeek(runs: readonly OpenSession[]): Promise<void> {
   first.simulator.stop('run').catch(() => {});
   const computed = await Promise.all(runs.map(computedOf));
   const isFar = computed.some(({ sought, index }) => isBeyond(sought, index));
-  // A second Stop, during the short seek that the first Stop began, changes nothing.
+  // Stopping itself starts a short seek. If the user presses Stop again during that seek, do nothing.
   if (!isFar && first.store.getState().interrupted) return;
   const refuge = fallbackOf(computed, isFar);
   if (!refuge) return;
@@ -28,7 +30,7 @@ export async function cancelSeek(runs: readonly OpenSession[]): Promise<void> {
 
 function resume(computed: readonly Computed[]): void {
   for (const { run } of computed) run.store.setState({ interrupted: null });
-  // One of two runs may have been closed since.
+  // One of two side-by-side runs may have been closed since the seek was stopped.
   const open = computed.filter(({ run }) => !run.closed);
   const stops = new Map(open.flatMap(({ run, sought }) => (sought ? [[run.player.screen, sought] as const] : [])));
   if (stops.size > 0) open[0]?.run.player.playback.goTo(stops);
@@ -36,7 +38,7 @@ function resume(computed: readonly Computed[]): void {
 
 async function computedOf(run: OpenSession): Promise<Computed> {
   const { info, branch } = run.store.getState();
-  // The index in the store may be older than the picture.
+  // Ask the worker how far the run is computed: the copy in the store may be out of date.
   const index = await run.simulator.index(info.run, branch);
   return { run, index, sought: run.player.playback.sought(run.player.screen) };
 }
@@ -54,11 +56,11 @@ function fallbackOf(
   computed: readonly Computed[],
   isFar: boolean,
 ): { readonly run: OpenSession; readonly stop: Stop } | null {
-  // The run with fewer computed events sets the position, so that neither run has to compute more.
+  // Use the run that is computed to the earlier time, so that neither run has to compute more.
   const [behind] = computed.toSorted((a, b) => a.index.time - b.index.time);
   if (!behind || computed.every(({ sought }) => !sought)) return null;
   const { run, index } = behind;
   if (isFar) return { run, stop: { branch: index.branch, event: index.events - 1, time: null } };
-  // The seek leads back to events that have already been computed.
+  // The seek's target is already computed, so stay at the current position, if that is in the same branch.
   return run.player.screen.branch === index.branch ? { run, stop: currentStop(run.player.screen) } : null;
 }

@@ -1,4 +1,7 @@
-/** Keeps the consequence of the last fault before the playhead in a session's state, and lets "Auto" play by it. */
+/**
+ * Asks the worker for the outcome of the last fault before the playhead, and stores it in the session's state as
+ * `followed`. The playback speed "Auto" uses it to fast-forward to that outcome.
+ */
 import { hasConsequence } from '../../../workers/core/model/consequence.ts';
 import type { Mark } from '../../../workers/service/contract.ts';
 import { AutoSpeed } from '../playback/auto-speed.ts';
@@ -10,15 +13,17 @@ function isFault({ event, applied = false, do: action }: Mark, until: number): b
   return event <= until && applied && action !== undefined && hasConsequence(action);
 }
 
-/** The last cut, crash or repair up to an event, with the other faults of the same instant. */
+/**
+ * The timeline markers of the last fault (cut, crash or repair) up to `event`, and of other faults at the same time.
+ */
 function findFaults(marks: readonly Mark[], event: number): readonly Mark[] {
   const faults = marks.filter((mark) => isFault(mark, event));
   return faults.filter(({ time }) => time === faults.at(-1)!.time);
 }
 
 /**
- * Whether the faults so far are all scripted by a lesson or a built-in scenario. Such faults play at the scenario's own
- * speed.
+ * Whether the user is behind the faults up to `event`: the scenario is not built in, or the user has added a fault.
+ * False during a lesson. Scripted faults play at the scenario's speed instead.
  */
 function isOwnStory(state: SessionState, event: number): boolean {
   const { revision, interventions } = state.info.scenario;
@@ -27,8 +32,8 @@ function isOwnStory(state: SessionState, event: number): boolean {
 }
 
 /**
- * Starts following a session's faults.
- * @returns a function that stops it
+ * Keeps the session's `followed` state up to date as the playhead moves.
+ * @returns a function that unsubscribes
  */
 export function followFaults({ player, store, simulator }: OpenSession): () => void {
   let asked = '';
@@ -51,7 +56,7 @@ export function followFaults({ player, store, simulator }: OpenSession): () => v
         const isOwn = isOwnStory(state, faults.at(-1)!.event);
         store.setState({ followed: { ...consequence, branch, action: first.do!, isOwn, delayedBy } });
       },
-      // The session reports a dead worker, so the error is ignored here.
+      // If the worker has died, the session tells the user, so the error is ignored here.
       () => {},
     );
   };

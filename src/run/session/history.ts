@@ -27,7 +27,10 @@ export type HistoryOptions = {
   readonly loadProtocolsOf: ((facts: RunFacts) => Promise<void>) | undefined;
 };
 
-/** The speed to switch to when an edit replaces the protocol that runs. */
+/**
+ * The state update that switches to the new scenario's playback speed, if an edit replaces the protocol or changes the
+ * speed in the scenario's text; otherwise empty.
+ */
 function paceOf({ edit, facts }: BranchInfo, before: Scenario): Partial<SessionState> {
   if (!facts || edit?.kind !== 'draw') return {};
   const { speed } = facts.scenario.opening;
@@ -35,12 +38,12 @@ function paceOf({ edit, facts }: BranchInfo, before: Scenario): Partial<SessionS
 }
 
 /**
- * The edit of the initial network that an action amounts to, if any: a change of topology, or in a drawing a new source
- * node.
+ * Converts an action made before the first event into an edit of the scenario itself: a change of topology, or the
+ * choice of another source node in a drawn network. Null if the action remains an intervention.
  */
 function drawingOf(action: Intervention, { runs, parameters, source }: Scenario): Drawing | null {
-  // Such a scenario is not edited by drawing: a system's topology is derived from its parts, and an algorithm would
-  // lose its code.
+  // Never edit a system's or a user algorithm's scenario this way: the system's topology is derived from its parts, and
+  // the algorithm would lose its code.
   if (source && ('parts' in source.document || 'code' in source.document)) return null;
   if (isDrawn(action)) return action;
   if (!runs || action.kind !== 'configure') return null;
@@ -62,7 +65,7 @@ export class RunHistory {
     this.store = options.screen.store;
   }
 
-  /** Makes pending actions have no effect. */
+  /** After this call, actions that are still waiting for the worker are discarded. */
   close(): void {
     this.closed = true;
   }
@@ -70,7 +73,7 @@ export class RunHistory {
   /**
    * Applies an intervention at the playhead. Before the first event, a change of topology edits the initial network
    * instead.
-   * @param time a later time than the playhead's
+   * @param time if above 0, apply the intervention at this later time
    * @returns where the playhead should go
    */
   async act(intervention: Intervention, time = 0): Promise<Stop | null> {
@@ -96,7 +99,7 @@ export class RunHistory {
 
   /**
    * Switches to the parent branch.
-   * @returns the step that was undone
+   * @returns the playhead position just before the undone action; null if there is none
    */
   undo(): Stop | null {
     const { branches, branch, undone = [] } = this.state;
@@ -155,13 +158,13 @@ export class RunHistory {
     return this.stopAt(info);
   }
 
-  /** Switches to another branch, and to its scenario. */
+  /** Makes `branch` the current branch in the store, with that branch's scenario and the further updates in `more`. */
   private turnTo(branch: BranchId, more: Partial<SessionState>): void {
     const { branches = this.state.branches } = more;
     this.store.setState({ ...more, branch, info: { ...this.state.info, ...factsOfBranch(branches, branch) } });
   }
 
-  /** The playhead position of a branch's edit. An edit of the initial network lies before the first event. */
+  /** Where the playhead goes to show the edit that created a branch; for an edit of the initial network, the start. */
   private stopAt(info: BranchInfo): Stop {
     if (isRenaming(info)) return this.here();
     if (info.early) return { branch: info.branch, event: null, time: info.forkTime };

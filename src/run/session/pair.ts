@@ -34,7 +34,8 @@ export async function createPair(
 ): Promise<Answer<Pair>> {
   const { scenario, branches } = session.store.getState().info;
   const { beside: _, ...opening } = scenario.opening;
-  // A recording's first branch may have interventions beyond those of its scenario.
+  // If the first run came from a recording, its branch 0 may have interventions that its scenario lacks. Copy those
+  // too, except changes of a compared setting.
   const own = new Set(scenario.interventions.map(({ id }) => id));
   const interventions =
     branches[0]?.interventions.filter(
@@ -63,7 +64,7 @@ export async function createPairFrom(
   if (!answer.ok) return answer;
   const second = answer.value;
   const { info, problem } = second.store.getState();
-  // Runs on different networks cannot be compared. The page never shares such a pair, but a link may hold anything.
+  // Runs on different networks cannot be compared. The page never writes such a link, but links are untrusted input.
   if (
     problem?.key === 'share.unreadable' ||
     JSON.stringify(info.scenario.topology) !== JSON.stringify(scenario.topology)
@@ -78,10 +79,13 @@ export async function createPairFrom(
 
 export class Pair implements PairDelegate {
   readonly runs: readonly [OpenSession, OpenSession];
-  /** The run that panels and caption describe, and the number of actions since the comparison began. */
+  /** The focused run, which the panels and the caption describe, and the number of the user's latest action. */
   readonly store: StoreApi<{ readonly focused: OpenSession; readonly actions: number }>;
   private readonly options: PairOptions;
-  /** By run: the number of the action by which each of its branches was made. An action in both runs has one number. */
+  /**
+   * For each run, maps a branch to the serial number of the user action that created it. An action applied to both runs
+   * has the same number in both.
+   */
   private readonly made: ReadonlyMap<OpenSession, Map<BranchId, number>>;
   private actions = 0;
   private stops: readonly (() => void)[] = [];
@@ -94,12 +98,15 @@ export class Pair implements PairDelegate {
     this.made = new Map(this.runs.map((run) => [run, new Map()]));
   }
 
-  /** Repeats in the second run the first run's earlier actions that apply to both, and puts the two on one clock. */
+  /**
+   * Starts a comparison: replays in the second run the user's earlier actions that apply to both runs, and makes the
+   * two play in sync.
+   */
   async begin(): Promise<void> {
     const [first, second] = this.runs;
     const { branches, branch } = first.store.getState();
     for (const { branch: made, edit } of branchWithAncestors(branches, branch).reverse()) {
-      // The second run already begins with the edited network.
+      // Skip edits of the initial network: the second run was opened with the edited scenario.
       if (edit === null || edit.kind === 'draw') continue;
       const number = ++this.actions;
       this.made.get(first)?.set(made, number);
@@ -110,7 +117,10 @@ export class Pair implements PairDelegate {
     this.join();
   }
 
-  /** Matches up the actions that were made in both runs, and puts the runs on one clock. */
+  /**
+   * Restores a saved comparison: gives identical actions in the two runs the same serial number, so that undo treats
+   * them as one, and makes the runs play in sync.
+   */
   recognise(): void {
     const numbers = new Map<string, number>();
     for (const run of this.runs) {
@@ -189,12 +199,15 @@ export class Pair implements PairDelegate {
     return this.runs.filter((_run, at) => numbers[at] === Math.min(...numbers));
   }
 
-  /** Switches a run to another branch, and the other run to a branch with the same actions. */
+  /** Switches one run to another branch, and the other run to its branch with the same shared actions. */
   switchBranch(run: OpenSession, branch: BranchId): void {
     this.go([[run, run.history.switchTo(branch)], this.follow(run)]);
   }
 
-  /** Ends the comparison. The focused run stays, or the other one if `closing` is given. */
+  /**
+   * Ends the comparison by closing one run. The run `closing` stays open, since its caller closes it; without that
+   * argument the focused run stays open.
+   */
   end(closing?: OpenSession): void {
     for (const stop of this.stops) stop();
     for (const run of this.runs) run.pair = null;
@@ -209,7 +222,8 @@ export class Pair implements PairDelegate {
       else run.store.setState({ undone: [] });
     }
     this.store.setState({ actions: number });
-    // An action in the past abandons the later actions, so the other run must abandon them too.
+    // Acting at an earlier time drops the later actions from the new branch. If only one run acted, the other must
+    // switch to a branch without those actions too.
     this.go(turned.map((each) => (each[1] ? each : this.follow(lead))));
   }
 
@@ -239,7 +253,7 @@ export class Pair implements PairDelegate {
     return [other, counterpart ? other.history.switchTo(counterpart.branch) : null];
   }
 
-  /** A key that identifies a branch's actions that were also made in the other run. */
+  /** The serial numbers of the actions leading to `branch` that were applied to both runs, joined into a string. */
   private common(run: OpenSession, branch: BranchId): string {
     const others = new Set(this.made.get(this.other(run))?.values());
     const line = branchWithAncestors(run.store.getState().branches, branch).map((info) =>
@@ -257,7 +271,7 @@ export class Pair implements PairDelegate {
     return this.options.appliesToOneRun(action, run.store.getState().info.scenario);
   }
 
-  /** The corresponding action in the other run; null if there is none. */
+  /** The action to repeat in the other run; null if it changes a compared setting or its packet has no match there. */
   private counterpartAction(run: OpenSession, action: Intervention): Intervention | null {
     if (this.appliesToOneRun(run, action)) return null;
     if (!('packet' in action)) return action;
@@ -276,7 +290,9 @@ export class Pair implements PairDelegate {
     return id === null ? null : { ...edit, id };
   }
 
-  /** An intervention's id in the other run. */
+  /**
+   * The id that the other run uses for the intervention `id` of `run`; null if the other run lacks that intervention.
+   */
   private counterpartId(run: OpenSession, id: string): string | null {
     const { info, branches } = run.store.getState();
     if (info.scenario.interventions.some((own) => own.id === id)) return id;
@@ -289,7 +305,7 @@ export class Pair implements PairDelegate {
     return counterpart?.edit?.kind === 'add' ? (counterpart.edit.id ?? null) : null;
   }
 
-  /** Copies the page's view choices from one run to the other. */
+  /** Copies changes of view state (speed, drawer, tool, selection) from one side-by-side run to the other. */
   private share(run: OpenSession, now: SessionState, before: SessionState): void {
     if (this.sharing) return;
     const other = this.other(run);
@@ -321,7 +337,8 @@ function isDrawnBefore({ branches, branch }: SessionState, made: ReadonlyMap<Bra
 }
 
 /**
- * The packet that carries the same message in the other run's frame. Among several, the packet with the same number.
+ * Finds the packet in the other run's frame (`there`) that carries the same message as `packet`. If several do, prefers
+ * the one with the same id.
  */
 function counterpartPacket(packet: PacketId, here: Frame | null, there: Frame | null): PacketId | null {
   const flight = here?.flights.find((each) => each.packet === packet);

@@ -2,8 +2,8 @@ import type { Recorded } from '../../../workers/service/contract.ts';
 import type { Session } from '../state/types.ts';
 
 /**
- * Warns that a recording may replay differently: at once about changed protocols, and after the run is computed about
- * violations that no longer happen.
+ * Warns the user if a recording replays differently than when it was saved: first that the events differ (and which
+ * protocols have changed), then which recorded violations no longer happen.
  */
 export async function reportChanges(
   { simulator, store }: Session,

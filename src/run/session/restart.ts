@@ -4,13 +4,15 @@ import { factsOfBranch, findBranch } from '../state/branches.ts';
 import { openRun } from '../state/source.ts';
 import type { OpenSession } from './session.ts';
 
-/** The run's branches, with the opened scenario attached to the first, because later branches may have edited it. */
+/**
+ * The branches of a newly opened run. Branch 0 keeps the scenario as it was opened, since later branches may edit it.
+ */
 export function openedBranches({ run: _run, branches, recorded: _recorded, ...facts }: RunInfo): BranchInfo[] {
   const [first, ...others] = branches;
   return first ? [{ ...first, facts }, ...others] : [];
 }
 
-/** Replays the branches in their order, so that they get the same numbers as before. */
+/** Restarts the worker, reopens the run, and recreates its branches in order, so that they keep their numbers. */
 export async function reopenRun({ client, simulator, source, store, player }: OpenSession): Promise<void> {
   await client.restart();
   const { branches, branch, stoppedAt } = store.getState();
@@ -25,7 +27,7 @@ export async function reopenRun({ client, simulator, source, store, player }: Op
   }
   player.screen.chunks.reopen(info.run);
   store.setState({
-    // The scenario object stays the same, or an editor would take it for another one and drop its draft.
+    // Keep the same scenario object: an open editor would take a new object for a new scenario, and drop its draft.
     info: { ...info, ...factsOfBranch(made, branch), scenario: store.getState().info.scenario },
     branches: made,
     stoppedAt: null,

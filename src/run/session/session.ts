@@ -44,7 +44,7 @@ export type SessionOptions = {
   readonly clock?: AnimationClock;
   readonly reducedMotion?: () => boolean;
   readonly drawer?: SessionState['drawer'];
-  /** The caller positions the playhead, so the run does not play from its opening. */
+  /** Do not seek to the scenario's opening time or start playing: the caller will position the playhead. */
   readonly waits?: boolean;
   /** The run opens paused, at the scenario's opening time. */
   readonly paused?: boolean;
@@ -54,7 +54,9 @@ export type SessionOptions = {
 
 const SMALL_NETWORK_NODES = 100;
 
-/** The events in a chunk, and the chunks to keep: fewer in a large network, whose frames and events are larger. */
+/**
+ * The number of events in a chunk, and how many chunks to cache: fewer for a large network, whose chunks are larger.
+ */
 function chunkSize(nodes: number): { readonly length: number; readonly keep: number } {
   return { length: 1_024, keep: nodes <= SMALL_NETWORK_NODES ? 6 : 2 };
 }
@@ -98,7 +100,7 @@ export async function createSession(
   return { ok: true, value: session };
 }
 
-/** A run that was left with a draft opens with its editor. */
+/** The editor drafts of a restored run. If its current branch has a draft, the editor starts open. */
 function keptDrafts(
   source: Source,
   branches: readonly BranchInfo[],
@@ -108,7 +110,7 @@ function keptDrafts(
   return { drafts, ...(currentDraft({ branches, branch, drafts }) && { writing: true }) };
 }
 
-/** The operations that a run hands to its pair (`pair.ts`), so that both runs get them. */
+/** While two runs are side by side, a session delegates these operations to `Pair`, which applies them to both. */
 export interface PairDelegate {
   readonly runs: readonly OpenSession[];
   act(run: OpenSession, action: Intervention): Promise<void>;
@@ -141,7 +143,7 @@ export class OpenSession implements Session {
   private readonly chunks: ChunkCache;
   private readonly unsubscribe: readonly (() => void)[];
   private readonly index: IndexWatch;
-  /** Settles when the runs are open again after code has ended their worker. */
+  /** Settles when the runs have been reopened after a user's code ran too long and its worker was terminated. */
   recovery = Promise.resolve();
 
   constructor(client: SimulatorClient, source: Source, info: RunInfo, options: SessionOptions) {
@@ -214,14 +216,15 @@ export class OpenSession implements Session {
   }
 
   private showBeginning(): void {
-    // The death of the worker is reported by `onDeath`.
+    // If the worker dies, the `onDeath` listener tells the user, so the error is ignored here.
     if (!this.closed && !this.player.frame()) this.player.screen.showBeginning(this.state.branch).catch(() => {});
   }
 
   private playFromOpening({ runs, opening: { time, paused = false } }: Scenario): void {
-    // A paused drawing opens before its first event, so that the user's edits change the initial network.
+    // A hand-drawn network that opens paused starts before its first event, so that edits change the initial network.
     if (runs && paused) return this.player.seekEvent(-1);
-    // A run that opens at time 0 shows its first event: all of Dijkstra's events are at that instant.
+    // For an opening time of 0, seek by event: seeking by time would skip all events at time 0, which for Dijkstra is
+    // the whole run.
     if (time === 0) this.player.seekEvent(0);
     else this.player.seekTime(time);
     if (!paused && !this.options.paused && !embedding) this.player.play();
@@ -234,13 +237,13 @@ export class OpenSession implements Session {
       const { reportChanges } = await importWithRetry(() => import('./replay-report.ts'));
       await reportChanges(this, recorded, () => this.closed);
     };
-    // The death of the worker is reported by `onDeath`.
+    // If the worker dies, the `onDeath` listener tells the user, so the error is ignored here.
     this.whenComputed(recorded.branch, recorded.playhead, () => void report().catch(() => {}));
   }
 
   /**
-   * Calls `work` once a branch has been computed up to an event's chunk, or to its end. It only waits, so that nothing
-   * is computed after Stop.
+   * Calls `work` once the worker has computed a branch to within one chunk of `event`, or to its end. This starts no
+   * computing itself, so the user's Stop is respected.
    */
   private whenComputed(branch: BranchId, event: number, work: () => void): void {
     const unsubscribe = this.store.subscribe(({ index }) => {
@@ -257,7 +260,7 @@ export class OpenSession implements Session {
   }
 
   /**
-   * Makes the branch of an intervention, in this run alone.
+   * Applies an intervention to this run only, not to a side-by-side run, by creating a branch.
    * @returns where the playhead should go
    */
   async record(intervention: Intervention): Promise<Stop | null> {
@@ -279,14 +282,14 @@ export class OpenSession implements Session {
   }
 
   /**
-   * The edit that restarts a drawn network's run with a new node, if a restart is needed. The code is loaded only for
-   * drawn networks.
+   * If the user adds a node to a hand-drawn network whose protocol cannot take in new members, the edit that restarts
+   * the run with that node; otherwise null.
    */
   private async restartFor(intervention: Intervention): Promise<BranchEdit | null> {
     const { scenario } = this.store.getState().info;
     const frame = this.player.frame();
     if (!scenario.runs || !frame || frame.playhead.event === -1 || !isDrawn(intervention)) return null;
-    // Two runs share one clock, so if one has to restart, both do.
+    // Side-by-side runs play in sync, so if either run's protocol needs the restart, both runs restart.
     const processes = this.runs.flatMap((run) => run.state.info.scenario.processes);
     return (await importWithRetry(() => import('../actions/restart-for-new-node.ts'))).restartForNewNode(
       intervention,
@@ -370,17 +373,16 @@ export class OpenSession implements Session {
     this.index.close();
     for (const stop of this.unsubscribe) stop();
     this.player.dispose();
-    // A browser may keep removed elements alive, and through their handlers this session, so the chunks are released.
-    // That happens later, because autosave still reads the playhead. An error from a dead worker is ignored: the
-    // session is closed.
+    // Free the chunks explicitly: detached DOM elements may keep this session alive through their handlers. Do so only
+    // after the worker has answered, because autosave still reads the playhead. An error from a dead worker is ignored.
     const forget = (): void => this.player.screen.forget();
     this.simulator.close(this.run).then(forget, forget);
   }
 
   /**
-   * Requests a chunk, and then updates the index, which must never lag behind a chunk or playing could pass a
-   * violation. A closed run requests nothing: the worker has forgotten it, but a late answer to `locate` may still lead
-   * here.
+   * Fetches a chunk of events, and updates the run's index (violations, markers) to cover it: otherwise playback could
+   * pass a violation without pausing. For a closed run, which the worker no longer knows, the promise never settles; a
+   * late answer to `locate` can still cause such a call.
    */
   private async askChunk(request: ChunkRequest, slot: ChunkSlot): Promise<EventChunk | null> {
     if (this.closed) return new Promise(() => {});
@@ -400,7 +402,7 @@ export class OpenSession implements Session {
     return this.survive(playback.during(playback.turns.take(attempt)));
   }
 
-  /** This run, and the one beside it. */
+  /** This session alone, or both sessions of a side-by-side comparison. */
   private get runs(): readonly OpenSession[] {
     return this.pair?.runs ?? [this];
   }
@@ -417,7 +419,7 @@ export class OpenSession implements Session {
     if (stop) this.player.goTo(stop.branch, stop.event, stop.time);
   }
 
-  /** Awaits work, and ignores the worker's death, which `onDeath` reports once. */
+  /** Awaits `work`. An error is swallowed if the worker has died, since the `onDeath` listener already reports that. */
   private async survive(work: Promise<void>): Promise<void> {
     try {
       await work;

@@ -18,7 +18,7 @@ export const declared: ReadonlyMap<string, Settings> = new Map(
   ),
 );
 
-/** Protocols whose fields are labelled by their identifiers as well as by their names in words. */
+/** The protocols whose settings show their identifier next to their translated label. */
 export const knownByIdentifiers: ReadonlySet<string> = new Set(
   Object.keys(modules)
     .filter((path) => modules[path]!['knownByIdentifiers'])
@@ -30,7 +30,8 @@ const controls: ReadonlyMap<string, readonly Control[]> = new Map(
 );
 
 /**
- * The controls for a protocol's live settings. A setting with a value for each node also gets a control at that node.
+ * The UI controls for the settings that can be changed during a run. A setting that holds one value per node also gets
+ * a control on each of those nodes.
  */
 function controlsIn(settings: Settings): readonly Control[] {
   return Object.entries(settings).flatMap(([setting, { live }]): Control[] => {
@@ -43,7 +44,10 @@ function controlsIn(settings: Settings): readonly Control[] {
   });
 }
 
-/** The controls of a protocol that a scenario offers. */
+/**
+ * The controls for a protocol's live settings that a scenario shows: those for which it has a parameter, and those that
+ * add a node to a list or remove it.
+ */
 export function controlsOf(scenario: Pick<Scenario, 'parameters'>, protocol: string): readonly Control[] {
   return (
     controls.get(protocol)?.filter((control) => control.members || parameterOfControl(scenario, protocol, control)) ??
@@ -52,8 +56,9 @@ export function controlsOf(scenario: Pick<Scenario, 'parameters'>, protocol: str
 }
 
 /**
- * The control whose value is shown as a run's name above the stage: the scenario's first eligible control. When two
- * runs are compared, the settings that go to the same nodes as this control's may differ.
+ * The control whose value is displayed as the run's name, such as the load-balancing algorithm: of the controls with
+ * `groups`, the first in the scenario's parameters. Two compared runs may differ in this setting, and in the settings
+ * that are sent to the same nodes.
  */
 export function namingControl(
   scenario: Pick<Scenario, 'processes' | 'parameters'>,

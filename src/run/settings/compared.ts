@@ -1,11 +1,11 @@
-/** The settings by which two runs side by side are compared. Pure. */
+/** Decides in which settings two side-by-side runs may differ; all other changes apply to both runs. Pure. */
 import type { Control } from '../../../workers/core/model/presentation/control.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import { controlsOf, namingControl } from './catalogue.ts';
 
-/** The configuration key that lists the nodes to notify of a setting. */
+/** The name of the config field that lists the nodes to which a change of this control's setting is sent. */
 function toldOf({ at, to }: Control): string | null {
   return to ?? at;
 }
@@ -31,8 +31,8 @@ export function appliesToOneRun(action: Intervention, scenario: Scenario): boole
 }
 
 /**
- * The compared settings that differ between two runs, apart from the one that labels them.
- * @param settings those of a run, and of the other one
+ * The names of the settings that differ between two compared runs, except those already shown in the runs' names.
+ * @param settings the settings of this run and of the other run
  */
 export function differingSettings(
   scenario: Scenario,
@@ -51,8 +51,8 @@ export function differingSettings(
 }
 
 /**
- * The parameters that differ between two runs, for scenarios without a labelling control.
- * @param values those of a run, and of the other one
+ * The scenario parameters whose values differ between two compared runs. Used where no setting names the runs.
+ * @param values the parameter values of this run and of the other run
  */
 export function differingParameters(
   { parameters }: Pick<Scenario, 'parameters'>,
@@ -61,7 +61,7 @@ export function differingParameters(
   return parameters.filter(({ name }) => name in other && JSON.stringify(own[name]) !== JSON.stringify(other[name]));
 }
 
-/** The parameters whose values are compared. */
+/** The names of the scenario parameters in which two side-by-side runs may differ. */
 export function comparedParameters(scenario: Scenario): readonly string[] {
   const naming = namingControl(scenario);
   if (!naming) return scenario.parameters.map(({ name }) => name);

@@ -7,12 +7,15 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** The most settings of a node that are shown without expanding. A scenario's main settings come first. */
+/**
+ * At most this many of a node's settings are shown before the user expands the list. The scenario's main settings come
+ * first.
+ */
 export const OPEN_MAX = 9;
 
 /**
- * How many of a branch's interventions, in tape order, have happened by the playhead.
- * @param chunk the chunk under the playhead, which tells the order of events within one instant
+ * How many of `interventions`, which are sorted by time, have happened by the playhead.
+ * @param chunk the chunk under the playhead, which gives the order of events that have the same time
  */
 export function doneAt(
   interventions: readonly AddressedIntervention[],
@@ -62,16 +65,19 @@ export function currentSettings(
   return settings;
 }
 
-/** The nodes that the configuration names under a key. */
+/** The node ids in `settings[key]`, which may hold one id or a list of them. */
 export function nodesUnderKey(settings: JsonObject, key: string): readonly NodeId[] {
   const value = settings[key];
   return (Array.isArray(value) ? (value as readonly Json[]) : [value]).filter((item) => typeof item === 'string');
 }
 
-/** The default of a per-node value: weight 1, speed 1. */
+/** The default for an entry of a per-node list, such as a server's weight or speed. */
 export const USUAL = 1;
 
-/** Expands a per-node list whose last value also holds for the remaining nodes. */
+/**
+ * For a per-node list whose last value applies to all remaining nodes, returns `settings` with one entry per node: `[3,
+ * 1]` for four nodes becomes `[3, 1, 1, 1]`.
+ */
 export function spelledOut({ setting, each, repeats }: Control, settings: JsonObject): JsonObject {
   const list = settings[setting];
   if (!repeats || each === undefined || !Array.isArray(list)) return settings;
@@ -81,7 +87,7 @@ export function spelledOut({ setting, each, repeats }: Control, settings: JsonOb
   };
 }
 
-/** The parameter that declares a setting's type and range. */
+/** The scenario parameter that sets a control's setting, and so gives its type and range. */
 export function parameterOfControl(
   { parameters }: Pick<Scenario, 'parameters'>,
   protocol: string,
@@ -90,19 +96,22 @@ export function parameterOfControl(
   return parameters.find(({ sets }) => sets.some((set) => set.protocol === protocol && set.config === setting));
 }
 
-/** The controls that are shown with a node. */
+/**
+ * The controls to show when `node` is selected: those whose `at` setting lists the node. A node that no such setting
+ * lists gets the controls without `at`.
+ */
 export function controlsAt(controls: readonly Control[], settings: JsonObject, node: NodeId): readonly Control[] {
   const keys = new Set(controls.flatMap(({ at }) => (at === null ? [] : [at])));
   const isElsewhere = [...keys].some((key) => nodesUnderKey(settings, key).includes(node));
   return controls.filter(({ at }) => (at === null ? !isElsewhere : nodesUnderKey(settings, at).includes(node)));
 }
 
-/** Whether a control is relevant under the current settings. */
+/** Whether a control's `when` condition, if it has one, holds under the current settings. */
 export function controlApplies({ when }: Control, settings: JsonObject): boolean {
   return when === undefined || settings[when.setting] === when.is;
 }
 
-/** The nodes to notify of a change; null for all. A setting that only one node reads goes to that node alone. */
+/** The nodes to which a change of a control's setting, made at `node`, is sent; null for all nodes. */
 function nodesToNotify(
   { at, to, each, members }: Control,
   settings: JsonObject,
@@ -113,7 +122,9 @@ function nodesToNotify(
   return at === null ? null : nodesUnderKey(settings, at);
 }
 
-/** The node whose configuration holds the value of a control at `node`: the first that is notified of a change. */
+/**
+ * The node from whose configuration to read the value of a control shown at `node`: the first that changes are sent to.
+ */
 export function nodeHoldingSetting(control: Control, settings: JsonObject, node: NodeId): NodeId {
   return nodesToNotify(control, settings, node)?.[0] ?? node;
 }
@@ -167,7 +178,7 @@ export function withOne(
   return Array.from({ length: count }, (_item, at) => (at === place ? value : (before[at] ?? usual)));
 }
 
-/** A list of nodes with this node added or removed. */
+/** The node list `settings[setting]`, with `node` added if `holds`, and otherwise removed. */
 export function withMember(settings: JsonObject, setting: string, node: NodeId, holds: boolean): readonly NodeId[] {
   const others = nodesUnderKey(settings, setting).filter((other) => other !== node);
   return holds ? [...others, node] : others;

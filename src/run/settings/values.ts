@@ -3,7 +3,7 @@ import type { Range } from '../../../workers/core/model/setting.ts';
 import { parseDuration, writeDuration } from '../../../workers/core/model/time.ts';
 import type { Traced } from '../../../workers/core/model/trace.ts';
 
-/** Formats a value for its input field, so that `parseFieldValue` can parse the text again. */
+/** Formats a setting's value for its input field, in a form that `parseFieldValue` parses back. */
 export function showValue(range: Range, value: Json): string {
   if (Array.isArray(value)) {
     return range.type === 'trace'
@@ -13,7 +13,9 @@ export function showValue(range: Range, value: Json): string {
   return showOne(range, value);
 }
 
-/** A trace as text: a list of times, or a table if its requests have more fields. */
+/**
+ * Formats a request trace for an input field: a list of arrival times, or CSV if a request has a key or a work time.
+ */
 function showTrace(trace: readonly Traced[]): string {
   if (trace.every((request) => typeof request === 'number')) return trace.map(writeDuration).join(', ');
   const rows = trace.map((request) =>
@@ -24,7 +26,7 @@ function showTrace(trace: readonly Traced[]): string {
   return [['time', 'key', 'work'], ...rows].map((row) => row.map(quoted).join(',')).join('\n');
 }
 
-/** A field of a table, in quotes where it must be (RFC 4180). */
+/** Quotes a CSV field if necessary (RFC 4180). */
 function quoted(field: string): string {
   return /[",;\n\t#]|^\s|\s$/.test(field) ? `"${field.replaceAll('"', '""')}"` : field;
 }
@@ -46,7 +48,7 @@ function readOne({ type }: Range, typed: string): Json {
   switch (type) {
     case 'integer':
     case 'number': {
-      // Thousands separators are accepted, because the page itself writes 125,000.
+      // Accept thousands separators, because the page itself displays numbers as 125,000.
       const plain = /^[1-9]\d{0,2}(,\d{3})+$/.test(typed) ? typed.replaceAll(',', '') : typed;
       return plain !== '' && Number.isFinite(Number(plain)) ? Number(plain) : typed;
     }

@@ -1,4 +1,6 @@
-/** Finds the address of a user's action on the tape, and the branch from which it forks. */
+/**
+ * Helpers for a run's tree of branches: where in the event order a user's action goes, and which branch it forks from.
+ */
 import type { BranchId, BranchInfo, EventChunk, RunFacts } from '../../../workers/service/contract.ts';
 import {
   compareAddresses,
@@ -10,10 +12,10 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Playhead } from './types.ts';
 
 /**
- * The address for an intervention directly after the playhead: the playhead's time, the number of events passed at that
- * time, and the number of interventions among those events.
- * @param before gives the chunk that ends with an event: an instant can begin in an earlier chunk (754 routers boot at
- * once).
+ * Where in the event order to insert an intervention so that it comes directly after the playhead: the playhead's
+ * `time`, how many simulation events at that time are already `done`, and its `order` among the interventions there.
+ * @param before loads the chunk that ends with an event; events with the same time can span chunks (as when 754 routers
+ * boot at once)
  */
 export async function addressAt(
   chunk: EventChunk,
@@ -54,25 +56,27 @@ export function branchWithAncestors(branches: readonly BranchInfo[], branch: Bra
   return line;
 }
 
-/** A branch's scenario and its facts: those of the latest edit, or else those that were opened. */
+/** A branch's scenario and the data derived from it, from the nearest ancestor (or the branch itself) that has them. */
 export function factsOfBranch(branches: readonly BranchInfo[], branch: BranchId): RunFacts | undefined {
   return branchWithAncestors(branches, branch).find(({ facts }) => facts)?.facts;
 }
 
 /**
- * Whether an action changes the topology. Before the first event, such an action edits the scenario and is not on the
- * tape.
+ * Whether an action changes the topology. Before the first event, such an action edits the scenario itself instead of
+ * becoming an event.
  */
 export function isDrawn(action: Intervention): action is NetworkChange | Extract<Intervention, { kind: 'redraw' }> {
   return ['add-node', 'remove-node', 'add-link', 'remove-link', 'set-link', 'redraw'].includes(action.kind);
 }
 
-/** Whether a branch differs from its parent in names alone, so that switching to it keeps the playhead. */
+/** Whether a branch only renames a node, so that switching to it need not move the playhead. */
 export function isRenaming({ edit }: BranchInfo): boolean {
   return edit?.kind === 'draw' && edit.do.kind === 'rename';
 }
 
-/** Whether a branch is an edit of the short form, which may have nothing in common with its parent. */
+/**
+ * Whether a branch was made by editing the scenario's source text, and so may have nothing in common with its parent.
+ */
 export function isSourceEdit({ edit }: BranchInfo): boolean {
   return edit?.kind === 'draw' && edit.do.kind === 'source';
 }
@@ -92,13 +96,13 @@ export function listedBranches(branches: readonly BranchInfo[], current: BranchI
 }
 
 /**
- * The branch from which an action at this address forks: the nearest ancestor without a later intervention by the user.
- * Later interventions stay in their own branch, to which undo returns. The scenario's own interventions belong to every
- * branch.
+ * The branch from which a new action at `at` forks: the nearest ancestor of `branch` (or itself) in which the user has
+ * no intervention at or after `at`. Such later interventions stay in their old branch. The scenario's scripted
+ * interventions do not count.
  */
 export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: Address): BranchId {
   const line = branchWithAncestors(branches, branch);
-  // An edit of the short form brings its own interventions.
+  // Editing the scenario's source text replaces its scripted interventions, so take them from the latest such edit.
   const root = line.find(isSourceEdit) ?? line.at(-1);
   const own = new Set(root?.interventions.map((intervention) => intervention.id));
   const trunk = line.find((info) =>
@@ -107,7 +111,7 @@ export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: A
   return trunk?.branch ?? root?.branch ?? branch;
 }
 
-/** A branch and its ancestors, up to the common ancestor with another branch. */
+/** `branch` and its ancestors, without those that it has in common with `other`. */
 function ownLine(branches: readonly BranchInfo[], branch: BranchId, other: BranchId): readonly BranchInfo[] {
   const others = branchWithAncestors(branches, other);
   const line = branchWithAncestors(branches, branch);
@@ -115,7 +119,7 @@ function ownLine(branches: readonly BranchInfo[], branch: BranchId, other: Branc
   return shared < 0 ? line : line.slice(0, shared);
 }
 
-/** Where two branches part: the first event that may differ, and its time. */
+/** Where two branches diverge: the first event that may differ, and its time. */
 export function whereBranchesDiverge(
   branches: readonly BranchInfo[],
   a: BranchId,
@@ -129,9 +133,9 @@ export function whereBranchesDiverge(
 }
 
 /**
- * The same moment in another branch: the same event if both share it, otherwise the last event at the same time (then
- * `event` is null). At the fork's instant the playhead stops just before or after the other branch's edit, and skips no
- * further events.
+ * Where to put the playhead when switching from branch `from` to `to`: at the same event if it is before the fork,
+ * otherwise at the same time (with `event: null`). If the playhead is right at the fork, it goes just after the edit of
+ * `to`, or just before the edit of `from`, and skips no other events at that time.
  */
 export function momentIn(
   branches: readonly BranchInfo[],

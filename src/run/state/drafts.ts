@@ -1,12 +1,12 @@
-/** Code or YAML that was typed and does not run: it has errors, or has not been read yet. */
+/** Code or YAML in the editor that has not been applied to the run: it has errors, or has not been parsed yet. */
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import { branchWithAncestors } from './branches.ts';
 
 export type Draft = {
-  /** The first branch of the scenario whose text was being edited. Undo and redo look the draft up by this branch. */
+  /** The branch that introduced the scenario being edited. After undo or redo, the draft is found by this branch. */
   readonly branch: BranchId;
   readonly text: string;
-  /** The text came in a file of exported runs, so a stranger may have written it. */
+  /** The draft was imported from a file of exported runs, so it may be someone else's code. */
   readonly imported?: boolean;
 };
 
@@ -16,7 +16,7 @@ type Drafted = {
   readonly drafts: readonly Draft[];
 };
 
-/** The branch under which a draft for the current scenario is kept. */
+/** The key for a draft of the current scenario: the branch that introduced this scenario. */
 export function draftBranch({ branches, branch }: Drafted): BranchId {
   return branchWithAncestors(branches, branch).find(({ facts }) => facts)?.branch ?? 0;
 }
@@ -27,7 +27,7 @@ export function currentDraft(state: Drafted): Draft | undefined {
   return state.drafts.find((draft) => draft.branch === branch);
 }
 
-/** The drafts with another one for the current scenario, or with none. */
+/** The list of drafts with the current scenario's draft replaced by `draft`, or removed if `draft` is null. */
 export function withDraft(state: Drafted, draft: Omit<Draft, 'branch'> | null): readonly Draft[] {
   const before = currentDraft(state);
   if (!before && !draft) return state.drafts;

@@ -1,12 +1,12 @@
-/** Keeps the index of a run's tape up to date as long as it grows. */
+/** Polls the worker for a run's index (its length, violations and timeline markers) while the run is being computed. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { BranchId, Simulator, TapeIndex } from '../../../workers/service/contract.ts';
 import { countWork, trackWork } from '../../base/util/pending-work.ts';
 import type { SessionState } from './types.ts';
 
 /**
- * The interval at which the tape's index is polled while the worker computes or the run plays (ms). Most tapes are
- * complete soon, so the first intervals are shorter.
+ * The longest and the first polling interval (ms). Most runs are computed quickly, so polling starts fast and then
+ * backs off.
  */
 const INTERVAL = 250;
 const FIRST_INTERVAL = 60;
@@ -30,7 +30,7 @@ export class IndexWatch {
     void trackWork('answers', this.ask());
   }
 
-  /** Resolves when the index knows the violations, losses and marks of a branch up to an event. */
+  /** Fetches the index again if the stored one does not cover `event` of the current branch yet. */
   async catchUp(branch: BranchId, event: number): Promise<void> {
     const { index, branch: current } = this.store.getState();
     if (branch === current && (index?.events ?? 0) <= event) await this.ask();
@@ -40,7 +40,7 @@ export class IndexWatch {
     this.cancelTimer();
     const { branch, stoppedAt, info } = this.store.getState();
     if (this.closed || stoppedAt !== null) return;
-    // The session reports a dead worker, so the error is ignored here.
+    // If the worker has died, the session tells the user, so the error is ignored here.
     const index = await this.simulator.index(info.run, branch).catch(() => null);
     const now = this.store.getState();
     if (!index || this.closed || now.branch !== branch) return;
@@ -54,7 +54,7 @@ export class IndexWatch {
     this.isComputing = isComputing;
   }
 
-  /** Schedules the next poll, if the tape may still grow. */
+  /** Schedules the next poll. It is skipped if by then nothing is playing, loading or being computed. */
   pollLater(): void {
     this.timer ??= setTimeout(() => {
       this.timer = undefined;
@@ -81,7 +81,7 @@ export class IndexWatch {
   }
 }
 
-/** Whether an index is unchanged. Comparing counts is enough, because a tape only grows. */
+/** Whether the index is unchanged. Its lists need no comparing, because a branch's events are only ever appended. */
 function sameIndex(before: TapeIndex | null, now: TapeIndex): boolean {
   return (
     before !== null &&

@@ -4,7 +4,7 @@ import type { Source } from './source.ts';
 
 /** The state of the lesson that belongs to a run. */
 export type LessonState = {
-  /** A lesson, or the id of one of the course. */
+  /** The lesson itself, or the id of a lesson in the built-in course. */
   readonly content: Lesson | string;
   readonly progress: LessonProgress;
   /** While the lesson plays: the branch that has the lesson's own scenario. */
@@ -15,7 +15,10 @@ export type LessonState = {
 
 export const noProgress: LessonProgress = { step: 0, responses: [] };
 
-/** The lesson with which a run opens: as it was left, or from its beginning. */
+/**
+ * The lesson state for a newly opened run: the recorded progress if there is any, else the start. Null without a
+ * lesson.
+ */
 export function lessonOf(source: Source, recorded: Recorded | undefined): LessonState | null {
   const content = recorded ? recorded.lesson : source.kind === 'scenario' ? source.lesson : undefined;
   return content === undefined ? null : { content, progress: recorded?.progress ?? noProgress };
@@ -25,7 +28,7 @@ export function isPlayingLesson({ lesson }: { readonly lesson?: LessonState | nu
   return !!lesson && !lesson.closed && lesson.progress.mode !== 'edit';
 }
 
-/** The lesson's author is editing or previewing it. */
+/** Whether a lesson is open for its author, in editing or preview mode. */
 export function isAuthoring({ lesson }: { readonly lesson?: LessonState | null }): boolean {
   return !!lesson && !lesson.closed && lesson.progress.mode !== undefined;
 }

@@ -1,4 +1,6 @@
-/** A run's measurements at the playhead: fetched only while they are shown, and throttled to a readable rate. */
+/**
+ * A run's metrics at the playhead. They are fetched only while a component shows them, and throttled to stay readable.
+ */
 import { useCallback, useEffect, useReducer, useSyncExternalStore } from 'react';
 import type {
   BranchId,
@@ -15,17 +17,18 @@ import { delayWork } from '../../base/util/pending-work.ts';
 import type { Playhead, Session } from './types.ts';
 
 /**
- * The least interval between measurements (ms) while the run plays, and while the user moves the playhead. The first of
- * several steps is measured at once.
+ * The minimum interval between two requests for metrics (ms): while playing, and while the user steps or seeks. The
+ * first of several steps is measured at once.
  */
 const INTERVAL_PLAYING = 300;
 const INTERVAL_STEPPING = 50;
 
 export interface MeasuresStore {
-  /** The latest measurements; null until some with this part have arrived. */
+  /** The latest metrics; null until an answer has arrived that includes the optional `part`. */
   readonly current: (part?: LargePart) => Measures | null;
   /**
-   * Measures at the playhead while there are subscribers, with the large parts that any of them wants.
+   * While there are subscribers, the store fetches metrics as the playhead moves, including every optional `part` that
+   * a subscriber has asked for.
    * @returns a function that unsubscribes
    */
   readonly subscribe: (changed: () => void, part?: LargePart) => () => void;
@@ -53,7 +56,7 @@ type Place = {
   readonly run: RunId;
   readonly branch: BranchId;
   readonly event: number;
-  /** Stuck requests cause no events but grow overdue, so the playhead's time matters too. */
+  /** The playhead's time. Metrics change even between events, as unanswered requests become overdue. */
   readonly time: number | undefined;
   readonly parts: readonly LargePart[];
 };
@@ -93,7 +96,9 @@ class RunMeasures implements MeasuresStore {
     };
   };
 
-  /** The playhead's position; null if its run is closed, because a request for a closed run kills the worker. */
+  /**
+   * Where to measure; null if the shown chunk's run or branch is no longer open, since asking for it kills the worker.
+   */
   private place(): Place | null {
     const chunk = this.session.player.chunk();
     const { info, branches, stoppedAt } = this.session.store.getState();
@@ -114,7 +119,7 @@ class RunMeasures implements MeasuresStore {
     const place = this.cancelPause === undefined ? this.place() : null;
     if (!place || (this.asked && covers(this.asked, place))) return;
     const { playing } = this.session.store.getState();
-    // A newer request cancels the older one, so while playing, a slow request must finish first or none ever would.
+    // A new request cancels the pending one. While playing, let the pending one finish, or none might ever complete.
     if (playing && this.answers > 0) return;
     const wait = this.askedAt + (playing ? INTERVAL_PLAYING : INTERVAL_STEPPING) - performance.now();
     if (wait <= 0) void this.ask(place);
@@ -130,7 +135,7 @@ class RunMeasures implements MeasuresStore {
     this.asked = place;
     this.askedAt = performance.now();
     this.answers++;
-    // The session reports a dead worker, so the error is ignored here.
+    // If the worker has died, the session tells the user, so the error is ignored here.
     const answer = await this.session.simulator
       .measure(place.run, place.branch, place.event, this.where, place.parts, place.time)
       .catch(() => null);
@@ -149,7 +154,9 @@ function covers(asked: Place, { run, branch, event, time, parts }: Place): boole
   return isSame && parts.every((part) => asked.parts.includes(part));
 }
 
-/** A store of the run's measurements at an event that is derived from the playhead. */
+/**
+ * A store of the run's metrics at the event that `eventNow` returns, which is evaluated whenever the playhead moves.
+ */
 export function measuresAt(session: Measurable, where: MeasuredAt, eventNow: () => number): MeasuresStore {
   return new RunMeasures(session, where, eventNow);
 }
@@ -165,7 +172,7 @@ export function measuresOf(session: Measurable): MeasuresStore {
   return store;
 }
 
-/** `measuresOf` for a component. */
+/** A hook that returns the run's metrics at the playhead; null until they have arrived. */
 export function useMeasures(session: Session, part?: LargePart): Measures | null {
   return useMeasuresIn(measuresOf(session), part);
 }
@@ -175,10 +182,10 @@ export function useMeasuresIn({ subscribe, current }: MeasuresStore, part?: Larg
   return useSyncExternalStore(follow, () => current(part));
 }
 
-/** How long the first run's measurements wait for the second's (ms), so that both are drawn together. */
+/** With two runs side by side, a re-render waits this long (ms) so that both runs' new metrics appear together. */
 const TOGETHER = 40;
 
-/** `useMeasures` for the runs side by side, at most two. */
+/** A hook that returns the metrics at the playhead for each of one or two side-by-side runs. */
 export function useMeasuresOf(sessions: readonly Session[], part?: LargePart): readonly (Measures | null)[] {
   const [, redraw] = useReducer((times: number) => times + 1, 0);
   const [first, second] = sessions;

@@ -17,7 +17,7 @@ export type Move = {
   readonly isUndone: boolean;
 };
 
-/** The drag that the next undo or redo applies to; none if a change of branch comes first. */
+/** The node drag that the next undo or redo reverses; undefined if there is none, or it was made in another branch. */
 export function nextMove({ moves = [], branch }: SessionState, way: 'undo' | 'redo'): Move | undefined {
   const move = way === 'undo' ? moves.findLast(({ isUndone }) => !isUndone) : moves.find(({ isUndone }) => isUndone);
   return move?.branch === branch ? move : undefined;
@@ -31,8 +31,8 @@ export function recordMove({ store }: Session, node: NodeId, from: Point, to: Po
 }
 
 /**
- * Undoes or redoes the next move, which the stage then follows.
- * @returns whether there was one
+ * Undoes or redoes a node drag in the store; the network view then moves the node.
+ * @returns false if there was no drag to undo or redo
  */
 export function turnMove({ store }: Session, way: 'undo' | 'redo'): boolean {
   const move = nextMove(store.getState(), way);

@@ -1,10 +1,10 @@
 import { createContext, use, useMemo } from 'react';
 import type { Session } from './types.ts';
 
-/** A run on the page, and the letter by which it is called where two stand side by side. */
+/** A shown run, and its label in a side-by-side comparison; `letter` is null for a single run. */
 export type RunOnPage = { readonly session: Session; readonly letter: 'A' | 'B' | null };
 
-/** The runs that stand side by side on one clock; empty where there is only one. */
+/** The two runs of a side-by-side comparison; empty while a single run is shown. */
 export const RunsContext = createContext<readonly RunOnPage[]>([]);
 
 /** All runs on the page, in their order: this one alone, or the two that are compared. */

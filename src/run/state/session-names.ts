@@ -10,9 +10,9 @@ type Directory = {
   readonly links: ReadonlyMap<LinkId, LinkSpec>;
 };
 
-/** The names of a session's network, with those of nodes and links that were added by hand. */
+/** Looks up display names and specs of a session's nodes and links, including those that the user has added. */
 export type SessionNames = DisplayNames & {
-  /** The long name where there is one: `Denver`. */
+  /** A node's long name, such as `Denver`; falls back to its label. */
   readonly long: (id: NodeId) => string;
   readonly nodeSpec: (id: NodeId) => NodeSpec | undefined;
   readonly linkSpec: (id: LinkId) => LinkSpec | undefined;
@@ -29,7 +29,7 @@ export function sessionNames(session: Session): SessionNames {
 }
 
 function makeNames(session: Session): SessionNames {
-  // The names of each chunk, cached for as long as the chunk lives.
+  // The lookup tables of nodes and links, cached per chunk of events and garbage-collected with the chunk.
   const directories = new WeakMap<EventChunk | Session, Directory>();
   const look = (): Directory => {
     const frame = session.player.frame();
@@ -41,7 +41,7 @@ function makeNames(session: Session): SessionNames {
     const links = frame ? frame.links.map((link) => link.spec) : topology.links;
     const directory = {
       topology: frame?.topology ?? -1,
-      // Removed nodes keep their names, for sentences about the past.
+      // Include the scenario's initial nodes, so that a text about an earlier event can still name a removed node.
       nodes: new Map([...topology.nodes, ...nodes].map((node) => [node.id, node])),
       links: new Map([...topology.links, ...links].map((link) => [link.id, link])),
     };

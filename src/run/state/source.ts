@@ -9,44 +9,46 @@ import type {
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Draft } from './drafts.ts';
 
-/** A run as the user left it, with its URL. */
+/** A run as autosave stores it, with the URL hash under which it was open. */
 export type KeptRun = {
   readonly id: string;
   /** The id of the page load that wrote the record. */
   readonly writer: string;
-  /** The time of the run's last change (ms since 1970). Earlier versions left it out of a tab's own record. */
+  /** The time of the run's last change (ms since 1970). Missing in `sessionStorage` records of earlier releases. */
   readonly at?: number;
   readonly hash: string;
   readonly recording: Recording;
-  /** The drafts, by their branch numbers in the recording. */
+  /** The editor text that has not been applied yet. Each draft's `branch` is a branch number of `recording`. */
   readonly drafts?: readonly Draft[];
   /** The user created the run: it did not come from another person's recording. */
   readonly own: boolean;
   /** The run is a built-in scenario that the user has not changed. Only such runs are ever evicted from storage. */
   readonly viewed?: boolean;
-  /** The recording has only outlines of its scenarios, which are large: they are stored apart under these keys. */
+  /**
+   * Set if the scenarios are too large to inline: `recording` has only stubs, and the scenarios are under these keys.
+   */
   readonly scenarioKeys?: readonly string[];
-  /** In a tab's own record: the run has changed, and its last write to IndexedDB may have been cut short. */
+  /** Only in `sessionStorage`: the run has changed, and its last write to IndexedDB may have been interrupted. */
   readonly touched?: boolean;
-  /** The record is older than the run was, because later changes could not be stored. */
+  /** Later changes to the run could not be saved, so this record is not its latest state. */
   readonly outdated?: boolean;
 };
 
-/** The source of a run, from which it is reopened after a worker has died. */
+/** What a run was opened from. It is kept so that the run can be reopened after the worker has died. */
 export type Source =
-  /** `lesson`: the id of a lesson of the course. */
+  /** `lesson`: the id of a lesson in the built-in course, to be opened with the scenario. */
   | { readonly kind: 'scenario'; readonly request: OpenRequest; readonly lesson?: string }
-  /** A new algorithm, or the file that `netsplit serve` shows: see `isOwnCode`. */
+  /** The user's own code: a new algorithm or Maelstrom node, or the file of `netsplit serve`. `id` says which. */
   | { readonly kind: 'code'; readonly id: string }
   | { readonly kind: 'file'; readonly request: OpenFileRequest }
   /**
-   * A share link, and the built-in scenario that is shown in its place where it cannot be read. `beside`: a link to a
-   * second run, as older links to two runs have it.
+   * A share link. `scenario`: the built-in scenario to open if the link is unreadable. `beside`: the link to a second
+   * run, which older links of two side-by-side runs contain.
    */
   | { readonly kind: 'link'; readonly link: string; readonly scenario: string; readonly beside?: string }
   /**
-   * `own`: the user's own recording. `kept`: the stored record that it continues. `instead`: the fallback if it cannot
-   * be read.
+   * `own`: the user made this recording. `kept`: the autosaved record that it comes from. `instead`: what to open if
+   * the recording is unreadable.
    */
   | {
       readonly kind: 'recording';

@@ -43,7 +43,7 @@ export type TornPacket = {
   readonly process: string;
   readonly message: PacketInFlight['message'];
   readonly link: LinkId;
-  /** The node at the start of the hop, from which the position is measured. */
+  /** The node from which the packet entered the link; `position` is measured from this end. */
   readonly from: NodeId;
   readonly position: number;
   readonly reason: DropReason;
@@ -53,12 +53,12 @@ export type TornPacket = {
 export type NodeAt = NodeFrame;
 export type LinkAt = LinkFrame;
 
-/** The picture at a playhead: a pure function of (chunk, playhead). Arrays are in the order of the network. */
+/** Everything that is drawn at one playhead position. It depends only on the chunk of events and the playhead. */
 export type Frame = {
   readonly playhead: Playhead;
   /**
-   * A number that changes with the set of nodes or links, so that the drawing repeats its D3 join only then. It is
-   * unique within a chunk.
+   * Changes whenever a node or link is added or removed, so that the D3 join is repeated only then. Comparable only
+   * between frames of the same chunk.
    */
   readonly topology: number;
   readonly nodes: readonly NodeAt[];
@@ -68,7 +68,7 @@ export type Frame = {
   readonly torn: readonly TornPacket[];
   /** The event under the playhead; null before the first. */
   readonly current: TapeEvent | null;
-  /** The inspector panels of the watched node, by process. */
+  /** The inspector's panels for each process of the watched (usually the selected) node. */
   readonly panels: readonly { readonly node: NodeId; readonly process: string; readonly panels: readonly Panel[] }[];
 };
 
@@ -83,96 +83,103 @@ export type Stroke = {
   readonly sides: readonly [readonly NodeId[], readonly NodeId[]] | null;
 };
 
-/** A question for "Why?": an event, and the violation at it, if any. */
+/** What the "Why?" panel is asked to explain: an event, and the invariant violation at that event, if any. */
 export type WhyQuestion = { readonly event: number; readonly violation?: Violation };
 
 export type Tool = 'select' | 'scissors' | 'add';
 
-/** Virtual seconds a second, 0.001 to 100; 'even' gives every event the same time. */
+/** Simulated seconds per wall-clock second, 0.001 to 100; at 'even', every event takes the same wall-clock time. */
 export type Speed = number | 'even';
 
-/** The last cut, crash or repair before the playhead, and what follows from it. */
+/** The last fault (cut, crash or repair) before the playhead, with its outcome as computed by the worker. */
 export type FollowedFault = Consequence & {
   readonly branch: BranchId;
   readonly action: Intervention;
-  /** The user caused this fault or an earlier one, so "Auto" fast-forwards to its result, and pauses there. */
+  /**
+   * The user caused this fault or an earlier one, so playback in "Auto" mode fast-forwards to the outcome and pauses.
+   */
   readonly isOwn: boolean;
-  /** The wall-clock time that the run has played while the consequence was being computed (ms). */
+  /** How long playback went on while the worker computed the fault's outcome (wall-clock ms). */
   readonly delayedBy: number;
 };
 
-/** The few facts about one run that React components share. The moving playhead is not among them. */
+/** The state of one run that React components subscribe to. The playhead is not here; it is on `Player`. */
 export type SessionState = {
   readonly info: RunInfo;
   readonly branches: readonly BranchInfo[];
   readonly branch: BranchId;
-  /** Branches that were undone, the latest last: what redo goes back to. */
+  /** The redo stack: the branches that were undone, the latest last. */
   readonly undone?: readonly BranchId[];
   readonly index: TapeIndex | null;
   readonly playing: boolean;
-  /** The address says `paused`: the run does not play by itself, also after an edit. */
+  /** The URL has the option `paused`, so playback never starts by itself, not even after an edit. */
   readonly startsPaused?: boolean;
-  /** The URL names a moment, so the caption describes that moment instead of the scenario. */
+  /** The URL gives a playhead position, so the caption describes that position instead of introducing the scenario. */
   readonly skipsOpening?: boolean;
-  /** The branch that was created by the button for the scenario's suggestion. */
+  /** The branch that was created when the user clicked the action that the scenario suggests trying. */
   readonly suggestedIn?: BranchId;
-  /** The first screen shows few controls until the user asks for details. */
+  /** The simplified view for a first visit: most controls stay hidden until the user asks for details. */
   readonly calm?: boolean;
   readonly speed: Speed;
-  /** The user has chosen no speed: `speed` is the scenario's own, and "Auto" may depart from it. */
+  /**
+   * The user has not picked a speed, so playback is in "Auto" mode: it uses the scenario's speed, and may fast-forward.
+   */
   readonly isAuto?: boolean;
-  /** "Auto" plays faster than `speed` just now. */
+  /** Playback in "Auto" mode is fast-forwarding right now. */
   readonly skips?: boolean;
   readonly followed?: FollowedFault | null;
   readonly moves?: readonly Move[];
   readonly selection: Selection | null;
-  /** Where nodes were put by hand. */
+  /** The positions of the nodes that the user has dragged. */
   readonly positions: NonNullable<ViewState['positions']>;
-  /** The comment of the person who shared the run; empty once it has been read. */
+  /** The comment that came with a shared run; empty once the user has dismissed it. */
   readonly comment?: string;
-  /** The user's open question: why an event happened, or why something was lost. */
+  /** What the user has asked the "Why?" panel to explain, such as an event or a loss. */
   readonly asked?: WhyQuestion | null;
   /** The hidden protocol layers: stepping, captions and "Why?" skip their events, and their messages are not drawn. */
   readonly hidden?: readonly string[];
-  /** What the pointer or the focus is on. */
+  /** The node, link or packet under the pointer or the keyboard focus. */
   readonly hover: Selection | null;
   /** The links that a hovered action would cut, as a preview. */
   readonly previewed?: readonly LinkId[];
   readonly tool: Tool;
   readonly stroke?: Stroke | null;
   readonly drawer: DrawerPage;
-  /** The live metric that was clicked last. Each click makes a new object. */
+  /** The live metric that was clicked last. Each click stores a new object, so that a repeated click is noticed. */
   readonly figure?: { readonly id: string };
   readonly lesson?: LessonState | null;
-  /** A display filter, and the packets that match it; null while that is not known. */
+  /** The packet filter that the user has typed, and the packets that match it (null while they are not known yet). */
   readonly filter?: { readonly text: string; readonly packets: ReadonlySet<PacketId> | null } | null;
   /** The user has reopened the scenario's description. */
   readonly reading?: boolean;
-  /** Whether the stage draws a system's parts instead of its nodes. If absent, the function `showsParts` decides. */
+  /**
+   * Whether the network view draws a system's parts (services, caches) instead of their individual nodes. If absent,
+   * the function `showsParts` decides.
+   */
   readonly showsParts?: boolean;
-  /** Whether the editor is open. Default: open for code, closed for a scenario's text. */
+  /** Whether the text editor is open. Default: open for a user's code, closed for a scenario's YAML. */
   readonly writing?: boolean;
   readonly drafts: readonly Draft[];
-  /** The browser has refused to store the latest state. */
+  /** Autosave has failed: the browser refused to store the latest state. */
   readonly unstored?: boolean;
-  /** On a phone: the stage is enlarged, and shows its legend. */
+  /** On a phone: the network view is enlarged, and shows its legend. */
   readonly enlarged?: boolean;
-  /** No chunk is being loaded for the frame under the playhead. */
+  /** The frame at the playhead is complete: no seek, step or load is pending. */
   readonly idle: boolean;
-  /** A long task that the user waits for, other than drawing, such as writing a file. */
+  /** A long worker task other than a seek, such as writing a file, whose progress the page shows. */
   readonly awaited?: { readonly task: Task; readonly stop: () => void } | null;
   /** The user stopped a seek at this event; `resume` continues the seek to its target. */
   readonly interrupted?: { readonly event: number; readonly resume: () => void } | null;
-  /** One sentence that the user should read; null when there is none. */
+  /** The error or warning to show to the user; null if there is none. */
   readonly problem:
     | (Problem & {
         /** The problem's cause, shown after it. */
         readonly because?: Problem;
-        /** How the recording's replay differs, shown after the problem. */
+        /** How the replay of a recording differs from what was recorded; shown after the problem. */
         readonly findings?: readonly Problem[];
       })
     | null;
-  /** The worker died at this event; the stage stays, and the run can be restarted from there. */
+  /** The event at which the worker died; null while it is alive. The last frame stays, and a restart resumes there. */
   readonly stoppedAt: number | null;
 };
 
@@ -182,12 +189,15 @@ export type LoadedStep = { readonly event: TapeEvent; readonly chunk: EventChunk
 export interface Player {
   readonly playhead: Playhead;
   /**
-   * The picture under the playhead; null until the first chunk has come. The same object until the playhead or chunk
-   * changes.
+   * The frame at the playhead; null until the first chunk of events has loaded. The same object is returned until the
+   * playhead or the chunk changes.
    */
   frame(): Frame | null;
   chunk(): EventChunk | null;
-  /** Called at most once an animation frame, when the picture changed. @returns unsubscribes. */
+  /**
+   * Calls `draw` whenever the frame has changed, at most once per animation frame.
+   * @returns a function that unsubscribes
+   */
   onFrame(draw: (frame: Frame) => void): () => void;
   /**
    * Runs `work` once in the next animation frame, whether or not the picture changes.
@@ -201,10 +211,10 @@ export interface Player {
    * node's events count.
    */
   step(direction: 1 | -1, node?: NodeId): void;
-  /** Where a step from an event leads; null where the loaded chunks hold no such step. */
+  /** The next or previous visible event after event `from`, without moving the playhead; null if it is not loaded. */
   loadedStep(from: number, direction: 1 | -1): LoadedStep | null;
   seekTime(time: Nanoseconds): void;
-  /** @param time after the event and before the next; the event's own where none is given */
+  /** @param time a time between this event and the next; default: the event's own time */
   seekEvent(event: number, time?: Nanoseconds): void;
   /** Animates to a later event within `duration` (ms), or jumps if the events between are not loaded. */
   passTo(event: number, time: Nanoseconds, duration: number): void;
@@ -220,25 +230,27 @@ export interface Session {
   /** The number of events in a chunk. Chunks begin at multiples of this number. */
   readonly chunkLength: number;
   /**
-   * Reads the chunk of this number (from 0), for a search or for a drawing that spans more than the playhead. A newer
-   * request in the same slot cancels the older one.
-   * @returns null if it was cancelled, or lies beyond the end
+   * Fetches a chunk of events by its number (from 0), for a search or a view that needs events away from the playhead.
+   * A newer request in the same `slot` cancels the older one.
+   * @returns null if the request was cancelled, or the chunk lies beyond the run's end
    */
   readChunk(branch: BranchId, number: number, slot?: ChunkSlot): Promise<EventChunk | null>;
   /** Applies an intervention at the playhead: creates a branch, and switches to that branch. */
   act(intervention: Intervention): Promise<void>;
   /**
-   * Creates a branch with an edit.
-   * @param alone the run beside this one stays as it is
+   * Creates a branch with an edit, and switches to it.
+   * @param alone do not repeat the edit in a side-by-side run
    */
   edit(edit: BranchEdit, alone?: boolean): Promise<void>;
-  /** Undo switches to the parent branch, and redo back. The playhead goes to the step concerned. */
+  /** Undo switches to the parent branch, and redo switches back. The playhead moves to the action undone or redone. */
   undo(): void;
   redo(): void;
   switchBranch(branch: BranchId): void;
   /** Cancels a long seek, and stays at the last event computed. */
   cancelSeek(): Promise<void>;
-  /** Does long work while the page shows its progress. Stop ends the worker's task, and aborts the signal. */
+  /**
+   * Runs a long task while the page shows a progress bar. Its Stop button ends the worker's task and aborts `signal`.
+   */
   waitFor<Value>(task: Task, work: (signal: AbortSignal) => Promise<Value>): Promise<Value>;
   select(selection: Selection | null): void;
   restartWorker(): Promise<void>;

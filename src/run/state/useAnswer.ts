@@ -3,9 +3,9 @@ import { useStore } from 'zustand';
 import type { Session } from './types.ts';
 
 /**
- * Calls the async function `ask`, and returns its latest result; undefined while waiting. A failure is shown as the
- * run's problem, and the call is repeated after a restart of the worker.
- * @param ask is called again whenever it is another function, so it comes from `useCallback`
+ * Calls the async function `ask`, and returns its latest result; undefined while waiting. A failure is shown to the
+ * user, and the call is repeated after a restart of the worker.
+ * @param ask must be memoised with `useCallback`: it is called again whenever its identity changes
  */
 export function useAnswer<Value>({ store }: Session, ask: () => Promise<Value>): Value | undefined {
   const [answer, setAnswer] = useState<{ readonly ask: typeof ask; readonly value: Value }>();

@@ -1,12 +1,10 @@
 import { startTransition, useEffect, useState } from 'react';
 import type { Frame, Session } from './types.ts';
 
-/**
- * The least interval between React renders while a run plays (ms). Only the stage is drawn in every animation frame.
- */
+/** The minimum interval between React renders during playback (ms). Only the network view is drawn in every frame. */
 const INTERVAL = 100;
 
-/** A network of more nodes than this is large. */
+/** Above this number of nodes, panels are rendered in a React transition. */
 const LARGE = 100;
 
 /**

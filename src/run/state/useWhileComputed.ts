@@ -7,8 +7,10 @@ import type { Session } from './types.ts';
 const INTERVAL = 1000;
 
 /**
- * Queries the current branch, again as more of it is computed, and at once when it is complete.
- * @param ask resolves to a function that applies the answer, if it is still wanted; must be memoised
+ * Calls `ask` for the current branch, again whenever the worker has computed more events (at most once a second), and
+ * at once when the branch is complete.
+ * @param ask must be memoised; resolves to a callback that applies the answer, which is called only if the answer is
+ * still current
  */
 export function useWhileComputed({ store }: Session, ask: (run: RunId, branch: BranchId) => Promise<() => void>): void {
   const run = useStore(store, (state) => state.info.run);
@@ -22,7 +24,7 @@ export function useWhileComputed({ store }: Session, ask: (run: RunId, branch: B
       const index = store.getState().index;
       const events = index?.branch === branch ? index.events : -1;
       if (events !== known) {
-        // The session reports a dead worker, so the error is ignored here.
+        // If the worker has died, the session tells the user, so the error is ignored here.
         const take = await ask(run, branch).catch(() => null);
         if (!wanted) return;
         known = events;

@@ -5,7 +5,7 @@ import { findBranch } from './branches.ts';
 import { isAuthoring } from './lesson.ts';
 import type { Session, SessionState } from './types.ts';
 
-/** The view of a run, as far as it differs from the view with which its scenario opens. */
+/** The view state to save with a run (selection, speed, node positions, …). Values at their defaults are left out. */
 export function viewStateOf({ store, player }: Session): ViewState {
   const { info, selection, speed, isAuto, positions, undone = [], hidden = [], lesson } = store.getState();
   const { opening } = info.scenario;
@@ -23,15 +23,12 @@ export function viewStateOf({ store, player }: Session): ViewState {
   };
 }
 
-/**
- * The event at which a file or a link of a session opens: that under the playhead, or the last that a recording may
- * have.
- */
+/** The event at which a saved file or share link will open: the playhead's, capped at the limit for recordings. */
 export function sharedEvent({ player }: Session): number {
   return Math.min(player.playhead.event, EVENTS_MAX - 1);
 }
 
-/** Whether the playhead is later than a file or a link can open. */
+/** Whether the playhead is beyond the last event at which a saved file or share link can open. */
 export function isBeyondRecording(session: Session): boolean {
   return sharedEvent(session) < session.player.playhead.event;
 }
@@ -64,9 +61,9 @@ function sharedSight(session: Session): RecordingExtras {
 }
 
 /**
- * The parts of a recording beyond the run itself.
- * @param second the session beside the first
- * @param comment the comment of the person who shares it
+ * What a saved recording holds besides the run: the view state, a comment, and a side-by-side run.
+ * @param second the side-by-side run, if any
+ * @param comment the comment of the person who shares the run
  */
 export async function extrasOf(first: Session, second: Session | undefined, comment: string): Promise<RecordingExtras> {
   const extras = { ...sharedSight(first), ...(comment.trim() !== '' && { comment: comment.trim() }) };

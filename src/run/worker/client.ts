@@ -1,5 +1,6 @@
 /**
- * The page's end of the worker. Calls into a dead worker would hang for ever, so every call is raced against its death.
+ * The page's client for the simulator worker. A call to a dead worker would hang for ever, so all pending calls are
+ * rejected when the worker dies.
  */
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { proxy, releaseProxy, transfer, wrap, type Remote } from 'comlink';
@@ -38,9 +39,7 @@ import type { CodePermission, RunningCode } from '../../../workers/core/model/fa
 /** The error with which a call rejects when the worker has died. */
 export class WorkerDied extends Error {
   override readonly name = 'WorkerDied';
-  /**
-   * The user's code that blocked the worker until the worker was terminated. The next worker does not start that code.
-   */
+  /** If the worker was terminated because a user's code blocked it: that code, which the next worker will not run. */
   readonly stopped: RunningCode | null;
 
   constructor(message: string, stopped: RunningCode | null = null) {
@@ -51,7 +50,7 @@ export class WorkerDied extends Error {
 
 export const isCodeStopped = (error: unknown): boolean => error instanceof WorkerDied && error.stopped !== null;
 
-/** How long code may keep a worker from answering Stop (ms). */
+/** If a user's code keeps the worker from answering Stop for this long (ms), the worker is terminated. */
 const STOP_WAIT = 500;
 
 export interface SimulatorClient {
@@ -64,7 +63,7 @@ export interface SimulatorClient {
   onDeath(listener: (reason: WorkerDied) => void): () => void;
   /** Starts a new worker if the old one is dead. @returns when it has answered the handshake. */
   restart(): Promise<void>;
-  /** Lets code that was stopped run again. */
+  /** Allows user code to run again that was barred because it had blocked a worker. */
   forgetStopped(): void;
   close(): void;
 }
@@ -78,7 +77,10 @@ class Connection {
   private readonly worker: Worker;
   private readonly remote: Remote<Simulator>;
   private readonly onDeath: (reason: WorkerDied) => void;
-  /** The reject functions of the pending calls. A race against one long-lived promise would retain every answer. */
+  /**
+   * The `reject` functions of the pending calls. `Promise.race` with one long-lived "died" promise would leak every
+   * answer.
+   */
   private readonly waiting = new Set<(reason: WorkerDied) => void>();
   private blockedBy: RunningCode | null = null;
   private isStopOverdue = false;
@@ -100,7 +102,8 @@ class Connection {
         if (data.isStopped || this.isStopOverdue) this.stopCode();
       }
       if (data?.lock !== undefined) {
-        // WebKit rejects the request when the page enters its back-forward cache; the worker lives on.
+        // The lock is granted only when the worker dies. WebKit rejects the request when the page enters the
+        // back-forward cache; the worker is still alive then, so the rejection is ignored.
         navigator.locks.request(data.lock, () => this.die(new WorkerDied('The worker ended'))).catch(() => {});
       }
     });
@@ -119,7 +122,7 @@ class Connection {
     if (this.blockedBy) this.die(new WorkerDied('The code was stopped', this.blockedBy));
   }
 
-  /** A worker that is busy in a user's code receives no messages, so it is terminated. */
+  /** Asks the worker to stop a task. If a user's code blocks the worker so that it does not answer, terminates it. */
   async stop(task: Task): Promise<void> {
     const timer = setTimeout(() => {
       this.isStopOverdue = true;
@@ -133,7 +136,7 @@ class Connection {
     }
   }
 
-  /** Calls the worker. A worker that throws has a broken run, so it counts as dead. */
+  /** Calls the worker. If the call throws, the worker's state can no longer be trusted, so it is treated as dead. */
   async call<Value>(ask: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> {
     if (this.dead) throw this.dead;
     let giveUp: (reason: WorkerDied) => void = () => {};
@@ -168,7 +171,7 @@ class Connection {
   }
 }
 
-/** Joins the parts in which the worker sends a chunk. */
+/** Requests a chunk of events, which the worker sends in several messages, and reassembles it. */
 async function gather(remote: Remote<Simulator>, request: ChunkRequest, slot: ChunkSlot): Promise<EventChunk | null> {
   const { port1, port2 } = new MessageChannel();
   const parts = partsFrom(port1);
@@ -234,13 +237,13 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     }
     await greeting;
   };
-  // Polls do not count as pending work: they go on for as long as the tape is computed ahead.
+  // Like `ask`, but not counted as pending work of the page: polling goes on as long as the worker computes ahead.
   const poll = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
     await greeting;
     return connection.call(question);
   };
   const ask: typeof poll = (question) => (tracked ? trackWork('answers', poll(question)) : poll(question));
-  /** A call that needs no open run: if code kills the worker, the call is repeated in the next one. */
+  /** For calls that need no open run: if the worker is terminated because of a user's code, retries in a new worker. */
   const askAny = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
     try {
       return await ask(question);
@@ -251,8 +254,8 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     }
   };
 
-  // The closed runs. A late answer may trigger a request for a run that is closed or died with an earlier worker, which
-  // would make the worker throw and lose all other runs.
+  // The ids of closed runs. No request for a closed run, or for a run of an earlier worker, may be sent (a late answer
+  // can trigger one): the worker would throw, and all other runs would be lost.
   const closed = new Set<string>();
   const openedIn = new Map<string, Connection>();
   const askOf = <Value>(
