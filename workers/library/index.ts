@@ -1,4 +1,4 @@
-/** The package `netsplit`. Each function loads its code when it is first called. */
+/** The entry point of the package `netsplit`. Each function imports its implementation when it is first called. */
 import type * as types from './types.ts';
 
 export { defineProtocol, MILLISECOND, SECOND } from '../protocols/algorithms/own/interface.ts';
@@ -12,7 +12,10 @@ export type {
 } from '../protocols/algorithms/own/interface.ts';
 export type * from './types.ts';
 
-/** Runs a protocol until it is at rest, or to `until`. A mistake in the algorithm rejects with one sentence. */
+/**
+ * Simulates a protocol until nothing more happens, the scenario's time is over, or `options.until` is reached. An error
+ * in the protocol's code or in the options rejects the promise with a one-sentence message.
+ */
 export async function simulate<State>(
   protocol: types.Runnable<State>,
   options: types.Options = {},
@@ -20,7 +23,7 @@ export async function simulate<State>(
   return (await start(protocol, options)).finish();
 }
 
-/** A run that stands before its first event, for a test to step through and disturb. */
+/** Creates a simulation that is paused before its first event, so that a test can step through it and inject faults. */
 export async function start<State>(
   protocol: types.Runnable<State>,
   options: types.Options = {},
@@ -28,7 +31,7 @@ export async function start<State>(
   return (await import('./simulate.ts')).start(protocol, options);
 }
 
-/** Searches for violations with random faults; 100 seeds unless `seeds` says otherwise. */
+/** Searches for invariant violations by running the protocol with random faults, for 100 seeds by default. */
 export async function hunt<State>(
   protocol: types.Runnable<State>,
   options: types.HuntOptions = {},
@@ -36,7 +39,7 @@ export async function hunt<State>(
   return (await import('./hunt.ts')).hunt(protocol, options);
 }
 
-/** Searches for violations in every order of messages and timers. */
+/** Model checking: searches for invariant violations in every order of message deliveries and timer expiries. */
 export async function explore<State>(
   protocol: types.Runnable<State>,
   options: types.ExploreOptions = {},
@@ -44,7 +47,7 @@ export async function explore<State>(
   return (await import('./explore.ts')).explore(protocol, options);
 }
 
-/** All metrics over the values of one or two settings; 5 seeds for each unless `seeds` says otherwise. */
+/** Varies one or two settings, and measures all metrics at each combination of values, with 5 seeds by default. */
 export async function sweep<State>(
   protocol: types.Runnable<State>,
   options: types.SweepOptions,

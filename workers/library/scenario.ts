@@ -1,4 +1,4 @@
-/** Builds the scenario for a protocol and options, by expanding a short form. */
+/** Builds the scenario for a protocol and the library's options, by expanding them as a short-form scenario file. */
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { ownProtocolOf } from '../io/code/load.ts';
@@ -13,7 +13,7 @@ import { STORE } from '../protocols/shared/layers/served-store.ts';
 import type { Options, Runnable, Seeds, Warning } from './types.ts';
 
 const catalog = createCatalog(familyLoaders);
-/** The routing protocol that may run below any other. */
+/** The routing protocol that is always registered, so that it can forward another protocol's messages. */
 const ROUTING = 'dijkstra';
 
 export type Prepared = {
@@ -21,7 +21,7 @@ export type Prepared = {
   readonly registry: Registry;
   readonly name: string;
   readonly warnings: readonly Warning[];
-  /** The scenario with further events of the short form. */
+  /** The same scenario with more `events`, written as in a short-form scenario file. */
   withEvents(events: readonly object[]): Scenario;
 };
 
@@ -49,7 +49,7 @@ export async function prepareScenario<State>(
     protocol: { name },
     code,
   } = registry.at(-1)!;
-  // `code` marks the document as that of an own algorithm, whose source the library does not have.
+  // For a user's own protocol, an empty `code` key marks the document as such; the library has no source text for it.
   const document = { ...(code ? { code: '' } : { title: name }), ...keys, run: { [name]: set } };
   const expand = (written: object): Scenario => expandShort(JSON.parse(JSON.stringify(written)), registry).scenario;
   const scenario = expand(document);

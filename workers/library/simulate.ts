@@ -13,9 +13,9 @@ class SteppedRun<State> implements Simulation<State> {
   readonly #prepared: Prepared;
   readonly #kernel: Kernel;
   readonly #digest = new Digest();
-  /** The kernel reads its next intervention from this list. */
+  /** Shared with the kernel, which reads its next intervention from this array; `inject` changes it in place. */
   readonly #interventions: AddressedIntervention[];
-  /** The injected faults and requests, as `events` entries of the short form. */
+  /** Everything passed to `inject` so far, as `events` entries of a short-form scenario. */
   readonly #injected: object[] = [];
   #now: Nanoseconds = 0;
 
@@ -47,8 +47,8 @@ class SteppedRun<State> implements Simulation<State> {
 
   #stepBy(until: Nanoseconds): TapeEvent | null {
     const kernel = this.#kernel;
-    // The kernel is stepped only if an event is due: otherwise it would check the time up to the next event, in which a
-    // fault may yet be injected.
+    // Step only if an event is due by `until`. Otherwise the kernel would already run its checks for the time up to the
+    // next event, in which the test may still inject a fault.
     const event = kernel.nextTime !== null && kernel.nextTime <= until ? kernel.step() : null;
     if (kernel.halt) throw new InputError(kernel.halt.key, kernel.halt.args);
     if (event) this.#digest.add(event);
@@ -67,7 +67,7 @@ class SteppedRun<State> implements Simulation<State> {
 
   runUntil(isReached: (states: RunResult<State>['states']) => unknown): boolean {
     const until = this.now + this.#prepared.scenario.horizon;
-    // The nodes start one after the other, and a condition needs the states of all.
+    // Start all nodes first: each starts in an event of its own, and `isReached` expects every node to have a state.
     if (this.#kernel.world.event === 0) this.runFor('0s');
     while (!isReached(this.states)) if (!this.#stepBy(until)) return false;
     return true;

@@ -5,13 +5,16 @@ import type { TapeEvent } from '../core/model/event.ts';
 import type { Undecided, Violation } from '../core/model/invariant.ts';
 import type { ProtocolDefinition } from '../protocols/algorithms/own/interface.ts';
 
-/** A protocol of `netsplit/protocols`. Its code is loaded when it is run. */
+/** A built-in protocol, as exported by `netsplit/protocols`. Its code is loaded when it is first run. */
 export type BuiltinProtocol = { readonly builtin: string };
 
 // oxlint-disable-next-line typescript/no-explicit-any -- handlers take and send messages, so no other type fits all
 export type Runnable<State> = ProtocolDefinition<State, any, any> | BuiltinProtocol;
 
-/** The keys of a short scenario (`nodes`, `links`, `regions`, `events`, `until`, `seed`, `bugs`), and the protocol's settings. */
+/**
+ * What to simulate. `set` holds the protocol's settings; the other keys mean the same as in a short-form scenario file.
+ * Example: `{ nodes: 5, seed: 7, until: '10s' }`.
+ */
 export type Options = {
   readonly nodes?: number | readonly string[] | { readonly [prefix: string]: number };
   readonly seed?: number;
@@ -31,18 +34,22 @@ export type RunResult<State> = {
   readonly scenario: string;
   readonly seed: number;
   readonly events: number;
-  /** The virtual time in nanoseconds. */
+  /** The simulated time at the end of the run, in nanoseconds. */
   readonly time: number;
   readonly digest: string;
   readonly violations: readonly Violation[];
   readonly losses: readonly Violation[];
-  /** The checks without a verdict. */
+  /** The checks that could be judged neither as passed nor as violated. */
   readonly unknown: readonly Undecided[];
-  /** For each `sometimes`, the time at which it was first reached, or null. */
+  /**
+   * For each `sometimes` check (a condition that should hold at least once), the simulated time at which it first held;
+   * null if it never did.
+   */
   readonly sometimes: { readonly [name: string]: number | null };
   readonly headline: WorkSummary;
   /**
-   * The outages. `to` is null while an outage continues, and `after` is the id of the intervention before the outage.
+   * The periods in which requests failed, were late or stayed unanswered. Times are in nanoseconds; `to` is null if the
+   * outage lasts to the end. `after` is the id of the intervention that preceded the outage.
    */
   readonly outages: readonly {
     readonly from: number;
@@ -57,29 +64,41 @@ export type RunResult<State> = {
   readonly metrics: { readonly [name: string]: number | null };
   readonly drops: { readonly [reason: string]: number };
   readonly warnings: readonly Warning[];
-  /** The last state of each node that is up. */
+  /** The protocol's final state on each node that is up, by node id. */
   readonly states: { readonly [node: string]: State };
 };
 
-/** A run under a test's control. A mistake in the algorithm throws one sentence. */
+/**
+ * A simulation that a test advances step by step. An error in the protocol's code is thrown with a one-sentence
+ * message.
+ */
 export interface Simulation<State> {
-  /** The virtual time in nanoseconds. */
+  /** The current simulated time, in nanoseconds. */
   readonly now: number;
-  /** The state of each node that is up. */
+  /** The protocol's current state on each node that is up, by node id. */
   readonly states: RunResult<State>['states'];
   readonly violations: readonly Violation[];
-  /** Computes one event. @returns null where nothing more will happen */
+  /**
+   * Simulates the next event.
+   * @returns that event; null if no event is left
+   */
   step(): TapeEvent | null;
-  /** @param duration such as `'500ms'` */
+  /**
+   * Advances the simulated time.
+   * @param duration a time with its unit, such as `'500ms'`
+   */
   runFor(duration: string): void;
-  /** @returns false where the condition has not come true within the scenario's length */
+  /**
+   * Simulates until `isReached` returns a truthy value for the nodes' states.
+   * @returns false if the events ran out, or the scenario's duration (counted from now) passed first
+   */
   runUntil(isReached: (states: RunResult<State>['states']) => unknown): boolean;
   /**
-   * Applies an intervention now, written like an entry of a short scenario's `events`: `{ crash: 'n1' }`, `{ partition:
-   * ['n1', 'n2'] }`.
+   * Applies a fault or a request now. It is written like an entry of `events` in a short-form scenario file: `{ crash:
+   * 'n1' }`, `{ partition: ['n1', 'n2'] }`.
    */
   inject(event: object): void;
-  /** Runs to the end. After an injection, the scenario's length counts from now. */
+  /** Simulates to the end, and returns the result. If `inject` was used, the scenario's duration counts from now. */
   finish(): RunResult<State>;
 }
 
@@ -90,7 +109,7 @@ export type HuntOptions = Options & {
   readonly seeds?: Seeds;
   readonly faults?: readonly string[];
   readonly shrink?: boolean;
-  /** The budget of one seed for runs with targeted faults, in thousands of events. Default: 10. */
+  /** How much to simulate per seed in additional runs with targeted faults, in thousands of events. Default: 10. */
   readonly effort?: number;
 };
 
@@ -108,9 +127,9 @@ export type HuntResult = {
     readonly reason?: string;
   }[];
   readonly unknown: readonly ({ readonly seed: number } & Undecided)[];
-  /** For each `sometimes`, the number of seeds that have reached it. */
+  /** For each `sometimes` check (a condition that should hold at least once), the number of seeds in which it held. */
   readonly sometimes?: { readonly [name: string]: number };
-  /** The faults and steps of `recording` that lead to the failure, and the nodes' last states. */
+  /** The failure in `recording` as readable lines: the faults and steps that lead to it, and the nodes' last states. */
   readonly story: readonly {
     readonly event: number;
     readonly time: number;
@@ -123,7 +142,7 @@ export type HuntResult = {
     readonly args: unknown;
     readonly text: string;
   }[];
-  /** The failure with the lowest seed. */
+  /** A replayable recording of the failure with the lowest seed; null if no seed failed. */
   readonly recording: {
     readonly seed: number;
     readonly events: number;
@@ -145,7 +164,7 @@ export type ExploreResult = {
   readonly states: number;
   readonly transitions: number;
   readonly depth: number;
-  /** Whether every order was explored. If not, `gaps` and `warnings` say why. */
+  /** Whether every order of events was explored. If not, `gaps` and `warnings` say why. */
   readonly complete: boolean;
   readonly gaps: readonly ('limit' | 'random' | 'clock')[];
   readonly sometimes: { readonly [name: string]: number | null };
@@ -159,7 +178,10 @@ export type ExploreResult = {
 };
 
 export type SweepOptions = Options & {
-  /** One or two settings, each with a list or a range: `{ nodes: [3, 5], 'links.loss': '0%..10%:2%' }`. */
+  /**
+   * The one or two settings to vary, each with a list or a range `FROM..TO:STEP`: `{ nodes: [3, 5], 'links.loss':
+   * '0%..10%:2%' }`.
+   */
   readonly vary: { readonly [setting: string]: string | readonly (string | number | boolean)[] };
   readonly seeds?: Seeds;
   readonly warmUp?: string;

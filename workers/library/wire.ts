@@ -1,4 +1,4 @@
-/** `netsplit/wire`: real messages as bytes and as fields, as `netsplit decode` reads them. */
+/** `netsplit/wire`: decodes and encodes the wire formats of real protocols, as `netsplit decode` does. */
 import type { Json, JsonObject } from '../core/util/json.ts';
 import { codecNames } from '../wire/codec-names.ts';
 import { decode as decodeWith, encode as encodeWith, type Codec } from '../wire/codec.ts';
@@ -7,10 +7,13 @@ import { valuesOf, type Field } from '../wire/field.ts';
 
 export type { Field };
 
-/** The names that `decode` and `encode` take. */
+/** The format names that `decode` and `encode` accept, such as `mqtt-5`. */
 export const formats: readonly string[] = codecNames;
 
-/** The sender of the message, and the `conversation` that the call for the previous message returned. */
+/**
+ * `sender`: which side sent the message (default: the client). `conversation`: the connection's state, as returned by
+ * `decode` or `encode` for the previous message.
+ */
 export type Context = { readonly sender?: 'client' | 'server'; readonly conversation?: Json };
 
 function codecOf(format: string): Codec {
@@ -19,7 +22,10 @@ function codecOf(format: string): Codec {
   return codec;
 }
 
-/** One whole message. `fields` say where each value stands. @throws an error that names the place of what is wrong */
+/**
+ * Decodes one complete message. `values` has the field values by name; `fields` also gives their positions in `bytes`.
+ * @throws if the format is unknown, or the bytes are malformed (the error says where)
+ */
 export function decode(
   format: string,
   bytes: Uint8Array,
@@ -29,7 +35,7 @@ export function decode(
   return { values: valuesOf(decoded.fields), ...decoded };
 }
 
-/** The message with these `values`. Lengths, counts and checksums may be left out. */
+/** Encodes a message from its field values. Lengths, counts and checksums are computed if they are left out. */
 export function encode(
   format: string,
   values: JsonObject,

@@ -1,4 +1,4 @@
-/** The analyses of a whole tape, which the service loads on first use. */
+/** The analyses of a run's events, gathered in one module so that the worker can load them on first use. */
 export { CausesReader } from '../analysis/causes/reader.ts';
 export { trialsOf } from '../analysis/causes/trials.ts';
 export { detoursOf } from '../analysis/detours.ts';

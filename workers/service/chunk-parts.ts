@@ -1,12 +1,14 @@
-/** Splits a chunk into several messages: the page is blocked while it deserializes one. */
+/** Splits a chunk of events into several `postMessage` calls, since deserializing one large message blocks the page. */
 import type { EventChunk, ChunkPart } from './contract.ts';
 
-/** The most values in one part, so that the page reads it in a few milliseconds. */
+/**
+ * The approximate number of JSON values per message, small enough for the page to deserialize in a few milliseconds.
+ */
 const PART_VALUES = 40_000;
 
 const empty: ChunkPart = { nodes: [], links: [], flights: [], events: [], panels: [] };
 
-/** The lists of a chunk, in order, in parts of about one size. */
+/** Splits a chunk's large arrays (nodes, links, packets, events, panels) into parts of about `PART_VALUES` values. */
 export function splitChunk({ opening: { nodes, links, flights }, events, panels }: EventChunk): ChunkPart[] {
   return [
     ...portions(nodes).map((portion) => ({ ...empty, nodes: portion })),
@@ -17,7 +19,7 @@ export function splitChunk({ opening: { nodes, links, flights }, events, panels 
   ];
 }
 
-/** A chunk without the lists that travel in its parts. */
+/** The chunk with its large arrays emptied; `splitChunk` provides their contents separately. */
 export function withoutLists(chunk: EventChunk): EventChunk {
   return { ...chunk, opening: { ...chunk.opening, nodes: [], links: [], flights: [] }, events: [], panels: [] };
 }
@@ -38,7 +40,10 @@ function portions<Item>(items: readonly Item[]): Item[][] {
   return found;
 }
 
-/** Counts the values in an object. An object that occurs again counts once, because a message holds it only once. */
+/**
+ * Counts the values in an object, recursively. An object already in `met` counts as 1: structured cloning copies it
+ * once.
+ */
 function valuesIn(value: unknown, met: Set<object>): number {
   if (typeof value !== 'object' || value === null || met.has(value)) return 1;
   met.add(value);

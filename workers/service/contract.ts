@@ -44,20 +44,20 @@ export type { ProtocolDefinition, Self } from '../protocols/algorithms/own/inter
 export const CONTRACT_VERSION = 1;
 
 /**
- * The worker's announcement of the Web Lock that the worker holds for as long as it lives, however busy. When the page
- * is granted this lock, the worker has died.
+ * The worker's message with the name of a Web Lock that it holds as long as it lives. The page requests the same lock;
+ * being granted it means that the worker has died.
  */
 export type Alive = { readonly lock: string };
 
 /**
- * Asked before an algorithm's source is compiled or evaluated. After a no, the call that needed the source answers with
- * the problem `code.consent`, whose argument `code` is the source.
+ * The callback that the worker calls before it compiles or runs a user's source code. If permission is refused, the
+ * call that needed the code fails with the problem `code.consent`, whose argument `code` is the source.
  */
 export type MayRun = (code: string) => Promise<CodePermission>;
 
 /**
- * The worker's message that code in the sandbox is blocking the worker; null when the worker answers again. After
- * `isStopped` the worker must be replaced.
+ * The worker's message that sandboxed code is blocking it; `blockedBy` is null once the worker responds again. If
+ * `isStopped`, the sandbox has aborted the code and the worker must be replaced.
  */
 export type Blocked = { readonly blockedBy: RunningCode | null; readonly isStopped: boolean };
 
@@ -69,29 +69,31 @@ export interface Simulator {
   /** The handshake. Answers at once with the worker's `CONTRACT_VERSION`. */
   hello(version: number, mayRun?: MayRun): Promise<{ readonly version: number }>;
   open(request: OpenRequest): Promise<Answer<RunInfo>>;
-  /** The placements that can run on a drawn network. */
+  /** The protocols, each with a way to assign its roles to nodes, that the user can run on a hand-drawn network. */
   offers(): Promise<readonly Offer[]>;
   /** A branch's scenario in the short form. */
   shortForm(run: RunId, branch: BranchId): Promise<ShortForm>;
-  /** Parses the text of a short form. On failure, the problem lists each error with its position. */
+  /**
+   * Parses and expands the text of a short-form scenario. On failure, the problem lists each error with its position.
+   */
   readShort(text: string): Promise<Answer<Scenario>>;
-  /** Expands a document in the short form. */
+  /** Expands a parsed short-form scenario into a full scenario. */
   expand(document: JsonObject): Promise<Answer<Scenario>>;
-  /** The challenges for which a node can be written. */
+  /** The Maelstrom challenges for which the user can write a node, each with starter code. */
   nodeChallenges(): Promise<readonly NodeChallenge[]>;
   /** Decodes a text file in any supported encoding. */
   readText(bytes: Uint8Array): Promise<Answer<string>>;
   summarize(name: string, bytes: OpenFileRequest['bytes']): Promise<Answer<FileSummary>>;
   openFile(request: OpenFileRequest): Promise<Answer<RunInfo>>;
   /**
-   * Reads an event chunk. With a `port`, the chunk's lists arrive through the port in parts, followed by null, and are
-   * empty in the answer: one large message would block the page.
-   * @returns null if a newer request for the same `slot` cancelled this one, or the tape ends earlier
+   * Reads a chunk (a block of consecutive events). With a `port`, the chunk's large arrays are sent through the port in
+   * parts, followed by null, and are empty in the result: one large message would block the page.
+   * @returns null if a newer request for the same `slot` cancelled this one, or the run ends before the chunk
    */
   chunk(request: ChunkRequest, slot: ChunkSlot, port?: ChunkPort): Promise<EventChunk | null>;
   /**
-   * The last event at or before a time (−1: none), computing the tape as far as needed. If a newer `locate` of the same
-   * run or `interrupt` cancels the call, the answer is the last event computed so far.
+   * The last event at or before a time (−1: none), simulating as far as needed. If a newer `locate` of the same run or
+   * `interrupt` cancels the call, the answer is the last event computed so far.
    */
   locate(run: RunId, branch: BranchId, time: Nanoseconds): Promise<number>;
   /** Cancels a run's pending `locate` and its pending request for the `current` chunk. */
@@ -99,22 +101,21 @@ export interface Simulator {
   /** The progress of a task; null if the task is not running or cannot measure its progress. */
   progress(task: Task): Promise<Progress | null>;
   /**
-   * Stops a task early. A recording that is being opened, and a branch that is being made, are still complete
-   * (`BranchInfo.early`); `export` and `share` leave out the digest; `digest` and `capture` answer with null; a
-   * capture that is being read is refused.
+   * Stops a task early. Opening a recording and creating a branch still succeed (the branch gets `early` set); `export`
+   * and `share` leave out the digest; `digest` and `capture` return null; reading a capture file fails.
    */
   stop(task: Task): Promise<void>;
   branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Answer<BranchInfo>>;
   index(run: RunId, branch: BranchId): Promise<TapeIndex>;
-  /** Asks the worker to compute ahead to this time. */
+  /** Makes the worker simulate a branch in the background up to `time`. Resolves at once. */
   computeTo(run: RunId, branch: BranchId, time: Nanoseconds): Promise<void>;
   inspect(run: RunId, branch: BranchId, event: number, node: NodeId, process: string): Promise<Inspection | null>;
   /**
    * The metrics and charts up to an event.
-   * @param parts the large parts that are wanted; the others come empty. Default: all
-   * @param playhead the time at which the work is read, where that is after the event
-   * @returns null if a newer request for the same run and `where` cancelled this one, the tape ends earlier, or the run
-   *   is closed
+   * @param parts the optional, large results to include; the others are empty. Default: all
+   * @param playhead the time at which to evaluate the metrics, if that is later than the event
+   * @returns null if a newer request for the same run and `where` cancelled this one, the run ends before the event, or
+   * the run is closed
    */
   measure(
     run: RunId,
@@ -131,7 +132,7 @@ export interface Simulator {
    */
   detours(run: RunId, branch: BranchId, event: number, link: LinkId): Promise<Detours | null>;
   /**
-   * What follows from the cut, crash or repair at this event.
+   * The outcome of the cut, crash or repair at this event, found by simulating on from there.
    * @returns null if a newer request for the same run cancelled this one
    */
   consequence(run: RunId, branch: BranchId, event: number): Promise<Consequence | null>;
@@ -143,10 +144,10 @@ export interface Simulator {
    * @returns null if a newer request for the same run cancelled this one
    */
   trials(run: RunId, branch: BranchId, loss: Violation, cause: number | null): Promise<readonly Trial[] | null>;
-  /** The clients' operations in the computed part of the tape. */
+  /** The history of client operations among the events computed so far. */
   operations(run: RunId, branch: BranchId): Promise<OperationHistory>;
   /**
-   * The packets in the computed part of the tape that match a Wireshark display filter; an empty filter matches all.
+   * The packets, among the events computed so far, that match a Wireshark display filter; an empty filter matches all.
    * @param first the index of the first row; at most 500 rows are returned
    * @param fields further fields to include in each row
    */
@@ -165,7 +166,7 @@ export interface Simulator {
   /** For a run that replays a capture: an editable scenario with the same hosts, delays, sizes and rates. */
   simulate(run: RunId, manifests?: { readonly name: string; readonly bytes: Uint8Array }): Promise<Answer<Scenario>>;
   /**
-   * Exports the packets in the computed part of the tape.
+   * Exports the packets of the events computed so far as a file.
    * @returns null if the export was stopped
    */
   capture(run: RunId, branch: BranchId, form: CaptureForm): Promise<Uint8Array | null>;
@@ -176,7 +177,8 @@ export interface Simulator {
   digest(run: RunId, branch: BranchId, events?: number): Promise<string | null>;
   /**
    * For a run that was opened from a recording: whether the recorded violations still happen, and whether the built-in
-   * scenario has changed. Answers when the recorded branch has been computed to its end.
+   * scenario has changed. Resolves when the recorded branch has been computed to its end.
+   * @param isSameTape whether the replay's events are the same as the recorded ones
    */
   findings(run: RunId, isSameTape: boolean): Promise<readonly Problem[]>;
   /**
@@ -209,7 +211,7 @@ export interface Simulator {
    */
   counterexample(request: HuntRequest, seed: number, small: boolean): Promise<Answer<Counterexample | null>>;
   /**
-   * Explores until `states` states are known, blocking the worker. A null request continues the previous exploration.
+   * Model-checks until `states` states have been found, blocking the worker. A null request continues the last search.
    */
   explore(request: ExploreRequest | null, states: number): Promise<Answer<Explored>>;
   /**
@@ -222,18 +224,18 @@ export interface Simulator {
   planSweep(request: SweepRequest): Promise<Answer<SweepPlan>>;
   /** Measures one run of a sweep. Blocks the worker, so the caller uses separate workers. */
   sweepRun(request: OpenRequest, method: SweepMethod): Promise<Answer<Measurement>>;
-  /** Plays a lesson on the scenario of a branch, in a run of its own. */
+  /** Finds where each step of a lesson happens, by simulating a branch's scenario in a separate run. */
   planLesson(run: RunId, branch: BranchId, lesson: Lesson): Promise<Answer<readonly PlannedStep[]>>;
-  /** What a suggestion does to a branch whose playhead is at `now`. */
+  /** Works out the interventions that a scenario's suggested action makes in a branch whose playhead is at `now`. */
   planSuggestion(
     run: RunId,
     branch: BranchId,
     suggestion: Suggestion,
     now: Nanoseconds,
   ): Promise<Answer<PlannedSuggestion>>;
-  /** Whether an attempt solves a task on the scenario of a branch. */
+  /** Judges whether a learner's attempt solves a lesson's task on the scenario of a branch. */
   judgeTask(run: RunId, branch: BranchId, task: LessonTask, start: TaskStart, attempt: Attempt): Promise<Verdict>;
-  /** The marks that `netsplit grade` gives for these responses. */
+  /** Grades a learner's responses to a lesson, step by step, as `netsplit grade` does. */
   markLesson(
     run: RunId,
     branch: BranchId,

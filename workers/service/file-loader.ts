@@ -33,7 +33,7 @@ function readRange(blob: Blob, start: number, end: number): Uint8Array {
   }
 }
 
-/** A file's bytes. Only workers can read part of a `Blob` synchronously. */
+/** A file's bytes. A browser's worker reads them lazily in blocks; Node, without `FileReaderSync`, reads them all. */
 async function bytesOf(file: Uint8Array | PickedFile): Promise<FileBytes> {
   if (file instanceof Uint8Array) return file;
   const blob = file.blob as Blob;
@@ -67,7 +67,7 @@ export class FileLoader {
     return opened.kind === 'graph' ? scenarioOf(opened.graph, request, await catalog.registry()) : opened.scenario;
   }
 
-  /** Reads the attachment of a scenario that comes back from the page, or from its storage. */
+  /** Re-reads the capture file attached to a scenario that the page sends back, for example from browser storage. */
   attach(scenario: Scenario): Promise<Scenario> {
     return withAttachment(scenario, this.#readAttachment);
   }
@@ -79,7 +79,7 @@ export class FileLoader {
   async #load({ name, bytes: file, capture }: OpenFileRequest, catalog: Catalog): Promise<Opened> {
     const readPackets: CaptureReader = (title, bytes, options) => {
       if (file instanceof Uint8Array) return this.#perform(readingCapture(title, bytes, options));
-      // An attachment is stored at the end of its file, after the JSON.
+      // The capture is the whole file, or is appended to a saved file's JSON; either way it is the file's last bytes.
       const blob = (file.blob as Blob).slice(file.blob.size - bytes.length);
       return this.#read(title, bytes, options, { id: file.id, blob });
     };
@@ -98,8 +98,8 @@ export class FileLoader {
   }
 
   /**
-   * Runs the reading as a task that the user can stop.
-   * @throws InputError where it was stopped
+   * Runs the generator that reads a file as a task that the user can stop.
+   * @throws InputError if it was stopped
    */
   async #perform<Result>(reading: Reading<Result>): Promise<Result> {
     let fraction = 0;
@@ -110,8 +110,7 @@ export class FileLoader {
         yield;
       }
     }
-    // The reading is tracked under two tasks: the file dialog shows and stops `read`, and a screen that waits for its
-    // run does so with `run`.
+    // Report progress under two task names: the file dialog watches and stops `read`, the loading screen `run`.
     const [read, run] = [this.#tasks.stoppable('read'), this.#tasks.stoppable('run')];
     const progress = (): Progress => ({ fraction });
     const done = await this.#jobs.run(Urgency.answer, run(read(steps(), progress), progress)).done;

@@ -1,4 +1,4 @@
-/** What the service loads with the first file that is opened or saved. */
+/** The worker's code for opening and saving files, which is loaded on first use. */
 import type { Scenario } from '../core/model/scenario.ts';
 import type { Json } from '../core/util/json.ts';
 import { asScenario, loadFile, savedFile } from '../io/file.ts';

@@ -1,9 +1,12 @@
 /**
- * Long work in short slices, so that new requests are answered soon. A job is a generator that pauses often; the most
- * urgent one goes first, and of equally urgent ones the newest.
+ * A cooperative scheduler: runs long work in short slices, so that the worker keeps answering requests. A job is a
+ * generator that yields often. The most urgent job runs first; among equally urgent jobs, the newest.
  */
 
-/** Priorities: the picture that is wanted now, other requests, and computing ahead. */
+/**
+ * Job priorities, most urgent first: the frame that the page is waiting for, other requests, prefetching and slow
+ * analyses, and simulating ahead of the playhead.
+ */
 export const Urgency = { picture: 0, answer: 1, ahead: 2, background: 3 } as const;
 
 const SLICE_MILLISECONDS = 10;
@@ -11,7 +14,10 @@ const SLICE_MILLISECONDS = 10;
 type Job = {
   readonly urgency: number;
   readonly number: number;
-  /** Advances the work. @returns whether it is done. */
+  /**
+   * Runs the job's generator to its next `yield`.
+   * @returns whether the job is done
+   */
   readonly step: () => boolean;
   readonly cancel: () => void;
 };
@@ -42,7 +48,7 @@ export class Jobs {
       }
     };
     const cancel = (): void => {
-      // Runs the generator's `finally`.
+      // End the generator, so that its `finally` blocks run.
       work.return?.();
       resolve(null);
     };
@@ -52,14 +58,17 @@ export class Jobs {
     return { done: promise, cancel: () => this.#remove(job) };
   }
 
-  /** Does work that cannot be cancelled. */
+  /** Queues the work as a job that callers cannot cancel, and returns its result. */
   async finish<Result>(urgency: number, work: Iterator<void, Result, void>): Promise<Result> {
     const result = await this.run(urgency, work).done;
     if (result === null) throw new Error('The work was called off');
     return result;
   }
 
-  /** Does the work, and cancels older work of the same name. @returns null if it is cancelled itself */
+  /**
+   * Queues the work as a job, and cancels the previous job of the same name.
+   * @returns null if this job is cancelled in turn
+   */
   async newest<Result>(name: string, urgency: number, work: Iterator<void, Result, void>): Promise<Result | null> {
     this.#named.get(name)?.cancel();
     const job = this.run(urgency, work);
@@ -68,8 +77,7 @@ export class Jobs {
   }
 
   /**
-   * Queues a job that `callOff` can cancel by its name. Unlike with `newest`, a later job of that name does not cancel
-   * it.
+   * Queues a job that `callOff(prefix)` can cancel. Unlike with `newest`, later jobs do not cancel it.
    * @returns null if the job is cancelled
    */
   async named<Result>(prefix: string, urgency: number, work: Iterator<void, Result, void>): Promise<Result | null> {
@@ -77,7 +85,7 @@ export class Jobs {
     return this.newest(name, urgency, work).finally(() => this.#named.delete(name));
   }
 
-  /** Cancels all work whose name has this prefix. */
+  /** Cancels all jobs whose name starts with `name`. */
   callOff(name: string): void {
     for (const [known, job] of this.#named) {
       if (!known.startsWith(name)) continue;
@@ -86,7 +94,7 @@ export class Jobs {
     }
   }
 
-  /** Advances every job by one step, so that stopped work can end even though newer work has priority. */
+  /** Advances every job by one step, so that a stopped job notices the stop even while more urgent jobs are queued. */
   advanceAll(): void {
     for (const job of this.#jobs) if (job.step()) this.#jobs = this.#jobs.filter((candidate) => candidate !== job);
   }
@@ -118,8 +126,8 @@ export class Jobs {
 const PAUSE_MAX = 4;
 
 /**
- * Yields, so that messages can arrive. Unlike a timer, a message channel is not throttled. But WebKit passes a
- * channel's messages through the page's thread, which may be busy drawing, so a timer ends the pause at the latest.
+ * Yields to the event loop, so that messages can arrive. It uses a message channel, which unlike a timer is not
+ * throttled. WebKit routes channel messages through the page's thread, which may be busy, so a timer is the fallback.
  */
 function pause(): Promise<void> {
   const { port1, port2 } = new MessageChannel();

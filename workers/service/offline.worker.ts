@@ -1,9 +1,7 @@
 /**
- * Keeps the built page on this machine, so that it opens without a network. The build puts it beside `index.html` as
- * `service-worker.js` (`workers/dev/tools/offline.js`).
- *
- * A new build is fetched beside the old one. It takes over, and the old files go, when no page is open that may need
- * them.
+ * The service worker that caches the built page for offline use. The build emits it next to `index.html` as
+ * `service-worker.js` (`workers/dev/tools/offline.js`). A new build is cached alongside the old one; it takes over, and
+ * the old cache is deleted, once no open page may still need the old files.
  */
 declare const self: ServiceWorkerGlobalScope;
 
@@ -12,7 +10,7 @@ declare const NETSPLIT_BUILD: { readonly version: string; readonly files: readon
 
 const build = NETSPLIT_BUILD;
 const { scope } = self.registration;
-/** Several folders of one host may each hold a Netsplit. */
+/** Cache names include the scope, because one host may serve several copies of Netsplit from different folders. */
 const prefix = `netsplit ${scope} `;
 
 self.addEventListener('install', (event) => event.waitUntil(fetchBuild()));
@@ -32,7 +30,7 @@ self.addEventListener('fetch', (event) => {
 async function fetchBuild(): Promise<void> {
   const cache = await caches.open(prefix + build.version);
   for (const file of build.files) {
-    // The name of an asset changes with its content; anything else may be an old copy.
+    // Assets have content hashes in their names, so the HTTP cache is safe for them; revalidate all other files.
     await cache.add(new Request(scope + file, { cache: file.startsWith('assets/') ? 'default' : 'no-cache' }));
   }
 }
@@ -42,7 +40,7 @@ async function takeOver(): Promise<void> {
   await self.clients.claim();
 }
 
-/** The names of the builds that are kept, the newest first. */
+/** The names of this scope's caches, one per build, the newest first. */
 async function builds(): Promise<readonly string[]> {
   return (await caches.keys()).filter((name) => name.startsWith(prefix)).reverse();
 }

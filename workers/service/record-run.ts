@@ -6,7 +6,10 @@ import type { Branch, Run } from './run.ts';
 import { progressInEvents, untracked, type Track } from './tasks.ts';
 import { assembleRecording } from '../core/contract/assemble-recording.ts';
 
-/** The digest covers at least this many events: enough to tell two tapes apart, and quick to compute again. */
+/**
+ * A recording's digest covers the events up to the playhead, and at least this many if they have been computed: enough
+ * to tell two runs apart, and quick to verify.
+ */
 const EVENTS_DIGESTED = 50_000;
 
 /** The run with all its branches, as a recording. */

@@ -1,4 +1,4 @@
-/** What the service loads with the first recording or link that is read or written. */
+/** The worker's code for reading and writing recordings and share links, which is loaded on first use. */
 export { fromLastSource, loadRecording } from '../io/recordings/recording.ts';
 export { readLink, writeLink } from '../io/recordings/share.ts';
 export { recordRun, recordScenario } from './record-run.ts';

@@ -21,7 +21,7 @@ export type LoadedScenario = { readonly scenario: Scenario; readonly registry: R
 export async function requestedScenario(request: OpenRequest, catalog: Catalog): Promise<LoadedScenario> {
   const { runs } = request;
   const named = await namedScenario(request, catalog);
-  // A setting can give a system other parts, with other protocols.
+  // Changing a setting of a built-in system rebuilds it from its source, which may need other protocols: load them all.
   const isRebuilt =
     typeof request.scenario === 'string' &&
     named.scenario.source !== undefined &&
@@ -32,7 +32,10 @@ export async function requestedScenario(request: OpenRequest, catalog: Catalog):
   return { scenario: applySettings(placed, { ...request, set }, registry), registry };
 }
 
-/** Parses the traces among the settings. The parser is loaded lazily, because it is too large for the first picture. */
+/**
+ * Parses the settings of type `trace` (request arrivals) that are given as text. The parser is loaded lazily, to keep
+ * it out of the worker's initial bundle.
+ */
 async function withTracesRead({ parameters }: Scenario, set: JsonObject): Promise<JsonObject> {
   const read = { ...set };
   for (const { name, type } of parameters) {

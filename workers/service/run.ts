@@ -1,4 +1,4 @@
-/** One run: its scenario, and the tree of its branches, each with its tape. */
+/** One run in the worker: its scenario, and its tree of branches, each with its own computed events (its "tape"). */
 import type { BranchEdit, BranchId, BranchInfo, Recorded, Recording, RunFacts, RunId, RunInfo } from './contract.ts';
 import { drawn } from '../io/scenarios/drawn.ts';
 import type { Rerun } from '../io/scenarios/rerun.ts';
@@ -20,7 +20,7 @@ import { layersBelowSubject } from '../core/model/presentation/layers.ts';
 export type Branch = {
   info: BranchInfo;
   readonly tape: Tape;
-  /** The virtual time up to which the branch is computed ahead. */ wanted: Nanoseconds;
+  /** The simulated time up to which the worker should compute this branch in the background. */ wanted: Nanoseconds;
 };
 
 export class Run {
@@ -34,8 +34,8 @@ export class Run {
   #edits = 0;
 
   /**
-   * @param keyframeBudget Bytes of keyframes to keep, for all branches together.
-   * @param recording Where the run is opened from one; its branches are not made yet.
+   * @param keyframeBudget the memory for state snapshots (bytes), for all branches together
+   * @param recording the recording that the run is opened from, if any; the caller recreates its branches
    */
   constructor(
     id: RunId,
@@ -114,7 +114,7 @@ export class Run {
     };
   }
 
-  /** Limits the keyframes to this run's share of a budget that `runs` runs divide. */
+  /** Limits this run's state snapshots to an equal share of the memory budget, given `runs` open runs. */
   shareBudget(runs: number): void {
     this.#keyframes.limit(this.#keyframeBudget / runs);
   }
@@ -128,8 +128,8 @@ export class Run {
   }
 
   /**
-   * Makes a branch, and computes it as far as the first event that may differ.
-   * @param registry the protocols of the new branch, if the edit brings others than the parent's
+   * Creates a branch, and computes it up to the first event that may differ from its parent's.
+   * @param registry the protocols of the new branch, if the edit needs others than the parent's
    * @param again the rebuilt scenario and its interventions, for an edit with `rerun`
    * @throws InputError if an edited message is not valid in its protocol
    */
@@ -165,8 +165,9 @@ export class Run {
   }
 
   /**
-   * Makes a branch with the same interventions on a changed scenario, which shares no part of the tape.
-   * @throws InputError
+   * Creates a branch for an edit of the scenario itself. It is simulated from time 0, and keeps the parent's
+   * interventions unless the scenario's source text was edited.
+   * @throws InputError if the edited scenario is invalid
    */
   #draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>, registry: Registry, again?: Rerun): BranchInfo {
     const { setup } = parent.tape;
@@ -179,7 +180,7 @@ export class Run {
     const tape = Tape.start({ ...setup, scenario, seed, interventions, registry }, this.#keyframes);
     const last = again?.interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0) ?? 0;
     const wanted = Math.max(isNew ? 0 : parent.wanted, scenario.horizon, last + scenario.horizon / 2);
-    // An edit starts a new run, so the previous one is not computed any further.
+    // Editing the source text replaces the run, so stop computing the parent branch in the background.
     if (isNew) parent.wanted = Math.min(parent.wanted, parent.tape.head.world.time);
     const from = parent.info.branch;
     const facts = this.#factsOf(tape.setup);
@@ -212,15 +213,15 @@ export class Run {
     const branch = this.#recorded && this.branch(this.#recorded.branch);
     if (!branch) return [];
     const { tape } = branch;
-    // The recorded violation may lie beyond the horizon.
+    // Compute at least up to the recorded violations, which may lie beyond the scenario's `horizon`.
     branch.wanted = Math.max(branch.wanted, ...(this.#recorded.violations ?? []).map(({ time }) => time));
     yield* this.ahead(branch);
-    // A run too long to be computed ahead may still fail later.
+    // Computing stopped early, at the limit on events, so the violations may still happen later: report nothing.
     if (tape.nextTime !== null && tape.nextTime <= branch.wanted) return [];
     return violationFindings(this.#recorded.violations, tape.head.world.violations, isSameTape);
   }
 
-  /** Computes a branch ahead, up to the branch's time `wanted`. */
+  /** Computes a branch's events up to the time `branch.wanted`, but at most `EVENTS_AHEAD_MAX` of them. */
   *ahead(branch: Branch): Steps<null> {
     for (let count = 1; branch.tape.events < EVENTS_AHEAD_MAX; count++) {
       if (!branch.tape.advance(branch.wanted)) return null;

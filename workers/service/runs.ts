@@ -10,10 +10,10 @@ import type { Track } from './tasks.ts';
 
 export class Runs {
   readonly #jobs: Jobs;
-  /** The bytes of keyframes that all open runs may keep together. */
+  /** The memory (bytes) that all open runs together may use for state snapshots. */
   readonly #keyframeBudget: number;
   readonly #runs = new Map<RunId, Run>();
-  /** Branches being computed ahead. */
+  /** The branches that have a background job computing their events. */
   readonly #ahead = new Set<Branch>();
   #opened = 0;
 
@@ -30,7 +30,7 @@ export class Runs {
     return run.info;
   }
 
-  /** Opens a recording with its branches, which get the numbers that they had. */
+  /** Opens a recording, and recreates its branches in order, so that they keep their numbers. */
   async reopen(recording: Recording, registry: Registry, track: Track): Promise<RunInfo> {
     const { scenario, seed, branches } = recording;
     const run = this.#open({ ...scenario, seed }, registry, this.#keyframeBudget, recording);
@@ -48,7 +48,7 @@ export class Runs {
     return run;
   }
 
-  /** Divides the keyframe budget among the open runs. */
+  /** Divides the memory budget for state snapshots equally among the open runs. */
   #shareBudget(): void {
     for (const run of this.#runs.values()) run.shareBudget(this.#runs.size);
   }
@@ -60,15 +60,14 @@ export class Runs {
     return { run: found, branch: inside };
   }
 
-  /** Undefined for a closed run, since a request may arrive while its run is being closed. */
+  /**
+   * A branch's computed events. Unlike `find`, returns undefined for a closed run, which a late request may still name.
+   */
   tape(run: RunId, branch: BranchId): Tape | undefined {
     return this.#runs.get(run)?.branch(branch)?.tape;
   }
 
-  /**
-   * Computes a branch ahead at low priority. The branch counts as being computed even while more urgent work goes
-   * first.
-   */
+  /** Starts computing a branch at the lowest priority. `isAhead` is true until that job ends, even while it waits. */
   computeAhead(run: Run, id: BranchId): void {
     const branch = run.branch(id)!;
     if (this.#ahead.has(branch)) return;
@@ -83,7 +82,7 @@ export class Runs {
 
   /**
    * Closes a run.
-   * @returns the run's tapes, so that their readers can be released
+   * @returns the `Tape` of each of its branches, so that the caller can release their readers
    */
   close(run: RunId): readonly Tape[] {
     const branches = this.#runs.get(run)?.branches ?? [];

@@ -14,8 +14,8 @@ import type { Catalog } from '../protocols/catalog.ts';
 import { requestedScenario, type LoadedScenario } from './requested-scenario.ts';
 
 /**
- * The budget of one seed of a hunt, in thousands of events. It is less than on the command line, because the page has
- * one thread and runs a user's code in the sandbox.
+ * How much a fault hunt simulates per seed, in thousands of events. It is less than on the command line, because the
+ * page has one thread for it and runs a user's code in the sandbox.
  */
 const EFFORT = 3;
 
@@ -44,8 +44,8 @@ export class Searches {
       this.#exploring = { scenario, registry, explorer: new Explorer(scenario, registry, allowance), found: null };
     }
     if (!this.#exploring) throw new Error('nothing is being explored');
-    // Exploring stops at the first violation, so that the result does not depend on the machine's speed as the batch
-    // size does.
+    // Stop at the first violation. Otherwise the result would depend on the batch size, which varies with machine
+    // speed.
     const found = this.#exploring.explorer.explore({ states, depth: Infinity, violations: 1 });
     this.#exploring.found = found;
     return {
@@ -56,7 +56,7 @@ export class Searches {
       gaps: found.gaps,
       sometimes: found.sometimes,
       always: found.always,
-      // The `eventually` checks were never judged if no final state was reached.
+      // `eventually` checks are judged only in final states, so report none if the search reached no final state.
       eventually: found.ends > 0 ? found.eventually : [],
       first: found.first,
       violations: found.violations.map(({ invariant, depth, args }) => ({ invariant, depth, args })),

@@ -1,7 +1,7 @@
 /**
- * Replaces `io/scenarios/short/source.ts` in the built worker (vite.config.ts), so that the first screen does not load
- * the code of the short form. That code is loaded together with all protocols, which a scenario with a source needs
- * anyway.
+ * A lazy stand-in for `io/scenarios/short/source.ts` in the built worker (see vite.config.ts), which keeps the code for
+ * short-form scenarios out of the initial bundle. The real module is loaded with `catalog.registry`, which every
+ * short-form scenario calls first.
  */
 import type * as Source from '../io/scenarios/short/source.ts';
 import type { Catalog } from '../protocols/catalog.ts';

@@ -1,7 +1,7 @@
 /**
- * The simulator as a service, for the page's worker and for Node alike. Its methods are in `methods/`, by job. They import
- * files, packets and analyses on first use, because the first picture does without these two thirds of the worker's code.
- * A run may be closed while a method waits for such an import.
+ * The simulator as a service, for the page's worker and for Node alike. Its methods are in `methods/`. They import the
+ * code for files, packets and analyses on first use: it is two thirds of the worker's code, and the first frame needs
+ * none of it. Note that a run may be closed while a method awaits such an import.
  */
 import { CONTRACT_VERSION, type Simulator } from './contract.ts';
 import { Follower } from './tape-follower.ts';
@@ -20,8 +20,9 @@ import { searchMethods } from './methods/search.ts';
 import type { Service } from './methods/service.ts';
 
 /**
- * @param catalog The protocols that scenarios may name, and the scenarios that can be opened by id.
- * @param keyframeBudget Bytes of keyframes that the open runs keep together, where its request does not say otherwise.
+ * @param catalog the protocols that scenarios may name, and the scenarios that can be opened by id
+ * @param keyframeBudget the memory (bytes) for the state snapshots of all open runs, unless an `open` request sets its
+ * own
  */
 export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDGET): Simulator {
   const jobs = new Jobs();

@@ -8,9 +8,9 @@ import { watchers } from '../io/code/watchdog.ts';
 import type { RunningCode } from '../core/model/fault.ts';
 
 /**
- * The page's budget for keyframes is below the command line's, because a browser lets garbage grow to four times the
- * live data. A much smaller budget would cost more memory: one keyframe of the largest network takes three quarters of
- * this one, and with too few keyframes replays are long.
+ * The memory for state snapshots (bytes). It is lower than on the command line, because a browser lets garbage grow to
+ * four times the live data. A much smaller budget would use more memory, not less: one snapshot of the largest network
+ * takes three quarters of this budget, and with too few snapshots the replays from them get long.
  */
 const KEYFRAME_BUDGET = 104 * 1024 * 1024;
 
@@ -20,18 +20,18 @@ expose(createSimulator(catalog, KEYFRAME_BUDGET));
 
 /** Holds a Web Lock, by which the page notices if the browser ends the worker silently. */
 function holdLock(): void {
-  // Only pages from HTTPS or this machine have locks.
+  // The Web Locks API exists only in secure contexts (HTTPS or localhost).
   if (!('locks' in navigator)) return;
   const alive: Alive = { lock: `netsplit ${crypto.randomUUID()}` };
   const held = navigator.locks.request(alive.lock, () => {
     postMessage(alive);
     return new Promise(() => {});
   });
-  // If the lock is refused, as in a sandboxed frame, the page notices only errors.
+  // If the lock is refused, as in a sandboxed frame, the page can detect the worker's death only by error events.
   held.catch(() => {});
 }
 
-/** Code that runs for longer without a pause (ms) is reported to the page. */
+/** A user's code that blocks the worker for longer than this (ms) is reported to the page. */
 const BLOCKED_AFTER = 250;
 
 /**

@@ -1,7 +1,10 @@
 import type { Tape } from '../core/tape/tape.ts';
 import type { Setup } from '../core/kernel/world.ts';
 
-/** Reads the tape on screen incrementally. Questions are answered in turn, because they share the reading position. */
+/**
+ * Keeps one incremental reader for the branch that was last asked about. Queries run one after another, because they
+ * share the reader's position in the events.
+ */
 export class Follower<Reader> {
   readonly #readerOf: (setup: Setup) => Promise<Reader>;
   #following: { readonly tape: Tape; readonly reader: Promise<Reader>; last: Promise<unknown> } | null = null;
@@ -20,7 +23,7 @@ export class Follower<Reader> {
     return answer;
   }
 
-  /** Forgets these tapes. */
+  /** Drops the reader if it belongs to one of these closed branches. */
   leave(tapes: readonly Tape[]): void {
     if (this.#following && tapes.includes(this.#following.tape)) this.#following = null;
   }

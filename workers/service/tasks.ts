@@ -3,7 +3,10 @@ import type { Progress, Task } from './contract.ts';
 import type { Steps, Tape } from '../core/tape/tape.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
 
-/** Does work, and reports its progress. @returns null if it was stopped */
+/**
+ * Wraps a generator so that its progress is reported while it runs.
+ * @returns the generator's result; null if it was stopped
+ */
 export type Track = <Result>(work: Steps<Result>, progress: () => Progress) => Steps<Result | null>;
 
 /** Runs work without reporting its progress. */
@@ -23,7 +26,9 @@ export class Tasks {
     this.#stops.set(task, (this.#stops.get(task) ?? 0) + 1);
   }
 
-  /** A tracker for all pieces of one request: the next `stop` ends them, including those that have not begun. */
+  /**
+   * Returns a wrapper for the generators of one request. The next `stop(task)` ends them all, even those not yet begun.
+   */
   stoppable(task: Task): Track {
     const stops = this.#stops.get(task);
     return (work, progress) => this.#track(task, work, progress, () => this.#stops.get(task) !== stops);
@@ -58,7 +63,7 @@ export function progressInEvents(done: number, events: number): Progress {
   return { event: Math.max(0, done - 1), fraction: Math.min(1, done / Math.max(1, events)) };
 }
 
-/** The progress of computing a tape up to a time. */
+/** The progress of simulating a branch up to `time`. */
 export function progressUntil(tape: Tape, time: Nanoseconds): Progress {
   return { event: Math.max(0, tape.events - 1), fraction: Math.min(1, tape.time / Math.max(1, time)) };
 }

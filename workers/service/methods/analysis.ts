@@ -43,7 +43,7 @@ export function analysisMethods(service: Service): Pick<Simulator, Method> {
 
     async packets(run, branch, text, first, fields = []) {
       const { tape } = runs.find(run, branch).branch;
-      // The file of a large capture may have changed since it was opened.
+      // This can fail for an invalid filter, or because a large capture's file has changed on disk since it was opened.
       const list = await answerOrProblem(() => {
         const filter = text.trim() === '' ? null : readFilter(text);
         return trafficFollower.ask(tape, (reader) =>

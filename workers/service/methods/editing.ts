@@ -33,7 +33,7 @@ type Method = 'offers' | 'shortForm' | 'readShort' | 'nodeChallenges' | 'expand'
 export function editingMethods(service: Service): Pick<Simulator, Method> {
   const { jobs, tasks, runs } = service;
 
-  /** Some edits of a scenario bring other protocols. */
+  /** The protocols needed after an edit: changing a scenario's settings, protocol or source text may need new ones. */
   async function registryAfter(edit: BranchEdit, { scenario, registry }: Setup): Promise<Registry> {
     if (edit.kind !== 'draw') return registry;
     if (edit.do.kind === 'settings') return registryFor(scenario, service.catalog);

@@ -1,4 +1,4 @@
-/** The worker's methods for lessons: they find the moments of steps and suggestions, and grade a learner's attempts. */
+/** The worker's methods for lessons: they find when steps and suggestions happen in a run, and grade attempts. */
 import type { BranchId, RunId, Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import type { Judging } from '../../analysis/lessons/judge.ts';
@@ -14,7 +14,7 @@ export function lessonMethods(service: Service): Pick<Simulator, Method> {
 
   async function judgingOf(run: RunId, branch: BranchId): Promise<Judging> {
     const { scenario } = runs.find(run, branch).branch.tape.setup;
-    // A setting may exchange the scenario's protocols for others.
+    // Load every protocol that the scenario could need: a lesson may change a setting that switches protocols.
     const registry = await registryFor(scenario, service.catalog);
     return { scenario, registry, catalog: service.catalog, perform: (work) => jobs.finish(Urgency.answer, work) };
   }

@@ -34,7 +34,7 @@ export function openingMethods(service: Service): Pick<Simulator, Method> {
     },
 
     async openFile(request) {
-      // The tracker is taken before anything is awaited, so that a Stop during that time counts.
+      // Create the stop tracker before the first `await`, so that a Stop that arrives during loading takes effect.
       const track = tasks.stoppable('run');
       return answerOrProblem(async () => {
         const opened = await (await fileLoader()).open(request, service.catalog);

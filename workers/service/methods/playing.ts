@@ -1,4 +1,4 @@
-/** Reads a tape at the playhead: events, states and measurements. */
+/** The worker's methods for playback: they read a run's events, node states and metrics at the playhead. */
 import { judgeRun } from '../../analysis/figures.ts';
 import type { LargePart, Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
@@ -88,7 +88,8 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
       const { world, folds, worldView } = kernel;
       tape.leave(world);
       const readAt = kernel.readingTime(playhead);
-      // The trailing window keeps moving after a run's last event, as when the run is shown beside a longer one.
+      // After a run's last event, the window for recent metrics still follows the playhead, which moves on when the run
+      // is shown beside a longer one.
       const hasEnded = kernel.nextTime === null && !kernel.halt;
       const work = folds.report(world, hasEnded ? Math.max(readAt, playhead ?? 0) : readAt)!;
       const system = folds.system(world, 'recent', work);

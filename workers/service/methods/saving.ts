@@ -32,7 +32,7 @@ export function savingMethods(service: Service): Pick<Simulator, Method> {
 
     async digest(run, branch, events) {
       const { tape, wanted } = runs.find(run, branch).branch;
-      // A recording is verified in the background, because the run must be able to play meanwhile.
+      // With `events`, the page is verifying a recording: use a low priority, so that the run can play meanwhile.
       if (events !== undefined) return jobs.named(`${run}/`, Urgency.ahead, tape.digest(events));
       const track = tasks.stoppable('digest');
       const last = await jobs.named(

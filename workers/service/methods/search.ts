@@ -1,4 +1,4 @@
-/** Hunts, explores and sweeps: many runs, none of which is open. */
+/** The worker's methods for fault hunts, model checking and parameter sweeps. They use runs of their own. */
 import type { Simulator } from '../contract.ts';
 import type { Searches } from '../searches.ts';
 import { answerOrProblem, type Service } from './service.ts';

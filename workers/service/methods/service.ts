@@ -1,4 +1,4 @@
-/** What the simulator's methods share. */
+/** The state that all of the simulator's methods share. */
 import type { Answer } from '../contract.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import type { Follower } from '../tape-follower.ts';
@@ -15,12 +15,12 @@ export type Service = {
   readonly jobs: Jobs;
   readonly tasks: Tasks;
   readonly runs: Runs;
-  /** Each follower reads the branch whose client operations, or whose packets, the page shows. */
+  /** Incremental readers for the client operations and for the packets of the branch that the page shows. */
   readonly operationsFollower: Follower<OperationsReader>;
   readonly trafficFollower: Follower<TrafficReader>;
 };
 
-/** An `InputError` becomes the answer's problem; any other error is a bug, and is thrown on. */
+/** Calls `work`, and returns an `InputError` as a failed `Answer`. Any other error is a bug, and is rethrown. */
 export async function answerOrProblem<Value>(work: () => Value | Promise<Value>): Promise<Answer<Value>> {
   try {
     return { ok: true, value: await work() };
