@@ -38,6 +38,7 @@ export type RunResult<State> = {
   readonly time: number;
   readonly digest: string;
   readonly violations: readonly Violation[];
+  /** Violations of invariants that the system does not promise to keep with its current settings. */
   readonly losses: readonly Violation[];
   /** The checks that could be judged neither as passed nor as violated. */
   readonly unknown: readonly Undecided[];
@@ -108,6 +109,7 @@ export type Seeds = number | `${number}..${number}`;
 export type HuntOptions = Options & {
   readonly seeds?: Seeds;
   readonly faults?: readonly string[];
+  /** Whether to shrink the failure in `recording` to fewer faults and events. Default: false. */
   readonly shrink?: boolean;
   /** How much to simulate per seed in additional runs with targeted faults, in thousands of events. Default: 10. */
   readonly effort?: number;
@@ -152,9 +154,12 @@ export type HuntResult = {
 };
 
 export type ExploreOptions = Options & {
+  /** How many messages may be lost on one path. Default: what the scenario allows, or 0. */
   readonly losses?: number;
+  /** How many messages may arrive twice; with `'any'`, each may arrive any number of times. */
   readonly duplicates?: number | 'any';
   readonly crashes?: number;
+  /** The search stops after this many states. Default: 1,000,000. */
   readonly states?: number;
   readonly depth?: number;
 };
@@ -184,6 +189,7 @@ export type SweepOptions = Options & {
    */
   readonly vary: { readonly [setting: string]: string | readonly (string | number | boolean)[] };
   readonly seeds?: Seeds;
+  /** The start of each run that is not measured: a share such as `'10%'` (the default), or a time such as `'2s'`. */
   readonly warmUp?: string;
 };
 

@@ -42,7 +42,7 @@ export class ChunkCache {
     this.run = options.run;
   }
 
-  /** Empties the cache for a run that was reopened. */
+  /** Empties the cache, and switches it to the id that the run got when it was reopened in a new worker. */
   reopen(run: RunId): void {
     this.run = run;
     this.forget();

@@ -64,8 +64,8 @@ function isLastRun(value: unknown): value is LastRun {
 }
 
 /**
- * Replays the old record's interventions.
- * @returns null if its scenario no longer exists
+ * Builds a recording from the old `localStorage` entry by replaying its interventions in the worker.
+ * @returns null if the entry's scenario no longer exists
  */
 async function recordingOf(
   simulator: Simulator,

@@ -166,7 +166,10 @@ function changedOf(
   return place === undefined || more.length > 0 ? null : { node: nodes[place]!, place };
 }
 
-/** A per-node list with one entry replaced. Missing entries are filled with `usual`. */
+/**
+ * A copy of `list`, which has one value for each of `count` nodes, with `value` at index `place`. Missing entries are
+ * filled with `usual`.
+ */
 export function withOne(
   list: Json | undefined,
   count: number,

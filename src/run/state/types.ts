@@ -173,7 +173,7 @@ export type SessionState = {
   /** The error or warning to show to the user; null if there is none. */
   readonly problem:
     | (Problem & {
-        /** The problem's cause, shown after it. */
+        /** The underlying error, shown to the user after the main message. */
         readonly because?: Problem;
         /** How the replay of a recording differs from what was recorded; shown after the problem. */
         readonly findings?: readonly Problem[];

@@ -32,7 +32,8 @@ export function savingMethods(service: Service): Pick<Simulator, Method> {
 
     async digest(run, branch, events) {
       const { tape, wanted } = runs.find(run, branch).branch;
-      // With `events`, the page is verifying a recording: use a low priority, so that the run can play meanwhile.
+      // With `events`, the page is verifying a recording's digest: use a low priority, so that the run can play
+      // meanwhile.
       if (events !== undefined) return jobs.named(`${run}/`, Urgency.ahead, tape.digest(events));
       const track = tasks.stoppable('digest');
       const last = await jobs.named(
