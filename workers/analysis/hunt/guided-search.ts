@@ -79,7 +79,8 @@ export class GuidedSearch {
   readonly #shapes = new StepShapes();
   readonly #corpus = new Corpus();
   #finishingEvents = 0;
-  #runsWithoutNews = 0;
+  /** The runs since the last new feature. */
+  #stalledRuns = 0;
 
   /** @param usualEvents the length of an ordinary run */
   constructor(hunt: Hunt, seed: number, usualEvents: number) {
@@ -100,20 +101,15 @@ export class GuidedSearch {
       if (!start) return;
       yield this.#runFrom(start, number);
       spent += Math.max(EVENTS_MIN, this.events - events);
-      if (this.#corpus.size > known) [lastNew, this.#runsWithoutNews] = [spent, 0];
-      else this.#runsWithoutNews++;
+      if (this.#corpus.size > known) [lastNew, this.#stalledRuns] = [spent, 0];
+      else this.#stalledRuns++;
     }
   }
 
-  /** Ends early once the run only repeats itself: when its second half has had no new feature. */
   #runWithoutFaults(): Trial {
     const run = new FaultyRun(this.#hunt, this.#seed);
     const { world } = run.kernel;
-    let lastNew = run.lastIntervention;
-    for (const { event, newFeature } of this.#stepsOf(run, 0)) {
-      if (newFeature !== undefined) lastNew = Math.max(lastNew, event.time);
-      if (event.event > this.#stormEvents || event.time > Math.max(run.calm / 4, 2 * lastNew)) break;
-    }
+    for (const { event } of this.#stepsOf(run, 0)) if (event.event > this.#stormEvents) break;
     this.events += world.event;
     return { outcome: outcomeOf(run.kernel, 'cut'), faults: [] };
   }
@@ -139,7 +135,7 @@ export class GuidedSearch {
     const first = dice.fraction(Slot.atStart) < 0.5 ? start.shape : undefined;
     const material = { allowed: this.#hunt.faults, shapes: this.#shapes.all, first, known: this.goal?.rules ?? [] };
     // Where single faults reach nothing new, the features are too coarse to guide the search, and more faults at once must do.
-    const density = !this.goal && this.#runsWithoutNews >= STALLED_RUNS ? DENSITY : 1;
+    const density = !this.goal && this.#stalledRuns >= STALLED_RUNS ? DENSITY : 1;
     const rules = drawRules(this.#seed, number, material).map((rule) => ({ ...rule, most: density * rule.most }));
     const aimer = new Aimer(this.#seed, rules, links, timers);
     const added = density * dice.pick(Slot.faults, [1, 2, 4, 6]);

@@ -13,6 +13,7 @@ export const TUNED_ON = new Set([
   'vote-counted-twice',
   'local-read',
   'old-vote',
+  'longer-log-wins',
   'unsaved-promise',
   'last-promise-wins',
   'accept-is-no-promise',
