@@ -43,9 +43,9 @@ function within(self: Process, state: State, index: number, handle: (process: Pr
 }
 
 /**
- * The summary-LSAs for an area: one for each router that the area's own links do not reach, including the area's own
- * routers after a cut has split the area. Routes learnt from the backbone are not advertised to the backbone (RFC 2328,
- * 12.4.3).
+ * The routes that a border router advertises into one area (`part`) as summary-LSAs: one for each destination that it
+ * cannot reach within that area, even a member of the area if the area is partitioned. Routes learnt from the backbone
+ * are not advertised back to it (RFC 2328, 12.4.3).
  */
 function summariesFor(part: State, parts: readonly State[], table: Routes): readonly LinkDescription[] {
   const reaches = (area: State, to: NodeId): boolean => !!area.within && tableGet(area.within, to) !== undefined;
@@ -98,7 +98,10 @@ export function expireIn(self: Process, state: State, timer: Timer): State {
   return index < 0 ? state : within(self, state, index, (process, part) => expireAtRouter(process, part, name));
 }
 
-/** A timer that names no area belongs to the area of its link, or to the first area if it names no link either. */
+/**
+ * The area of a timer whose name has no area suffix: the area of the link in its name (`dead:LINK`), or else the
+ * router's first area.
+ */
 function areaIndexOfTimer(state: State, timer: string): number {
   const colon = timer.indexOf(':');
   return colon < 0 ? 0 : areaIndexOfLink(state, timer.slice(colon + 1));

@@ -103,8 +103,8 @@ function summaryOf(header: Header, packet: Packet): JsonObject {
     .map(({ database }) => findLsaRecord(database, origin)?.copy.lsa)
     .find((lsa) => lsa?.sequence === sequence && lsa.checksum === header.checksum);
   const head = headOf(header, age, packet);
-  // If a newer instance has replaced this LSA in the sender's database, its content is unknown, so the length is the
-  // minimum for its type (RFC 2328, A.4).
+  // A header's wire checksum and length are computed from the whole LSA. If the sender no longer stores that instance,
+  // the checksum is 0 and the length is the minimum for the LSA's type (RFC 2328, A.4).
   if (!known) return { ...head, chksum: '0x0000', length: header.other ? 28 : 24 };
   let rest = heads.get(known);
   if (!rest) {

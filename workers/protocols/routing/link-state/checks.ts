@@ -90,8 +90,8 @@ function lsasIn({ database }: State): Lsa[] {
 }
 
 /**
- * The least time between two SPF runs (RFC 8405, section 5.1): the short or the long delay, or the wait until the
- * hold-down interval has passed without a change.
+ * A lower bound on the time between two SPF runs under the back-off of RFC 8405 (section 5.1): the least of the short
+ * delay, the long delay, and the part of the hold-down interval that is left after a run.
  */
 function leastBetweenRuns({ spfInitial, spfShort, spfLong, spfHolddown, lateBy }: Config): Nanoseconds {
   return Math.min(spfShort, spfLong, Math.max(0, spfHolddown - Math.max(spfInitial, spfShort, spfLong) - lateBy));
@@ -132,8 +132,8 @@ const comesToRest: Invariant = {
   on: [],
   initial: null,
   step: (value) => value,
-  // Allows for a dead interval of 40 s, then at most a few waits of 5 s: MinLSInterval, retransmission, the long SPF
-  // delay.
+  // The deadline for convergence allows for a dead interval of 40 s, plus a few waits of 5 s each: MinLSInterval, a
+  // retransmission, the long SPF delay.
   deadline: 90 * SECOND,
   extension: (worldView) =>
     worldView.nodes.reduce((most, node) => {

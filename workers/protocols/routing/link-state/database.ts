@@ -10,7 +10,7 @@ import { eachRecord, findLsaRecord, wholeSeconds, withRecords } from './records.
 import { isSummary, summariesChanged } from './routes/summaries.ts';
 import type { Batch, Copy, Lsa, State } from './state.ts';
 
-/** The number of recently learnt LSA instances that a router keeps for its view. */
+/** How many recently learnt LSAs a router remembers, so that the page can show them. */
 const RECENT_MAX = 64;
 
 /** Whether replacing the LSA `before` by `after` may change any route. */

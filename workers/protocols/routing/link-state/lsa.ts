@@ -56,7 +56,7 @@ export function olderBy(copy: Copy, seconds: number): Copy {
   return seconds === 0 ? copy : lsaCopy(copy.lsa, Math.min(MAX_AGE, copy.age + seconds));
 }
 
-/** The most recent list of LSAs that began with a given LSA, so that `sharedList` can reuse an equal array. */
+/** A cache of LSA lists, keyed by their first element, so that `sharedList` can return an existing equal array. */
 const lists = new WeakMap<Copy, readonly Copy[]>();
 
 /**

@@ -52,9 +52,9 @@ export function overShared(state: State, link: LinkId): readonly Neighbour[] {
 }
 
 /**
- * Restarts a neighbour's inactivity timer. It first expires after 1.5 hello intervals, as background work. Only if a
- * Hello is then missing does the rest of the dead interval run in the foreground, so that the run is not quiescent just
- * before the neighbour is declared dead.
+ * Restarts a neighbour's inactivity timer, which runs in two stages. The first 1.5 hello intervals are a background
+ * timer, which does not keep the simulation from counting as quiescent. If no Hello comes by then, the rest of the dead
+ * interval is a normal timer, so the simulation waits until the neighbour is declared dead.
  */
 export function resetInactivityTimer(self: Process, neighbour: Neighbour): void {
   const { helloInterval, deadInterval } = self.config;

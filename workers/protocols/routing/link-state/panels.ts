@@ -72,8 +72,8 @@ function forwardingOf(state: State): Panel {
   const known = forwarding.get(routes);
   if (known) return known;
   const panel = forwardingPanel(routes, previousRoutes(state));
-  // An empty table is not cached: all empty tables are the same object, although the previous tables that the panel
-  // compares them with differ.
+  // The panel of an empty table is not cached: all routers share one empty table object, but the panel also shows each
+  // router's own previous routes.
   if (routes.size > 0) forwarding.set(routes, panel);
   return panel;
 }
@@ -189,7 +189,10 @@ function groupsOf(state: State): Pick<View, 'groups'> {
     : { groups: areaStatesOf(state).map(({ area }) => ({ key: 'link-state.area', args: { area: area! } })) };
 }
 
-/** The badge beside a router: withdrawn, or its role on a shared segment. */
+/**
+ * The badge beside a router: `max` while it is withdrawn for maintenance, or else `DR` or `BDR` if it is a segment's
+ * designated router or backup.
+ */
 function badgeOf({ withdrawn, segments }: State): Pick<View, 'badge'> {
   if (withdrawn) return { badge: WITHDRAWN };
   const parts = segments?.flatMap(({ part }) => (part === 'DR' ? ['DR'] : part === 'Backup' ? ['BDR'] : [])) ?? [];
@@ -214,7 +217,7 @@ const learnt = new WeakMap<readonly NodeId[], readonly Version[]>();
  * event.
  */
 const LARGE = 200;
-/** The most LSA versions that a router's display data lists. */
+/** The most LSAs that a router reports to the page as known, for drawing how an LSA spreads. */
 const KNOWN_MAX = 64;
 const TOLD_OF_LARGE = 16;
 

@@ -28,8 +28,8 @@ export const linkState: Protocol<Config, State, Message, Timer, Request> = {
   name: 'link-state',
   behaviour: 4,
   header: IP_HEADERS,
-  // The quiet time before a run counts as quiescent. It must exceed the 1.5 hello intervals after which a missing Hello
-  // is noticed.
+  // How long nothing may happen before the simulation counts as quiescent. It must exceed 1.5 hello intervals, the time
+  // that a router takes to notice a missing Hello.
   settling: (config) => 2 * config.helloInterval,
   size: ospfPacketSize,
 

@@ -29,7 +29,7 @@ export type Lsa = {
   readonly area?: number;
   /** For a network-LSA or summary-LSA: its type, the node that it describes, and the advertising router. */
   readonly other?: { readonly type: OtherType; readonly about: NodeId; readonly by: NodeId };
-  /** Signed 32 bits (RFC 2328 12.1.6). */
+  /** The LSA's sequence number, a signed 32-bit integer (RFC 2328, 12.1.6). */
   readonly sequence: number;
   readonly checksum: number;
   readonly links: readonly LinkDescription[];
@@ -187,9 +187,9 @@ export type Spf = {
 };
 
 /**
- * The LSA learnt last, for the panels and invariants. `replaced` holds all instances that the same LS Update replaced.
- * `stood` is the shortest time that any of those had been in the database, counting only flooded ones, for the
- * MinLSArrival check.
+ * The LSA that a router installed last, kept for the inspector and the invariants. `replaced` lists all old instances
+ * that the same LS Update replaced. For the MinLSArrival check, `stood` is the shortest time that any of them had been
+ * in the database, counting only instances that came by flooding.
  */
 export type Learnt = {
   readonly from: NodeId;

@@ -42,11 +42,14 @@ type Verdict =
   /** Our own LSA from before a restart (RFC 2328, 13 (5)(f)). */
   | 'own'
   /**
-   * The same instance that we have sent to this neighbour, which counts as an implied acknowledgement (RFC 2328, 13
-   * (7)(a)).
+   * The received LSA is the same instance that we have sent to this neighbour, so it counts as an implied
+   * acknowledgement (RFC 2328, 13 (7)(a)).
    */
   | 'implied'
-  /** An instance that we were about to send to the neighbour: ours is not sent, and the neighbour's is acknowledged. */
+  /**
+   * The received LSA is the same instance that we have queued for this neighbour but not sent yet. We drop it from the
+   * queue, and acknowledge the neighbour's copy.
+   */
   | 'crossed'
   | 'same'
   | 'older'
@@ -136,7 +139,7 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
   const found = new Set(verdicts);
   const those = (...wanted: readonly Verdict[]): readonly Copy[] => {
     if (!wanted.some((verdict) => found.has(verdict))) return [];
-    // Usually all LSAs of an update are treated alike, and then the update's own array is reused.
+    // Usually all LSAs of an update have the same verdict; the update's array is then reused instead of filtered.
     return found.size === 1 ? copies : copies.filter((_copy, index) => wanted.includes(verdicts[index]!)).slice();
   };
   const newer = those('newer');
@@ -194,7 +197,10 @@ function shortestStand(self: Process, { database, fetched }: State, replaced: re
         flooded.reduce((latest, { origin }) => Math.max(latest, findLsaRecord(database, origin)!.learnt), 0);
 }
 
-/** Records the LSAs that arrived on request. MinLSArrival applies only to flooded ones. */
+/**
+ * Updates the record of which LSAs arrived because we requested them. A newer instance may replace such an LSA at once,
+ * since the MinLSArrival rate limit applies only to flooded LSAs.
+ */
 function fetchedAfter(
   self: Process,
   { fetched }: State,
@@ -260,7 +266,7 @@ function noteLearnt(
     interfaces: floodWidth(state, neighbour.link),
     count: newer.length,
   };
-  // An older instance is installed only with a bug switch on.
+  // The installed instance is not newer than the one that it replaces, which takes a deliberately enabled bug.
   if (before && newer[0]!.age < MAX_AGE && first.sequence <= before.sequence) {
     return self.note('link-state.learn-old', { ...args, was: sequenceText(before.sequence) });
   }

@@ -52,9 +52,9 @@ export function receiveDatabase(
   if (isWaiting(neighbour)) return state;
   let before = state;
   let current = neighbour;
-  // If the neighbour restarts an exchange that we consider complete, we restart too (RFC 2328, 10.6,
-  // SeqNumberMismatch). Our list of headers is marked as an answer; otherwise a delayed packet would make the two
-  // routers restart each other for ever.
+  // If the neighbour restarts a database exchange that we consider complete, we restart too (RFC 2328, 10.6,
+  // SeqNumberMismatch). A packet with `heard` set is only a reply to ours, and causes no restart; otherwise one delayed
+  // packet would make the two routers restart each other for ever.
   const beginsAnew = current.phase === 'Full' && !heard;
   if (beginsAnew) {
     before = breakOff(self, state, current, 'Init');

@@ -21,9 +21,9 @@ export function goesBack({ part }: Segment, { node, shared }: Neighbour): boolea
 }
 
 /**
- * Which LSAs from a neighbour get a delayed acknowledgement (RFC 2328, 13.5, table 19). Flooding an LSA back onto the
- * segment acknowledges it implicitly. The backup acknowledges only LSAs from the designated router, including those
- * that were implied acknowledgements.
+ * Which LSAs from a neighbour get a delayed acknowledgement (RFC 2328, 13.5, table 19). Usually those that are `newer`
+ * than our copy; `none` if we flood them back onto the shared segment, which acknowledges them implicitly. The backup
+ * designated router acknowledges `all` from the designated router, and `none` from other routers.
  */
 export function whichToAcknowledge(state: State, neighbour: Neighbour): 'newer' | 'all' | 'none' {
   const segment = segmentOf(state, neighbour.shared?.over);

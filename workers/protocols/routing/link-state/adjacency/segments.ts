@@ -96,8 +96,8 @@ export function receiveCandidacy(
   const [was, is] = [neighbourOn(state, link), neighbourOn(after, link)!];
   const hasPart = (one: Neighbour | undefined): string =>
     `${one?.shared?.designated === from} ${one?.shared?.backup === from} ${one?.shared?.priority}`;
-  // A Hello that shows an existing backup, or a designated router without one, means that the election took place
-  // before we joined, so the wait ends (RFC 2328, 9.2, BackupSeen).
+  // A new interface waits before it elects a designated router. A Hello from the backup, or from a designated router
+  // that has no backup, shows that the election is already over, so the wait ends (RFC 2328, 9.2, BackupSeen).
   if (segment.part === 'Waiting') {
     return isHeardBothWays(is) && (backup === from || (designated === from && backup === null))
       ? electOn(self, after, segment)

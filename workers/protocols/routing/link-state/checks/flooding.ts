@@ -26,7 +26,7 @@ function installedAt(
 ): { readonly node: NodeId; readonly state: State; readonly last: Learnt } | null {
   const { node, time } = event;
   const state = node !== null && updateIn(event) ? stateOf(linkState, worldView, node) : undefined;
-  // The event installed nothing if the router's newest LSA was learnt at an earlier time.
+  // The update installed an LSA only if the router's most recently learnt LSA has this event's timestamp.
   return state?.last && findLsaRecord(state.database, state.last.lsa.origin)?.learnt === time
     ? { node: node!, state, last: state.last }
     : null;

@@ -32,7 +32,7 @@ function routerNetwork(worldView: WorldView, whole: RealNetwork): RealNetwork {
   return only({ routers: whole.routers, edges: joined }, (_node, index) => isRouter[index]!);
 }
 
-/** Links between routers whose timers differ are left out, because such routers never become neighbours. */
+/** Removes the links between routers whose hello or dead intervals differ, since they never become neighbours. */
 function adjacent(worldView: WorldView, { routers, edges }: RealNetwork): RealNetwork {
   const configs = routers.map((node) => configOf(linkState, worldView, node)!);
   return { routers, edges: edges.filter(({ from, to }) => haveSameTimers(configs[from]!, configs[to]!)) };

@@ -7,7 +7,8 @@ const names: { readonly [backoff in Backoff]: string } = { quiet: 'QUIET', short
 
 /**
  * Schedules an SPF run after a change of the database, with the back-off delay of RFC 8405 (section 5.1, transitions 1,
- * 2 and 4). The learn and hold-down timers compute nothing, so they do not keep a run from being quiescent.
+ * 2 and 4). The RFC's learn and hold-down timers change no routes, so they are background timers: the simulation may
+ * count as quiescent while they run.
  */
 export function scheduleSpf(self: Process, state: State): State {
   const { backoff, due } = state.spf;
