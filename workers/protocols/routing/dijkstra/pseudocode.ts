@@ -47,7 +47,7 @@ export const pseudocode: Pseudocode = {
     },
   ],
   outside: [
-    // Log notes that match no line of the pseudocode: there is no search, or the whole search ran in one step.
+    // Log messages that match no line of the pseudocode: there is no search, or the whole search ran in one step.
     'dijkstra.no-source',
     'dijkstra.computed',
   ],
