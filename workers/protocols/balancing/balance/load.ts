@@ -9,7 +9,7 @@ import type { balanceSettings } from './settings.ts';
  */
 export function balanceAtLoad(config: ConfigOf<typeof balanceSettings>, load: number): JsonObject | null {
   const { servers, speeds, workers, serviceMean, loop, arrivals } = config;
-  // Closed loops and traces have no rate to set.
+  // With a closed loop or a replayed trace, the request rate is not a setting.
   if (loop === 'closed' || arrivals === 'trace' || serviceMean === 0 || servers.length === 0) return null;
   const speed = servers.reduce((sum, _server, index) => sum + (speeds[index] ?? 1), 0);
   return { rate: Number(((load * speed * workers * SECOND) / serviceMean).toPrecision(12)) };

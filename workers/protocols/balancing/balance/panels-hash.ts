@@ -36,7 +36,10 @@ const CELLS_MAX = 512;
 
 const made = new WeakMap<KeyAssignment, { readonly memory: Json; readonly panel: Panel }>();
 
-/** The panel of a balancer that chooses by a hash: the same object as long as nothing in it has changed. */
+/**
+ * The inspector's panel of the hash ring or lookup table; none if the policy does not hash. Cached, so that an
+ * unchanged panel stays the same object.
+ */
 export function hashPanels({
   policy,
   memory,
@@ -62,7 +65,7 @@ function hashPanel(policy: PolicyId, memory: Json, placing: KeyAssignment): Pane
   const settings = { choices: 1, tableSize: table.length, virtualNodes, loadBound: 0, decay: 0 };
   const layout = (by: PolicyId, members: Members, from?: Json): Layout =>
     layoutOf(by, members, placing, settings, from);
-  // The new layout is derived from the old one, so only servers that joined or left are hashed.
+  // Each call of `layout` starts from an existing ring or table, so that only servers that joined or left need hashing.
   const current = layout(policy, now, memory);
   const last = before && layout(policy, before, current.memory);
   const { table: entries = [] } = current.memory;
@@ -145,7 +148,10 @@ function pointsOf(
   return places.map((place, at) => ({ at: place / RING_SIZE, node: servers[owners[at]!]! }));
 }
 
-/** A lookup table reduced to the cells that can be drawn. A cell shows the server with most of its entries (ties: the first). */
+/**
+ * Scales a lookup table down to at most `CELLS_MAX` cells for drawing. Each cell covers several entries, and shows the
+ * server that owns the most of them.
+ */
 function cellsOf(table: readonly number[], servers: readonly NodeId[]): readonly NodeId[] {
   const entries = Math.ceil(table.length / CELLS_MAX);
   if (entries <= 1) return table.map((owner) => servers[owner]!);

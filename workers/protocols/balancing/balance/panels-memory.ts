@@ -12,7 +12,7 @@ type Told = Pick<BalancerState, 'policy' | 'memory' | 'servers' | 'open' | 'isEa
 /** The most servers that one field of the panel lists. */
 const TOLD_MAX = 16;
 
-/** The state of the round-robin policies (see their modules). The state of hashing policies has a drawing instead. */
+/** The fields of the round-robin policies' state that this panel shows. Hashing policies have a separate panel. */
 type Memory = {
   readonly last?: number;
   readonly round?: number;
@@ -43,7 +43,7 @@ function nextOf({ policy: id, memory, servers, open, isEased }: Told): NodeList 
   });
 }
 
-/** Placeholders: the round-robin policies read no settings. */
+/** Dummy settings for calling a round-robin policy, which requires the argument but never reads it. */
 const NO_SETTINGS = { choices: 1, tableSize: 2, virtualNodes: 1, loadBound: 0, decay: 1 };
 
 export function memoryFields(state: Told): readonly Field[] {

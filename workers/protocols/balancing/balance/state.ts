@@ -125,8 +125,8 @@ export type Known = Required<Candidate> & {
   /** The queue of requests that wait for a free slot at this server. They are included in the count `bound`. */
   readonly backlog: Backlog;
   /**
-   * For a server with its own schedule of health checks: when the last check began or ended, and whether any check has
-   * passed.
+   * When the server's last health check began or ended, and whether any check has passed. Used when the balancer
+   * imitates a real program (`like`), which checks each server on its own schedule.
    */
   readonly check: { readonly at: Nanoseconds; readonly hasPassed: boolean };
   readonly healthy: boolean;
@@ -174,7 +174,10 @@ export type PendingRetry = KeptRequest & {
   readonly attempt: number;
   readonly asked: number;
   readonly due: Nanoseconds;
-  /** The index of the server at which the retry stays, keeping its slot; absent if a server is chosen anew. */
+  /**
+   * The server's index if the retry goes to the same server, where it still counts against the request limit while it
+   * waits. Absent if a server is chosen anew.
+   */
   readonly staysAt?: number;
 };
 
@@ -204,8 +207,8 @@ export type BalancerState = {
   readonly backlog: Backlog;
   readonly backlogged: number;
   /**
-   * A counter that stamps each change of a server's load, so that `leastconn` can tell which server has been unchanged
-   * for longest.
+   * A logical clock that ticks when a server's load changes. Servers are stamped with it, so that the `leastconn`
+   * policy can break ties by the oldest stamp.
    */
   readonly changes: number;
   readonly again: readonly PendingRetry[];

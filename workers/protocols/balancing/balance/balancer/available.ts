@@ -79,7 +79,7 @@ export function updateAvailableServers(
   return syncPolicyMembers({ ...after, ...now, memory });
 }
 
-/** Tells a policy that keeps state for each server which servers are up. */
+/** Passes the servers that are up, backups included, to the policy, if the policy keeps state for each server. */
 export function syncPolicyMembers(state: BalancerState): BalancerState {
   const { memory, servers, open, spare } = state;
   const policy = policyOf(state.policy);

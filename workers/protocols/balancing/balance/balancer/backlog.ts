@@ -43,17 +43,17 @@ export function takeFromBacklog(state: BalancerState, server: number): { asked: 
 const firstPlace = (backlog: Backlog): number => numberMapFirst(backlog)?.place ?? Infinity;
 
 /**
- * Whether a server has noticed the first request in the shared queue. A primary always has; a backup checks that queue
- * only when it finishes a request or comes up.
+ * Whether a server has noticed the oldest request in the queue that all servers share. A primary server always has; a
+ * backup server looks at that queue only when it finishes a request or comes up.
  */
 function hasLookedAt({ isBackup, latencyAt, since }: Known, backlog: Backlog): boolean {
   return !isBackup || Math.max(latencyAt, since) >= numberMapFirst(backlog)!.at;
 }
 
 /**
- * Which queue's first request can be forwarded now (`from`), and to which server (`to`); null if none can. A server
- * with room takes the oldest request of its own queue and the shared one. With `retryAt: other`, requests queued for a
- * server that is down may go to any server.
+ * Finds a queued request that can be forwarded now, and returns its queue (`from`) and its server (`to`); null if there
+ * is none. A server with room takes the head of its own queue or of the shared queue, whichever is older. With
+ * `retryAt: other`, requests queued for a server that is down may go to any server.
  */
 export function nextInBacklogs(config: BalancerConfig, state: BalancerState): { from: number; to: number } | null {
   for (const known of state.servers) {

@@ -167,8 +167,8 @@ function connectAgain(self: Process, state: BalancerState, asked: ForwardedReque
     planHandshake(self, asked);
     return state;
   }
-  // The request gets a new stream number: requests in flight are sorted by that number, which must match the order of
-  // their timeouts.
+  // The request was waiting for its TCP handshake, and is sent only now. It gets a new stream number, because requests
+  // in flight are sorted by that number and must be in the order in which they time out.
   const stream = state.streams + 1;
   const history = asked.history ?? { tried: [], since: asked.at };
   const sent = { ...asked, stream, at: self.now, history, isRefused: handshake === 'refused' };
@@ -279,7 +279,8 @@ function answered(
     self.note('balance.late', { node: self.id, client, request });
     return state;
   }
-  // A 503 from a service that is stopping counts as a refused connection.
+  // A server that is shutting down refuses new connections. Its 503 is counted as a refused connection, not as an error
+  // response.
   if (status === 503 && handshakeWith(self, underway.server) === 'refused') {
     const refused = endedBadly(self, state, underway, 'refused');
     armTimeout(self, refused);

@@ -43,7 +43,7 @@ export function eligibleServers(self: Process, state: BalancerState, { history }
   const skipsFull = hasLimits(config) && !(config.queueWhenFull && goesByKey(policy));
   const takes = (known: Known): boolean =>
     (!skipsFull || (serverHasRoom(config, known) && known.backlog.size === 0)) &&
-    // Once a request has been to a backup, nginx looks at backups only.
+    // Once a request has been tried at a backup server, nginx retries it only at other backup servers.
     (!isUntried || (!history!.tried.includes(known.index) && (known.isBackup || !all[last]!.isBackup)));
   const open = serversAt(self, all, state.open);
   const free = skipsFull || isUntried ? open.filter(takes) : open;
@@ -51,7 +51,8 @@ export function eligibleServers(self: Process, state: BalancerState, { history }
     const backups = serversAt(self, all, spare);
     return { candidates: backups.filter(takes), pool: { all, open: backups, avoided: -1 } };
   }
-  // HAProxy's source hash offers no second choice of server.
+  // With `retryAt: other`, a retry avoids the server that just failed. HAProxy's source hash is the exception, because
+  // it maps each key to one server only.
   const avoids = config.retryAt === 'other' && policy !== 'source-hash' && findCandidate(free, last) !== undefined;
   const candidates = avoids && free.length > 1 ? free.filter(({ index }) => index !== last) : free;
   return { candidates, pool: { all, open, avoided: avoids ? last : -1 } };
@@ -78,7 +79,7 @@ function stickyChoice(
   const server = config.sticky ? tableGet(state.held, key) : undefined;
   if (server === undefined || (config.retryAt === 'other' && history)) return null;
   const known = state.servers[server]!;
-  // HAProxy's draining turns away new sessions only.
+  // In HAProxy, a draining server gets no new sessions, but still serves its sticky sessions.
   const isDrained = config.like === 'haproxy' && known.healthy && config.draining.includes(known.server);
   const isOffered = findCandidate(config.queueWhenFull && !history ? offer.pool.open : offer.candidates, server);
   return isOffered || isDrained ? { server, state: state.memory, why: { steps: [key] }, how: 'sticky' } : null;

@@ -60,8 +60,9 @@ export function reviewFails(self: Process, state: BalancerState, index: number):
 }
 
 /**
- * Updates nginx's failure tracking after a server was chosen: servers regain a little of the weight that failures cost
- * them, and the request may count as the trial that follows a suspension.
+ * Updates nginx's failure tracking after a server was chosen. Each server that the policy weighed regains 1 of the
+ * weight that it lost through failures. If the chosen server's `failTimeout` has passed, this request is its trial
+ * request, and the timeout starts again.
  */
 export function countChoice(self: Process, state: BalancerState, { server, weighed = [] }: Chosen): BalancerState {
   const { config } = self;

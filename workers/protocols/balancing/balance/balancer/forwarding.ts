@@ -106,7 +106,8 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
   if (!choice) {
     const isFull = config.queueWhenFull && pool.open.some((one) => !serverHasRoom(config, state.servers[one.index]!));
     if (!isFull) return refuseForNoServer(self, state, asked, candidates.length);
-    // HAProxy does not search for a server while other requests are queued.
+    // All servers are full, so the request is queued. The policy advances as after a failed search, but only if the
+    // queue is empty: HAProxy does not search for a server while other requests are queued.
     const passed = state.backlog.size > 0 ? undefined : policyOf(state.policy).passOver?.(state.memory, pool);
     return addToBacklog(self, balancerWith(state, { memory: passed ?? state.memory }), asked, ANY_SERVER);
   }
@@ -237,7 +238,10 @@ function runnersUp({ servers }: BalancerConfig, drawn: readonly number[], chosen
     .map((index) => servers[index]!);
 }
 
-/** Peak EWMA decays a latency whenever it is read; the next sample is compared with the decayed value. */
+/**
+ * The servers, with the peak EWMA latency of each sampled server (`drawn`) decayed to the current time. The decayed
+ * value is stored, because the next latency sample is compared with it.
+ */
 function withDecayedLatencies(
   { now, config }: Process,
   servers: BalancerState['servers'],

@@ -17,7 +17,7 @@ type Process = Self<BalancerConfig, Message, Timer>;
 /** A balancer's initial record of a server. */
 export function knowsNothing(config: BalancerConfig, index: number, now: Nanoseconds): Known {
   const { like, healthInterval, servers } = config;
-  // HAProxy spreads the first checks over one interval, and Envoy makes them at once.
+  // HAProxy spreads the servers' first health checks over one interval; Envoy checks all servers at once.
   const firstCheck = now + (like === 'haproxy' ? Math.floor((healthInterval * index) / servers.length) : 0);
   return {
     index,
@@ -141,8 +141,8 @@ export function checkAnswered(
     ...(isBack && { healthy: true, since: self.now, changed: state.changes + 1 }),
   };
   if (self.config.like !== 'generic') planCheck(self, after);
-  // A passed check ends an ejection (Envoy, successful_active_health_check_uneject_host), even if requests still fail
-  // there.
+  // A passed health check ends an outlier ejection, even if requests still fail at that server (Envoy,
+  // successful_active_health_check_uneject_host).
   const isPardoned = after.healthy && isEjected(after);
   const heard: BalancerState = {
     ...state,

@@ -13,7 +13,8 @@ type Process = Self<BalancerConfig, Message, Timer>;
 const KEYS_MAX = 40;
 
 /**
- * The keys of the clients' requests. If each client uses its own name as its only key, these are the clients' names.
+ * The request keys that the page draws, at most `KEYS_MAX`: `user-1`, `user-2` and so on, or the clients' names if the
+ * setting `keys` is 0.
  */
 function keysOf(self: Process): readonly string[] {
   const { keys } = self.config;

@@ -57,7 +57,8 @@ function eject(self: Process, state: BalancerState, index: number, errors: numbe
     self.note('balance.spare', { ...said, out, servers: scale.ready, most: config.ejectMost });
     return state;
   }
-  // The ejection time grows with each ejection until it has passed the maximum.
+  // The ejection time is the base time × `ejections`. That count stops growing once the product is a full base time
+  // above the maximum ejection time.
   const ejections =
     known.ejections +
     (config.ejectTime * known.ejections < Math.max(EJECTION_TIME_MAX, config.ejectTime) + config.ejectTime ? 1 : 0);

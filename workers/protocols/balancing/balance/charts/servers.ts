@@ -150,7 +150,10 @@ function waitingOf({ names, waiting, slices: { step, past, current } }: Seen, ti
   return { kind: 'lines', id: 'waiting', title: { key: 'balance.chart.waiting' }, unit: 'count', warned: true, lines };
 }
 
-/** All servers, and how many of them (counted from the first) get requests. Without autoscaling, all do. */
+/**
+ * All configured servers, and how many of them (`ready`, counted from the first) the autoscaler has put in service.
+ * Without autoscaling, all are in service.
+ */
 function poolOf(worldView: WorldView): { readonly servers: readonly NodeId[]; readonly ready: number } {
   const config = commonConfig(worldView);
   const states = (config?.balancers ?? []).map((node) => stateAt(worldView, node));

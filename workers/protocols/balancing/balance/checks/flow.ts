@@ -34,7 +34,8 @@ export const conservation: Invariant<Flow> = {
     if (state?.role !== 'client') return before;
     const known = tableGet(before.waiting, client) ?? 0;
     const notes = countsOf(event);
-    // A client that comes back without its disk cannot report the requests that it has forgotten.
+    // A client that restarts with an empty disk cannot log the pending requests that it has forgotten, so the check
+    // counts them as lost.
     const lost = event.input.kind === 'start' && notes.forgotten === 0 ? known : 0;
     const arrived = before.arrived + notes.arrived;
     const done = before.done + notes.done;
@@ -89,8 +90,9 @@ type Window = {
   readonly at: Nanoseconds;
   readonly inSystem: number;
   /**
-   * `waits`: the check is suspended because a client was down, and resumes when no request is pending. `over`: the
-   * check has stopped for good because a clock is skewed, and clients measure latency by their own clocks.
+   * `open`: the check of Little's law is running. `waits`: it is suspended because a client was down, and resumes when
+   * no request is pending. `over`: it has stopped for good, because a skewed clock falsifies the latencies that clients
+   * measure.
    */
   readonly phase: 'open' | 'waits' | 'over';
 };

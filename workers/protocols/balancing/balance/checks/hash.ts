@@ -18,13 +18,13 @@ type Placed = {
   readonly weights: readonly number[];
   /** The version of the set of servers and weights, incremented at each change. */
   readonly set: number;
-  /** By server index: the last event at which the server's weight had risen (`gained`) or fallen. */
+  /** By server index: the number of the last event at which the server's weight rose (`gained`) or fell (`lost`). */
   readonly gained: Counts;
   readonly lost: Counts;
   readonly places: Table<Place>;
   /**
-   * Counts of keys since the last change of servers, among those with no reason to move: how many stayed, and how many
-   * moved anyway (their old server lost no weight, and their new one gained none).
+   * Counts the keys that had no reason to change server since the last change of servers, because their old server lost
+   * no weight and their new one gained none: how many `stayed`, and how many `moved` anyway.
    */
   readonly stayed: number;
   readonly moved: number;
@@ -38,8 +38,8 @@ type Placed = {
 /** The most keys that the check tracks. */
 const KEYS_MAX = 4096;
 /**
- * The Maglev check applies only if the table has at least 100 entries per server (Maglev paper, 5.3: M > 100 N). It
- * then tolerates needless moves of the fraction `PART_MAX` of the keys, plus `CHANCE` keys.
+ * The check that Maglev hashing moves few keys applies only if the table has at least 100 entries per server (Maglev
+ * paper, 5.3: M > 100 N). It tolerates needless moves of 5% of the keys, plus 3 keys for chance.
  */
 const ENTRIES_EACH = 100;
 const PART_MAX = 0.05;
@@ -111,8 +111,8 @@ function moved(
 }
 
 /**
- * Updates the check's record to the balancer's current servers and weights, and notes which servers gained or lost
- * weight.
+ * Updates the consistent-hashing check's state to the balancer's current servers and weights, and records which servers
+ * gained or lost weight.
  */
 function placedAt(
   before: Placed | undefined,
@@ -147,7 +147,7 @@ export const ringMonotone: Invariant<Table<Placed>> = {
   sense: 'always',
   ...follower(
     'ring-hash',
-    // With bounded loads, a key's server also depends on the load.
+    // The check is off (null) with bounded loads, because a key may then move to another server merely due to load.
     ({ loadBound, virtualNodes }) => (loadBound > 0 ? null : virtualNodes),
     (_placed, { key, was, server }) => ({ key, was, server }),
   ),

@@ -11,7 +11,10 @@ import type { Message } from '../state.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
 import { forEachLostWithServer, waitsForEver } from './metrics.ts';
 
-/** The mean work at the slowest server, or the longest work of a trace. */
+/**
+ * The mean service time, or the longest service time in the replayed trace if that is greater, scaled up for the
+ * slowest server if its speed is below 1.
+ */
 function longestWork(scenario: Scenario): Nanoseconds {
   const [config] = configsOf(scenario, 'balance', balanceSettings).values();
   if (!config) return 0;

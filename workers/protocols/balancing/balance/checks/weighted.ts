@@ -18,7 +18,8 @@ type Cycle = {
   readonly open: readonly number[];
   readonly weights: readonly number[];
   /**
-   * The number of choices in a full cycle, the number made so far in this cycle, and the latter split by server index.
+   * `cycle`: the number of choices in a full cycle. `made`: the choices so far in this cycle. `counts`: those choices
+   * by server index.
    */
   readonly cycle: number;
   readonly made: number;
@@ -81,8 +82,8 @@ function chosen({ policy, open, weights, cycle, made, counts }: Cycle, server: n
 }
 
 /**
- * The round-robin cycle to continue checking. A change of policy begins a new cycle; after a change of servers or
- * weights, the position in the cycle is unknown.
+ * The round-robin cycle in which the check counts the balancer's next choice. A change of policy begins a new cycle.
+ * After a change of servers or weights the position in the cycle is unknown, so checking stops (`cycle: 0`).
  */
 function cycleAt(before: Cycle | undefined, { policy, open, servers }: BalancerState, config: Config): Cycle {
   const { weights } = config;
@@ -100,8 +101,8 @@ function cycleAt(before: Cycle | undefined, { policy, open, servers }: BalancerS
 }
 
 /**
- * Whether each server must get exactly its weighted share: only if the policy alone decides, and no server has had a
- * slow start.
+ * Whether the check may require each server to get exactly its weighted share: only if nothing overrides the policy
+ * (such as sticky sessions or limits), and no server has had a slow start.
  */
 function mayJudge(config: Config, servers: BalancerState['servers']): boolean {
   return isPolicyAlone(config) && (config.slowStart === 0 || servers.every(({ since }) => since < 0));
@@ -112,8 +113,8 @@ function sumOf(cycle: Pick<Cycle, 'open' | 'weights'>): number {
 }
 
 /**
- * The choices in one cycle: the sum of the weights, divided by their greatest common divisor unless the policy
- * interleaves by rounds; 0 if the policy has no cycle.
+ * The number of choices after which a weighted round-robin repeats: the sum of the weights, divided by their greatest
+ * common divisor except for `interleaved-wrr`. 0 if there is no cycle to check.
  */
 function lengthOf({ policy, open, weights }: Cycle): number {
   const each = open.map((index) => serverWeight({ weights }, index));
