@@ -66,7 +66,7 @@ export const edf: Policy<Line> = {
   },
 };
 
-/** The schedule without the servers that are no longer candidates. */
+/** A copy of the schedule in which servers that are no longer candidates have no deadline (null). */
 function only(line: readonly (Due | null)[], candidates: readonly Candidate[]): readonly (Due | null)[] {
   const present = new Set(candidates.map(({ index }) => index));
   return line.map((due, index) => (present.has(index) ? due : null));

@@ -1,7 +1,7 @@
 /**
- * HAProxy's round-robin. A round has as many positions as all weights together, and a server's turns lie total / weight
- * positions apart. Each round begins anew with the heaviest servers, which fill the positions at which no server is
- * due.
+ * HAProxy's weighted round-robin. A round is a sequence of picks ("positions"), as many as the total of all weights.
+ * Each server is due every total / weight positions. Positions at which no server is due go to servers that have had no
+ * turn in this round yet, heaviest first.
  */
 import { partitionPoint } from '../../../core/util/binary-search.ts';
 import { findCandidate, type Candidate, type Policy } from './policy.ts';
@@ -10,8 +10,8 @@ import { findCandidate, type Candidate, type Policy } from './policy.ts';
 const SCALE = 16;
 
 /**
- * A server's next turn in a round. `due` is its position, and `rest` the remainder of total / weight, carried over to
- * the following turn.
+ * A server's next turn in a round-robin round. `due` is the position in the round at which it is to be picked. Turns
+ * lie total weight / weight apart, and `rest` carries the remainder of that division to the following turn.
  */
 type Turn = { readonly index: number; readonly weight: number; readonly due: number; readonly rest: number };
 
@@ -97,8 +97,8 @@ function withServers(before: Readonly<Round>, servers: readonly Candidate[]): Ro
 }
 
 /**
- * Removes the turn that is due from the round, and returns the same server's following turn; null at the end of the
- * round.
+ * Takes the next server's turn off the round's queues, and returns that server's following turn; null if the round has
+ * no turns left.
  */
 function takeTurn(round: Round, candidates: readonly Candidate[]): Turn | null {
   const [running, fresh] = [round.running[0], round.fresh[0]];

@@ -18,7 +18,8 @@ export const interleavedWrr: Policy<{ readonly last: number; readonly round: num
         round = round + 1 > most ? 1 : round + 1;
       }
       const { index, weight } = candidates[place]!;
-      // If all weights are below 1, as in slow start, round 1 serves the server with the greatest weight.
+      // Skips a server whose weight is below the round number. That threshold is capped at the greatest weight, so that
+      // a server is still found when slow start has pushed all weights below 1.
       if (weight < Math.min(round, most)) continue;
       return {
         server: index,

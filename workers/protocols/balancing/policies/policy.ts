@@ -113,15 +113,15 @@ export type Choice<State extends Json> = {
   /** The indices of the servers that were sampled, if the policy compares only a few. */
   readonly drawn?: readonly number[];
   /**
-   * The servers whose weights took part in this choice. As in nginx, each then regains 1 of the weight that failures
-   * cost it (`penalty`).
+   * The servers whose weights the policy compared. In nginx, failures lower a server's weight (`penalty`), and each
+   * such comparison restores 1 of it.
    */
   readonly weighed?: readonly Candidate[];
 };
 
 /**
- * A policy is a pure function from its state and the candidates to a choice. `random(below)` is keyed by the request
- * (client, request, attempt) and by the number of the draw, never by the order of requests.
+ * A policy is a pure function from its state and the candidates to a choice. The result of `random(below)` depends on
+ * the request (client, request, attempt) and on the number of the draw, never on the order of requests.
  */
 export interface Policy<State extends Json = Json> {
   readonly id: PolicyId;
@@ -131,7 +131,10 @@ export interface Policy<State extends Json = Json> {
   initial(servers: number): State;
   /** The policy's new state after servers have come, gone or changed weight. Default: unchanged. */
   anew?(state: State): State;
-  /** For a policy that keeps a slot for each server: takes note of the servers that are up now, backups included. */
+  /**
+   * The policy's new state, given the servers that are up now, backups included. Only for a policy that keeps state for
+   * each server.
+   */
   follow?(state: State, usable: readonly Candidate[]): State;
   /** The policy's new state when a request finds every available server full, so that nothing is picked. */
   passOver?(state: State, pool: Pool): State;

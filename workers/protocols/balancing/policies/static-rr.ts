@@ -3,8 +3,8 @@ import { commonDivisor, findCandidate, type Candidate, type Policy } from './pol
 import { mapOf } from './source-hash.ts';
 
 /**
- * The state of static round-robin: a table of server indices, and the position `at`. `size` is the length of HAProxy's
- * own table, which is `table` repeated if the weights of the servers that are up share a divisor.
+ * The state of static round-robin: a table of server indices, and the position `at`. If the weights of the servers that
+ * are up share a divisor, HAProxy's own table is several repetitions of `table`; `size` is that full length.
  */
 type Round = {
   readonly members: Members;

@@ -24,8 +24,8 @@ function markedAt(marks: readonly Mark[], candidates: readonly Candidate[], now:
 }
 
 /**
- * Picks the server with the fewest connections for its weight, and the first on a tie. An open connection counts 256
- * times as much as one that closed in the last two minutes, so idle servers share the arrivals.
+ * Picks the server with the fewest connections for its weight, and the first on a tie. Connections closed in the last
+ * two minutes count too, at 1/256 of an open one, so that requests are spread even when all servers are idle.
  */
 export const weightedLeastConnections: Policy<{ readonly marks: readonly Mark[] }> = {
   id: 'weighted-least-connections',

@@ -16,8 +16,8 @@ function divisorOf(candidates: readonly Candidate[]): number {
 }
 
 /**
- * Converts the round's weight threshold (`current`) from the old greatest common divisor of the weights, `step`, to the
- * new one, `now`. As in Linux, what carries over is the least weight that qualifies a server.
+ * When servers change, the greatest common divisor of the weights changes from `step` to `now`. This converts the least
+ * weight served in this round (`current`) to a multiple of the new divisor, as Linux does.
  */
 function inSteps({ current, step }: { readonly current: number; readonly step: number }, now: number): number {
   const least = current - step + 1;
