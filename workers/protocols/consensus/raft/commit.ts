@@ -29,7 +29,10 @@ export function advanceCommit(self: Process, state: State): State {
   return applyUpTo(self, draftOfState(state), index);
 }
 
-/** A quick test of whether a majority may store entries beyond commitIndex, which is usually false. */
+/**
+ * A cheap pre-check of whether commitIndex could advance: do enough servers store entries beyond it? Usually they do
+ * not.
+ */
 function mayHaveMoved(self: Process, { commitIndex, configuration, progress }: State): boolean {
   let count = 1;
   for (const { matchIndex } of progress) if (matchIndex > commitIndex) count++;

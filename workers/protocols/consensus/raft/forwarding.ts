@@ -96,8 +96,8 @@ export function receiveForwardReply(
 }
 
 /**
- * Sends a new leader the unsent requests and the open reads. A proposal is never sent twice, because it might be
- * applied twice.
+ * Sends the new leader every request that has not been sent yet, and resends the reads that still wait for a read
+ * index. A proposal is never sent twice, because it might be applied twice.
  */
 function resendToNewLeader(self: Process, state: State): State {
   const isDue = (request: Forwarded): boolean => !request.isSent || (request.read && request.index === null);
@@ -105,8 +105,8 @@ function resendToNewLeader(self: Process, state: State): State {
   return state.forwarded.filter(isDue).reduce((after, request) => {
     if (after.role !== 'leader') return forwardOrHold(self, after, request);
     if (request.read) return handleRead(self, after, { ref: request.ref, from: null });
-    // The state machine is told the entry's index before the entry is proposed, because a cluster of one server commits
-    // and applies at once.
+    // The state machine must learn the entry's index first: in a cluster of one server, `proposeCommand` commits and
+    // applies the entry before it returns.
     notifyStateMachine(self, {
       kind: 'proposed',
       ref: request.ref,

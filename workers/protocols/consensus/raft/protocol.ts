@@ -64,7 +64,8 @@ export const raft: Protocol<Config, State, Message, Timer, Request> = {
     const before = timer === 'sync' ? handleDiskSynced(self, state) : state;
     return conclude(self, before, expire(self, before, timer));
   },
-  // If there is a state machine, only the state machine may supply a snapshot.
+  // Ignores a user's `snapshot` request if a state machine is attached, because only the state machine knows the
+  // snapshot's content.
   request: (self, state, request) =>
     request.kind === 'snapshot' && self.config.stateMachine !== ''
       ? state
@@ -114,8 +115,8 @@ function start(self: Process, config: Config, disk: Disk | undefined): State {
     reads: [],
     forwarded: [],
     isStopping: false,
-    // A crash erases when the server last heard from a leader, so the server withholds its vote as if that had been
-    // just now.
+    // After a crash the server no longer knows when it last heard from a leader. It assumes "just now", and so refuses
+    // votes for as long as that leader's lease could last.
     leaderHeardAt: recoveredAt,
     recoveredAt,
     transferTo: null,
@@ -200,8 +201,8 @@ function expire(self: Process, state: State, timer: Timer): State {
 }
 
 /**
- * The work after every handler: compacts the applied entries, lets a leader continue a membership change, a transfer
- * and reads, and then writes the persistent state.
+ * Runs after every handler: compacts the log if that is due, advances a leader's pending membership change, leadership
+ * transfer and reads, and then writes the persistent state.
  */
 function conclude(self: Process, before: State, after: State): State {
   let state = useCommitted(self, before, after);

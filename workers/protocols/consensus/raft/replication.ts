@@ -285,9 +285,9 @@ function onAppendAccepted(self: Process, state: State, place: number, known: Pro
 }
 
 /**
- * If AppendEntries fails because of log inconsistency: decrement nextIndex and retry. Refusals of the messages that
- * were pipelined behind it are ignored. A refusal of entries that the follower once had means that it has
- * lost them.
+ * Handles a refused AppendEntries: the logs are inconsistent, so the leader lowers nextIndex and retries. Refusals of
+ * later messages that were already in flight are ignored. If the follower refuses entries that it had acknowledged, it
+ * has lost them, and its matchIndex is lowered too.
  */
 function onAppendRefused(self: Process, state: State, place: number, known: Progress, reply: Reply): State {
   const heard: Progress = { ...known, heardAt: self.monotonic, round: Math.max(known.round, reply.round) };

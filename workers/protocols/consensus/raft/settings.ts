@@ -114,7 +114,10 @@ export const raftDefaults = defaultsOf(raftSettings);
  */
 export const raftRequests = {
   propose: { data: { type: 'json' }, ref: { type: 'text', optional: true } },
-  /** `unchecked`: a server that believes it leads answers at once, though another may have been elected. */
+  /**
+   * Requests a read. With `unchecked`, a server that believes it is the leader answers without confirming that, so the
+   * result may be stale.
+   */
   read: { ref: { type: 'text' }, unchecked: { type: 'boolean', optional: true } },
   /** Starts an election now, as if the election timeout had elapsed. */
   campaign: {},
@@ -124,6 +127,9 @@ export const raftRequests = {
   'remove-server': { server: { type: 'node' } },
   /** Replaces the whole set of voters, by joint consensus: `voters` is C_new. */
   'change-configuration': { voters: { type: 'node', list: true, filled: true } },
-  /** The state machine's answer to `take-snapshot`, or a request to compact now where there is no state machine. */
+  /**
+   * Supplies a snapshot up to `index`, as the state machine's answer to `take-snapshot`. Without a state machine, a
+   * user can send this request to compact the log now.
+   */
   snapshot: { index: { type: 'integer', minimum: 0 }, data: { type: 'json' } },
 } as const satisfies Requests;

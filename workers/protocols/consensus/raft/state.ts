@@ -84,7 +84,10 @@ export type Message =
       readonly kind: 'AppendEntriesReply';
       readonly term: number;
       readonly success: boolean;
-      /** On success the last index known to equal the leader's; otherwise `prevLogIndex` of the request. */
+      /**
+       * On success, the last index at which the follower's log is known to match the leader's; on refusal, the
+       * request's `prevLogIndex`.
+       */
       readonly matchIndex: number;
       /**
        * On refusal: the term of the conflicting entry (0: there is none) and the first index that the leader should
@@ -121,7 +124,7 @@ export type Message =
       readonly kind: 'InstallSnapshotReply';
       readonly term: number;
       readonly lastIncludedIndex: number;
-      /** The bytes of that snapshot that the follower has received. */
+      /** How many bytes of the snapshot the follower has received so far. */
       readonly offset: number;
       readonly done: boolean;
       readonly round: number;
@@ -181,7 +184,11 @@ export type Forwarded = {
   readonly index: number | null;
 };
 
-/** One round of catching up a new server, with the servers that come next and the target configuration. */
+/**
+ * The progress of copying the log to a new `server` before it gets a vote. The current `round` ends when the server has
+ * the log up to index `target`. `waiting` lists the other new servers, and `goal` is the configuration to adopt
+ * afterwards.
+ */
 export type CatchUp = {
   readonly server: NodeId;
   readonly round: number;

@@ -74,7 +74,10 @@ export function transferExpired(self: Process, state: State): State {
   return stateWith(state, { transferTo: null });
 }
 
-/** The target acts as if its election timer had elapsed. Voters grant this election even though they have a leader. */
+/**
+ * Handles TimeoutNow, the last step of a leadership transfer: the server starts an election at once. Voters grant this
+ * election even though they have a leader.
+ */
 export function receiveTimeoutNow(self: Process, state: State, from: NodeId, term: number): State {
   if (term < state.currentTerm || state.role === 'leader' || !isVoter(state.configuration, self.id)) {
     const form = isVoter(state.configuration, self.id) ? {} : { form: 'no-voter' };

@@ -37,8 +37,8 @@ function defendsLeader(self: Process, state: State, { preVote, transfer, term }:
   }
   const isNewer = term > state.currentTerm;
   if (state.role === 'leader') return isNewer;
-  // The vote is withheld in the current term too: the server may have learnt of that term after it last heard from the
-  // leader, and not voted in it yet.
+  // A server that has just heard from a leader refuses votes for a newer term, and also for its current term if it has
+  // not voted yet: it may have entered that term while the previous term's leader still holds a lease.
   const isOpen = isNewer || (state.votedFor === null && !self.bug('promise-ends-with-term'));
   return isOpen && hasJustHeard(self, state);
 }

@@ -87,8 +87,8 @@ const termMonotonic: Invariant<ByServer<number>> = {
   on: [...DISK_CHANGES, 'intervention'],
   initial: nobody,
   step(terms, event, worldView, broken) {
-    // A system built on Raft may bring a node back with an empty disk, so its term may start at 0 again. The other
-    // checks report any harm that this does.
+    // In a system built on Raft, such as Kafka, a node may restart with an empty disk, so its term is allowed to start
+    // at 0 again. The other invariants report any harm that this does.
     const emptied = diskLostBy(event);
     if (emptied !== null && configOf(raft, worldView, emptied)?.stateMachine) return withServer(terms, emptied, 0);
     const state = changedServer(event, worldView);

@@ -101,7 +101,8 @@ const leaderCompleteness: Invariant<Completeness> = {
       }
     };
     const elected = event.effects.some((effect) => effect.kind === 'note' && effect.key === 'raft.leader');
-    // A new leader may commit its no-op at once, but that entry is not part of the log with which it was elected.
+    // Checks a newly elected leader's log first, before recording what it commits: a no-op that it commits in this same
+    // event was not yet committed at its election.
     if (elected && (leader === null || state.currentTerm > leader.term)) {
       leader = { node: event.node!, term: state.currentTerm, log: state.log };
       if (highest > 0 && termAt(state.log, highest) !== valueAt(committed, highest)) missing(leader, 1, highest);

@@ -12,7 +12,8 @@ import type { Progress } from '../state.ts';
 const EXCHANGES_MAX = 10;
 
 /**
- * The progress of a follower that lacks entries, and how many rounds the follower has answered since without progress.
+ * A lagging follower's replication progress, and how many heartbeat rounds it has answered without advancing
+ * (`exchanges`).
  */
 type Watched = Pick<Progress, 'server' | 'matchIndex' | 'nextIndex'> & {
   readonly offset: number;
@@ -33,7 +34,7 @@ const followersCatchUp: Invariant<ByServer<Watch>> = {
   on: ['raft.heartbeat-sent', 'intervention'],
   initial: nobody,
   step(value, event, worldView, broken) {
-    // Any intervention, such as a restart, may set a follower back, so all counts start again.
+    // Any intervention, such as a restart, may set a follower back, so the counts of rounds without progress are reset.
     if (event.input.kind === 'intervention') return nobody;
     const leader = event.node!;
     const state = stateOf(raft, worldView, leader);

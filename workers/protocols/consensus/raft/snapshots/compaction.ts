@@ -49,7 +49,8 @@ export function takeSnapshot(self: Process, state: State, index: number, data: J
     left: log.lastIndex - index,
     bytes: snapshotLength(snapshot),
   });
-  // A silent follower that was receiving the previous snapshot starts again with the new one.
+  // Any transfer of the previous snapshot (to a follower that has stopped answering) starts again with the new
+  // snapshot.
   const progress = state.progress.map((follower) =>
     follower.snapshotOffset === null ? follower : { ...follower, snapshotOffset: null },
   );

@@ -84,9 +84,9 @@ function receiveChunk(
 }
 
 /**
- * The partial snapshot from this term's leader. Within a term, snapshots only get newer, so a chunk of an older one is
- * late. Chunks from other leaders are discarded: their snapshot may be newer than any that is left, or differ in its
- * bytes.
+ * The partly received snapshot, if it came from the leader of `term`; otherwise null. A former leader's partial
+ * snapshot is discarded, because it may differ in its bytes from the new leader's, or be newer. Within one term
+ * snapshots only get newer, so a chunk of an older snapshot is merely a late message.
  */
 function arrivingFrom(self: Process, { arriving }: State, term: number): State['arriving'] {
   return arriving?.term === term || self.bug('partial-snapshot-kept') ? arriving : null;
@@ -95,8 +95,8 @@ function arrivingFrom(self: Process, { arriving }: State, term: number): State['
 function install(self: Process, state: State, leader: NodeId, message: InstallSnapshot): State {
   const { lastIncludedIndex: index, lastIncludedTerm: term, configuration, data } = message;
   const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm: term, configuration, data };
-  // 6. If an existing log entry has same index and term, retain the entries that follow it. 7. Otherwise discard the
-  // entire log.
+  // Raft paper, Figure 13, steps 6 and 7: if the log has the snapshot's last entry (same index and term), keep the
+  // entries that follow it; otherwise discard the entire log.
   const log = termAt(state.log, index) === term ? compactTo(state.log, index) : logAfterSnapshot(index, term);
   self.note('raft.snapshot-installed', {
     node: self.id,

@@ -33,8 +33,8 @@ export function receiveInstallSnapshotReply(self: Process, state: State, from: N
 }
 
 /**
- * Whether a reply reports new progress of the snapshot being sent. A lower offset counts only in a newer round;
- * otherwise the reply is stale.
+ * Whether a follower's reply changes how much of the current snapshot it is known to have. A lower offset than before
+ * is believed only if the reply belongs to a newer heartbeat round; otherwise it is a late reply.
  */
 function isNews({ lastIncludedIndex }: Snapshot, { snapshotOffset, round }: Progress, reply: Reply): boolean {
   if (snapshotOffset === null || reply.lastIncludedIndex !== lastIncludedIndex) return false;
