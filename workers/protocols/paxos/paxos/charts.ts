@@ -24,7 +24,7 @@ type Stairs = {
   /** The start time of each ballot that is shown. `until` is the time of the last event in any of these ballots. */
   readonly begun: readonly Nanoseconds[];
   readonly until: Nanoseconds;
-  /** The last two majorities of promises. */
+  /** For the last two ballots that completed phase 1: the majority of acceptors that promised. */
   readonly majorities: readonly Majority[];
   /**
    * For the chart's captions: the first refused Accept of the newest ballot that had a refusal, and the chosen value.
@@ -89,8 +89,8 @@ const accept: Step = ({ tallies }, args) => {
 };
 
 /**
- * Records a proposer's majority of promises. If the proposer is in that majority, it accepts its own proposal without a
- * message, so that acceptance is counted here.
+ * Records in the chart that a proposer has promises from a majority. If the proposer is itself in that majority, it
+ * also accepts its own proposal without any message, so that acceptance is recorded here too.
  */
 const gather: Step = (stairs, args, time) => {
   const members = listIn(args, 'from');
@@ -104,7 +104,8 @@ const refuse: Step = (stairs, said, time) => {
   const outdone = stairs.promised
     .find(({ name }) => name === said['node'])
     ?.points.find(([, ballot]) => ballot > Number(said['ballot']));
-  // The chart has no higher promise of this acceptor: it refused because its own proposal has a higher ballot.
+  // No higher promise is plotted for this acceptor: the node is also a proposer and promised its own higher ballot, and
+  // the chart plots only promises made to other nodes.
   if (!outdone) return { marks: withMark(stairs, 'paxos.chart.refused', said, time, true) };
   const args = { ...said, promised: outdone[1], late: millisecondsOf(time - outdone[0]) };
   const isNewer = Number(said['ballot']) > Number(stairs.refused?.['ballot'] ?? 0);

@@ -3,7 +3,10 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { proposersOf, type Process } from './roles.ts';
 import type { ClientState, Message } from './state.ts';
 
-/** The clients' values, in their order; further clients propose their own name. */
+/**
+ * The values that clients propose: tea for the first client, coffee for the second, and so on. Clients beyond the list
+ * propose their own name.
+ */
 const drinks = ['tea', 'coffee', 'milk', 'juice', 'water', 'cocoa', 'cider', 'soda', 'lemonade'];
 
 /** The proposer that comes `further` positions after this client's own proposer in the list, wrapping around. */

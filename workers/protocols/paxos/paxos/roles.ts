@@ -41,7 +41,7 @@ export function nextBallot(seen: number, place: number, count: number): number {
 }
 
 export function ballotAbove(self: Pick<Process, 'id' | 'config' | 'peers'>, seen: number): number {
-  // A distinguished proposer need not be listed among the proposers.
+  // The distinguished proposer may be missing from the `proposers` setting, but needs ballot numbers of its own too.
   const proposers = [...new Set([...proposersOf(self), ...activeProposersOf(self)])];
   return nextBallot(seen, proposers.indexOf(self.id), proposers.length);
 }
