@@ -12,8 +12,8 @@ export type Start = ReachedStep & { readonly checkpoint: Checkpoint };
 /** `reached` counts the runs that have had the feature, and `uses` those that have gone on from `start`. */
 export type Entry = { readonly feature: string; readonly start: Start; reached: number; uses: number };
 
-/** Checkpoints hold at most this many processes together, which bounds their memory. */
-const PROCESSES_MAX = 100_000;
+/** All checkpoints together copy at most this many processes and links, which bounds their memory. */
+const RECORDS_MAX = 200_000;
 
 export class Corpus {
   readonly #entries = new Map<string, Entry>();
@@ -59,7 +59,7 @@ export class Corpus {
   }
 
   #isFull(): boolean {
-    const { value: first } = this.#entries.values().next();
-    return this.size * (first?.start.checkpoint.world.processes.length ?? 0) >= PROCESSES_MAX;
+    const world = this.#entries.values().next().value?.start.checkpoint.world;
+    return world !== undefined && this.size * (world.processes.length + world.links.length) >= RECORDS_MAX;
   }
 }
