@@ -1,7 +1,17 @@
 // The package as somebody else has it: packed, and installed in a folder that knows nothing of this one.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { build } from 'vite';
@@ -9,7 +19,9 @@ import { ring } from '../../io/code/testing/ring.ts';
 import { documentedCommands, writeReadersFiles } from '../docs/testing/examples.ts';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
-const checkout = path.join(import.meta.dirname, '../../..');
+const original = path.join(import.meta.dirname, '../../..');
+// Packing rewrites the README for a moment, and other tests read it meanwhile. So a copy is packed.
+const checkout = mkdtempSync(path.join(os.tmpdir(), 'netsplit-checkout-'));
 const folder = mkdtempSync(path.join(os.tmpdir(), 'netsplit-package-'));
 const program = path.join(folder, 'node_modules/netsplit/workers/cli/netsplit.js');
 const netsplit = (...args: string[]) =>
@@ -26,12 +38,18 @@ function npm(cwd: string, ...args: string[]): string {
 }
 
 beforeAll(() => {
+  for (const name of readdirSync(original).filter((entry) => !/^(\.git|node_modules|build|dist)$/.test(entry))) {
+    cpSync(path.join(original, name), path.join(checkout, name), { recursive: true });
+  }
+  symlinkSync(path.join(original, 'node_modules'), path.join(checkout, 'node_modules'), 'junction');
   npm(checkout, 'pack', '--pack-destination', folder);
   writeFileSync(path.join(folder, 'package.json'), '{"private":true}');
   // Offline: what the package needs is in it.
   npm(folder, 'install', '--offline', `./${readdirSync(folder).find((name) => name.endsWith('.tgz'))}`);
+}, 600_000);
+afterAll(() => {
+  for (const made of [folder, checkout]) rmSync(made, { recursive: true });
 });
-afterAll(() => rmSync(folder, { recursive: true }));
 
 test('it brings no other package, but the licences of those that are bundled', () => {
   const installed = path.join(folder, 'node_modules');
