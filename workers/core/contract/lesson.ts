@@ -14,7 +14,7 @@ export type Place = { readonly event: number; readonly at: Address };
 
 /**
  * The position in the run that matches a lesson step's conditions. `slots` are the arguments of the note (a protocol's
- * log entry) matched there, which fill the placeholders in the step's text.
+ * log message) matched there, which fill the placeholders in the step's text.
  */
 export type FoundMoment = Place & { readonly slots: NoteArgs };
 

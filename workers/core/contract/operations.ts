@@ -31,14 +31,18 @@ export type ClientOperation = {
 /** The longest valid linearization that was found for some operations on one key. */
 export type OperationOrder = {
   readonly key: string;
-  /** Indices into `OperationHistory.operations`. Older operations are left out, and counted in `before`. */
+  /**
+   * The operations in linearization order, as indices into `OperationHistory.operations`. Operations too old to be in
+   * that list are left out, and counted in `before`.
+   */
   readonly operations: readonly number[];
   readonly before: number;
   /** The key's value after the operations of this linearization, as text. */
   readonly value: string;
   /**
-   * The operation at which the linearization got stuck: it had to come next, but could not. Null if all are placed; −1
-   * if the stuck operation is too old to be listed.
+   * The index of the operation at which the linearizability check got stuck: the operation had to come next in the
+   * order, but its result did not fit. Null if all operations were ordered; −1 if the operation is too old to be
+   * listed.
    */
   readonly blocked: number | null;
 };

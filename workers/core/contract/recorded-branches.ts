@@ -14,8 +14,8 @@ function beginsRecording({ edit }: BranchInfo): boolean {
 }
 
 /**
- * Maps a run's branch numbers to those in its recording. If code was edited, the recording begins with the version of
- * the code that the branch `current` runs, and leaves the other versions out.
+ * Maps a run's branch numbers to those in its recording. A recording holds one version of the user's code, so if the
+ * code was edited, only branches with the same version as the branch `current` are included.
  */
 export function recordedNumbers(branches: readonly BranchInfo[], current: BranchId): ReadonlyMap<BranchId, BranchId> {
   const byNumber = new Map(branches.map((info) => [info.branch, info]));

@@ -66,7 +66,7 @@ export type Recording = ViewState & {
 /** The fields that are saved in a recording but do not affect the simulation. */
 export type RecordingExtras = ViewState &
   Pick<Recording, 'comment' | 'beside'> & {
-    /** Saves only the scenario of this branch, positioned before the first event, and leaves out all branches. */
+    /** If set, the recording has only this branch's scenario: no branches, and the playhead before the first event. */
     readonly scenarioOf?: BranchId;
   };
 

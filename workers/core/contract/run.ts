@@ -58,7 +58,7 @@ export type RunFacts = {
   readonly charts?: boolean;
   /** The charts that get their own tab on a phone, in order. */
   readonly chartTabs?: readonly ChartTab[];
-  /** The run has statistics over a sliding time window, which the page shows beside the run's name. */
+  /** The run has statistics over a sliding time window, which the page shows above the network diagram. */
   readonly figures?: boolean;
   /** The protocols whose replicated logs can be shown side by side. */
   readonly logs?: readonly string[];
@@ -89,7 +89,8 @@ export type BranchInfo = {
   /** The first event that may differ from the parent branch. */
   readonly forkEvent: number;
   /**
-   * The simulation was stopped before it reached the fork, so `forkEvent` is only a lower bound. `forkTime` is exact.
+   * The simulation was stopped before it reached the point where this branch diverges from its parent, so `forkEvent`
+   * is only a lower bound. `forkTime` is exact.
    */
   readonly early?: true;
   readonly forkTime: Nanoseconds;
@@ -98,8 +99,8 @@ export type BranchInfo = {
   /** All interventions of this branch, in the order in which they are applied. */
   readonly interventions: readonly AddressedIntervention[];
   /**
-   * Set if the branch was made by editing the scenario (a `draw` edit): the new scenario and its features. Any other
-   * branch inherits these from its parent.
+   * Set if the branch was made by editing the scenario itself: the new scenario, and the page features that it needs.
+   * Any other branch inherits these from its parent.
    */
   readonly facts?: RunFacts;
 };

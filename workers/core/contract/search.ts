@@ -15,8 +15,8 @@ import type { Problem } from './run.ts';
 export type HuntRequest = Pick<OpenRequest, 'scenario' | 'set' | 'bugs'> & { readonly faults: readonly FaultKind[] };
 
 /**
- * The result of hunting with one seed. `events` is the total over all runs made for the seed. `reached` names the
- * `sometimes` checks (coverage goals) that were met.
+ * The result of searching for violations by random fault injection with one seed. `events` is the total over all runs
+ * made for the seed. `reached` names the `sometimes` checks (coverage goals) that were met.
  */
 export type HuntOutcome = { readonly seed: number; readonly events: number; readonly reached?: readonly string[] } & (
   | { readonly result: 'fine' }
@@ -57,7 +57,7 @@ export type Explored = {
   /** The invariants checked in every state. `eventually` lists those checked in final states. */
   readonly always: readonly string[];
   readonly eventually: readonly string[];
-  /** For each kind of note (a protocol's log entry), by key: the fewest steps after which a process can write it. */
+  /** For each kind of note (a protocol's log message), by key: the fewest steps after which a process can write it. */
   readonly first: { readonly [note: string]: number };
   /** The violations found, in ascending order of depth. */
   readonly violations: readonly { readonly invariant: string; readonly depth: number; readonly args: NoteArgs }[];

@@ -18,10 +18,10 @@ export type KindOfPart = {
   readonly icon: string;
   readonly settings: Declarations;
   readonly arrows: { readonly [arrow: string]: readonly string[] };
-  /** Parts of this kind pass each request on unchanged, as a balancer does. */
+  /** Components of this kind pass each request on unchanged, as a load balancer does. */
   readonly forwards?: true;
   /**
-   * If components of this kind can have a list of steps: the options allowed on a step that calls another component.
+   * For components whose work is a list of steps, such as services: the options of a step that calls another component.
    */
   readonly callOptions?: Fields;
   /**

@@ -45,7 +45,9 @@ export type SweepPlan = SweepMethod & { readonly axes: readonly SweepAxis[] };
 export type Variable = { readonly parameter: Parameter; readonly suggested: string };
 
 export type Measurement = {
-  /** By name: delay, throughput and reliability without the warm-up, and the other metrics over the whole run. */
+  /**
+   * The run's metrics, by name. Delay, throughput and reliability exclude the warm-up; all others cover the whole run.
+   */
   readonly metrics: { readonly [name: string]: number | null };
   /** Whether the delay had settled after the warm-up; null where there were too few messages or requests to tell. */
   readonly steady: boolean | null;
@@ -66,12 +68,16 @@ export type Measurement = {
 export type SweepRun = Measurement & { readonly point: number; readonly seed: number };
 
 /**
- * The result of a search for a setting's limit. `value` is the last value at which the expectations hold; null if they
- * hold at no value tried. `beyond` is the nearest failing value, with the missed expectations and the bottleneck there.
+ * The result of searching for the highest or lowest value of a setting at which the scenario's assertions still hold.
+ * `value` is that limit; null if they hold at no value tried. `beyond` is the nearest failing value, with the failed
+ * assertions and the bottleneck there.
  */
 export type Limit = {
   readonly name: string;
-  /** The limit is a maximum: lower values put less load on the system, as with a request rate. */
+  /**
+   * The limit is a maximum, as for a request rate: the expectations hold below it. False for a minimum, as for a number
+   * of servers.
+   */
   readonly isHighest: boolean;
   readonly value: number | null;
   readonly label: string | null;

@@ -51,7 +51,9 @@ export type LinkFrame = { readonly spec: LinkSpec; readonly state: LinkState };
 export type Opening = {
   readonly event: number;
   readonly time: Nanoseconds;
-  /** For each protocol layer, how many events it has had so far, including the event of this snapshot. */
+  /**
+   * For each protocol layer, how many events it has had so far, including the event at which this snapshot was taken.
+   */
   readonly steps?: StepCounts;
   readonly nodes: readonly NodeFrame[];
   readonly links: readonly LinkFrame[];
@@ -115,7 +117,9 @@ export type Mark = {
   readonly applied?: boolean;
 };
 
-/** A highlight of the run: an event at which a protocol wrote a note (log entry) of weight `MOMENT_WEIGHT` or more. */
+/**
+ * A highlight of the run: an event at which a protocol wrote a note (log message) of weight `MOMENT_WEIGHT` or more.
+ */
 export type Moment = {
   readonly event: number;
   readonly time: Nanoseconds;
@@ -133,7 +137,8 @@ export type TapeIndex = {
   readonly time: Nanoseconds;
   readonly steps?: StepCounts;
   /**
-   * When the interesting part of the run ends: the time of the last note (log entry) of weight `STORY_WEIGHT` or more.
+   * When the interesting part of the run ends: the time of the last note (log message) of weight `STORY_WEIGHT` or
+   * more.
    */
   readonly storyEnd?: Nanoseconds;
   /** Whether the worker is still simulating ahead; false once the scenario's end time or the last event is reached. */
@@ -144,7 +149,7 @@ export type TapeIndex = {
   readonly bucket: Nanoseconds;
   readonly sent: readonly number[];
   readonly dropped: readonly number[];
-  /** For each time bucket, the number of events before its start. */
+  /** For each time bucket of the timeline, the number of events before the bucket's start. */
   readonly eventsBefore: readonly number[];
   /** The live metrics over time, for the computed part of the run. */
   readonly headlines?: readonly HeadlineReading[];
@@ -193,7 +198,10 @@ export type Inspection = { readonly event: number; readonly state: Json; readonl
  */
 export type MeasuredAt = 'playhead' | 'ahead';
 
-/** The fields of `Measures` that hold thousands of points. Receiving such a field blocks the page for milliseconds. */
+/**
+ * The chart fields of `Measures`, which hold thousands of points. Receiving one from the worker blocks the page for
+ * milliseconds.
+ */
 export type LargePart = 'charts' | 'tracks' | 'activity';
 
 /**

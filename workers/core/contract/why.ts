@@ -61,6 +61,9 @@ export type Change =
 export type Trial = {
   readonly change: Change;
   readonly helps: boolean;
-  /** The event that ended the failed operation's counterpart in the rerun; null if there is no comparable event. */
+  /**
+   * The event at which the operation that failed in the original run ended in the rerun; null if there is no comparable
+   * event.
+   */
   readonly end: TapeEvent | null;
 };

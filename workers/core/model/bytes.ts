@@ -66,7 +66,7 @@ export type StreamPart = {
   readonly to: number;
   readonly text?: string;
   readonly packet?: PacketId;
-  /** The higher protocol's message whose last byte is in this range. */
+  /** Set if a message of the protocol above TCP ends within this byte range: that message. */
   readonly parcel?: CarriedMessage;
 };
 
@@ -122,7 +122,10 @@ export type AnyMessageBytes = ProtocolBytes<Json, Json, JsonObject>;
 /** A codec's name without the version, as a display filter spells the protocol: `mqtt` for `mqtt-3.1.1`. */
 export const filterNameOfCodec = (format: string): string => format.replace(/[-v]?\d.*$|-tcp$/, '');
 
-/** The higher protocols' messages that end in this transport segment; empty if `bytes` describes no byte stream. */
+/**
+ * The application messages whose last byte is in the transport segment `message`; empty if `bytes` is not the encoding
+ * of a byte-stream transport such as TCP.
+ */
 export function carriedIn(bytes: AnyMessageBytes | undefined, message: Json): readonly CarriedMessage[] {
   return bytes && 'stream' in bytes ? bytes.parts(message).flatMap(({ parcel }) => parcel ?? []) : [];
 }

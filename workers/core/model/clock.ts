@@ -5,7 +5,7 @@
  */
 import { TIME_MAX, type Nanoseconds } from './time.ts';
 
-/** A clock's error, as scenarios and interventions state it. */
+/** A clock's offset and drift relative to virtual time, as scenarios and interventions specify them. */
 export type ClockError = {
   /** How far the clock's reading is ahead of virtual time (ns); negative if behind. */
   readonly offset: Nanoseconds;

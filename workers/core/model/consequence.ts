@@ -48,7 +48,7 @@ export type RouteStory = {
 export type Rerouting = {
   /** The most informative changed route; null if none has changed. */
   readonly example: RouteStory | null;
-  /** Whether the `example` route is the one that the scenario's own traffic takes. */
+  /** Whether the changed route that is shown as the `example` is the one that the scenario's own traffic takes. */
   readonly carriesTraffic: boolean;
   /**
    * Counts of routes between running routers: all that were examined (`routes`), those that were broken for a time
@@ -72,8 +72,8 @@ export type Consequence = {
   readonly fault: Place;
   readonly end: Place;
   /**
-   * If an outage is still going on at the end of the analysed period: the time until which it is known to last. Null if
-   * the run has no more events.
+   * How far the analysis simulated the run: an outage that has not ended is known to last until this time. Null if the
+   * run has no more events.
    */
   readonly followedUntil: Nanoseconds | null;
   /** Another fault happened before the outcome of this fault was known. */
@@ -83,8 +83,8 @@ export type Consequence = {
   readonly outage: RunOutage | null;
   readonly state: WorkState;
   /**
-   * With `failed`: how many requests or messages succeeded and failed since the fault. Counts packets instead if the
-   * protocol defines no such unit of work.
+   * How many requests or messages succeeded (`done`) and `failed` since the fault. Counts packets instead if the
+   * protocol tracks no requests or messages.
    */
   readonly done: number;
   readonly failed: number;
@@ -94,8 +94,8 @@ export type Consequence = {
   /** How routes have changed; null in a run without routing. */
   readonly rerouting: Rerouting | null;
   /**
-   * The event with the most important note (log entry) since the fault. Notes of applications are preferred to those of
-   * routing and transport protocols.
+   * The event with the most important note (log message) since the fault. Notes of applications are preferred to those
+   * of routing and transport protocols.
    */
   readonly keyEvent: TapeEvent | null;
   /** The first violation of an invariant after the fault, including one that the system's settings allow. */

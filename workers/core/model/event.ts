@@ -119,7 +119,9 @@ export type Effect<Message = Json> =
   /** A breakpoint was set, or cleared. */
   | { readonly kind: 'breakpoint'; readonly filter: string; readonly on: boolean };
 
-/** The arguments of a note (a protocol's log entry) or other message: flat values for the placeholders of its text. */
+/**
+ * The arguments of a note (a protocol's log message) or other message: flat values for the placeholders of its text.
+ */
 export type NoteArgs = { readonly [slot: string]: string | number | boolean | null | readonly (string | null)[] };
 
 /**

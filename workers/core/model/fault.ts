@@ -38,8 +38,9 @@ export function usualFaults(
 export type RunningCode = { readonly code: string; readonly isLoading: boolean };
 
 /**
- * Whether a user's code may run. `stopped`: the watchdog stopped it in a handler, so it is loaded but not started.
- * `stopped-loading`: the watchdog stopped it while loading, so it is not loaded again.
+ * Whether a user's code may run. `stopped`: the watchdog interrupted one of the code's handlers, so the code is loaded
+ * but not started. `stopped-loading`: the watchdog interrupted the code while it was loading, so it is not loaded
+ * again.
  */
 export type CodePermission = boolean | 'stopped' | 'stopped-loading';
 
@@ -76,7 +77,7 @@ export type MistakeKind =
   | 'definition';
 
 /**
- * The default for `hunt --effort`: how many thousand events each seed may spend on runs with faults aimed at particular
- * protocol steps.
+ * The default for `hunt --effort`: the budget per seed, in thousands of events, for extra runs that time their faults
+ * to hit particular steps of the protocol.
  */
 export const EFFORT_USUAL = 10;

@@ -91,7 +91,10 @@ function misfitIn(
   );
 }
 
-/** Null if a list element matches any of the original elements; otherwise the mismatch with the first original. */
+/**
+ * Validates an element of an edited list: null if it has the shape of any element of the original list; otherwise its
+ * mismatch with the first of those.
+ */
 function nearestMisfit(
   one: Json,
   originals: readonly Json[],

@@ -1,6 +1,6 @@
 /**
- * The headline is a run's live metrics: delay, throughput, reliability and state. They measure the useful work that a
- * protocol declares, such as requests.
+ * Defines the "headline", a run's live metrics: delay, throughput, reliability and health state. They measure the
+ * useful work that a protocol declares, such as requests.
  */
 import type { Json } from '../util/json.ts';
 import type { TapeEvent } from './event.ts';
@@ -61,8 +61,8 @@ export interface Headline<Memory extends Json = Json> {
    */
   readonly concerns?: (scenario: Scenario) => boolean;
   /**
-   * Even if the live metrics measure a higher protocol layer, this protocol's work is still reported in the run's
-   * groups and outages, because users depend on it directly.
+   * Reports this protocol's requests or messages in the run's statistics and outages even when a higher protocol layer
+   * provides the live metrics, because clients also use this protocol directly.
    */
   readonly countsBelow?: true;
   /**
@@ -78,25 +78,28 @@ export interface Headline<Memory extends Json = Json> {
   /** Whether a group's messages have no consumer by design, so that they never count as overdue. */
   readonly isUnread?: (scenario: Scenario, group: string) => boolean;
   /**
-   * Whether a group only breaks down requests that other groups already count, as one endpoint of a service does. Such
-   * a group is left out of totals, health and outages.
+   * Whether a group of requests is only a subset of requests that other groups already count, such as the calls to one
+   * endpoint of a service. Such a group is left out of totals, health and outages.
    */
   readonly isDetail?: (group: string) => boolean;
   /** The display name of a group of clients or consumers that is measured separately. */
   readonly groupName?: (scenario: Scenario, group: string) => string;
-  /** Which events `observe` is called for: those with one of these input kinds or note keys, and all interventions. */
+  /**
+   * Which events `observe` is called for, besides all interventions. Each item is a kind of input (`receive`) or the
+   * key of a note (log message).
+   */
   readonly on: readonly string[];
   readonly initial: Memory;
   /**
    * Records in `work` which requests or messages an event begins, completes or fails.
-   * @returns the next value of `memory`, the observer's own state between events
+   * @returns the next value of `memory`, the state that this function keeps between events
    */
   observe(work: AccountDraft, observed: Observed, memory: Memory): Memory;
 }
 
 /**
- * What a run's live metrics measure. `keyMetric` names a protocol's metric that is shown with them; `window` is the
- * length of the sliding time window.
+ * What a run's live metrics (delay, throughput, reliability) count. `keyMetric` names a protocol's own metric that is
+ * shown with them; `window` is the length of the sliding time window.
  */
 export type HeadlineSubject = {
   readonly unit: HeadlineUnit;
@@ -130,7 +133,10 @@ export type HeadlineReading = WorkSummary & {
    */
   readonly overdueAfter: Nanoseconds | null;
   readonly agreement: Omit<Agreement, 'grace'> | null;
-  /** The values, by name, of the run's key metric and of the metrics shown before the first request or message. */
+  /**
+   * The values, by name, of the protocol's own metrics: the one shown next to delay, throughput and reliability, and
+   * those shown in their place before the first request or message.
+   */
   readonly metrics: { readonly [name: string]: number | null };
 };
 
@@ -143,7 +149,9 @@ export type WorkReport = {
   readonly outages: readonly RunOutage[];
 };
 
-/** Live metrics for a protocol that defines no unit of work: each packet counts as one, from sender to receiver. */
+/**
+ * Live metrics for a protocol that tracks no requests or messages: each packet is measured, from sender to receiver.
+ */
 export function packetHeadline(protocol: string): Headline<null> {
   return {
     unit: 'packets',

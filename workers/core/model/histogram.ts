@@ -11,7 +11,10 @@ export type Histogram = { readonly count: number; readonly classes: Counts };
 
 /** The width of the narrowest buckets (ns). */
 const UNIT = 1000;
-/** The number of buckets of the narrowest width. Above them, each doubling of the latency adds half as many buckets. */
+/**
+ * The number of histogram buckets with the smallest width. Beyond them, each doubling of the latency is covered by half
+ * this number of buckets.
+ */
 const CLASSES = 256;
 
 export const emptyHistogram: Histogram = { count: 0, classes: noCounts };

@@ -56,19 +56,24 @@ export interface WorldView {
   routes(node: NodeId): Routes;
 }
 
-/** Lost data: `node` never received what event number `from` produced. The page's "Why?" analysis starts there. */
+/**
+ * Describes lost data: `node` never received the data that was produced at event number `from`. The page's "Why?"
+ * analysis traces the loss from that event.
+ */
 export type Missing = {
   readonly node: NodeId;
   readonly from: number;
-  /** The data reaches the node through other nodes, so it may have been lost on the way to one of those relays. */
+  /**
+   * The missing data normally reaches the node through other nodes, so it may have been lost on the way to one of them.
+   */
   readonly relayed?: true;
 };
 
-/** Optional details of a violation. */
+/** Optional details of an invariant's violation. */
 export type Circumstances = {
   /**
-   * With its current settings the system does not promise this invariant. The violation is recorded as a loss, and
-   * fails no run.
+   * With its current settings the system does not promise this invariant, as when a broker is allowed to lose messages.
+   * The violation is recorded as a permitted loss, and does not fail the run.
    */
   readonly allowed?: true;
   readonly missing?: Missing;
@@ -84,8 +89,8 @@ export interface Invariant<Value extends Json = Json> {
   readonly source: string;
   readonly sense: 'always' | 'sometimes' | 'eventually';
   /**
-   * Which events `step` is called for: those with one of these input kinds or note keys. `persist` selects events that
-   * write to a disk; `intervention` also selects the `exit` of a node that was stopped.
+   * Which events `step` is called for. Each item is a kind of input (`receive`) or the key of a note (log message).
+   * `persist` selects events that write to a disk; `intervention` also selects the `exit` of a node that was stopped.
    */
   readonly on: readonly string[];
   readonly initial: Value;
@@ -111,8 +116,8 @@ export interface Invariant<Value extends Json = Json> {
    */
   settled?(worldView: WorldView, value: Value | undefined): NoteArgs | null;
   /**
-   * Turns `settled` into a liveness check with a deadline, instead of a check at quiescence (`kernel/liveness.ts`). The
-   * value is how soon after the last fault the property must hold; null for the length of the run.
+   * Makes this a liveness check with a deadline: the `settled` test must pass within this time after the last fault,
+   * instead of when the run becomes quiescent. Null: within the length of the run. See `kernel/liveness.ts`.
    */
   readonly within?: Nanoseconds | null;
   /** For a `sometimes` check: whether the simulation is now in the state that some run should reach. */
@@ -154,8 +159,9 @@ export function ofState(
 }
 
 /**
- * Builds a liveness check. Its state is the time since which the property has been true; null while it is false.
- * @param holds must not throw: before the property is due, a state in which it makes no sense is not an error
+ * Builds a liveness check: a property that must eventually hold. The check's state is the time since which the property
+ * has been true; null while it is false.
+ * @param holds tests the property; must not throw, even in an early state in which the property makes no sense yet
  */
 export function eventually(
   statement: Pick<Invariant, 'name' | 'source' | 'on' | 'concerns' | 'explain'> &
@@ -198,7 +204,7 @@ export type Undecided = { readonly invariant: string; readonly why: 'budget' | '
  * types fit in one list. That is safe because a value is only passed to its own reducer's functions.
  */
 export interface Fold<Value extends Json> {
-  /** Which events `step` is called for: those with one of these input kinds or note keys. */
+  /** Which events `step` is called for. Each item is a kind of input (`receive`) or the key of a note (log message). */
   readonly on: readonly string[];
   readonly initial: Value;
   step(value: Value, event: TapeEvent): Value;

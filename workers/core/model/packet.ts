@@ -9,26 +9,23 @@ import type { LinkId, NodeId } from './topology.ts';
 export type PacketId = string;
 
 /**
- * The id of the packet that a duplicate was made from. Any `.0` parts before the duplicate's number are padding (see
- * `duplicatePacket`), and are removed too.
+ * The id of the packet that a duplicate was made from: `a.1` for `a.1.2`. Also removes any `.0` parts, which
+ * `duplicatePacket` inserts to avoid a clash with the packet ids of a node named `a.1`.
  */
 export function originalPacketId(copy: PacketId): PacketId {
   return copy.replace(/(\.0)*\.\d+$/, '');
 }
 
 /**
- * The node that sent a packet. A node id such as `10.0.0.1` looks like a packet id, so `isNode` decides where the count
- * begins.
+ * The node that sent a packet, parsed from the packet's id (`SENDER.COUNT` or `SENDER.COUNT.COPY`). A node id may
+ * contain dots too, as in `10.0.0.1`, so `isNode` decides where the sender ends.
  */
 export function senderOfPacket(packet: PacketId, isNode: (id: NodeId) => boolean): NodeId {
   const stem = packet.slice(0, packet.lastIndexOf('.'));
   return isNode(stem) || !/\.\d+\.\d+$/.test(packet) ? stem : senderOfPacket(originalPacketId(packet), isNode);
 }
 
-/**
- * A higher protocol's message inside a transport such as TCP, on its way from that protocol's process on node `from` to
- * the one on node `to`.
- */
+/** An application's message while a transport such as TCP carries it from node `from` to node `to`. */
 export type CarriedMessage = {
   readonly packet: PacketId;
   readonly process: string;
@@ -83,7 +80,7 @@ export type Flight = {
   readonly arrive: Nanoseconds;
   /**
    * Set if an intervention holds the packet: from the time `at`, for the duration `for` (null: until released). Of the
-   * timestamps above, only `arrive` includes this delay.
+   * flight's timestamps, only `arrive` includes this delay.
    */
   readonly held?: { readonly at: Nanoseconds; readonly for: Nanoseconds | null };
 };

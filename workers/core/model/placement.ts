@@ -35,8 +35,9 @@ export type Placement = PlacementText & {
   /** The maximum number of nodes. A larger network is refused, because the run would not fit into memory. */
   readonly most?: number;
   /**
-   * The protocol computes routes between all nodes, so the file dialog and `netsplit routes` offer this placement.
-   * `whole` restricts link costs to integers from 1 to 65,535. With `directed`, the protocol follows one-way links.
+   * The protocol computes routes between all nodes, so the file dialog and `netsplit routes` offer it for imported
+   * graphs. `costs: 'whole'` restricts link costs to integers from 1 to 65,535. With `directed`, the protocol respects
+   * one-way links.
    */
   readonly routes?: { readonly costs: 'any' | 'whole'; readonly directed?: true };
   /**
@@ -102,7 +103,8 @@ export type Drawing =
   | { readonly kind: 'rename'; readonly node: NodeId; readonly label: string }
   /**
    * Replaces the scenario, and all interventions, by those of a new source document. With `rerun`, the seed and the
-   * interventions that the user added are kept; a recording cannot store such an edit (see `recordedBranches`).
+   * interventions that the user added are kept; a recording cannot store such an edit, so it starts from the edited
+   * scenario instead (see `recordedBranches`).
    */
   | { readonly kind: 'source'; readonly source: Source; readonly rerun?: true }
   /** Changes settings, as `--set`, `--bug` and `--seed` do. */

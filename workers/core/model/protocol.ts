@@ -49,8 +49,8 @@ export type DrawKey = readonly (number | string)[];
 export interface Self<Config, Message, Timer extends string> {
   readonly id: NodeId;
   /**
-   * The current configuration. After an intervention changes it, the protocol's `told` handler is called with `layer`
-   * set to `config`.
+   * The current configuration. After an intervention changes it, the process is notified: its `told` handler is called
+   * with the layer `config`.
    */
   readonly config: Config;
   /** The node's interfaces, in a deterministic order. */
@@ -59,7 +59,7 @@ export interface Self<Config, Message, Timer extends string> {
   readonly peers: readonly NodeId[];
   /**
    * The configuration of another node that runs this protocol. A real program cannot know that, so use the result only
-   * for notes (log entries), and for message fields that recorded events omit. Not available in the model checker
+   * for notes (log messages), and for message fields that recorded events omit. Not available in the model checker
    * (`explore`).
    */
   peerConfig?(node: NodeId): Config | undefined;
@@ -68,7 +68,7 @@ export interface Self<Config, Message, Timer extends string> {
   /** The node's monotonic clock, for timers and durations. Setting `now` does not change this clock. */
   readonly monotonic: Nanoseconds;
   /**
-   * True if no user will see this run's notes (log entries), as in an automated search for violations. A handler may
+   * True if no user will see this run's notes (log messages), as in an automated search for violations. A handler may
    * then skip costly note arguments that only captions need.
    */
   readonly isUnwatched?: boolean;
@@ -133,7 +133,7 @@ export interface Self<Config, Message, Timer extends string> {
   abandon(carried: CarriedMessage): void;
   installRoutes(routes: Routes): void;
   /**
-   * Writes a note: a structured log entry on what happened and why. The page turns notes into captions, and checks
+   * Writes a note: a structured log message on what happened and why. The page turns notes into captions, and checks
    * subscribe to them by key.
    */
   note(key: string, args: NoteArgs): void;
@@ -164,15 +164,17 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   /** Exact length of the message's encoding in bytes. */
   readonly size: (message: Message) => number;
   /**
-   * A stable identity for a message, such as (client, request, attempt, leg), which keys the network's random decisions
-   * about it. Then whether the answer to a client's tenth request is lost does not depend on how many other messages
-   * took the link before. Default: the packet's sequence number from this sender to this receiver.
+   * A stable identity for a message, such as (client, request, attempt, leg of the route), which seeds the network's
+   * random decisions about it. With such an identity, whether the answer to a client's tenth request is lost does not
+   * depend on how many other messages used the link before. Default: the packet's sequence number from this sender to
+   * this receiver.
    */
   readonly identity?: (message: Message) => DrawKey | null;
   /**
-   * Makes this protocol a transport, like TCP, and names the protocols on the same node whose messages it carries. The
-   * transport's `told` handler receives each outgoing message, and its peer at the other end calls `self.deliver`. The
-   * carried protocols need no change. A message that is sent over an explicit link bypasses the transport.
+   * Makes this protocol a transport, like TCP, and names the protocols on the same node whose messages it carries. Each
+   * message that they send goes to the transport's `told` handler, and the transport on the receiving node passes it up
+   * with `self.deliver`. The carried protocols need no change. A message that is sent over an explicit link bypasses
+   * the transport.
    */
   readonly carriedProtocols?: (config: Config) => readonly string[];
   /** The protocol is part of the operating system, like TCP, so it runs on while its node is paused. */
@@ -191,8 +193,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   readonly hasStreams?: true;
   readonly stream?: (message: Message) => number;
   /**
-   * For a protocol that runs over a transport such as TCP: its `told` handler is called when one of its connections
-   * ends.
+   * For a protocol that runs over a transport such as TCP: asks to be notified, through its `told` handler, when one of
+   * its connections ends.
    */
   readonly followsConnections?: true;
   /**
@@ -202,8 +204,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   readonly takesResets?: true;
   /**
    * For a protocol that approximates TCP between neighbours without simulating acknowledgements: how long the sender
-   * takes to notice that a message was lost (null: never). Its `told` handler then receives a `Loss`, with `layer` set
-   * to `connection`.
+   * takes to notice that a message was lost (null: never). After that time the kernel calls the sender's `told` handler
+   * with the layer `connection` and a `Loss`.
    */
   readonly noticesLossAfter?: (message: Message, reason: DropReason, roundTrip: Nanoseconds) => Nanoseconds | null;
   /** For scripted losses: whether the sender's settings say that this message is to be dropped on its first link. */
@@ -282,7 +284,7 @@ export interface ProtocolEntry {
   readonly view: AnyProtocolView;
   readonly invariants: readonly Invariant[];
   readonly metrics: readonly Metric[];
-  /** Defines the live metrics of runs in which this protocol is the highest layer. */
+  /** Defines the live metrics (delay, throughput, reliability) of runs in which this protocol is the highest layer. */
   readonly headline?: Headline;
   /** The name of the protocol's own metric to show next to delay, throughput and reliability. */
   readonly keyMetric?: string;
@@ -291,8 +293,8 @@ export interface ProtocolEntry {
    */
   readonly idleMetrics?: readonly string[];
   /**
-   * Implements `--set load`: the settings that make requests arrive at the fraction `load` of the system's capacity;
-   * null if no settings do.
+   * Implements `--set load`: returns the settings that make requests arrive at the fraction `load` of the system's
+   * capacity; null if no settings achieve that.
    */
   atLoad?(config: JsonObject, load: number): JsonObject | null;
   /** For a system of services: the reducer that measures each component's load and finds the bottleneck. */
@@ -319,7 +321,7 @@ export interface ProtocolEntry {
   readonly unsimulated?: readonly string[];
   /** The requests that users and workloads can send to a process. Default: none. */
   readonly requests?: Requests;
-  /** The process accepts any JSON as a request, so `requests` is not declared. */
+  /** The process accepts any JSON value as a client request, so the protocol needs no request schema (`requests`). */
   readonly takesAnyRequest?: true;
   /**
    * Recipes for setting the protocol up on any network, such as one that the user draws. Without any, the protocol runs
@@ -366,8 +368,9 @@ export interface ProtocolEntry {
 }
 
 /**
- * A `ProtocolEntry` whose parts are checked against each other. The state machine decides the types of state and
- * message; `settings` and `requests` decide the types of configuration and request.
+ * The typed form of a `ProtocolEntry`, which lets the compiler check that its fields use the same types. The state and
+ * message types are inferred from `protocol`, the configuration type from `settings`, and the request type from
+ * `requests`.
  */
 export interface EntryDefinition<
   S extends Settings,
@@ -386,8 +389,9 @@ export interface EntryDefinition<
 }
 
 /**
- * Checks that the parts of a protocol fit together, and erases their types for the registry. Erasing is safe because
- * each part is only given states, messages and configurations of its own protocol.
+ * Has the compiler check that a protocol's state machine, view, encoding and charts use the same types, and erases
+ * those types for the registry. Erasing is safe because each of them is only given states, messages and configurations
+ * of its own protocol.
  */
 export function defineEntry<
   const S extends Settings,

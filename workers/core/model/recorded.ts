@@ -59,7 +59,10 @@ function readFigures(written: Json | undefined): EndpointFigures {
   };
 }
 
-/** The busiest endpoints, each with its recorded statistics and those that the model produced when it was fitted. */
+/**
+ * For a model that was fitted to real traffic: the busiest endpoints, each with its measured statistics and those that
+ * the model produced when it was fitted.
+ */
 export function listEndpoints(document: JsonObject = {}) {
   return listRecorded(document, 'endpoints').map(({ name, recorded, simulated, misses }) => ({
     name: textIn(name),
@@ -80,7 +83,7 @@ export function listUnansweredParts(document: JsonObject) {
   }));
 }
 
-/** Splits `PART.SETTING` at the last dot, because a part's name may contain dots. */
+/** Splits `COMPONENT.SETTING` at the last dot, because a component's name may contain dots. */
 export function splitSettingName(name: string): readonly [part: string, setting: string] {
   const dot = name.lastIndexOf('.');
   return [name.slice(0, dot), name.slice(dot + 1)];

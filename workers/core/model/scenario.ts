@@ -20,8 +20,8 @@ export type ProcessSpec = {
   readonly config: JsonObject;
   /**
    * With 'messages', the protocol uses the built-in reliable transport: each message is one packet that arrives in
-   * order, and is retransmitted as TCP would do. The protocol must then handle the message `Reset`. Default: packets
-   * may be lost, unless another process such as TCP transports them.
+   * order, and is retransmitted as TCP would do. The protocol must then handle the message `Reset`, which reports a
+   * broken connection. Default: packets may be lost, unless another process such as TCP transports them.
    */
   readonly transport?: 'messages';
   /**
@@ -55,8 +55,8 @@ export type Parameter = SettingOf<Range> & {
    */
   readonly implies?: JsonObject;
   /**
-   * Makes the parameter resize the network. Names a setting that lists nodes: nodes are added or removed until that
-   * list is as long as the parameter's value (or, for a list value, as long as that list).
+   * Makes the parameter resize the network, as a number of servers does. Names a setting that lists nodes: nodes are
+   * added or removed until the list's length equals the parameter's value (or its length, if the value is a list).
    */
   readonly counts?: { readonly protocol: string; readonly config: string };
 };

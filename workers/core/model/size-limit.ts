@@ -19,12 +19,12 @@ export type SizeLimit = {
 
 /** Estimates the memory of routing tables. The estimate is a lower bound, so that no run is refused that would fit. */
 export type RouteMemory = {
-  /** Bytes for each route of a node. `bytesPerLink` is added for each route and each link of that node. */
+  /** The memory per route: a node with n links needs `bytes + n * bytesPerLink` for each route in its table. */
   readonly bytes: number;
   readonly bytesPerLink: number;
   /**
-   * Within how many hops a node knows all routes after `time`, assuming no link has a higher cost or latency than
-   * `worst`.
+   * The radius, in hops, within which a node has learnt all routes by `time`, assuming that no link has a higher cost
+   * or latency than `worst`.
    */
   hops(config: JsonObject, time: Nanoseconds, worst: { readonly cost: number; readonly latency: Nanoseconds }): number;
 };

@@ -45,8 +45,8 @@ export type NodeKind = {
   /** Nodes of this kind are end hosts, and forward no packets. */
   readonly end?: true;
   /**
-   * The name of the protocol setting that says which nodes are of this kind. Nodes that appear in no such setting get
-   * the kind that has no `setting`.
+   * The name of the protocol setting that lists the nodes of this kind. A node that no such setting lists gets the
+   * protocol's default kind: the one without a `setting`.
    */
   readonly setting?: string;
 };
@@ -145,7 +145,7 @@ export interface ProtocolAppearance<Message, Request = Json> {
    */
   readonly workload?: true;
   /**
-   * When the user steps through the run, messages and timers that write no note (log entry) are skipped, such as
+   * When the user steps through the run, messages and timers that write no note (log message) are skipped, such as
    * heartbeats and empty fetches. Nothing is skipped while all protocol layers are visible.
    */
   readonly stepsAtNotes?: true;
@@ -193,46 +193,47 @@ export interface ProtocolAppearance<Message, Request = Json> {
   readonly drawsTickets?: (config: JsonObject) => boolean;
   /** The protocol's folder has a `pseudocode.ts`, which the page loads when the panel is shown. */
   readonly pseudocode?: true;
-  /** Declares every kind of note (a structured log entry, shown as a caption) that the protocol can write, by key. */
+  /** Declares every kind of note (a structured log message, shown as a caption) that the protocol can write, by key. */
   readonly notes: { readonly [key: string]: NoteKind };
   /** The names of the settings that are durations (ns), among those that can be changed during a run. */
   readonly times?: readonly string[];
 }
 
 /**
- * A note (a protocol's log entry) of at least this weight is a highlight of the run: its caption stays longer during
+ * A note (a protocol's log message) of at least this weight is a highlight of the run: its caption stays longer during
  * playback, and the drawer lists it.
  */
 export const MOMENT_WEIGHT = 80;
 
 /**
- * A note (a protocol's log entry) of at least this weight is important: the last such note marks the end of the
+ * A note (a protocol's log message) of at least this weight is important: the last such note marks the end of the
  * interesting part of a run. Notes of lower weight may recur for ever.
  */
 export const STORY_WEIGHT = 30;
 
 /**
- * Declares a kind of note (a protocol's log entry). `weight` (0 to 100) is its priority for being shown as the caption;
- * `slots` names its arguments, which fill the placeholders of the caption's text.
+ * Declares a kind of note (a protocol's log message). `weight` (0 to 100) is its priority for being shown as the
+ * caption; `slots` names its arguments, which fill the placeholders of the caption's text.
  */
 export type NoteKind = {
   readonly weight: number;
   readonly slots: readonly string[];
-  /** This note (log entry) means that its node has become the leader, so the timeline gets a marker. */
+  /** This note (log message) means that its node has become the leader, so the timeline gets a marker. */
   readonly leads?: true;
   /**
-   * Variants of the note, selected by its argument `form`, each with the names of its extra arguments. A variant uses
-   * the translation keys `<key>.sentence_<form>` and `<key>.why_<form>` where they exist.
+   * Variants of the note (log message), selected by its argument `form`, each with the names of its extra arguments. A
+   * variant uses the translation keys `<key>.sentence_<form>` and `<key>.why_<form>` where they exist.
    */
   readonly forms?: { readonly [form: string]: readonly string[] };
   /**
-   * The arguments that identify what the note is about. When two runs are compared side by side, notes with the same
-   * key and the same values of these arguments share one caption.
+   * The arguments that identify the subject of this note (log message). When two runs are compared side by side, notes
+   * with the same key and the same values of these arguments share one caption.
    */
   readonly about?: readonly string[];
   /**
-   * For a caption shared by two compared runs: the argument in which their notes differ. The translation key
-   * `<key>.both` gives the common part, and `<key>.each.<value>` describes each run by that argument's value.
+   * When two compared runs share one caption for this note (log message): the name of the argument in which they
+   * differ. The translation key `<key>.both` gives the common part, and `<key>.each.<value>` describes each run by that
+   * argument's value.
    */
   readonly each?: string;
 };

@@ -62,8 +62,8 @@ export type Chart =
       readonly count: number;
       readonly counted: string;
       /**
-       * Set if the chart covers only the last so many seconds, so that the effect of a change shows soon. The page also
-       * shows such a chart's percentiles beside the run's name.
+       * Set if the chart covers only this many most recent seconds, so that the effect of a change shows soon. The page
+       * also shows such a chart's percentiles above the network diagram.
        */
       readonly seconds?: number;
       /** The name of the metric that gives the percentage of failures over the same sliding window as this chart. */
@@ -78,19 +78,21 @@ export type Chart =
       readonly kind: 'shares';
       readonly id: string;
       readonly title: TextRef;
-      /** The total of which the bars show shares. */
+      /** The total count over all nodes; each bar shows one node's share of it. */
       readonly count: number;
       readonly bars: readonly { readonly node: NodeId; readonly part: number; readonly capacity?: number }[];
     }
   | {
-      /** Logs as bars from the first to the last offset, with the position of each reader. */
+      /**
+       * A chart of consumer lag: each log is a bar from its first to its last offset, with the position of each reader.
+       */
       readonly kind: 'readers';
       readonly id: string;
       readonly title: TextRef;
       readonly readers: readonly string[];
       /**
-       * `read` holds the next offset of each reader, in the order of `readers`; null if that reader does not read this
-       * log.
+       * For each log, `read` holds the next offset of each reader, in the order of `readers`; null if that reader does
+       * not read the log.
        */
       readonly logs: readonly {
         readonly name: string;
@@ -140,13 +142,13 @@ export type ActivityRow = {
   readonly node: NodeId;
   readonly name?: string;
   /**
-   * The row is not listed. It only supplies the later spans of a row that is listed at the playhead, for drawing ahead
-   * of it.
+   * The row is not displayed. The page draws each displayed row's future from a later reading of the chart; rows that
+   * are no longer displayed by then are included with this flag, so that their spans can still be found.
    */
   readonly aside?: true;
   /**
-   * Periods of waiting for others, being idle, being held by a consumer, or working. `until` is null for a period that
-   * has not ended.
+   * The row's bars: periods of waiting for others (`waits`), being idle (`pauses`), being delivered to a consumer that
+   * has not started on it (`held`), or working. `until` is null for a period that has not ended.
    */
   readonly spans: readonly {
     readonly kind: 'waits' | 'pauses' | 'held' | 'works';
@@ -179,7 +181,7 @@ export type Lane = { readonly name: TextRef } & (
       readonly kind: 'values';
       readonly unit: ChartUnit;
       readonly marks: readonly Timed[];
-      /** Reference lines, such as the median of all marks. */
+      /** Reference lines, such as the median of all plotted samples. */
       readonly levels?: readonly {
         readonly name: string;
         readonly value: number;
@@ -229,7 +231,7 @@ export type DelayParts = { readonly queueing: number; readonly transmission: num
 export type Delays = {
   readonly finding: TextRef;
   readonly sum: TextRef;
-  /** The end-to-end breakdown, averaged over all packets that arrived. */
+  /** The end-to-end queueing, transmission and propagation delays, averaged over all packets that arrived. */
   readonly whole: DelayParts;
   /** The delay breakdown for each link direction, the direction with the most bytes first. */
   readonly links: readonly (DelayParts & {
@@ -303,7 +305,10 @@ export type ChartReading = {
    * only on the settings, so it is shown only once if it is the same in two compared runs.
    */
   readonly sums?: readonly (TextRef & { readonly fixed?: true })[];
-  /** Extra panels that the inspector shows above a node's own. Only used if the reducer sets `ChartFold.activity`. */
+  /**
+   * Extra panels that the inspector shows above a node's own. Only used if the reducer also produces the activity
+   * timeline (`ChartFold.activity`).
+   */
   readonly panels?: readonly NodePanel[];
   readonly tracks?: readonly Track[];
   readonly delays?: Delays;
@@ -320,23 +325,28 @@ export type ChartReading = {
  * bounded however long the run is. So a chart can be read at any event, and is the same after stepping back.
  */
 export interface ChartFold<Value extends Json = Json, Config = JsonObject> extends Fold<Value> {
-  /** This reducer produces no charts, only replicated logs, which get their own tab. */
+  /**
+   * This reducer produces no charts, only the rows for the tab that shows the servers' replicated logs side by side.
+   */
   readonly logs?: true;
   /** This reducer produces no charts, only the rows of the activity timeline, which gets its own tab. */
   readonly activity?: true;
   /** This reducer produces only timeline charts (`ChartReading.tracks`). */
   readonly tracks?: true;
   /**
-   * This reducer produces link loads. They are drawn as link widths if the scenario has several flows, that is, lists
-   * this protocol more than once.
+   * This reducer measures the load on each link. The loads are drawn as link widths if the scenario has several flows
+   * of data, that is, if it lists this protocol more than once.
    */
   readonly loads?: true;
   /** The chart that gets its own tab on a phone. All other charts share one tab. */
   readonly tab?: ChartTab;
-  /** This reducer has a chart over a sliding time window, whose numbers the page also shows beside the run's name. */
+  /**
+   * This reducer produces a chart over a sliding time window. The page also shows that chart's numbers above the
+   * network diagram.
+   */
   readonly lately?: true;
   /**
-   * Whether this reducer has anything to show with these settings. A tab is hidden if none of its reducers does.
+   * Whether this chart reducer has anything to show with these settings. A tab is hidden if none of its reducers does.
    * @param config the settings that the scenario gives, without the defaults
    */
   readonly concerns?: (config: Partial<Config>) => boolean;

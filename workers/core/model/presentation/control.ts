@@ -45,7 +45,7 @@ export type Live = {
   /** The control only applies while the setting named here has the value `is`. */
   readonly when?: { readonly setting: string; readonly is: Json };
   /**
-   * Shows this setting's value next to the name of the selected choice, using the translation key
+   * Shows this setting's value as small text on the button that displays the selected policy, using the translation key
    * `setting.NAME.beside`.
    */
   readonly beside?: true;

@@ -36,7 +36,8 @@ export function layersBelowSubject(
   if (subject === undefined) return [];
   const below = layers.slice(layers.indexOf(subject) + 1);
   const isInsidePackets = !appearanceOf(subject)?.seenThrough && below.some((layer) => appearanceOf(layer)?.holds);
-  // Exception: the clients of a user's algorithm are a lower layer, but stay visible together with the algorithm.
+  // Exception: a user's algorithm (recognised by `glyphsInTurn`) has its traffic-generating clients as a lower layer.
+  // They stay visible together with the algorithm.
   const isShown = (layer: string) => appearanceOf(subject)?.glyphsInTurn && appearanceOf(layer)?.workload;
   return isInsidePackets ? [] : below.filter((layer) => !isShown(layer));
 }

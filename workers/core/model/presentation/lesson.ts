@@ -16,8 +16,8 @@ export const CONDITIONS_MAX = 20;
 export const LESSON_TEXT_MAX = 1_000;
 
 /**
- * Plain text, never markup. If the step starts at a note (a protocol's log entry), `{name}` is replaced by that note's
- * argument of the same name.
+ * Plain text, never markup. If the step starts at a note (a protocol's log message), `{name}` is replaced by that
+ * note's argument of the same name.
  */
 export type LessonText = string | InEachLanguage;
 
@@ -25,7 +25,7 @@ export type LessonText = string | InEachLanguage;
 export type Bounds = { readonly from?: number; readonly to?: number };
 
 /**
- * Matches notes (protocols' log entries) by their key (`note`), and optionally by the values of arguments (`slots`).
+ * Matches notes (protocols' log messages) by their key (`note`), and optionally by the values of arguments (`slots`).
  */
 export type NotePattern = { readonly note: string; readonly slots?: { readonly [slot: string]: Json } };
 
@@ -41,7 +41,7 @@ export type Fact =
   | ({ readonly kind: 'number'; readonly name: string; readonly node?: NodeId } & Bounds)
   /** A message of this kind is in flight, on `link` if given. */
   | { readonly kind: 'underway'; readonly message: string; readonly link?: LinkId }
-  /** The number of matching notes (protocols' log entries) since the step began is within the bounds. */
+  /** The number of matching notes (protocols' log messages) since the step began is within the bounds. */
   | ({ readonly kind: 'notes' } & NotePattern & Bounds)
   /** A metric such as `reliability`, measured over the whole run so far, is within the bounds. */
   | ({ readonly kind: 'metric'; readonly name: string } & Bounds)
@@ -50,7 +50,7 @@ export type Fact =
 
 /** A point in a run, found by search: the first event after the previous lesson step at which all conditions hold. */
 export type SoughtMoment = Partial<NotePattern> & {
-  /** The earliest time of the event. */
+  /** The search only matches events at or after this time. */
   readonly time?: Nanoseconds;
   readonly facts?: readonly Fact[];
   /** A delay added to the time of the matching event, for example to stop the playhead while a message is in flight. */
@@ -74,7 +74,8 @@ export type Question = {
   /** The point up to which the run plays to reveal the answer. */
   readonly reveal: LessonMoment;
   /**
-   * The explanation shown with the answer. Its placeholders are filled from the note (log entry) that `reveal` matches.
+   * The explanation shown with the answer. Its placeholders are filled from the note (log message) that `reveal`
+   * matches.
    */
   readonly explains?: LessonText;
 };
@@ -157,8 +158,8 @@ export type LessonProgress = {
   /** Set while the author edits or previews the lesson. */
   readonly mode?: 'edit' | 'preview';
   /**
-   * The source document of the lesson's original scenario. Kept here because the recording itself has only the
-   * learner's last edited version.
+   * The source document of the scenario as the lesson's author wrote it. Saved with the learner's progress, because the
+   * recording itself has only the learner's last edited version.
    */
   readonly source?: Source;
 };

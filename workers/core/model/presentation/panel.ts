@@ -34,7 +34,7 @@ export type Field = {
 };
 
 /**
- * A section of the inspector for one process. A new kind of panel is one more member here, and one more case in the
+ * A section of the inspector for one process. To add a kind of panel, add a member to this union and a case to the
  * inspector.
  */
 export type Panel =
@@ -109,11 +109,11 @@ export type Panel =
       readonly aside?: TextRef;
       readonly size: number;
       /**
-       * The owner of each cell. In a table of more than 512 entries a cell covers several entries, and shows their most
-       * frequent owner.
+       * The server that owns each drawn cell of the lookup table. In a table of more than 512 entries a cell covers
+       * several entries, and shows their most frequent owner.
        */
       readonly owners: readonly NodeId[];
-      /** The owners before the last change to the set of servers; null if there was no change. */
+      /** The owner of each table cell before the last change to the set of servers; null if there was no change. */
       readonly ownersBefore: readonly NodeId[] | null;
       readonly keys: readonly PlacedKey[];
     };

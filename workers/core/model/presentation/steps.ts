@@ -7,7 +7,7 @@ import type { NodeId } from '../topology.ts';
 export type StepEntry = { readonly distance: number | null; readonly predecessor: NodeId | null };
 
 export type StepTable = {
-  /** All nodes except the source. */
+  /** The table's columns: all nodes except the source. */
   readonly nodes: readonly NodeId[];
   /**
    * One row per step of Dijkstra's algorithm: the node that the step settles, and a cell for each of `nodes` (null once

@@ -4,7 +4,10 @@ import type { Nanoseconds } from '../time.ts';
 import type { NodeId } from '../topology.ts';
 import type { Fact, LessonAction, LessonText, SoughtMoment } from './lesson.ts';
 
-/** What a suggested experiment can open: a tab of the page's drawer, or a search for violations (`hunt`, `explore`). */
+/**
+ * What a scenario's suggested experiment can open: a tab of the page's drawer, or a search for invariant violations by
+ * random faults (`hunt`) or by model checking (`explore`).
+ */
 export const suggestedViews = [
   'metrics',
   'checks',
@@ -24,8 +27,8 @@ export type Suggestion = {
   /** The label of the button. Default: a description generated from the action. */
   readonly label?: LessonText;
   /**
-   * With two runs side by side: the only run that is changed. Default: both runs are changed, and `expect` is checked
-   * on run A.
+   * If two runs, A and B, are shown side by side: the run to which the suggested experiment applies. Default: it
+   * applies to both, and `expect` is checked on run A.
    */
   readonly in?: 'A' | 'B';
   /** Overrides as with `--set`, `--bug` and `--seed`. Any of them restarts the run from time 0. */

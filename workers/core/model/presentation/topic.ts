@@ -14,6 +14,6 @@ export type Topic = {
   readonly protocol?: string;
   /** The gallery shows the topic's name in the section of its protocol family. */
   readonly listed?: true;
-  /** The topic's position on the gallery's path for beginners, and a one-line summary. */
+  /** If the topic is on the gallery's learning path for beginners: its position there, and a one-line summary. */
   readonly step?: { readonly number: number; readonly gist: InEachLanguage };
 };

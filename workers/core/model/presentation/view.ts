@@ -8,8 +8,8 @@ export type Version = readonly [item: string, version: number];
 /** A small summary of a process's state, with only what the page draws. It is sent to the page with each event. */
 export type View = {
   /**
-   * How to draw the node: a key of the protocol's `nodes`. With any other value, the lower protocol layers on the node
-   * decide.
+   * How to draw the node: a key of `ProtocolAppearance.nodes`. If there is no such key, a lower protocol layer on the
+   * node decides.
    */
   readonly glyph: string;
   /** A few characters beside the node, such as a distance or a term. */
@@ -50,8 +50,8 @@ export type View = {
    */
   readonly tickets?: Tickets;
   /**
-   * The process's place in a wait queue, such as a lock's, as it believes. `version` is the newest version of the queue
-   * that it has seen; `watchesAll` means that it watches the whole queue.
+   * The process's own view of its place in a wait queue, such as a lock's. `version` is the newest version of the queue
+   * that it has seen; `watchesAll` means that it watches the whole queue, not just one entry.
    */
   readonly ticket?: Ticket & { readonly version: number; readonly watchesAll: boolean };
   /** In a wait queue such as a ZooKeeper lock's: the node whose entry this process watches for deletion. */
@@ -82,7 +82,7 @@ export type View = {
    * these lists the page works out which nodes are up to date, and which messages are redundant.
    */
   readonly knows?: readonly Version[];
-  /** The list `knows` is incomplete, even if it has fewer than its maximum of 64 items. */
+  /** The process knows more items than `knows` lists, even if that list is shorter than its maximum of 64. */
   readonly knowsMore?: true;
   /** The process's state in a gossip or broadcast protocol. */
   readonly hearsay?: GossipState;
@@ -160,8 +160,8 @@ export type Queue = {
    */
   readonly look?: 'solid' | 'open' | 'hatched';
   /**
-   * The queue is a replica of a log. On the leader, `cells` has the newest records with their keys; on a follower it is
-   * empty.
+   * The queue is a replica of a log, such as a Kafka partition. On the leader, `cells` has the newest records with
+   * their keys; on a follower `cells` is empty.
    */
   readonly isLog?: true;
   /**
@@ -265,7 +265,7 @@ export type TriedLink = {
   readonly known: number | null;
   /** Whether the new path is shorter (`taken`), equally long, or longer (`refused`). */
   readonly outcome: 'taken' | 'equal' | 'refused';
-  /** If the new path is shorter: the last links of the earlier paths to the same node, which it replaces. */
+  /** If this relaxation found a shorter path to `to`: the last link of each path that was the best one until now. */
   readonly replaced: readonly LinkId[];
 };
 

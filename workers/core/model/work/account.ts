@@ -66,7 +66,10 @@ export const emptyAccount: Account = {
   outages: [],
 };
 
-/** A scenario's parameters for tracking work: the length of the sliding window, and each group's expected delay. */
+/**
+ * A scenario's parameters for request statistics: the length of the sliding window, and the expected delay of each
+ * group of clients or consumers.
+ */
 export type AccountRules = { readonly window: Nanoseconds; readonly allowance: (group: string) => Allowance };
 
 /** The packet that an event has dropped. */
@@ -274,7 +277,7 @@ export class AccountDraft {
     this.#account.open = tableSet(this.#account.open, key, units);
   }
 
-  /** Fails up to `most` of the unfinished units of work under a key, and returns those that failed. */
+  /** Fails up to `most` of the unfinished requests or messages with this key, and returns those that failed. */
   #fail(key: string, hasTimedOut: boolean, most = Infinity): OpenUnits | undefined {
     const units = this.#find(key);
     if (!units) return units;
@@ -287,8 +290,8 @@ export class AccountDraft {
   }
 
   /**
-   * Looks up the unfinished work under a key. Its group is updated first, so that the result says whether it is
-   * overdue.
+   * Looks up the unfinished request or message with this key. First brings its group's statistics up to the current
+   * time, so that the result says whether it is overdue.
    */
   #find(key: string): OpenUnits | undefined {
     const { open } = this.#account;

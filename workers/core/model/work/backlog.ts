@@ -31,8 +31,8 @@ export type BacklogDraft = { -readonly [Field in keyof Backlog]: Backlog[Field] 
 /** A backlog that grows by more than this many standard deviations counts as overload, not as chance. */
 const DEVIATIONS = 4.7;
 /**
- * At 85% load, a backlog shrinks on average by this much with each arrival or completion. So the longer a growth lasts,
- * the fewer standard deviations it needs to count as overload.
+ * A healthy backlog tends to shrink: at 85% load, by this many requests on average with each arrival or completion. So
+ * the longer a backlog keeps growing, the fewer standard deviations are needed to call it overload.
  */
 const SPARE_DRIFT = 0.08;
 const DEVIATIONS_MIN = 2;
@@ -42,8 +42,8 @@ const DEVIATIONS_MIN = 2;
  */
 const AGE_WITHOUT_QUEUE = 1.1;
 /**
- * A mean age of pending requests, in service times. Many separate queues fill slowly at 85% load, but stay below this
- * age; so below it, only steep growth counts as overload.
+ * A threshold on the mean age of pending requests, in service times. A healthy system of many separate queues at 85%
+ * load builds up a backlog slowly, but stays below this age. Below it, therefore, only steep growth counts as overload.
  */
 const AGE_AT_HIGH_LOAD = 16;
 const STEEP_GROWTH = 0.25;
@@ -60,7 +60,8 @@ export function resizeBacklog(backlog: BacklogDraft, since: Nanoseconds, count: 
 }
 
 /**
- * Adds arrivals to the backlog's variance. Simultaneous arrivals count as one large step, not as several small ones.
+ * Adds arrivals to the variance of the backlog's size. n simultaneous arrivals add n², as one large step of a random
+ * walk, not n.
  */
 export function countArrival(backlog: BacklogDraft, count: number, isSameInstant: boolean): void {
   const together = isSameInstant ? backlog.burst : 0;

@@ -54,7 +54,8 @@ export type AccountReading = {
   readonly time: Nanoseconds;
   readonly groups: readonly GroupReading[];
   /**
-   * Groups that only break other groups down, such as a service's endpoints. They are left out of totals and health.
+   * Groups whose requests are also counted in other groups, such as the calls to one endpoint of a service. They are
+   * left out of totals and health.
    */
   readonly details?: readonly GroupReading[];
   readonly agreement: Agreement | null;
@@ -110,8 +111,8 @@ function readGroup(
   };
   const start = windowStart(time, window);
   const before = tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? tally;
-  // Requests that a past outage left stuck for ever must not count in the recent delays. So count only those that
-  // became overdue in the ongoing outage or, if there is none, in the window.
+  // A past outage may have left requests stuck for ever, and their waits must not inflate the recent delays. So count
+  // only the requests that became overdue during the ongoing outage or, if there is none, in the sliding window.
   const lasting = outages.at(-1)?.to === null ? outages.at(-1)!.from : start;
   const recent = { ...totalsBetween(before, tally), waits: waitsFrom(lasting), overdue: waitsFrom(start).length };
   const whole = { ...totalsBetween(noTotals, tally), waits: waitsFrom(0) };
@@ -119,7 +120,8 @@ function readGroup(
 }
 
 export function totalsBetween(first: Totals, last: Totals): Totals {
-  // Clamp at 0: a total can fall, because a lost message may arrive after all, or a message may move to another group.
+  // The difference of two running totals can be negative, so clamp at 0: a message counted as lost may arrive after
+  // all, or a message may move to another group of consumers.
   return {
     offered: Math.max(0, last.offered - first.offered),
     done: last.done - first.done,
@@ -202,8 +204,8 @@ export function overallState({
 }
 
 /**
- * The outages of a group of clients or consumers, with the requests that still wait (`overdue`) counted separately from
- * those that were answered `late`.
+ * The outages of a group of clients or consumers. Splits each outage's delayed requests into those that still wait
+ * (`overdue`) and those that were answered in the end (`late`).
  */
 function groupOutages({ name, outages, open }: Pick<GroupReading, 'name' | 'outages' | 'open'>): RunOutage[] {
   return outages.map((outage, at) => {

@@ -53,8 +53,8 @@ export const noTotals: Totals = { offered: 0, done: 0, failed: 0, delays: noDela
 export type Verdict = { readonly at: Nanoseconds; readonly trouble: number };
 
 /**
- * `count` units of work submitted together at `since`, such as one message for several receivers. `bad` is set once
- * they are overdue or have failed.
+ * `count` identical requests or messages submitted together at `since`, such as one message for several receivers.
+ * `bad` is set once they are overdue or have failed.
  */
 export type Units = {
   readonly key: string;
@@ -80,8 +80,8 @@ export type Tally = Totals & {
   readonly firstOfferedAt: Nanoseconds;
   readonly lastOfferedAt: Nanoseconds;
   /**
-   * The current streak of failed or overdue requests, if any. `troubles` counts the streaks so far, and so numbers the
-   * current one; `outages` has the earlier streaks that amounted to an outage.
+   * The current streak of failed or overdue requests, if any. `troubles` is the number of streaks so far, and serves as
+   * the current streak's id. `outages` has the earlier streaks that were bad enough to be an outage.
    */
   readonly trouble: Trouble | null;
   readonly troubles: number;
@@ -98,13 +98,13 @@ export type Tally = Totals & {
 /** The sliding window is divided into this many time slots, and advances one slot at a time. */
 export const SLOTS = 10;
 /**
- * A group whose requests are still answered, though late, counts as stalled only after a silence this many times as
- * long as its longest gap between late answers.
+ * An overloaded group still answers requests, only late. It counts as stalled only once it has answered nothing for
+ * this many times its longest gap between two late answers.
  */
 const STALLED_PAUSES = 4;
 /**
  * After an intervention, a delay above this multiple of the longest normal delay is not learnt as normal, so it does
- * not raise the overdue limit.
+ * not extend the time after which requests count as overdue.
  */
 const SUDDEN_TIMES = 2;
 /** A group of clients or consumers counts as idle after a silence of this many times its mean time between arrivals. */
@@ -135,8 +135,8 @@ export function emptyTally(allowance: Allowance, time: Nanoseconds): Tally {
 export type Moment = { readonly now: Nanoseconds; readonly window: Nanoseconds; readonly faults: readonly Fault[] };
 
 /**
- * The most time windows with counts of their own. If a run goes far beyond its planned end, the last window takes the
- * rest.
+ * Requests are counted per time window, in at most this many windows. If a run goes far beyond its planned end, all
+ * later requests are counted in the last window.
  */
 const WINDOWS_MAX = 4096;
 
@@ -247,7 +247,7 @@ export class TallyDraft {
   }
 
   /**
-   * Records the completion of one of these units of work, such as the delivery of a message to one of its receivers.
+   * Records the completion of one request or message out of `units`, such as the delivery to one of several receivers.
    */
   complete(units: Units): void {
     this.#close(units, 1);
@@ -256,8 +256,8 @@ export class TallyDraft {
   }
 
   /**
-   * Hands unfinished messages over to other groups, which count them from now on. For this group's health, that is
-   * progress.
+   * Moves unfinished messages out of this group's counts, because other groups track them from now on. For this group's
+   * health they count as served.
    */
   passOn(units: Units): void {
     this.withdraw(units);
@@ -292,8 +292,8 @@ export class TallyDraft {
   }
 
   /**
-   * Takes back the failure of `count` messages that seemed lost. They count as completed if `isDone`; otherwise other
-   * groups count them from now on.
+   * Undoes the failure of `count` messages that were counted as lost but have turned up. If `isDone` they count as
+   * completed; otherwise they are removed from this group's counts, because other groups track them from now on.
    */
   revive({ since, bad }: Units, count: number, isDone: boolean): void {
     this.#countFailed(since, -count);
@@ -303,7 +303,8 @@ export class TallyDraft {
   }
 
   /**
-   * Counts a plain packet, for protocols that define no unit of work. Packets do not affect the health state.
+   * Counts a packet, for protocols that are measured by packets instead of requests or messages. Packets do not affect
+   * the health state.
    * @param delay null if the packet was dropped
    */
   countPacket(delay: Nanoseconds | null): void {
@@ -315,7 +316,7 @@ export class TallyDraft {
 
   /**
    * Called at an intervention. If the current streak of failures is over, closes it, so that the next failure starts a
-   * new outage. Otherwise forgets the streak's earlier successes, because its failure rate may now change.
+   * new outage. Otherwise resets the streak's count of successes, because the intervention may change the failure rate.
    */
   expectChange(): void {
     const { trouble } = this.tally;
@@ -325,10 +326,11 @@ export class TallyDraft {
   }
 
   /**
-   * Ends an unbroken streak of failures once there is a new leader or a decision, a request has completed since, and
-   * none is unfinished. A run with few requests may never have enough successes to prove a recovery otherwise. Call
-   * this only when reading the statistics, not at an event.
-   * @param isFinal no more requests follow, so none has to complete: an abort ends a transaction's wait too
+   * Ends the current streak of failures early, because a run with few requests may never have enough successes to prove
+   * a recovery. Applies if no request succeeded in the middle of the streak, the cluster has since got a leader or
+   * reached a decision (at `agreedAt`), a request has completed after that, and no request is unfinished. Call this
+   * only when reading the statistics, not while processing an event.
+   * @param isFinal no more requests follow, so no completion is needed; for example, the transaction was aborted
    */
   assumeRecovery(agreedAt: Nanoseconds, isFinal: boolean): void {
     const { trouble, pending, servedAt } = this.tally;
@@ -360,7 +362,8 @@ export class TallyDraft {
   #judgeTrouble(trouble: TroubleDraft): void {
     if (this.#isStalled(trouble) && trouble.waiting > 0) trouble.isOutage = true;
     const isForgotten = trouble.goodInARow >= GOOD_TO_FORGET && this.#isOver(trouble);
-    // When requests stop coming, an outage counts as over only if something was answered after its last failure.
+    // The group has gone idle, so no successes will come to prove a recovery. End the streak of failures anyway, unless
+    // it is an outage and nothing was answered after its last failure.
     const hasRunOut = this.#isIdle && trouble.waiting === 0 && (!trouble.isOutage || trouble.unanswered === 0);
     if (isForgotten || hasRunOut) this.#endTrouble(trouble);
   }
@@ -402,8 +405,8 @@ export class TallyDraft {
   }
 
   /**
-   * Whether nothing is pending, and nothing has arrived or been served for longer than both one window and `gaps` times
-   * the mean time between arrivals.
+   * Whether the group is quiet: no request is pending, and none has arrived or been served for a while. That while is
+   * the longer of the sliding window and `gaps` times the mean time between arrivals.
    */
   #isQuietFor(gaps: number): boolean {
     const { pending, offered, firstOfferedAt, lastOfferedAt, servedAt } = this.tally;
@@ -421,7 +424,10 @@ export class TallyDraft {
     return isGrowing(this.tally.backlog, this.#age);
   }
 
-  /** Tracks the backlog's growth. While it grows, the overdue limit must not learn from the rising delays. */
+  /**
+   * Updates the baseline against which the backlog's growth is measured. While the backlog grows, restores the normal
+   * delays known at the baseline, so that rising delays do not raise the limit at which requests count as overdue.
+   */
   #watchBacklog(): void {
     const { tally } = this;
     const { backlog, usual } = tally;
@@ -450,7 +456,10 @@ export class TallyDraft {
     return withCount(counts, index, countAt(counts, index) + count);
   }
 
-  /** The current streak of failures if `bad` belongs to it; null if `bad` is null or its streak has ended. */
+  /**
+   * The current streak of failures, if the failed or overdue request `bad` is part of it; null if `bad` is null or its
+   * streak has ended.
+   */
   #lastingTrouble(bad: Verdict | null): TroubleDraft | null {
     return bad?.trouble === this.tally.troubles ? this.tally.trouble : null;
   }
@@ -516,8 +525,8 @@ export class TallyDraft {
     const { backlog, served, outages, allowance, usual } = this.tally;
     const { now, faults, window } = this.#moment;
     const began = this.#isGrowing ? Math.min(since, backlog.calm.time) : since;
-    // A fault at this very instant is taken as the cause. Requests that it destroys may have waited long without being
-    // late, so the streak of failures starts at the fault, not when they were submitted.
+    // If a fault was injected at this very instant, it is the cause. The requests that it destroys may have been
+    // submitted long ago without being overdue, so the streak of failures starts at the fault, not at their submission.
     const destroying = faults.findLast(({ time, isRepair }) => time === now && !isRepair);
     const cause = destroying ?? causeOfTrouble(faults, began, began + slowestUsual(allowance, usual));
     const isExplained = cause !== null && !cause.isRepair && since - cause.time <= Math.max(this.limit, window);
@@ -527,7 +536,10 @@ export class TallyDraft {
     return beginTrouble(from, cause, isExplained || served === 0);
   }
 
-  /** Adds to the `failed` and `late` counts of the outage, current or past, to which the failure `bad` belongs. */
+  /**
+   * Adds `failed` and `late` to the counts of the current streak of failures, or of the past outage, that the failed or
+   * overdue request `bad` is part of.
+   */
   #correctOutage(bad: Verdict, failed: number, late: number): void {
     const trouble = this.#lastingTrouble(bad);
     if (trouble) {

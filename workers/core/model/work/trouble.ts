@@ -46,8 +46,8 @@ export type Trouble = Omit<Outage, 'to'> & {
   /** How many requests in this streak of failures are overdue and still unfinished. */
   readonly waiting: number;
   /**
-   * The start time of the newest request that failed or became overdue. `badUntil` is when such a request last
-   * finished.
+   * The start time of the newest request that failed or became overdue. `badUntil` is the last time at which a request
+   * failed, or completed after being overdue.
    */
   readonly badSince: Nanoseconds;
   readonly badUntil: Nanoseconds;
@@ -57,8 +57,8 @@ export type Trouble = Omit<Outage, 'to'> & {
    */
   readonly recovery: { readonly since: Nanoseconds; readonly at: Nanoseconds } | null;
   /**
-   * The start time of the request whose success made the series of successes long enough to prove a recovery; null
-   * until then.
+   * The start time of the request that completed the series of successes needed to prove a recovery; null until there
+   * is such a series.
    */
   readonly provedSince: Nanoseconds | null;
 };
@@ -66,8 +66,8 @@ export type Trouble = Omit<Outage, 'to'> & {
 export type TroubleDraft = { -readonly [Field in keyof Trouble]: Trouble[Field] };
 
 /**
- * This many failed or overdue requests make an outage even if no fault explains them. As many successes in a row end a
- * total outage.
+ * This many failed or overdue requests make an outage even if no fault explains them. An outage in which every request
+ * failed ends after this many successes in a row.
  */
 export const EVIDENCE = 3;
 /**
@@ -83,7 +83,7 @@ const TIMES_USUAL_RUN = 10;
 
 /**
  * The intervention to blame for a failed request: the first fault while the request was in progress, from `since` to
- * `until`, or else the last intervention before that. Of a fault and a repair at one instant, the fault is blamed.
+ * `until`, or else the last intervention before `since`. If a fault and a repair coincide, the fault is blamed.
  */
 export function causeOfTrouble(faults: readonly Fault[], since: Nanoseconds, until: Nanoseconds): Fault | null {
   const last = faults.findLast(({ time }) => time < since);
@@ -117,8 +117,8 @@ export function beginTrouble(from: Nanoseconds, cause: Fault | null, isOutage: b
 export function countBad(trouble: TroubleDraft, since: Nanoseconds, units: number): void {
   if (trouble.unanswered === 0) trouble.unansweredSince = Math.max(since, trouble.from);
   if (trouble.recovery && since >= trouble.recovery.since) trouble.recovery = null;
-  // If `recovery` is still set, this request started before the recovery and has only now turned out bad. The successes
-  // since then still count, so they are not reset.
+  // If `recovery` is still set, this request was submitted before the recovery began and has only now failed or become
+  // overdue. That is no new problem, so the count of successes in a row is kept.
   if (!trouble.recovery) {
     trouble.good += trouble.goodInARow;
     trouble.goodInARow = 0;
@@ -144,7 +144,10 @@ export function goodToRecover({ good, bad }: Trouble): number {
   return EVIDENCE + Math.ceil((TIMES_USUAL_RUN * good) / bad);
 }
 
-/** Whether too many requests in a row have gone unanswered to be chance, given how many succeeded during the streak. */
+/**
+ * Whether the number of consecutive unanswered requests is too high to be chance, given the success rate during this
+ * streak of failures.
+ */
 export function isUnanswered({ unanswered, good, bad, waiting }: Trouble): boolean {
   return unanswered >= (waiting > 0 ? 1 : EVIDENCE) + (TIMES_USUAL_RUN * good) / bad;
 }

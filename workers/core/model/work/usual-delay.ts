@@ -9,7 +9,10 @@ export type Allowance = {
   readonly isKnown?: boolean;
   /** The extra time that the first requests or messages may wait for elections, connections and subscriptions. */
   readonly startup: Nanoseconds;
-  /** The overdue limit that the scenario sets explicitly, if any. It replaces the adaptive limit. */
+  /**
+   * The time after which a request counts as overdue, if the scenario sets it explicitly. It replaces the adaptive
+   * limit.
+   */
   readonly stated: Nanoseconds | null;
 };
 
@@ -21,7 +24,9 @@ export type UsualDelay = {
   readonly fastest: Nanoseconds;
   readonly slowest: Nanoseconds;
   readonly slowestBefore: Nanoseconds;
-  /** The number of delay samples in the current block when it is full. `left` is how many are still missing. */
+  /**
+   * Delays are sampled in blocks. `block` is the current block's size, and `left` the number of samples it still lacks.
+   */
   readonly block: number;
   readonly left: number;
   /** When the group's first request or message completed. */
@@ -35,36 +40,37 @@ export type UsualDelay = {
 const TIMES_SLOWEST = 4;
 const TIMES_NEEDED = 10;
 /**
- * The cap on the learnt overdue limit, in service times. At 85% load, a single server takes longer than this for one
- * request in three million.
+ * The upper bound, in service times, on the adaptive limit after which a request counts as overdue. At 85% load, a
+ * single server takes longer than this for one request in three million.
  */
 const TIMES_NEEDED_MAX = 100;
 /**
- * Normal delays are learnt in blocks of samples. The first blocks are small, so that a slow start is soon forgotten.
+ * Normal delays are learnt from consecutive blocks of samples, and only the last two blocks are remembered. The first
+ * blocks are small, so that a slow start is soon forgotten.
  */
 const BLOCK_MIN = 8;
 const BLOCK_MAX = 64;
 /**
- * If the scenario states no service time, the extra time allowed for start-up applies until this many requests are
- * served.
+ * If the scenario states no service time, requests get extra time for start-up before they count as overdue, until this
+ * many have been served.
  */
 const STARTING_UNITS = 20;
 /**
- * This many arrivals without any completion suggest an outage: at 85% load, a server sees as many during one request's
- * service only a few times in a million.
+ * This many arrivals without any completion suggest an outage. On a healthy server at 85% load, so many requests arrive
+ * while one is being served only a few times in a million.
  */
 const SILENT_OFFERS = 16;
 const SILENT_OFFERS_AFTER_FAULT = 5;
 const SILENT_TIMES_NEEDED = 4;
 /**
- * Until a delay has been measured, this multiple of the minimum delay counts as normal: an exchange such as three-phase
- * commit takes three round trips, plus some work.
+ * Until a delay has been measured, delays up to this multiple of the minimum delay count as normal. The minimum may be
+ * just one round trip, while three-phase commit, for example, takes three plus some work.
  */
 const FIRST_TIMES_NEEDED = 4;
 
 /**
- * The inputs for computing a group's overdue limit. `offersUnserved` counts the arrivals since a request was last
- * served; simultaneous arrivals count once.
+ * The inputs for computing how long a group's requests may wait before they are overdue. `offersUnserved` counts the
+ * arrivals since a request was last served; simultaneous arrivals count once.
  */
 type Service = {
   readonly allowance: Allowance;
@@ -88,8 +94,8 @@ export function overdueLimit(service: Service, now: Nanoseconds, faultAt: Nanose
 }
 
 /**
- * A shorter overdue limit for when requests keep arriving and none is served, shorter still after a fault. Infinity if
- * that is not the case.
+ * Shortens the time after which a request counts as overdue, if requests keep arriving and none is served; more so
+ * after a fault. Returns that shorter limit, or Infinity if there is no such stall.
  */
 function limitBySilence(service: Service, now: Nanoseconds, faultAt: Nanoseconds): Nanoseconds {
   const { allowance, usual, servedAt, offersUnserved } = service;
@@ -121,8 +127,8 @@ export function withUsualDelay(usual: UsualDelay | null, since: Nanoseconds, now
   }
   const { slowestBefore, block, left, firstAt } = usual;
   const fastest = Math.min(usual.fastest, delay);
-  // This request began before the first completion, so it may have waited for start-up. Count its delay in the previous
-  // block, which is forgotten first.
+  // This request began before any request had completed, so its delay may include the system's start-up. Record the
+  // delay with the previous block of samples, which is forgotten first.
   if (since < firstAt) return { ...usual, fastest, slowestBefore: Math.max(slowestBefore, delay) };
   const slowest = Math.max(usual.slowest, delay);
   if (left > 1) return { fastest, slowest, slowestBefore, block, left: left - 1, firstAt };
