@@ -33,7 +33,8 @@ export function actionsOnNode(
   frame: Frame | null = null,
 ): readonly OfferedAction[] {
   const { id: node } = spec;
-  // A running node with state on disk (a log, or a Paxos promise) also offers two crashes that lose disk contents.
+  // A running node with state on disk (a log, or a Paxos promise) offers two more kinds of crash: a power failure,
+  // which loses unsynced writes, and the loss of the whole disk.
   const hasDisk = up && processes.some(({ process, view }) => view.strip || appearanceOf(process)?.remembers);
   const pause: OfferedAction = paused
     ? { id: 'resume-node', icon: 'play', shortcut: '⇧K', intervention: { kind: 'resume', node } }

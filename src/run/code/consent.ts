@@ -8,7 +8,10 @@ const STORAGE_KEY = 'netsplit.agreed';
  */
 const REMEMBERED_MAX = 5_000;
 
-/** The hashes agreed to since this page was loaded; the fallback if the browser refuses `localStorage`. */
+/**
+ * The hashes of the code that the user has agreed to run since this page was loaded; the fallback if the browser
+ * refuses `localStorage`.
+ */
 const agreedOnPage = new Set<string>();
 
 const digestOf = (code: string): string => bytesToHex(sha256(utf8ToBytes(code)));

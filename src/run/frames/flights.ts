@@ -24,7 +24,10 @@ export type FlightIndex = {
   readonly first: number;
   /** Each packet's crossing of a link, in the order of departure. */
   readonly spans: readonly Span[];
-  /** For each event from `first` on, the number of spans that start before it. */
+  /**
+   * For each event of the chunk (index 0 is the event `first`), how many of the link crossings in `spans` start before
+   * that event.
+   */
   readonly startsBefore: readonly number[];
   /** The packets in flight at the chunk's start, and then after every `CHECKPOINT_EVERY` events. */
   readonly checkpoints: readonly (readonly Span[])[];

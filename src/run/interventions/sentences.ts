@@ -214,7 +214,10 @@ function settingArgs({ process, set, of }: Configure): NoteArgs {
   };
 }
 
-/** Strips a remark in parentheses about the value 0 from a setting's label, so that the label fits into a sentence. */
+/**
+ * Strips a remark about the value 0, such as "(0: no limit)", from a setting's label, so that the label fits into a
+ * sentence.
+ */
 export function withoutRemark(name: string): string {
   return name.replace(/\s*[(（][^()（）]*0(?:[:：]| 为)[^()（）]*[)）]/, '');
 }

@@ -22,7 +22,8 @@ function freeze({ persisted }: PageTransitionEvent): void {
     try {
       transaction?.abort();
     } catch {
-      // The transaction is already being committed, and completes even while the page is frozen.
+      // `abort` throws if the transaction is already being committed. Such a transaction completes even while the page
+      // is frozen.
     }
   }
 }

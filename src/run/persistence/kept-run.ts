@@ -96,7 +96,10 @@ function workIn({ scenario, branches, positions, comment, lesson, progress, besi
   return [scenario, branches, positions ?? null, written, beside ? workIn(beside) : null];
 }
 
-/** After a restart, lets the new session overwrite the record saved last, if URL, work and drafts are all the same. */
+/**
+ * When a run is restarted, lets its new session overwrite the record that was saved last instead of adding a second
+ * record, provided that the URL, the user's work and the editor drafts are all the same.
+ */
 function reuseRecord(session: OpenSession, hash: string, recording: Recording, drafts: readonly Draft[]): void {
   if (names.has(session) || restoredRecordOf(session) || lastSaved?.run.hash !== hash) return;
   const { name, run } = lastSaved;
@@ -216,14 +219,16 @@ export async function saveOpenedFile(session: OpenSession, pair: Pair | null): P
 }
 
 /**
- * For a session restored from storage: reuses the key of its stored scenario, and warns if the record is outdated.
- * @returns whether the record has to be written again
+ * For a session restored from storage: remembers the storage key of its scenario, so that the scenario is not stored
+ * twice, and warns the user if later changes to the run could not be saved.
+ * @returns whether the run's record has to be written again
  */
 function resume(session: OpenSession): boolean {
   const kept = restoredRecordOf(session);
   if (!kept) return false;
   const [key] = kept.scenarioKeys ?? [];
-  // Reuse the key only if the recording has the current format: a migrated scenario differs from the stored copy.
+  // Reuse the scenario's storage key only if the recording has the current format: after a migration, the scenario
+  // differs from the stored copy.
   if (key !== undefined && kept.recording.netsplit === RECORDING_VERSION) setKey(recordingOf(session).scenario, key);
   if (kept.outdated) session.store.setState({ problem: { key: 'app.outdated', args: {} } });
   return kept.touched === true;
@@ -260,7 +265,10 @@ function registerForAutosave(session: OpenSession, hash: string): boolean {
   return resume(session) || isChosen(session) || isDrafted;
 }
 
-/** The `writer` and `outdated` fields of the record that a session was restored from; kept until the first change. */
+/**
+ * Which page load wrote the record that a session was restored from (`writer`), and whether that record is `outdated`.
+ * Autosave keeps both until the user changes the run.
+ */
 function originOf(session: OpenSession): Partial<KeptRun> {
   const kept = restoredRecordOf(session);
   return kept ? { writer: kept.writer, outdated: kept.outdated === true } : {};

@@ -24,7 +24,7 @@ const REVISION = 1;
 export async function takeLastRun(simulator: Simulator, keep: (run: RecentRun) => Promise<unknown>): Promise<void> {
   const last = lastRun();
   if (!last) return;
-  // A record that cannot be replayed is dropped; one that cannot be stored is tried again later.
+  // An old entry that cannot be replayed is deleted. If `keep` fails instead, the entry stays for the next attempt.
   const recording = await recordingOf(simulator, last).catch(() => null);
   if (recording) {
     await keep({

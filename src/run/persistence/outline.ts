@@ -59,8 +59,8 @@ function keyOf(scenario: Scenario): string {
 }
 
 /**
- * A stub of a scenario, with only what the gallery shows. It has no nodes and no `runs`, so it cannot be opened by
- * mistake.
+ * A stub of a scenario, with only what the gallery shows. It has no nodes and no choice of protocol (`runs`), so it
+ * cannot be opened by mistake.
  */
 function outlineOf({ runs: _runs, ...scenario }: Scenario): Scenario {
   return {

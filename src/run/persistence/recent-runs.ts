@@ -41,7 +41,8 @@ export async function storeRecentRun(run: RecentRun, from: Version | null): Prom
   const replace = (there: RecentRun | undefined): RecentRun => {
     before = there;
     if (!there) return record;
-    // A write-ahead copy that another page replays may be older than what its own page has stored since.
+    // `run` may come from another tab's write-ahead log, and that tab may have stored a newer state since. Keep the
+    // newer state.
     const isLate = there.writer === run.writer && there.at > run.at;
     if (isLate || !isContinuedBy(there, run, from)) return there;
     return there.name === undefined ? record : { ...record, name: there.name };
@@ -79,7 +80,8 @@ export async function keepPending(except?: string): Promise<void> {
       remove();
     } catch {
       noteFailedWrite(run.hash, run.at);
-      // Drop this entry if a later one in the log supersedes it; otherwise each reload would add one more.
+      // The write failed, so this entry would stay in the write-ahead log. Remove it if a later entry supersedes it;
+      // otherwise the log would grow with each reload.
       const later = pending.filter((next) => next.run !== run && next.run.id === run.id);
       if (later.some((next) => isContinuedBy(run, next.run, next.from))) remove();
     }

@@ -35,7 +35,10 @@ type Ahead = { readonly run: Screen; readonly followed: FollowedFault };
 
 const pauses = ({ isOwn, isOvertaken }: FollowedFault): boolean => isOwn && !isOvertaken;
 
-/** Finds a run whose playhead is between a fault and that fault's outcome; among several, the one that ends latest. */
+/**
+ * Finds a run whose playhead is between a fault and that fault's outcome. If there are several, returns the run whose
+ * outcome is the latest.
+ */
 function findAhead(runs: readonly Screen[]): Ahead | undefined {
   return runs
     .flatMap((run): Ahead[] => {
@@ -67,8 +70,9 @@ function findIdleTime(run: Screen): { readonly from: Nanoseconds; readonly to: N
 export class AutoSpeed {
   readonly #player: TapePlayer;
   /**
-   * The schedule from a fault to its outcome, as of the animation frame at `at`: `wallTime` is how far into it (ms)
-   * playback should be, and `jumpedTo` the simulated time to which the playhead last jumped to catch up.
+   * The progress of fast-forwarding from a fault to its outcome, as of the animation frame at the wall-clock time `at`.
+   * `wallTime` is how far into the fast-forward (ms) playback should be. `jumpedTo` is the simulated time to which the
+   * playhead last jumped to catch up.
    */
   #due: { readonly wallTime: number; readonly at: number; readonly played: Played; jumpedTo?: number } | null = null;
 
@@ -77,8 +81,8 @@ export class AutoSpeed {
   }
 
   /**
-   * The speed and elapsed time with which to play this animation frame.
-   * @param own the frame at the scenario's speed
+   * The speed and elapsed time with which "Auto" mode plays this animation frame.
+   * @param own the speed and elapsed time without fast-forwarding
    * @returns null if the playhead has jumped instead
    */
   pace(runs: readonly Screen[], played: Played, own: PaceStep): PaceStep | null {

@@ -44,7 +44,10 @@ export class Destination {
     return this.stops.size > 0;
   }
 
-  /** The final playhead of each run, if all needed chunks are loaded; otherwise requests the missing chunks. */
+  /**
+   * Where each run's playhead lands at the end of this seek. If a needed chunk of events is not loaded, requests it and
+   * returns null.
+   */
   reached(runs: readonly Screen[], direction: 1 | -1): readonly Arrival[] | null {
     const times = [...this.stops].map(([run, stop]) => this.reach(run, stop, direction));
     if (times.includes(null)) return null;

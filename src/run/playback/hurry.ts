@@ -10,7 +10,10 @@ export type Stretch = {
   readonly isWait: boolean;
 };
 
-/** The share of the playback time given to periods of waiting for a timer, so that the countdown can be read. */
+/**
+ * When fast-forwarding from a fault to its outcome, the share of the playback time that goes to waiting for timers, so
+ * that their countdowns can be read.
+ */
 const WAITS_SHARE = 0.55;
 
 const lengthOfAll = (periods: readonly Pick<Stretch, 'from' | 'to'>[]): Nanoseconds =>
@@ -38,8 +41,8 @@ export function planHurry(
     .filter(({ from, to }) => to > from)
     .map((period) => {
       const length = period.to - period.from;
-      // Waits share their playback time by length. Busy periods all get the same, whether they last milliseconds (a
-      // flood of updates) or a second (a recovery).
+      // Periods of waiting for a timer get playback time in proportion to their length. Busy periods all get the same
+      // playback time, whether they last milliseconds (a flood of updates) or a second (a recovery).
       const hurried = period.isWait ? (forWaits * length) / waited : (duration - forWaits) / busy.length;
       const own = length / MILLISECOND / speed;
       return { ...period, duration: onlyWaits && !period.isWait ? own : Math.min(own, hurried) };

@@ -36,7 +36,10 @@ export function timeOfPlace(roads: readonly Road[], place: MergedPosition): Nano
 export class MergedRoad implements Road {
   private readonly roads: readonly Road[];
   private readonly from: MergedPosition;
-  /** The merge so far: the position reached in each run, and for each step its run, event number and time. */
+  /**
+   * The state of merging the runs' events by time: the last merged event of each run (`place`), and for each merged
+   * event its run and number (`passed`) and its time (`times`).
+   */
   private readonly place: number[];
   private readonly passed: { readonly tape: number; readonly event: number }[] = [];
   private readonly times: (Nanoseconds | null)[];

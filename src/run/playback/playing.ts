@@ -4,7 +4,10 @@ import { travelAtPace, type Pace } from './pace.ts';
 import type { Screen } from './screen.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** The wall-clock time (ms) of the last animation frame played, and the fraction that it left over for the next. */
+/**
+ * The state of playback between animation frames: the wall-clock time (ms) of the last frame, and the fraction of a
+ * nanosecond or of an event that is carried over to the next frame.
+ */
 export type Played = { at: number } & Pace;
 
 /**

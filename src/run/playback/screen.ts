@@ -93,7 +93,8 @@ export class Screen {
 
   /** Whether the requested frame is loaded and, unless the run is playing, also drawn. */
   isSettled(moving: boolean): boolean {
-    // A step or a seek ends only when its frame is drawn; while playing there is always a next frame.
+    // A step or a seek ends only when its frame is drawn. While the run plays, a new frame is always pending, so do not
+    // wait for the drawing.
     return this.shown !== null && this.fresh && (moving || (this.picture !== null && this.picture === this.drawn));
   }
 

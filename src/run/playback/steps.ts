@@ -82,7 +82,7 @@ export class Steps {
     if (this.search) this.forget();
   }
 
-  /** Cancels the queued steps and the search. */
+  /** Cancels the queued single steps, and the search for the next event to step to. */
   forget(): void {
     this.owed = null;
     this.search = null;
@@ -109,8 +109,9 @@ export class Steps {
   }
 
   /**
-   * Moves to the next event that the search wants, or requests a missing chunk and suspends the search. A run with
-   * heartbeats never ends, so the search stops at most `horizon` of simulated time after the playhead.
+   * Moves the playhead to the next event that passes `search.isWanted`. If a needed chunk is not loaded, requests it
+   * and suspends the search. A run with heartbeats never ends, so the search gives up after the scenario's duration
+   * (`horizon`), counted from the playhead.
    */
   private look(search: Search, atOnce: boolean): void {
     const { run, isWanted, direction, from, toEnd } = search;

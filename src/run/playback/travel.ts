@@ -17,8 +17,8 @@ export type Travelled = {
   /** The fraction of a nanosecond, or of an event, that is carried over to the next frame. */
   readonly rest: number;
   /**
-   * `stop`: halted on an event at which playing pauses. `edge`: halted at the end of the loaded events. Null: still
-   * going.
+   * Why the playhead stopped short. `stop`: it reached an event at which playback pauses. `edge`: it reached the end of
+   * the loaded events. Null: it did not stop.
    */
   readonly halt: 'stop' | 'edge' | null;
 };

@@ -26,7 +26,8 @@ export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode
       const answer = await simulator.progress(task).catch(() => null);
       if (!wanted) return;
       setProgress(answer);
-      // The user pressed Stop, but a task is still running: it may be the next of several requests, so stop that too.
+      // The user pressed Stop, but the worker still reports progress. An operation may consist of several requests, and
+      // the next may have begun, so send Stop again.
       if (stopping && answer) stopAgain();
       timer = setTimeout(() => void ask(), INTERVAL);
     };

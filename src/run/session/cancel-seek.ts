@@ -56,7 +56,8 @@ function fallbackOf(
   computed: readonly Computed[],
   isFar: boolean,
 ): { readonly run: OpenSession; readonly stop: Stop } | null {
-  // Use the run that is computed to the earlier time, so that neither run has to compute more.
+  // Of two side-by-side runs, stop at the time of the run that has been simulated less far, so that neither needs more
+  // computing.
   const [behind] = computed.toSorted((a, b) => a.index.time - b.index.time);
   if (!behind || computed.every(({ sought }) => !sought)) return null;
   const { run, index } = behind;

@@ -22,8 +22,9 @@ function findFaults(marks: readonly Mark[], event: number): readonly Mark[] {
 }
 
 /**
- * Whether the user is behind the faults up to `event`: the scenario is not built in, or the user has added a fault.
- * False during a lesson. Scripted faults play at the scenario's speed instead.
+ * Whether the faults up to `event` count as the user's own: the scenario is not built in, or the user has added a
+ * fault. Always false during a lesson. After a fault that is not the user's own, "Auto" mode speeds up only the waits
+ * for timers, and does not pause at the outcome.
  */
 function isOwnStory(state: SessionState, event: number): boolean {
   const { revision, interventions } = state.info.scenario;
@@ -32,7 +33,8 @@ function isOwnStory(state: SessionState, event: number): boolean {
 }
 
 /**
- * Keeps the session's `followed` state up to date as the playhead moves.
+ * As the playhead moves, keeps `followed` in the session's store up to date: the last fault before the playhead, and
+ * that fault's outcome.
  * @returns a function that unsubscribes
  */
 export function followFaults({ player, store, simulator }: OpenSession): () => void {

@@ -42,8 +42,9 @@ function paceOf({ edit, facts }: BranchInfo, before: Scenario): Partial<SessionS
  * choice of another source node in a drawn network. Null if the action remains an intervention.
  */
 function drawingOf(action: Intervention, { runs, parameters, source }: Scenario): Drawing | null {
-  // Never edit a system's or a user algorithm's scenario this way: the system's topology is derived from its parts, and
-  // the algorithm would lose its code.
+  // Do not turn the action into a scenario edit if the scenario's source text describes a system of components
+  // (`parts`) or a user's algorithm (`code`): the system's topology is derived from its components, and the algorithm
+  // would lose its code.
   if (source && ('parts' in source.document || 'code' in source.document)) return null;
   if (isDrawn(action)) return action;
   if (!runs || action.kind !== 'configure') return null;
@@ -134,7 +135,7 @@ export class RunHistory {
     return this.store.getState();
   }
 
-  /** The nearest ancestor of a branch that has no intervention by the user. */
+  /** Walks up from `branch` to the nearest branch in which the user has made no intervention. */
   private trunk(branch: BranchId): BranchId {
     return trunkAt(this.state.branches, branch, { time: 0, done: 0, order: 0 });
   }

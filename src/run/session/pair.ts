@@ -17,7 +17,10 @@ import type { Frame, Selection, SessionState } from '../state/types.ts';
 import { haveSameLayers } from '../state/layers.ts';
 
 export type PairOptions = {
-  /** Whether an action changes a compared setting, and so applies only to the run in which it is made. */
+  /**
+   * Whether an action changes a setting in which the two compared runs may differ, and so applies only to the run in
+   * which it is made.
+   */
   readonly appliesToOneRun: (action: Intervention, scenario: Scenario) => boolean;
 };
 
@@ -34,8 +37,8 @@ export async function createPair(
 ): Promise<Answer<Pair>> {
   const { scenario, branches } = session.store.getState().info;
   const { beside: _, ...opening } = scenario.opening;
-  // If the first run came from a recording, its branch 0 may have interventions that its scenario lacks. Copy those
-  // too, except changes of a compared setting.
+  // If the first run came from a recording, its root branch may have interventions that its scenario lacks. Copy those
+  // to the second run too, except changes of a setting in which the two runs may differ.
   const own = new Set(scenario.interventions.map(({ id }) => id));
   const interventions =
     branches[0]?.interventions.filter(
@@ -184,7 +187,8 @@ export class Pair implements PairDelegate {
   }
 
   /**
-   * The runs that the next undo affects: those of the latest action, or both if there was none during the comparison.
+   * The runs that the next undo affects: the runs to which the latest action was applied, or both runs if the user has
+   * not acted since the comparison began.
    */
   lastDone(): readonly OpenSession[] {
     // An edit of the network from before the comparison cannot be undone: the second run began with it.
@@ -199,14 +203,18 @@ export class Pair implements PairDelegate {
     return this.runs.filter((_run, at) => numbers[at] === Math.min(...numbers));
   }
 
-  /** Switches one run to another branch, and the other run to its branch with the same shared actions. */
+  /**
+   * Switches `run` to `branch`, and the other run to the corresponding branch: one with the same history of actions
+   * that were applied to both runs.
+   */
   switchBranch(run: OpenSession, branch: BranchId): void {
     this.go([[run, run.history.switchTo(branch)], this.follow(run)]);
   }
 
   /**
-   * Ends the comparison by closing one run. The run `closing` stays open, since its caller closes it; without that
-   * argument the focused run stays open.
+   * Ends the comparison by closing one of the two runs.
+   * @param closing a run that the caller is about to close itself; the other run is closed here. Default: the run
+   * without the focus is closed
    */
   end(closing?: OpenSession): void {
     for (const stop of this.stops) stop();
@@ -222,8 +230,8 @@ export class Pair implements PairDelegate {
       else run.store.setState({ undone: [] });
     }
     this.store.setState({ actions: number });
-    // Acting at an earlier time drops the later actions from the new branch. If only one run acted, the other must
-    // switch to a branch without those actions too.
+    // When the user acts at an earlier time than before, the new branch leaves out the later actions. If the action was
+    // applied to only one run, the other run must switch to a branch without those later actions too.
     this.go(turned.map((each) => (each[1] ? each : this.follow(lead))));
   }
 
@@ -243,7 +251,10 @@ export class Pair implements PairDelegate {
     this.runs[0].player.playback.goTo(stops);
   }
 
-  /** Switches the other run to a branch with the same shared actions as the branch of `lead`, unless it is in one. */
+  /**
+   * Switches the other run to a branch that corresponds to the current branch of `lead`, meaning that both have the
+   * same history of actions applied to both runs. Does nothing if the branches already correspond.
+   */
   private follow(lead: OpenSession): Turned {
     const other = this.other(lead);
     const { branches, branch } = other.store.getState();
@@ -266,12 +277,15 @@ export class Pair implements PairDelegate {
     return this.made.get(run)?.get(branch);
   }
 
-  /** Whether an action changes a compared setting, and so applies to one run only. */
+  /** Whether an action changes a setting in which the two compared runs may differ, and so applies to one run only. */
   appliesToOneRun(run: OpenSession, action: Intervention): boolean {
     return this.options.appliesToOneRun(action, run.store.getState().info.scenario);
   }
 
-  /** The action to repeat in the other run; null if it changes a compared setting or its packet has no match there. */
+  /**
+   * The action to repeat in the other run. Null if the action changes a setting in which the runs may differ, or
+   * targets a packet that has no counterpart in the other run.
+   */
   private counterpartAction(run: OpenSession, action: Intervention): Intervention | null {
     if (this.appliesToOneRun(run, action)) return null;
     if (!('packet' in action)) return action;

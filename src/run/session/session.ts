@@ -44,9 +44,12 @@ export type SessionOptions = {
   readonly clock?: AnimationClock;
   readonly reducedMotion?: () => boolean;
   readonly drawer?: SessionState['drawer'];
-  /** Do not seek to the scenario's opening time or start playing: the caller will position the playhead. */
+  /**
+   * Do not seek to the time at which the scenario normally opens, and do not play: the caller will position the
+   * playhead.
+   */
   readonly waits?: boolean;
-  /** The run opens paused, at the scenario's opening time. */
+  /** The run opens paused, with the playhead at the scenario's `opening.time`. */
   readonly paused?: boolean;
   /** Loads the texts and appearance of a scenario's protocols, before its run is shown. */
   readonly loadProtocolsOf?: (facts: RunFacts) => Promise<void>;
@@ -223,8 +226,8 @@ export class OpenSession implements Session {
   private playFromOpening({ runs, opening: { time, paused = false } }: Scenario): void {
     // A hand-drawn network that opens paused starts before its first event, so that edits change the initial network.
     if (runs && paused) return this.player.seekEvent(-1);
-    // For an opening time of 0, seek by event: seeking by time would skip all events at time 0, which for Dijkstra is
-    // the whole run.
+    // If the scenario opens at time 0, seek to its first event. Seeking by time would skip all events at time 0, which
+    // for Dijkstra is the whole run.
     if (time === 0) this.player.seekEvent(0);
     else this.player.seekTime(time);
     if (!paused && !this.options.paused && !embedding) this.player.play();
@@ -269,8 +272,8 @@ export class OpenSession implements Session {
   }
 
   /**
-   * In a drawn network, delays a fault that is made before the first event until the routers have converged, so that
-   * their start-up does not count as loss.
+   * In a hand-drawn network, a fault that the user injects before the first event is delayed until routing has
+   * converged, so that the routers' start-up does not count as packet loss.
    * @returns the fault's time; 0 for no delay
    */
   private async postpone(action: Intervention): Promise<number> {
@@ -289,7 +292,8 @@ export class OpenSession implements Session {
     const { scenario } = this.store.getState().info;
     const frame = this.player.frame();
     if (!scenario.runs || !frame || frame.playhead.event === -1 || !isDrawn(intervention)) return null;
-    // Side-by-side runs play in sync, so if either run's protocol needs the restart, both runs restart.
+    // Some protocols can only take in a new node by restarting the run. Side-by-side runs play in sync, so if either
+    // run has such a protocol, both restart.
     const processes = this.runs.flatMap((run) => run.state.info.scenario.processes);
     return (await importWithRetry(() => import('../actions/restart-for-new-node.ts'))).restartForNewNode(
       intervention,
@@ -380,9 +384,11 @@ export class OpenSession implements Session {
   }
 
   /**
-   * Fetches a chunk of events, and updates the run's index (violations, markers) to cover it: otherwise playback could
-   * pass a violation without pausing. For a closed run, which the worker no longer knows, the promise never settles; a
-   * late answer to `locate` can still cause such a call.
+   * Fetches a chunk of events, and updates the run's summary (violations, timeline markers) to cover the chunk:
+   * otherwise playback could pass a violation without pausing.
+   *
+   * A late answer from the worker can trigger this call after the run was closed. The worker no longer knows such a
+   * run, so the returned promise never settles.
    */
   private async askChunk(request: ChunkRequest, slot: ChunkSlot): Promise<EventChunk | null> {
     if (this.closed) return new Promise(() => {});
@@ -450,8 +456,8 @@ export class OpenSession implements Session {
   }
 
   /**
-   * The node whose panels are loaded: the selected node, or the sender of a selected packet if that sender has a role.
-   * During a lesson, the node that the scenario selects.
+   * The node whose inspector panels are loaded: the selected node, or the sender of a selected packet if that sender
+   * has a protocol role (such as leader). During a lesson, it defaults to the node that the scenario selects initially.
    */
   private watched(state: SessionState): NodeId | null {
     const { selection, info } = state;

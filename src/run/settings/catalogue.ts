@@ -45,8 +45,8 @@ function controlsIn(settings: Settings): readonly Control[] {
 }
 
 /**
- * The controls for a protocol's live settings that a scenario shows: those for which it has a parameter, and those that
- * add a node to a list or remove it.
+ * The UI controls that a scenario shows for changing a protocol's settings during a run: a control for each setting
+ * that has a scenario parameter, and the controls that add a node to a list or remove it.
  */
 export function controlsOf(scenario: Pick<Scenario, 'parameters'>, protocol: string): readonly Control[] {
   return (
@@ -56,9 +56,9 @@ export function controlsOf(scenario: Pick<Scenario, 'parameters'>, protocol: str
 }
 
 /**
- * The control whose value is displayed as the run's name, such as the load-balancing algorithm: of the controls with
- * `groups`, the first in the scenario's parameters. Two compared runs may differ in this setting, and in the settings
- * that are sent to the same nodes.
+ * The UI control whose value is displayed as the run's name, such as the load-balancing algorithm. Candidates are the
+ * controls whose choices are grouped (`groups`); the first in the order of the scenario's parameters wins. Two compared
+ * runs may differ in this setting, and in any other setting that configures the same nodes.
  */
 export function namingControl(
   scenario: Pick<Scenario, 'processes' | 'parameters'>,

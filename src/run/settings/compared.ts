@@ -11,8 +11,8 @@ function toldOf({ at, to }: Control): string | null {
 }
 
 /**
- * The settings of a protocol that may differ between two compared runs. A server's state, such as failing or draining,
- * applies to both runs.
+ * The settings of a protocol that may differ between two compared runs. Lists of nodes, such as the failing or draining
+ * servers, are excluded: changing those affects both runs.
  */
 function comparedIn(scenario: Scenario, process: string): readonly string[] {
   const naming = namingControl(scenario);
@@ -22,7 +22,10 @@ function comparedIn(scenario: Scenario, process: string): readonly string[] {
   );
 }
 
-/** Whether an intervention sets only compared settings, and so is applied to one run of a pair. */
+/**
+ * Whether an intervention changes only settings in which two side-by-side runs may differ, and so is applied to only
+ * one of the runs.
+ */
 export function appliesToOneRun(action: Intervention, scenario: Scenario): boolean {
   if (action.kind !== 'configure') return false;
   if (!namingControl(scenario)) return true;
@@ -51,7 +54,8 @@ export function differingSettings(
 }
 
 /**
- * The scenario parameters whose values differ between two compared runs. Used where no setting names the runs.
+ * The scenario parameters whose values differ between two compared runs, for naming the runs and listing their
+ * differences.
  * @param values the parameter values of this run and of the other run
  */
 export function differingParameters(

@@ -75,8 +75,8 @@ export function nodesUnderKey(settings: JsonObject, key: string): readonly NodeI
 export const USUAL = 1;
 
 /**
- * For a per-node list whose last value applies to all remaining nodes, returns `settings` with one entry per node: `[3,
- * 1]` for four nodes becomes `[3, 1, 1, 1]`.
+ * Some settings are lists with one value per node, where the last value also applies to all remaining nodes. Returns
+ * `settings` with such a list written out: for four nodes, `[3, 1]` becomes `[3, 1, 1, 1]`.
  */
 export function spelledOut({ setting, each, repeats }: Control, settings: JsonObject): JsonObject {
   const list = settings[setting];
@@ -97,8 +97,8 @@ export function parameterOfControl(
 }
 
 /**
- * The controls to show when `node` is selected: those whose `at` setting lists the node. A node that no such setting
- * lists gets the controls without `at`.
+ * The UI controls to show when `node` is selected. A control's `at` names a list of nodes in `settings`, such as the
+ * servers, and the control is shown on those nodes. Controls without `at` are shown on the nodes in none of the lists.
  */
 export function controlsAt(controls: readonly Control[], settings: JsonObject, node: NodeId): readonly Control[] {
   const keys = new Set(controls.flatMap(({ at }) => (at === null ? [] : [at])));
@@ -111,7 +111,9 @@ export function controlApplies({ when }: Control, settings: JsonObject): boolean
   return when === undefined || settings[when.setting] === when.is;
 }
 
-/** The nodes to which a change of a control's setting, made at `node`, is sent; null for all nodes. */
+/**
+ * The nodes that receive the new value when the user changes a control in the inspector of `node`; null for all nodes.
+ */
 function nodesToNotify(
   { at, to, each, members }: Control,
   settings: JsonObject,
@@ -123,7 +125,8 @@ function nodesToNotify(
 }
 
 /**
- * The node from whose configuration to read the value of a control shown at `node`: the first that changes are sent to.
+ * The node whose configuration holds the value for a control in the inspector of `node`: the first node that would
+ * receive a change of that value.
  */
 export function nodeHoldingSetting(control: Control, settings: JsonObject, node: NodeId): NodeId {
   return nodesToNotify(control, settings, node)?.[0] ?? node;
@@ -148,7 +151,10 @@ export function configureIntervention(
   };
 }
 
-/** The one node whose entry in a per-node list changes; null if it is no such list, or several entries change. */
+/**
+ * For a setting that is a list with one entry per node: the node whose entry `value` changes. Null for other settings,
+ * or if several entries change.
+ */
 function changedOf(
   { setting, each, members }: Control,
   settings: JsonObject,

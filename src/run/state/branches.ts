@@ -82,8 +82,8 @@ export function isSourceEdit({ edit }: BranchInfo): boolean {
 }
 
 /**
- * The branches that are listed for the user. Edits of the network are branches too, for undo, but are listed only if
- * current or followed by an intervention.
+ * The branches to list for the user. Each edit of the initial network also creates a branch, so that it can be undone,
+ * but such a branch is listed only if it is the current one or the user has intervened in it.
  */
 export function listedBranches(branches: readonly BranchInfo[], current: BranchId): readonly BranchInfo[] {
   const isDraft = ({ edit }: BranchInfo): boolean => edit === null || edit.kind === 'draw';
@@ -96,9 +96,9 @@ export function listedBranches(branches: readonly BranchInfo[], current: BranchI
 }
 
 /**
- * The branch from which a new action at `at` forks: the nearest ancestor of `branch` (or itself) in which the user has
- * no intervention at or after `at`. Such later interventions stay in their old branch. The scenario's scripted
- * interventions do not count.
+ * The branch from which a new action at the position `at` forks: `branch` or its nearest ancestor in which the user has
+ * no intervention at or after `at`. So the user's later interventions stay behind in the old branch. The scenario's
+ * scripted interventions are ignored.
  */
 export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: Address): BranchId {
   const line = branchWithAncestors(branches, branch);
@@ -133,9 +133,9 @@ export function whereBranchesDiverge(
 }
 
 /**
- * Where to put the playhead when switching from branch `from` to `to`: at the same event if it is before the fork,
- * otherwise at the same time (with `event: null`). If the playhead is right at the fork, it goes just after the edit of
- * `to`, or just before the edit of `from`, and skips no other events at that time.
+ * Where to put the playhead when switching from the branch `from` to the branch `to`. Before the branches diverge, it
+ * keeps its event; after that, it keeps its time (`event: null`). Exactly at the fork, it goes just after the action
+ * that created `to`, or just before the action that created `from`, without skipping other events at that time.
  */
 export function momentIn(
   branches: readonly BranchInfo[],

@@ -16,7 +16,7 @@ type Drafted = {
   readonly drafts: readonly Draft[];
 };
 
-/** The key for a draft of the current scenario: the branch that introduced this scenario. */
+/** The branch under which unapplied editor text (a draft) is filed: the branch that introduced the current scenario. */
 export function draftBranch({ branches, branch }: Drafted): BranchId {
   return branchWithAncestors(branches, branch).find(({ facts }) => facts)?.branch ?? 0;
 }

@@ -24,13 +24,16 @@ export class IndexWatch {
     this.store = store;
   }
 
-  /** Fetches the index now. */
+  /** Fetches the run's summary (`TapeIndex`) from the worker now. */
   poll(): void {
     this.interval = FIRST_INTERVAL;
     void trackWork('answers', this.ask());
   }
 
-  /** Fetches the index again if the stored one does not cover `event` of the current branch yet. */
+  /**
+   * Fetches the run's summary (`TapeIndex`) again if the stored summary does not cover `event` of the current branch
+   * yet.
+   */
   async catchUp(branch: BranchId, event: number): Promise<void> {
     const { index, branch: current } = this.store.getState();
     if (branch === current && (index?.events ?? 0) <= event) await this.ask();
@@ -81,7 +84,10 @@ export class IndexWatch {
   }
 }
 
-/** Whether the index is unchanged. Its lists need no comparing, because a branch's events are only ever appended. */
+/**
+ * Whether a run's summary is unchanged. Its lists, such as the violations, need no comparing, because a branch's events
+ * are only ever appended.
+ */
 function sameIndex(before: TapeIndex | null, now: TapeIndex): boolean {
   return (
     before !== null &&

@@ -7,7 +7,9 @@ export type LessonState = {
   /** The lesson itself, or the id of a lesson in the built-in course. */
   readonly content: Lesson | string;
   readonly progress: LessonProgress;
-  /** While the lesson plays: the branch that has the lesson's own scenario. */
+  /**
+   * While the lesson plays: the branch with the lesson's original scenario, from which the learner's attempts start.
+   */
   readonly home?: BranchId;
   /** The lesson was closed. It stays with the run, so that nothing written or solved is lost. */
   readonly closed?: boolean;

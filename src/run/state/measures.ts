@@ -97,7 +97,8 @@ class RunMeasures implements MeasuresStore {
   };
 
   /**
-   * Where to measure; null if the shown chunk's run or branch is no longer open, since asking for it kills the worker.
+   * The run, branch and event for which to request metrics. Null if the run or branch on screen is no longer open: such
+   * a request would throw in the worker, which is then treated as dead.
    */
   private place(): Place | null {
     const chunk = this.session.player.chunk();

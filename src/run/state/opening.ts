@@ -1,8 +1,8 @@
 import type { Session } from './types.ts';
 
 /**
- * Whether the playhead is at the scenario's opening time, if that is after 0. A slow machine shows the initial network
- * first, and the jump from there must not count as a user's step.
+ * Whether the playhead is at the time at which the scenario opens, and that time is after 0. A slow machine first shows
+ * the network before any event and then jumps to this time; callers use this to tell that jump from a user's step.
  */
 export function standsAtOpening({ store, player }: Pick<Session, 'store' | 'player'>): boolean {
   const { time } = store.getState().info.scenario.opening;

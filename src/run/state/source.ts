@@ -25,10 +25,14 @@ export type KeptRun = {
   /** The run is a built-in scenario that the user has not changed. Only such runs are ever evicted from storage. */
   readonly viewed?: boolean;
   /**
-   * Set if the scenarios are too large to inline: `recording` has only stubs, and the scenarios are under these keys.
+   * Set if the run's scenarios are too large to store in this record: `recording` then has only stubs of them, and the
+   * full scenarios are in IndexedDB under these keys.
    */
   readonly scenarioKeys?: readonly string[];
-  /** Only in `sessionStorage`: the run has changed, and its last write to IndexedDB may have been interrupted. */
+  /**
+   * The user has changed the run, and its last write to IndexedDB may have been interrupted. Set only in the copy in
+   * `sessionStorage`.
+   */
   readonly touched?: boolean;
   /** Later changes to the run could not be saved, so this record is not its latest state. */
   readonly outdated?: boolean;

@@ -63,7 +63,10 @@ export type Frame = {
   readonly topology: number;
   readonly nodes: readonly NodeAt[];
   readonly links: readonly LinkAt[];
-  /** The packets in flight: the same list between two events. `positionAt` gives each packet's position at a time. */
+  /**
+   * The packets in flight. The list changes only at events; `positionAt` gives a packet's position at a time in
+   * between.
+   */
   readonly flights: readonly PacketInFlight[];
   readonly torn: readonly TornPacket[];
   /** The event under the playhead; null before the first. */
@@ -99,7 +102,7 @@ export type FollowedFault = Consequence & {
    * The user caused this fault or an earlier one, so playback in "Auto" mode fast-forwards to the outcome and pauses.
    */
   readonly isOwn: boolean;
-  /** How long playback went on while the worker computed the fault's outcome (wall-clock ms). */
+  /** The wall-clock time (ms) for which playback continued while the worker was computing the fault's outcome. */
   readonly delayedBy: number;
 };
 

@@ -23,7 +23,10 @@ export function viewStateOf({ store, player }: Session): ViewState {
   };
 }
 
-/** The event at which a saved file or share link will open: the playhead's, capped at the limit for recordings. */
+/**
+ * The event at which a saved file or share link will open: the event under the playhead, capped at the most events that
+ * a recording may replay.
+ */
 export function sharedEvent({ player }: Session): number {
   return Math.min(player.playhead.event, EVENTS_MAX - 1);
 }
