@@ -60,8 +60,8 @@ function windowOfScenario({ horizon }: Scenario): Nanoseconds {
 }
 
 /**
- * The protocol whose work the live metrics show: the highest one, skipping any whose declared work does not occur in
- * this scenario. A protocol that declares no work is measured by its packets.
+ * The protocol whose requests or messages the live metrics count: the highest in the stack, skipping any that has
+ * nothing to count in this scenario. A protocol that does not declare what to count is measured by its packets.
  */
 function topLayer(scenario: Scenario, entries: readonly ProtocolEntry[]): ProtocolEntry | undefined {
   return entries.findLast(({ headline }) => headline?.concerns?.(scenario) ?? true);
@@ -104,8 +104,8 @@ export class AccountFold implements Fold<Kept> {
     this.headline = headline;
     this.#scenario = scenario;
     this.#present = present;
-    // The expected latency is the longest that any protocol states: a higher layer may add its own time, as a service
-    // does when it processes a broker's message.
+    // The expected latency of a group of requests or messages is the longest that any protocol declares for the group.
+    // A higher layer may add its own time, as a service does when it processes a broker's message.
     const needs = (group: string): Nanoseconds =>
       Math.max(0, ...entries.map((entry) => entry.headline?.needs?.(scenario, this.#nameOf(group)) ?? 0));
     this.#rules = {
@@ -144,8 +144,8 @@ export class AccountFold implements Fold<Kept> {
 }
 
 /**
- * Creates the counters of useful work (requests, messages) for a scenario's protocols. The top protocol's counter,
- * which the live metrics show, comes first.
+ * Creates the reducers that count requests or messages for a scenario's protocols. The first is that of the highest
+ * protocol layer, whose counts the live metrics show.
  */
 export function createAccounts(
   scenario: Scenario,
@@ -201,8 +201,8 @@ export function reportWork(
   });
   const highest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
   const overall = overallState(all);
-  // A group's readings, plus those of the unnamed group (''): a message that no broker has routed yet may belong to any
-  // group.
+  // The counts for one group of messages (such as a queue) in each protocol layer. They include the unnamed group (''),
+  // because a message that no broker has routed yet may belong to any group.
   const partsOfGroup = (name: string): readonly GroupReading[] =>
     [own, ...below].flatMap(({ groups }) =>
       groups.some((group) => group.name === name)

@@ -16,8 +16,8 @@ export class Breakpoints {
   readonly #filters = new Map<string, Filter>();
 
   /**
-   * Freezes on its link each packet that this event has sent and that matches a breakpoint. @returns for each such
-   * packet, the hold effect and an event-log message that names the filter
+   * Freezes on its link each packet that this event has sent and that matches a breakpoint.
+   * @returns for each such packet, the hold effect and an event-log message that names the filter
    */
   hold(world: World, { process, input, effects }: Handled): readonly Effect[] {
     if (process === null || input.kind === 'hop') return [];

@@ -61,8 +61,8 @@ export function peerOfTimer({ nodeIndices }: World, timer: string): number {
 const timerName = (world: World, peer: number): string => SOCKET_TIMER + world.nodes[peer]!.spec.id;
 
 /**
- * Opens one end of a connection. @param roundTrip 0 if the peer is unreachable; the socket only learns that when its
- * first message is lost
+ * Opens one end of a connection.
+ * @param roundTrip 0 if the peer is unreachable; the socket only learns that when its first message is lost
  */
 export function openSocket(world: World, process: number, peer: number, id: number, roundTrip: Nanoseconds): Socket {
   const socket: Socket = {
@@ -128,12 +128,15 @@ function sendingSocket(world: World, { sender, destination, place }: Packet): So
   return socket?.id === place!.connection ? socket : undefined;
 }
 
-/** Queues a lost message for retransmission. A lost reset, or a lost duplicate that a link made, is ignored. */
+/**
+ * Queues a lost message for retransmission. Does nothing if the lost packet is a connection reset, or a duplicate that
+ * a link made.
+ */
 export function noteLoss(world: World, packet: Packet): void {
   const socket = packet.place!.number > 0 && packet.copy === 0 && sendingSocket(world, packet);
   if (!socket) return;
-  // The tail loss probe's timer is restarted here, because in Linux every message sent within the congestion window
-  // restarts it.
+  // This message would restart Linux's tail loss probe timer, as does every message sent within the congestion window.
+  // So clear the socket's timer here; it is set again below.
   if (socket.tries === 0 && socket.unsent.size * SEGMENT < INITIAL_WINDOW && !isBlocked(socket, world.time)) {
     const first = numberMapFirst(socket.unsent);
     if (first && isSilent(socket, first.place!)) {
@@ -167,8 +170,7 @@ function nextSendingAt(socket: Socket, first: Place, now: Nanoseconds): Nanoseco
 }
 
 /**
- * Schedules the socket's timer for when the first unsent message is due. A timer that is set for an earlier time keeps
- * that time.
+ * Sets the socket's timer to when its first unsent message is due, unless the timer is already set to expire earlier.
  */
 export function planSending(world: World, socket: Socket): void {
   const first = numberMapFirst(socket.unsent);
@@ -182,9 +184,9 @@ export function planSending(world: World, socket: Socket): void {
 }
 
 /**
- * Prepares a socket for a new connection. One socket stands for all connections between two processes, so the old
- * connection's state is cleared: a connection that the peer has forgotten is closed, and each end that has timed out
- * retries now.
+ * Models a process reconnecting to a peer. One socket represents all successive connections between two processes. If
+ * the peer has forgotten the connection and nothing is left to send, the socket is closed. Otherwise, each end that is
+ * backing off after timeouts retransmits now.
  */
 export function renewSocket(world: World, socket: Socket): void {
   const { node, name } = world.processes[socket.process]!;
@@ -198,14 +200,14 @@ export function renewSocket(world: World, socket: Socket): void {
 }
 
 /**
- * Why a socket's timer sends messages: they have waited (for the handshake, say), a later message has arrived before
- * them (`gap`), or a retransmission timeout has expired.
+ * Why a socket sends buffered messages when its timer expires. `waited`: they were held back, for example by the
+ * handshake. `gap`: a later message has arrived, which reveals their loss. `timeout`: a retransmission timeout expired.
  */
 export type SendingReason = 'waited' | 'gap' | 'timeout';
 
 /**
- * Updates a socket's window and retry count when its timer expires. @returns why the socket sends, and how many bytes
- * it may send now; null if the sender gives up on the connection
+ * Updates a socket's window and retry count when its timer expires.
+ * @returns why the socket sends, and how many bytes it may send now; null if the sender gives up on the connection
  */
 export function openWindow(world: World, socket: Socket): { reason: SendingReason; bytes: number } | null {
   const first = numberMapFirst(socket.unsent)!.place!;
@@ -228,14 +230,15 @@ export function openWindow(world: World, socket: Socket): { reason: SendingReaso
 }
 
 /**
- * What happens to a packet at the receiving process. `stale`: the packet resets a connection that has already ended.
- * `replaces`: the peer has lost the old connection, and opens a new one.
+ * How the receiver's socket classifies an arriving packet. `next`, `early` and `duplicate`: in order, out of order, or
+ * seen before. `reset`: it resets the connection. `stale`: it resets a connection that has already ended. `replaces`:
+ * the peer has lost the old connection, and opens a new one. `refused`: its connection is unknown.
  */
 export type Arrival = 'next' | 'early' | 'duplicate' | 'stale' | 'reset' | 'replaces' | 'refused';
 
 /**
- * Classifies a packet that has reached a running process, and updates the sender's socket as an ACK would. @param
- * isWayBackCut the reverse direction is cut, so no ACK would return and the sender treats the packet as lost
+ * Classifies a packet that has reached a running process, and updates the sender's socket as an ACK would.
+ * @param isWayBackCut the reverse direction is cut, so no ACK would return and the sender treats the packet as lost
  */
 export function receiveOnSocket(
   world: World,

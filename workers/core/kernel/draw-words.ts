@@ -1,4 +1,7 @@
-/** Turns a composite key (numbers, node ids and names of purposes) into the counter words of a random draw. */
+/**
+ * Hashes the key of a random draw, a list of numbers, node ids and labels, into 64 bits of the random generator's
+ * counter.
+ */
 import type { DrawKey } from '../model/protocol.ts';
 import { mixDrawWords, nameWords, numberWords, type DrawWords } from './draws.ts';
 import type { Packet, World } from './world.ts';
@@ -23,7 +26,10 @@ function partWords({ nodes, nodeIndices }: World, part: number | string): DrawWo
   return node === undefined ? purposeWords(part) : nodes[node]!.words;
 }
 
-/** Mixes each part of the composite key `of` into `whose`, the 64-bit hash of the random draw's owner. */
+/**
+ * The 64-bit hash that identifies a random draw: mixes each part of the composite key `of` into `whose`, the hash of
+ * the process or link that draws.
+ */
 export function drawWords(world: World, key: DrawWords, whose: DrawWords, of: DrawKey): DrawWords {
   let words = whose;
   for (const part of of) {
@@ -33,8 +39,8 @@ export function drawWords(world: World, key: DrawWords, whose: DrawWords, of: Dr
 }
 
 /**
- * The all-zero starting hash for a message's identity. It names no owner, because `packetKeyOf` adds the link, the
- * sender and the receiver separately.
+ * The starting value for hashing a message's identity (`Protocol.identity`). It is zero, rather than the hash of a link
+ * or process, because `packetKeyOf` mixes in the link, the sender and the receiver separately.
  */
 const NOBODY: DrawWords = [0, 0];
 

@@ -19,7 +19,10 @@ import { utf8ToBytes } from '@noble/hashes/utils.js';
 /** 64 bits of a key or counter, as two unsigned 32-bit words. */
 export type DrawWords = readonly [number, number];
 
-/** The purpose of a random draw. Part of the counter, so that draws for different purposes are independent. */
+/**
+ * What a random draw is for. The value goes into the random generator's counter, so that draws for different purposes
+ * are independent.
+ */
 export const Purpose = {
   reordering: 0,
   process: 1,
@@ -75,7 +78,7 @@ export function philox(key: DrawWords, word0: number, word1: number, whose: Draw
   return block;
 }
 
-/** The seed as a key: its low and high 32 bits. */
+/** The run's seed as the random generator's key: the seed's low and high 32 bits. */
 export function seedKey(seed: number): DrawWords {
   return numberWords(seed);
 }
@@ -98,7 +101,10 @@ export function drawBelow(key: DrawWords, whose: DrawWords, which: number, purpo
   return Math.floor(drawFraction(key, whose, which, purpose) * below);
 }
 
-/** Mixes the hash `follows` into the hash `whose`. The order of the arguments matters. */
+/**
+ * Combines two 64-bit hashes into one, using the random generator with `key`. Swapping `whose` and `follows` gives a
+ * different result.
+ */
 export function mixDrawWords(key: DrawWords, whose: DrawWords, follows: DrawWords): DrawWords {
   const next = philox(key, follows[0], follows[1], whose);
   return [next[0]!, next[1]!];

@@ -95,8 +95,8 @@ export class KernelWorldView implements WorldView {
     const { eventQueue, processes, nodes } = this.#world;
     const queued = eventQueue.entries().flatMap(({ work }): readonly (Packet | CarriedMessage)[] => {
       if ('packet' in work) return [work.packet];
-      // Whether a message was just passed to its transport process (such as TCP), and that process has not crashed
-      // since.
+      // A message that a process has just passed to its transport (such as TCP) counts as in flight, unless the
+      // transport's process has crashed since.
       const isHandedDown = work.kind === 'told' && isObject(work.data) && 'message' in work.data;
       return isHandedDown && processes[work.process]!.state !== undefined ? [work.data as CarriedMessage] : [];
     });
@@ -173,7 +173,10 @@ export class Folds {
    * value, and are listed once.
    */
   readonly #records: readonly Fold<Json>[];
-  /** The index into `#records` of each metric's reducer, followed by those of the charts and of the work counters. */
+  /**
+   * For each metric, then each chart, then each counter of requests or messages: the index of its reducer in
+   * `#records`.
+   */
   readonly #recordOf: readonly number[];
   readonly #interested = new Map<string, number[]>();
   /**
@@ -250,8 +253,8 @@ export class Folds {
   }
 
   /**
-   * Feeds an event to the reducers that subscribe to it. Each reducer runs once, even if it matches both the event's
-   * input and several of its event-log messages.
+   * Feeds an event to the reducers that subscribe to it. Each reducer runs once, even if it subscribes to the event's
+   * kind and also to log messages that the event wrote.
    */
   step(world: World, event: TapeEvent, worldView: WorldView): void {
     if (this.#interested.size === 0) return;
@@ -318,8 +321,8 @@ export class Folds {
   }
 
   /**
-   * The checks that are neither violated nor known to hold. @param time the time up to which the simulation state is
-   * known not to change
+   * The checks that are neither violated nor known to hold.
+   * @param time the time up to which the simulation state is known not to change
    */
   undecided(world: World, time: Nanoseconds): readonly Undecided[] {
     return this.invariants.flatMap((invariant, index) => {
@@ -343,17 +346,19 @@ export class Folds {
   }
 
   /**
-   * The next of the invariants' deadlines for quiescence, as a duration since the last intervention or request. @param
-   * passed the number of deadlines that have already passed
+   * Invariants may set a deadline by which the run must be quiescent. Returns the next such deadline, as a duration
+   * since the last intervention or request; Infinity if none is left.
+   * @param passed the number of deadlines that have already passed
    */
   deadlineAfter(passed: number): Nanoseconds {
     return this.#deadlines[passed]?.deadline ?? Infinity;
   }
 
   /**
-   * Records a violation because a protocol has not become quiescent by its invariant's deadline. @param busy the
-   * protocol that the next foreground event belongs to @returns false, and records nothing, if `busy` is not the
-   * invariant's protocol, or if the invariant has extended its deadline beyond now
+   * Records a violation because a protocol is still busy at the deadline by which its invariant requires quiescence.
+   * @param busy the protocol of the next queued event, ignoring background work such as heartbeats
+   * @returns false, and records nothing, if `busy` is not the invariant's protocol, or if the invariant has extended
+   * its deadline beyond now
    */
   overdue(world: World, worldView: WorldView, busy: string | null): boolean {
     const { invariant, deadline: usual, protocol } = this.#deadlines[world.overdue]!;
@@ -397,8 +402,8 @@ export class Folds {
   }
 
   /**
-   * Whether a further cluster's work is added to the live metrics: when they count one broker cluster's messages, they
-   * count those of the other broker clusters too.
+   * Whether a counter other than the first is added to the live metrics. This is for runs with several broker clusters:
+   * if the metrics count one cluster's messages, they count the messages of all clusters.
    */
   #isCountedToo({ headline, entry }: AccountFold, index: number): boolean {
     return (
@@ -413,8 +418,8 @@ export class Folds {
   }
 
   /**
-   * Whether the report can change without any new event: work is pending, an outage continues, or a cluster has no
-   * leader.
+   * Whether the live metrics can change without any new event: a request or message is pending, an outage continues, or
+   * a cluster has no leader.
    */
   isWaiting(world: World): boolean {
     return this.#accounts.some((_account, index) => {
@@ -423,7 +428,10 @@ export class Folds {
     });
   }
 
-  /** The totals from which the live metrics are computed. Only for a run that computes metrics. */
+  /**
+   * The totals of the outcomes of all requests or messages, from which the live metrics are computed. Call this only if
+   * the run computes metrics.
+   */
   outcomes(world: World, time = world.time): Outcomes {
     return sumOutcomes(this.#countedGroups(world, time).map(({ whole }) => whole));
   }
@@ -509,8 +517,8 @@ export class Folds {
   }
 
   /**
-   * The current value of the reducer behind a metric or chart. @param reader an index into the concatenation of
-   * metrics, charts and work counters
+   * The current value of the reducer behind a metric or chart.
+   * @param reader an index into the list of all metrics, then charts, then counters of requests or messages
    */
   #recorded(world: World, reader: number): Json {
     return world.folds[this.invariants.length + this.#recordOf[reader]!]!;

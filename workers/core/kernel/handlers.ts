@@ -111,8 +111,8 @@ export class Handlers {
   }
 
   /**
-   * Closes the connections of a process that has ended. @param answers whether the operating system is still running,
-   * and so sends each peer a reset
+   * Closes the connections of a process that has ended.
+   * @param answers whether the operating system is still running, and so sends each peer a reset
    */
   closeConnections(index: number, answers: boolean): readonly Effect[] {
     const sockets = [...(this.#world.processes[index]!.sockets?.values() ?? [])];

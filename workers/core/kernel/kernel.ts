@@ -87,8 +87,8 @@ export class Kernel {
   }
 
   /**
-   * The time at which to read the live metrics: the playhead, clamped between the last event and the next. If no event
-   * is left, pending requests are stuck for good, and the metrics are read at the scenario's horizon.
+   * The time at which to evaluate the live metrics: the playhead's time, clamped between the last event and the next.
+   * If no event is left, pending requests will never be answered, so the scenario's end time is used.
    */
   readingTime(playhead = this.world.time): Nanoseconds {
     const { world, nextTime, folds, setup, halt } = this;
@@ -187,7 +187,8 @@ export class Kernel {
 
   #passSilently(entry: QueueEntry): void {
     const { work } = entry;
-    // A stale timer is not subtracted from `foreground` here: that happened when the timer was cleared or moved.
+    // Do not decrement the count of pending foreground work for a stale timer: that was done when the timer was cleared
+    // or moved.
     if (work.kind === 'timer') passAlarm(this.world, entry);
     else if (!entry.background) this.world.foreground--;
     if (work.kind === 'request') this.world.requests--;
@@ -300,8 +301,8 @@ export class Kernel {
   }
 
   /**
-   * Handles a queue entry that ends a node's pause, or that has to wait because its node is paused. @returns the
-   * resulting event; null for any other entry
+   * Handles a queue entry that ends a node's pause, or that has to wait because its node is paused.
+   * @returns the resulting event; null for any other entry
    */
   #pausedOrResumed(entry: QueueEntry): TapeEvent | null {
     const { world } = this;

@@ -35,7 +35,7 @@ export class Liveness {
   readonly invariant: Invariant;
   readonly within: Nanoseconds;
   readonly #stays: Nanoseconds;
-  /** The index in `World.folds` of this property's state: the time since which it has been true. */
+  /** The index in `World.folds` at which the time since this property became true is stored. */
   readonly #fold: number;
 
   constructor(invariant: Invariant, fold: number, { horizon }: Scenario) {
@@ -67,8 +67,8 @@ export class Liveness {
   }
 
   /**
-   * Why the property has no verdict yet; null if it has one. @param time the time up to which the simulation state is
-   * known not to change
+   * Why the property has no verdict yet; null if it has one.
+   * @param time the time up to which the simulation state is known not to change
    */
   undecided(world: World, time: Nanoseconds): Undecided['why'] | null {
     const since = this.since(world);

@@ -27,8 +27,8 @@ import {
 const BITS_PER_BYTE_TIMES_SECOND = 8_000_000_000;
 
 /**
- * Identifies a packet in a link's random draws (loss, jitter): a hash of link, sender and receiver, and the packet's
- * number.
+ * What a link's random draws for a packet (loss, jitter) depend on. `whose` is a hash of the link, the sender and the
+ * receiver; `number` identifies the packet among those of that sender and receiver.
  */
 type PacketKey = { readonly whose: DrawWords; readonly number: number };
 
@@ -81,8 +81,8 @@ function drawLateness(
 ): Nanoseconds {
   if (reordering === 0) return 0;
   const drawn = drawFraction(key, whose, number, purposeOf(Purpose.reordering, side, hops, copy));
-  // A draw that is below the probability is uniform within that range, so one draw decides both whether the packet is
-  // late and by how much.
+  // One random number decides both whether the packet is late and by how much: given that `drawn < reordering`,
+  // `drawn / reordering` is again uniform in [0, 1).
   return drawn < reordering ? Math.ceil((latency * drawn) / reordering) : 0;
 }
 
@@ -243,8 +243,8 @@ export function trafficOf({ carried }: LinkRecord): readonly [Traffic, Traffic] 
 
 /** The `number`-th duplicate of a packet: a new id, the same content. A duplicate can be duplicated again. */
 export function duplicatePacket({ nodeIndices }: World, packet: Packet, number: number): Packet {
-  // If a node is named `a.1`, the id `a.1.1` is that node's first packet; so a duplicate of packet `a.1` becomes
-  // `a.1.0.1`.
+  // A duplicate's id is normally the original's plus a number: `a.1` becomes `a.1.1`. But if a node is named `a.1`,
+  // that id belongs to that node's first packet, so the duplicate gets `a.1.0.1`.
   let stem = packet.id;
   while (nodeIndices.has(stem)) stem += '.0';
   return { ...packet, id: `${stem}.${number}`, copy: Math.imul(packet.copy, 31) + number };

@@ -89,8 +89,8 @@ export function isAnyAwaitingRelease(world: World): boolean {
 }
 
 /**
- * Replaces the timing of a packet on its link (its `Flight`) by the result of `change`. @returns the effect; null if
- * the packet is not on a link, or `change` returns null
+ * Replaces the timing of a packet on its link (its `Flight`) by the result of `change`.
+ * @returns the effect; null if the packet is not on a link, or `change` returns null
  */
 function fly(world: World, packet: PacketId, change: (flight: Flight) => Flight | null): Effect | null {
   const found = find(world, packet);
@@ -102,8 +102,9 @@ function fly(world: World, packet: PacketId, change: (flight: Flight) => Flight 
 }
 
 /**
- * Replaces the message in a packet. @returns the effect; a description of the mismatch if the new message has other
- * fields or types than the old one; null if the packet is not on a link
+ * Replaces the message in a packet.
+ * @returns the effect; a description of the mismatch if the new message has other fields or types than the old one;
+ * null if the packet is not on a link
  */
 export function putMessage(world: World, packet: PacketId, given: Json): Effect | Misfit | null {
   const found = find(world, packet);
@@ -214,8 +215,8 @@ function find(world: World, packet: PacketId): { readonly entry: QueueEntry; rea
 }
 
 /**
- * Replaces the queue entry of a packet in flight, and reschedules it. @param by the id of the intervention that will
- * cause the packet's drop, if any
+ * Replaces the queue entry of a packet in flight, and reschedules it.
+ * @param by the id of the intervention that will cause the packet's drop, if any
  */
 function replace(world: World, old: QueueEntry, transit: Transit, by = old.by): void {
   world.eventQueue.rewrite((entry) => (entry === old ? restaged(world, entry, transit, by) : entry));
@@ -270,16 +271,16 @@ function heldLonger(flight: Flight, now: Nanoseconds, by: Nanoseconds): Flight {
   const { held } = flight;
   const arrive = flight.arrive + by;
   if (!held) return heldFlight(flight, 0, arrive, { at: now, for: by });
-  // The packet was held before. The elapsed part of that hold is added to the flight's timestamps, and the remainder to
-  // the new hold.
+  // The packet has been delayed before. The part of that delay that has passed is added to the packet's timestamps, and
+  // the rest is added to the new delay.
   const whole = held.for ?? 0;
   const lasted = Math.min(whole, Math.max(0, now - held.at));
   return heldFlight(flight, lasted, arrive, { at: now, for: whole - lasted + by });
 }
 
 /**
- * A flight with a pause.
- * @param lasted the elapsed time of earlier pauses, which is added to the start and end of transmission
+ * A copy of a packet's timing on its link, in which the packet stands still as `held` describes.
+ * @param lasted how long the packet stood still before; added to the start and end of its transmission
  */
 function heldFlight(
   { link, from, to, queuedAt, transmitStart, transmitEnd }: Flight,

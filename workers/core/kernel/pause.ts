@@ -69,8 +69,8 @@ export function postponeUntilResume(world: World, entry: QueueEntry): readonly E
 }
 
 /**
- * Returns `next`, the replacement of a queue entry. For a timer, also points the process's timer map at `next`, since
- * the map recognises the live entry by identity.
+ * Call this when the queue entry `entry` is replaced by `next`, which it returns. If the entry is a timer, the
+ * process's timer map is pointed at `next`; otherwise `next` would be taken for a stale timer.
  */
 function moved({ processes }: World, entry: QueueEntry, next: QueueEntry): QueueEntry {
   if (entry.work.kind !== 'timer') return next;

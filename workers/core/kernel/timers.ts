@@ -49,7 +49,8 @@ export function setTimer(
     background,
     null,
   );
-  // Replacing is cheaper than deleting and adding: V8 rehashes a map after a few deletions.
+  // Overwrite the timer's map entry instead of deleting and adding it, which is slower: V8 rehashes a map after a few
+  // deletions.
   process.timers.set(timer, entry);
   if (alarm === null && at !== null) enqueueEntry(world, entry);
   else if (counts(entry)) world.foreground++;
@@ -69,8 +70,8 @@ function alarmFor(before: QueueEntry | undefined, at: Nanoseconds | null): Queue
 }
 
 /**
- * Handles a superseded timer entry that has come due. If the timer was postponed and this entry stood in for it, the
- * timer is now queued with its new time.
+ * Handles a timer's old queue entry that has come due. Postponing a timer leaves its old entry in the queue; if this is
+ * such an entry, the timer is now queued with its new time.
  */
 export function passAlarm({ processes, eventQueue }: World, entry: QueueEntry): void {
   if (entry.work.kind !== 'timer') return;

@@ -3,8 +3,8 @@ import type { Ring, View } from '../model/presentation/view.ts';
 import type { ProcessRecord } from './world.ts';
 
 /**
- * What the page draws for a process, including the countdown ring of a timer. @returns null while the process is not
- * running
+ * What the page draws for a process, including the countdown ring of a timer.
+ * @returns null while the process is not running
  */
 export function processView(process: ProcessRecord): View | null {
   const { state } = process;

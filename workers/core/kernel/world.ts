@@ -47,8 +47,8 @@ export type Packet = {
   readonly bytes: number;
   readonly background: boolean;
   /**
-   * The packet's key for random draws: its sequence number from this process to this receiver, or null if
-   * `Protocol.identity` gives the key. `copy` tells duplicates apart.
+   * Identifies the packet in random draws: its sequence number among the packets from this process to this receiver, or
+   * null if the protocol identifies the message itself (`Protocol.identity`). `copy` tells a packet's duplicates apart.
    */
   readonly number: number | null;
   readonly copy: number;
@@ -87,8 +87,8 @@ export type Socket = {
   freeAt: Nanoseconds;
   roundTrip: Nanoseconds;
   /**
-   * When the oldest unacknowledged message was received (−1: there is none). `ackDelay` is the smoothed delay of this
-   * end's ACKs.
+   * When this end received the oldest message that it has not acknowledged yet (−1: there is none). `ackDelay` is the
+   * smoothed delay of this end's ACKs.
    */
   unansweredSince: Nanoseconds;
   ackDelay: Nanoseconds;
@@ -157,8 +157,8 @@ export type Work =
    */
   | { readonly kind: 'carried'; readonly packet: Packet; readonly way: Delay }
   /**
-   * Expires a timer. `setAt` and `due` are by the node's own clock. If the timer was postponed, `alarm` is the earlier
-   * queue entry that stands in for this one; null if this entry is queued itself.
+   * Expires a timer. `setAt` and `due` are times on the node's own clock. Postponing a timer leaves its old entry in
+   * the event queue, and the new entry is queued only when the old one is due; `alarm` is that old entry, or null.
    */
   | {
       readonly kind: 'timer';
@@ -221,7 +221,7 @@ export type NodeRecord = {
   removed: boolean;
   /** The number of packets sent so far. The next packet's id is `NODE.(sent + 1)`. */
   sent: number;
-  /** The next packet's id without its last three digits. */
+  /** The id of the node's next packet without its last three digits, cached because formatting numbers is slow. */
   packetStem: string;
   /** The forwarding table; null until a process installs one. */
   routes: Routes | null;
@@ -268,8 +268,9 @@ export type ProcessRecord = {
   /** The number of packets sent so far, by the destination node's index. */
   sentTo: Map<number, number>;
   /**
-   * The current queue entry of each timer, by name; other entries of that name are stale. The entry is not in the event
-   * queue if an earlier one stands in for it (`alarm`), or if the clock is stopped (time Infinity).
+   * Each timer's current queue entry, by timer name; any other entry with that name is stale. The current entry is not
+   * in the event queue yet if the timer was postponed and its old entry (`alarm`) is still queued, or if the node's
+   * clock is stopped (time Infinity).
    */
   timers: Map<string, QueueEntry>;
 };
@@ -301,7 +302,10 @@ export type LinkRecord = {
    */
   busyUntil: [Nanoseconds, Nanoseconds];
   lastArrive: [Nanoseconds, Nanoseconds];
-  /** The five counters of `Traffic` for the first direction, then for the second. Updated in place for every packet. */
+  /**
+   * The link's traffic counters: the five fields of `Traffic` (packets, bytes, three delays) for the first direction,
+   * then for the second. Updated in place for every packet.
+   */
   carried: number[];
   /** Whether each end believes the link to be up. This lags behind the real state by the detection delay. */
   told: [boolean, boolean];
@@ -318,8 +322,8 @@ export type World = {
   /** The number of events so far at the current virtual instant, not counting interventions. */
   done: number;
   /**
-   * The length of the longest chain of causes at the current instant, and the first event at that depth. Detects loops
-   * without a delay.
+   * For detecting a protocol that loops while no simulated time passes: the length of the longest chain of events at
+   * the current instant in which each caused the next, and the number of the first event that reached this length.
    */
   chain: number;
   chainFrom: number;
@@ -345,7 +349,10 @@ export type World = {
    * been 0 for the duration `settling`.
    */
   foreground: number;
-  /** The number of client requests among the foreground entries. Requests may lie far in the future. */
+  /**
+   * The number of client requests in the event queue. They are included in `foreground`, but may be due far in the
+   * future.
+   */
   requests: number;
   settling: Nanoseconds;
   lastForeground: Nanoseconds;
@@ -362,7 +369,7 @@ export type World = {
   sent: number;
   dropped: number;
   readonly connectionCounts: { -readonly [Count in keyof ConnectionCounts]: ConnectionCounts[Count] };
-  /** The time of the last important event-log message, meaning one whose weight is at least `STORY_WEIGHT`. */
+  /** The time of the last important log message that a protocol wrote: one whose weight is at least `STORY_WEIGHT`. */
   storyEnd: Nanoseconds;
   /** The number of events so far in each protocol layer. */
   readonly steps: { [layer: string]: number };

@@ -34,8 +34,8 @@ export type Judgement = {
 };
 
 /**
- * The search budget, after which the verdict is "unknown": seconds of work, and far more than a real register's history
- * needs.
+ * The number of search steps after which the verdict is "unknown". That many take seconds, and are far more than a
+ * realistic history of one register needs.
  */
 export const STEPS_MAX = 1_000_000;
 
@@ -68,8 +68,9 @@ export function checkFromConfigurations(
 }
 
 /**
- * All states that the register can be in after these operations, which must all be finished or permanently unanswered.
- * A state is left out if another has the same value and has used only a subset of its unanswered operations.
+ * All states that the register can be in after these operations, each of which must be answered or never get an answer.
+ * A redundant state is left out: one whose value another state reaches with only a subset of the same unanswered
+ * operations.
  * @returns an empty list if the operations are not linearizable; null if the search exceeded its budget
  */
 export function configurationsAfter(
@@ -94,8 +95,8 @@ export function configurationsAfter(
 }
 
 /**
- * The values that nobody read but that may be the register's final value: those of answered puts after whose response
- * no answered operation was invoked.
+ * The values that nobody read but that may be the register's final value. They come from the answered puts that can be
+ * ordered last, because no answered operation was invoked after the put returned.
  */
 function lastValues(operations: readonly Operation[], asked: ReadonlySet<string>): readonly string[] {
   const begun = operations.reduce(
@@ -111,7 +112,8 @@ function lastValues(operations: readonly Operation[], asked: ReadonlySet<string>
 }
 
 /**
- * The extra final states that arise if an unanswered write, whose value nobody read, takes effect after all the rest.
+ * The extra final states of the register that arise if an unanswered write, whose value nobody read, takes effect after
+ * all other operations.
  */
 function overwritten(
   operations: readonly Operation[],
@@ -153,7 +155,7 @@ function doesAll(other: Configuration, end: Configuration): boolean {
 }
 
 /**
- * The comparison keys of all values that were observed: the results of gets, and the expected values of
+ * All values that were observed, as `comparisonKey` strings: the results of gets, and the expected values of
  * compare-and-sets.
  */
 function askedIn(operations: readonly Operation[]): ReadonlySet<string> {

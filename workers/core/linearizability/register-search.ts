@@ -49,26 +49,29 @@ export function comparisonKey(value: Json): string {
 /** The memoisation key packs this many flags into each number, so that the number stays a V8 small integer. */
 const BITS_PER_WORD = 30;
 
-/** A path of the search, as a linked list from the last operation back to the start. */
+/**
+ * A partial linearization (a "path" of the search): the operations ordered so far, as a linked list from the last back
+ * to the first.
+ */
 type Way = {
-  /** The index of the last operation on the path; −1 at the start. */
+  /** The index of the last operation in this partial order; −1 if the order is empty. */
   readonly operation: number;
   readonly before: Way | null;
-  /** The register's value at the end of the path, as an index into the table of distinct values. */
+  /** The register's value after the operations ordered so far, as an index into the list of distinct values. */
   readonly value: number;
-  /** The number of answered operations on the path. */
+  /** How many of the operations ordered so far have a response. */
   readonly answered: number;
   /**
-   * The position of the earliest answered operation that is not on the path yet, in the list of answered operations.
+   * The earliest answered operation that has not been ordered yet, as a position in the list of answered operations.
    */
   readonly first: number;
-  /** The longest path found that extends this path; null if none is longer. */
+  /** The longest valid order found that begins with this order; null if none is longer. */
   longest: Way | null;
 };
 
 /**
- * A frame of the search's stack: a path, the path to restore on backtracking, and the candidates for the next
- * operation.
+ * A stack frame of the depth-first search: the order of operations so far (`way`), the shorter order to backtrack to
+ * (`from`), and the candidates for the next operation.
  */
 type Branch = { readonly way: Way; readonly from: Way | null; readonly candidates: readonly number[]; next: number };
 
@@ -96,18 +99,18 @@ export class Search {
   readonly #expected: readonly number[];
   readonly #placed: Uint8Array;
   /**
-   * For each visited state (value and placed answered operations), the sets of unanswered operations with which the
-   * search reached that state.
+   * The memoisation table. The key is a search state: the register's value, and which answered operations are ordered.
+   * The value lists the sets of unanswered operations with which the search has reached that state.
    */
   readonly #seen = new Map<string, (readonly number[])[]>();
-  /** The unanswered operations on the current path. */
+  /** The unanswered operations that take effect in the order that is being tried. */
   #used: number[] = [];
   readonly #ends: { readonly value: number; readonly used: readonly number[] }[] = [];
   readonly #longestWith: (Way | undefined)[] = [];
   readonly #linearizations = new Map<Way, Linearization>();
 
   /**
-   * @param asked the comparison keys of the values that some get read or some compare-and-set expected
+   * @param asked the values (as `comparisonKey` strings) that some get read or some compare-and-set expected
    * @param initial the register's value before any operation
    */
   constructor(operations: readonly Operation[], asked: ReadonlySet<string>, initial: Json = null) {
@@ -138,8 +141,8 @@ export class Search {
   }
 
   /**
-   * Searches from each of the given configurations.
-   * @param all whether to continue after the first valid order, to find every final configuration
+   * Searches for a valid order, starting from each of the register states in `from`.
+   * @param all whether to continue after the first valid order, to find every final state
    */
   run(from: readonly Configuration[], stepsMax: number, all: boolean): Verdict {
     let found = false;
@@ -222,8 +225,8 @@ export class Search {
   }
 
   /**
-   * Extends a path by an operation. If that is a put, all eligible puts whose values nobody read are inserted just
-   * before it, where it overwrites them.
+   * Appends an operation to the order. If it is a put, every put that could come next and whose value nobody read is
+   * inserted just before it, since its write hides theirs.
    */
   #enter(operation: number, value: number, before: Way): Way {
     let way = before;
@@ -260,7 +263,7 @@ export class Search {
     return { operation, before, value, answered: before.answered + (isAnswered ? 1 : 0), first, longest: null };
   }
 
-  /** Backtracks from the path `left` to its prefix `from`, marking the operations in between as unplaced again. */
+  /** Backtracks from the order `left` to its prefix `from`, and marks the removed operations as not yet ordered. */
   #retreat(left: Way, from: Way | null): void {
     for (let at: Way | null = left; at && at !== from; at = at.before) this.#unplace(at);
   }
@@ -271,7 +274,7 @@ export class Search {
     if (this.#operations[operation]!.returned === null) this.#used.pop();
   }
 
-  /** Backtracks from a frame whose candidates have all been tried, and records the longest paths found. */
+  /** Backtracks from a stack frame whose candidates have all been tried, and records the longest valid orders found. */
   #leave({ way, from }: Branch): void {
     for (let at: Way | null = way; at && at !== from; at = at.before) {
       const { operation, before } = at;
@@ -285,7 +288,10 @@ export class Search {
     }
   }
 
-  /** The operations that may come next: those invoked before the earliest response among the unplaced operations. */
+  /**
+   * The operations that may come next: those not yet ordered that were invoked before the earliest response of any
+   * operation not yet ordered.
+   */
   #candidates({ value, first }: Way): readonly number[] {
     const candidates: number[] = [];
     let unasked: number | null = null;
@@ -323,8 +329,8 @@ export class Search {
     let key = `${value}.${first}`;
     let bits = 0;
     let count = 0;
-    // The key gets one bit for each operation that is concurrent with the first unplaced one: 1 if it is already
-    // placed.
+    // The memoisation key gets one bit for each operation that overlaps in time with the earliest operation not yet
+    // ordered. The bit is 1 if the overlapping operation is already in the order.
     const bound = first < this.#answered.length ? this.#returned(this.#answered[first]!) : 0;
     for (
       let at = first + 1;

@@ -1,9 +1,10 @@
 /**
- * The digest of a tape: SHA-256, chained over blocks of 1,024 events.
+ * The digest of a run's events: SHA-256, chained over blocks of 1,024 events.
  *
- * An event's canonical line is the event's JSON with the keys in tape order, without notes, view and state. A block's
- * text is the canonical lines of its events, each ended by a newline. A block's digest is the SHA-256 of the previous
- * block's digest (64 hex digits; empty for the first block) followed by the block's text.
+ * An event's canonical line is its JSON with the keys in the order of `canonicalEvent`, without log messages, display
+ * data (`view`) and process state. A block's text is the canonical lines of its events, each ended by a newline. A
+ * block's digest is the SHA-256 of the previous block's digest (64 hex digits; empty for the first block) followed by
+ * the block's text.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -36,7 +37,8 @@ function portableText(): BlockText {
 }
 
 /**
- * Computes a run's digest event by event. `blocks` has the digest after each full block, for branches to resume from.
+ * Computes a run's digest, a hash chained over blocks of events, one event at a time. `blocks` has the digest after
+ * each full block, so that a forked branch can resume from there.
  */
 export class Digest {
   readonly blocks: string[];

@@ -11,12 +11,15 @@ const MAP_ENTRY_BYTES = 40;
 const RECORD_BYTES = 200;
 const ENTRY_BYTES = 240;
 
-/** Arrays up to this length are searched for moved elements. Longer arrays are only compared index by index. */
+/**
+ * When an array of up to this length has grown or shrunk between two snapshots, an element that has moved to another
+ * index still counts as shared. Longer arrays are only compared index by index.
+ */
 const MOVED_LENGTH_MAX = 64;
 
 /**
- * Above this number of processes, an evenly spaced sample is measured: measuring every state would cost more than the
- * run.
+ * With more processes than this, a snapshot's memory is estimated from an evenly spaced sample of them: measuring every
+ * process's state would cost more than the simulation.
  */
 const SAMPLE_MAX = 32;
 

@@ -3,7 +3,10 @@ import type { Nanoseconds } from '../model/time.ts';
 import { worldBytes } from './keyframe-size.ts';
 import { copyWorld, type World } from '../kernel/world.ts';
 
-/** The number of events between two keyframes. A multiple of the digest's block size. */
+/**
+ * The number of events between two keyframes (simulation snapshots). A multiple of `BLOCK_EVENTS`, the number of events
+ * that the run's digest hashes at a time.
+ */
 export const KEYFRAME_GAP = 2048;
 /**
  * A keyframe copies a record for each node and link, so a network with more nodes and links than this gets keyframes
@@ -31,9 +34,9 @@ export type Strip = { keyframes: Keyframe[] };
 type Cost = { added: number; freed: number };
 
 /**
- * Keeps keyframes within a budget by dropping one at a time: first the keyframe that frees the most memory for each
- * event that a seek then has to replay. With equal costs, every second keyframe is dropped. Most are dropped where the
- * state changes fastest, as when a network starts.
+ * Keeps keyframes (simulation snapshots) within a memory budget by dropping them one at a time. The first to go is the
+ * keyframe with the best ratio of memory freed to events that a seek must then replay. If all are the same size, every
+ * second one is dropped; in practice, most are dropped where the state changes fastest, as when a network starts.
  */
 export class KeyframeStore {
   #budget: number;

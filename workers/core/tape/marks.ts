@@ -9,8 +9,8 @@ import type { TapeEvent } from '../model/event.ts';
 const ROUTES_MARK_SHARE = 1 / 100;
 
 /**
- * The timeline marker for an event, if any. Repeats are detected from the earlier markers (`before`), which a forked
- * branch inherits, so no other state is needed.
+ * The timeline marker for an event, if any. An event that only repeats an earlier marker gets none. That is decided
+ * from the earlier markers (`before`) alone, so a forked branch needs to inherit nothing else.
  */
 export function markEvent(happened: TapeEvent, before: readonly Mark[], { scenario, registry }: Setup): Mark | null {
   const { event, time, node, process, input, effects } = happened;

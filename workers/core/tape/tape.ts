@@ -96,8 +96,9 @@ export class Tape {
       (latest, waypoint) => (waypoint.event > latest.event ? waypoint : latest),
       kept.at(-1)!,
     );
-    // Copy the timeline markers before the snapshot from which the branch resumes. Skip a `settled` marker directly
-    // before the snapshot: the branch will add that marker itself.
+    // The new branch inherits the timeline markers from before the snapshot at which it resumes. A marker of quiescence
+    // (`settled`) at the event just before the snapshot is left out, because the new branch will add that marker
+    // itself.
     const marks = this.#marks.filter((mark) => (mark.kind === 'settled' ? mark.event + 1 : mark.event) < last.event);
     const moments = new Moments(this.setup.registry, this.#moments.before(last.event));
     const blocks = this.#blocks.slice(0, Math.floor(last.event / BLOCK_EVENTS));
@@ -216,8 +217,8 @@ export class Tape {
     if (this.time <= time) return this.events - 1;
     const keyframe = this.#strip.keyframes.findLast((candidate) => candidate.event === 0 || candidate.time <= time)!;
     const kernel = new Kernel(this.setup, copyWorld(keyframe.world));
-    // Check the next event's time before calling `step`. With no event due, `step` would still run its checks on the
-    // idle time up to the next event, which a later branch may change.
+    // Call `step` only if an event is due by `time`. Otherwise `step` would check for quiescence and missed deadlines
+    // in the time up to the next event, and a branch that forks here may intervene within that time.
     while ((kernel.nextTime ?? Infinity) <= time && kernel.step()) {
       if (++this.replayed % PAUSE_EVENTS === 0) yield;
     }

@@ -5,7 +5,10 @@
 import type { Json } from './json.ts';
 import { appended } from './list.ts';
 
-/** Full chunks, and a linked list of the `count` items added since the last chunk. */
+/**
+ * A bounded list of the newest items of a sequence. Older items are in the arrays of `full`; the latest `count` items
+ * are in the linked list `last`, until there are enough for another array.
+ */
 export type Newest<Item extends Json> = {
   readonly full: readonly (readonly Item[])[];
   readonly count: number;
@@ -16,8 +19,8 @@ export type Newest<Item extends Json> = {
 type Added<Item extends Json> = { readonly added: readonly Item[]; readonly before: Added<Item> | null };
 
 /**
- * The number of items in a chunk. It is near the square root of the usual capacity, so that both the last chunk and the
- * list of chunks stay short.
+ * The number of items in a chunk. It is near the square root of the usual number of items kept, so that both a chunk
+ * and the list of chunks stay short.
  */
 const CHUNK = 48;
 

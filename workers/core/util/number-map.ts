@@ -62,8 +62,8 @@ export function numberMapSet<Value>(map: NumberMap<Value>, key: number, value: V
   let { base, span, root } = map;
   if (map.size === 0) base = key - (key % WIDTH);
   while (key < base || key >= base + span) {
-    // The key is out of range, so add a level to the trie. The old root goes to the end of the new root that is farther
-    // from the key, which leaves the most room for the next keys.
+    // The key is outside the trie's range, so add a new root. The old root becomes its last child if the key is below
+    // the range, else its first, which leaves the most room for further keys in that direction.
     const index = key < base ? WIDTH - 1 : 0;
     root = (emptyNode as Node<Value>).with(index, root);
     base -= index * span;
