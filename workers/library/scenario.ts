@@ -13,7 +13,10 @@ import { STORE } from '../protocols/shared/layers/served-store.ts';
 import type { Options, Runnable, Seeds, Warning } from './types.ts';
 
 const catalog = createCatalog(familyLoaders);
-/** The routing protocol that is always registered, so that it can forward another protocol's messages. */
+/**
+ * The routing protocol that the library always loads, so that messages of the protocol under test can cross several
+ * links.
+ */
 const ROUTING = 'dijkstra';
 
 export type Prepared = {
@@ -49,7 +52,8 @@ export async function prepareScenario<State>(
     protocol: { name },
     code,
   } = registry.at(-1)!;
-  // For a user's own protocol, an empty `code` key marks the document as such; the library has no source text for it.
+  // An empty `code` key marks the scenario as running a user's own protocol. It is empty because the library receives
+  // that protocol as an object, not as source text.
   const document = { ...(code ? { code: '' } : { title: name }), ...keys, run: { [name]: set } };
   const expand = (written: object): Scenario => expandShort(JSON.parse(JSON.stringify(written)), registry).scenario;
   const scenario = expand(document);

@@ -47,8 +47,8 @@ class SteppedRun<State> implements Simulation<State> {
 
   #stepBy(until: Nanoseconds): TapeEvent | null {
     const kernel = this.#kernel;
-    // Step only if an event is due by `until`. Otherwise the kernel would already run its checks for the time up to the
-    // next event, in which the test may still inject a fault.
+    // Step only if an event is due by `until`. Otherwise the kernel would check for quiescence and missed deadlines in
+    // the time up to the next event, although the test may still inject a fault within that time.
     const event = kernel.nextTime !== null && kernel.nextTime <= until ? kernel.step() : null;
     if (kernel.halt) throw new InputError(kernel.halt.key, kernel.halt.args);
     if (event) this.#digest.add(event);

@@ -101,8 +101,9 @@ export interface Simulator {
   /** The progress of a task; null if the task is not running or cannot measure its progress. */
   progress(task: Task): Promise<Progress | null>;
   /**
-   * Stops a task early. Opening a recording and creating a branch still succeed (the branch gets `early` set); `export`
-   * and `share` leave out the digest; `digest` and `capture` return null; reading a capture file fails.
+   * Stops a long task early. What the pending call then does: opening a recording and creating a branch still succeed
+   * (the branch gets `early` set); `export` and `share` leave out the digest; `digest` and `capture` return null;
+   * reading a capture file fails.
    */
   stop(task: Task): Promise<void>;
   branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Answer<BranchInfo>>;
@@ -139,8 +140,8 @@ export interface Simulator {
   /** The causal chain of an event; with `missing`, also the chain that explains why a result has not reached a node. */
   why(run: RunId, branch: BranchId, event: number, missing: Missing | null): Promise<Why>;
   /**
-   * Repeats the run with one change at a time (without the intervention at the event `cause`, or with another parameter
-   * value), and tells which changes avoid the loss.
+   * Finds what would have avoided `loss`, such as a lost write, by repeating the run with one change at a time: without
+   * the intervention at the event `cause`, or with another value of one parameter.
    * @returns null if a newer request for the same run cancelled this one
    */
   trials(run: RunId, branch: BranchId, loss: Violation, cause: number | null): Promise<readonly Trial[] | null>;
@@ -171,7 +172,7 @@ export interface Simulator {
    */
   capture(run: RunId, branch: BranchId, form: CaptureForm): Promise<Uint8Array | null>;
   /**
-   * The digest of the first `events` events (default: all up to the horizon).
+   * The hash of the first `events` events (default: all up to the scenario's end time).
    * @returns null if the computation was cancelled
    */
   digest(run: RunId, branch: BranchId, events?: number): Promise<string | null>;
@@ -202,7 +203,10 @@ export interface Simulator {
   openRecording(recording: Json): Promise<Answer<RunInfo>>;
   /** Validates an autosaved recording and migrates it to the current version, without running it. */
   readRecording(recording: Json): Promise<Answer<Recording>>;
-  /** Runs seeds with random faults. Blocks the worker, so the caller uses a separate worker. */
+  /**
+   * Searches for violations: runs the scenario with random faults, once for each seed. Blocks the worker, so the caller
+   * uses a separate worker.
+   */
   hunt(request: HuntRequest, seeds: readonly number[]): Promise<Answer<readonly HuntOutcome[]>>;
   /**
    * Records the failure of a seed.
@@ -215,8 +219,8 @@ export interface Simulator {
    */
   explore(request: ExploreRequest | null, states: number): Promise<Answer<Explored>>;
   /**
-   * The shortest path to the exploration's first violation, as a run; null if there is no violation, or the simulator
-   * cannot reproduce the path.
+   * The shortest path to the first violation that `explore` found, as a replayable run; null if there is no violation,
+   * or the simulator cannot reproduce the path.
    */
   exploredWay(): Promise<Counterexample | null>;
   /** The settings that a sweep can vary in a scenario which has been opened. */
@@ -226,7 +230,10 @@ export interface Simulator {
   sweepRun(request: OpenRequest, method: SweepMethod): Promise<Answer<Measurement>>;
   /** Finds where each step of a lesson happens, by simulating a branch's scenario in a separate run. */
   planLesson(run: RunId, branch: BranchId, lesson: Lesson): Promise<Answer<readonly PlannedStep[]>>;
-  /** Works out the interventions that a scenario's suggested action makes in a branch whose playhead is at `now`. */
+  /**
+   * Translates an action that the scenario suggests to the user into the interventions to apply in `branch`, with the
+   * playhead at `now`.
+   */
   planSuggestion(
     run: RunId,
     branch: BranchId,

@@ -110,7 +110,8 @@ export class FileLoader {
         yield;
       }
     }
-    // Report progress under two task names: the file dialog watches and stops `read`, the loading screen `run`.
+    // Register this work under two task names: the file dialog shows the progress of `read` and can stop it, and the
+    // loading screen does the same for `run`.
     const [read, run] = [this.#tasks.stoppable('read'), this.#tasks.stoppable('run')];
     const progress = (): Progress => ({ fraction });
     const done = await this.#jobs.run(Urgency.answer, run(read(steps(), progress), progress)).done;

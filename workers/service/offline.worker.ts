@@ -5,7 +5,7 @@
  */
 declare const self: ServiceWorkerGlobalScope;
 
-/** Filled in by the build: its files, the page itself last, and a digest of their contents. */
+/** Filled in by the build: the files to cache, with the page itself last, and a hash of their contents (`version`). */
 declare const NETSPLIT_BUILD: { readonly version: string; readonly files: readonly string[] };
 
 const build = NETSPLIT_BUILD;

@@ -21,7 +21,8 @@ export type LoadedScenario = { readonly scenario: Scenario; readonly registry: R
 export async function requestedScenario(request: OpenRequest, catalog: Catalog): Promise<LoadedScenario> {
   const { runs } = request;
   const named = await namedScenario(request, catalog);
-  // Changing a setting of a built-in system rebuilds it from its source, which may need other protocols: load them all.
+  // Changing a setting of a built-in scenario that has source text rebuilds the scenario from that text. The result may
+  // need other protocols, so load them all.
   const isRebuilt =
     typeof request.scenario === 'string' &&
     named.scenario.source !== undefined &&

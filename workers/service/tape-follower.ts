@@ -23,7 +23,9 @@ export class Follower<Reader> {
     return answer;
   }
 
-  /** Drops the reader if it belongs to one of these closed branches. */
+  /**
+   * Discards the cached incremental reader if it reads one of `tapes`, the events of branches that have been closed.
+   */
   leave(tapes: readonly Tape[]): void {
     if (this.#following && tapes.includes(this.#following.tape)) this.#following = null;
   }

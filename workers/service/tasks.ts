@@ -27,14 +27,15 @@ export class Tasks {
   }
 
   /**
-   * Returns a wrapper for the generators of one request. The next `stop(task)` ends them all, even those not yet begun.
+   * Returns a function that wraps the generators of one request, so that they report progress and can be stopped. The
+   * next `stop(task)` ends all the wrapped generators, even those that have not begun.
    */
   stoppable(task: Task): Track {
     const stops = this.#stops.get(task);
     return (work, progress) => this.#track(task, work, progress, () => this.#stops.get(task) !== stops);
   }
 
-  /** Reports the progress of work that `stop` cannot end. */
+  /** Wraps a generator so that it reports its progress, but cannot be ended by `stop`. */
   reported<Result>(task: Task, work: Steps<Result>, progress: () => Progress): Steps<Result | null> {
     return this.#track(task, work, progress, () => false);
   }

@@ -10,7 +10,10 @@ import type { OperationsReader } from '../analyses.ts';
 import type { TrafficReader } from '../packets.ts';
 
 export type Service = {
-  /** The handshake replaces the catalog by one that asks the page before any code runs. */
+  /**
+   * The available protocols and scenarios. The page's handshake replaces this by a catalog that asks the page for
+   * consent before it runs a user's code.
+   */
   catalog: Catalog;
   readonly jobs: Jobs;
   readonly tasks: Tasks;
