@@ -249,5 +249,7 @@ export default defineConfig({
     // For what hangs. No test is about time, and a busy machine is no failure.
     testTimeout: 120_000,
     hookTimeout: 120_000,
+    // Node would otherwise be asked to import a package's gzipped file itself.
+    server: { deps: { inline: [/\?gzip/] } },
   },
 });
