@@ -6,7 +6,7 @@ import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { kindOf } from './steps.ts';
 
-const TEXT_MAX = 120;
+const TEXT_MAX = 160;
 const CHANGES_MAX = 6;
 const VALUE_MAX = 32;
 
@@ -93,7 +93,8 @@ function changesText({ before, state, becomes }: ReplayedEvent): readonly string
     if (old === null || fresh === null) return [];
     return old === fresh ? `${field} changed` : `${field} ${old} → ${fresh}`;
   });
-  return changes.length > 0 ? [changes.slice(0, CHANGES_MAX).join(', ')] : [];
+  const told = changes.length > CHANGES_MAX ? [...changes.slice(0, CHANGES_MAX), '…'] : changes;
+  return told.length > 0 ? [told.join(', ')] : [];
 }
 
 /** One message is told whole; several by their kinds. */
@@ -107,7 +108,9 @@ function sentText(event: TapeEvent): readonly string[] {
 function repliesText({ effects }: TapeEvent): readonly string[] {
   return effects.flatMap((effect) => {
     const { request, answer } = effect.kind === 'tell' && isObject(effect.data) ? effect.data : {};
-    return isObject(request) && answer ? `answers ${valueText(request['client'] ?? null)} ${messageText(answer)}` : [];
+    if (!isObject(request) || !answer) return [];
+    const [client, op, key] = ['client', 'op', 'key'].map((field) => valueText(request[field] ?? null));
+    return `answers ${client}'s ${op} ${key} ${messageText(answer)}`;
   });
 }
 

@@ -35,6 +35,8 @@ const STEPS_MAX = 16;
 /** More faults than these would hide the steps. */
 const FAULTS_MAX = 12;
 const CAUSES_MAX = 4;
+/** A run with no more changes of state than these is told whole. */
+const WHOLE_MAX = 10;
 /** The states of more nodes than these are not told. */
 const STATES_MAX = 5;
 
@@ -47,16 +49,44 @@ const changesState = ({ before, state }: ReplayedEvent): boolean =>
 const receives = ({ input }: TapeEvent, packet: PacketId): boolean =>
   input.kind === 'receive' && `${input.packet}.`.startsWith(`${packet}.`);
 
+const changesField = ({ before, state }: ReplayedEvent, field: string): boolean =>
+  isObject(before) && isObject(state) && before[field] !== state[field];
+
+function changedPlainFields(step: ReplayedEvent): readonly string[] {
+  return Object.entries(isObject(step.state) ? step.state : {})
+    .filter(([field, value]) => (typeof value !== 'object' || value === null) && changesField(step, field))
+    .map(([field]) => field);
+}
+
 /** For each plain field that a step has changed, the last two earlier steps of its process that changed it. */
 function earlierChanges(step: ReplayedEvent, steps: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
-  const changes = ({ before, state }: ReplayedEvent, field: string): boolean =>
-    isObject(before) && isObject(state) && before[field] !== state[field];
   const own = steps.filter(
     ({ event, node, process }) => event < step.event && node === step.node && process === step.process,
   );
-  return Object.entries(isObject(step.state) ? step.state : {})
-    .filter(([field, value]) => (typeof value !== 'object' || value === null) && changes(step, field))
-    .flatMap(([field]) => own.filter((earlier) => changes(earlier, field)).slice(0, 2));
+  return changedPlainFields(step).flatMap((field) => own.filter((earlier) => changesField(earlier, field)).slice(0, 2));
+}
+
+/**
+ * The last step of each other node that has changed the same number. An invariant compares nodes, and the step that
+ * breaks it is often right, while an earlier one elsewhere was wrong.
+ */
+function changesElsewhere(step: ReplayedEvent, steps: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
+  const { state } = step;
+  const numbers = changedPlainFields(step).filter((field) => isObject(state) && typeof state[field] === 'number');
+  const others = steps.filter(({ node, process }) => node !== step.node && process === step.process);
+  return numbers.flatMap((field) =>
+    others
+      .filter((other) => changesField(other, field))
+      .filter((other, at, all) => all.findIndex(({ node }) => node === other.node) === at),
+  );
+}
+
+/** The steps in which the algorithm takes a client's write to a key, the last first. */
+function writesTaken(key: Json | undefined, steps: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
+  return steps.filter((step) => {
+    const request = step.input.kind === 'told' && isObject(step.input.data) ? step.input.data : {};
+    return key !== undefined && request['key'] === key && request['op'] !== 'get' && changesState(step);
+  });
 }
 
 /** A step, and the steps that have caused it, back to a timer. */
@@ -116,6 +146,8 @@ function rankSteps(
   const ranked = [
     causes,
     operationsOn(key, events).slice(0, 4),
+    writesTaken(key, steps).slice(0, 2),
+    key === undefined && causes[0] ? changesElsewhere(causes[0], steps).slice(0, 4) : [],
     hit.slice(0, 4),
     changing.slice(0, 6),
     newRoles.slice(0, 4),
@@ -125,8 +157,7 @@ function rankSteps(
     hit,
     changing,
     newRoles,
-    // A short run is told whole.
-    allChanges.length <= STEPS_MAX ? allChanges : [],
+    allChanges.length <= WHOLE_MAX ? allChanges : [],
   ];
   return [...new Set(ranked.flat())];
 }

@@ -160,7 +160,11 @@ function resultTable(result: HuntResult, isShrunk: boolean): string {
         : `${halted.length}, first seed ${halted[0]?.seed} (${halted[0]?.text ?? halted[0]?.problem})`,
     ],
     ...Object.entries(result.sometimes ?? {}).map(
-      ([name, count]) => ['sometimes', `${name}: ${count === 0 ? 'never reached' : `in ${count} seeds`}`] as const,
+      ([name, count]) =>
+        [
+          'sometimes',
+          `${name}: ${count === 0 ? 'never reached' : `in ${count} ${count === 1 ? 'seed' : 'seeds'}`}`,
+        ] as const,
     ),
     ['seeds a second', String(result.seedsPerSecond)],
     ...(recording
@@ -192,7 +196,7 @@ function storyText({ story = [], recording }: HuntResult, isShrunk: boolean): st
     .map(({ time, kind, text }) => [`${(time / SECOND).toFixed(4)} s`, marks[kind], text]);
   const advice = isShrunk ? '--json has all' : '--shrink makes it short';
   const omitted = left > 0 ? `, without its first ${left} lines (${advice})` : '';
-  return `\nSeed ${recording.seed}${omitted}:\n${table(first!, rows)}`;
+  return `\nSeed ${recording.seed}${isShrunk ? ', shrunk to another run that fails the same check' : ''}${omitted}:\n${table(first!, rows)}`;
 }
 
 function countText(violations: HuntResult['violations']): string {
