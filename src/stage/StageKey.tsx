@@ -94,10 +94,11 @@ export function StageKey({
         </span>
       ) : null}
       {hasArrows ? <ArrowKey session={session} /> : null}
-      {lines.map(({ process, kind, glyph, marks }) => (
+      {lines.map(({ process, kind, glyph, marks, alike }) => (
         <span key={`${kind} ${marks.small}`}>
           <Glyph glyph={glyph} marks={marks} />
           {marks.small ? smallName(process, kind) : kind}
+          {alike}
         </span>
       ))}
       {cluster && hasReplies(seen) ? (
@@ -290,9 +291,13 @@ function linesOf(session: Session, { kinds, empty }: Seen, cluster: boolean): re
       const name = `${protocol} ${kind}`;
       const met = [...(kinds.has(name) ? [empty.has(name) ? bars : plain] : []), ...(empty.has(name) ? [small] : [])];
       if (met.length === 0 || lines.has(look) || (cluster && glyph.hollow)) continue;
+      const [, second, third] = declared.filter(
+        ([other, its]) => kinds.has(`${protocol} ${other}`) && JSON.stringify(its) === look,
+      );
+      const alike = second && second[0] !== kind && !glyph.hollow ? `, ${second[0]}${third ? ', …' : ''}` : '';
       lines.set(
         look,
-        met.map((marks) => ({ process: protocol, kind, glyph, marks })),
+        met.map((marks) => ({ process: protocol, kind, glyph, marks, alike: marks.small ? '' : alike })),
       );
     }
   }

@@ -88,8 +88,13 @@ function Status({ session, task, planned, wasDone, isShown }: StatusProps): Reac
   if (verdict?.done === null) return <output>{verdictText(verdict.why, session, planned)}</output>;
   if (verdict && !isShown) return <output>{text('lesson.watch')}</output>;
   if (verdict && branch === solution) return <output>{text('lesson.shown')}</output>;
-  if (verdict || wasDone) return <output data-done>{text('lesson.done')}</output>;
-  return <output>{toolsText(task.allow, text)}</output>;
+  if (!verdict && !wasDone) return <output>{toolsText(task.allow, text)}</output>;
+  return (
+    <>
+      <output data-done>{text('lesson.done')}</output>
+      {verdict ? null : <p>{text('lesson.done-earlier')}</p>}
+    </>
+  );
 }
 
 /** Where a task allows anything: the actions that fit into a line. */

@@ -52,6 +52,7 @@ export const texts = {
   'lesson.changes.step': 'This step changes the run: {actions}.',
   'lesson.changes.drop': 'Drop a message',
   'lesson.done': 'Done.',
+  'lesson.done-earlier': 'You solved this in an earlier attempt.',
   'lesson.changed': 'This is no longer the run of the task: its scenario or its past was changed.',
   'lesson.score': 'Points: {points} of {maximum}.',
   'lesson.score.open': 'Still open: {steps:step|steps} {steps}.',

@@ -52,6 +52,7 @@ export const texts = {
   'lesson.changes.step': '这一步改动了运行：{actions}。',
   'lesson.changes.drop': '丢弃一条消息',
   'lesson.done': '做到了。',
+  'lesson.done-earlier': '这道题你之前已经做对了。',
   'lesson.changed': '场景或之前的操作被改动了，这已经不是任务里的那次运行。',
   'lesson.score': '得分：{points} / {maximum}。',
   'lesson.score.open': '第 {steps} 步还没完成。',

@@ -14,6 +14,8 @@ export type KeyLine = {
   readonly kind: string;
   readonly glyph: MessageGlyph;
   readonly marks: MessageMarks;
+  /** Follows the name where other kinds that were met have the same look: `, COMMIT`. */
+  readonly alike?: string;
 };
 
 /** One slot for each shade, and how far apart (px). */
@@ -45,10 +47,11 @@ export function LaneKey({
           <RingKey />
         </>
       ) : null}
-      {lines.map(({ process, kind, glyph, marks }) => (
+      {lines.map(({ process, kind, glyph, marks, alike }) => (
         <span key={`${kind} ${marks.refused} ${marks.small}`}>
           <Glyph glyph={glyph} marks={marks} />
           {marks.refused ? text('stage.key.refused') : (marks.small ? smallName : plainName)(process, kind)}
+          {marks.refused ? null : alike}
         </span>
       ))}
       {waits ? (

@@ -41,8 +41,8 @@ export const whoseLock: CourseLesson = {
     },
     {
       says: {
-        en: 'The znodes are ephemeral: they vanish when their session ends. With one crash, make ZooKeeper take the lock away from B, who holds it now.',
-        zh: '这些 znode 是“临时”的：会话一结束就消失。让一个节点崩溃，使 ZooKeeper 收回 B 手里的锁。',
+        en: 'The znodes are ephemeral: they vanish when their session ends. B holds the lock now. With one crash, make ZooKeeper take it away before B releases it for the first time.',
+        zh: '这些 znode 是“临时”的：会话一结束就消失。现在锁在 B 手里。让一个节点崩溃，使 ZooKeeper 在 B 第一次释放锁之前就把锁收回。',
       },
       do: [{ kind: 'crash', node: 'B' }],
       task: {
