@@ -47,7 +47,7 @@ test.each([
   ['broker-topic-exchange', 7, /^Idle: 36 waiting, no outage$/],
   ['balance-slow-start', 2.5, /^Healthy: \d+ still unanswered · outage from 1 s/],
   ['routing-flapping-link', 30, /^Healthy: 4 outages, the last from 25 s/],
-  ['commit-three-phase', 2, /outage from 0.052 s to 0.67 s · decided at .*abort/],
+  ['commit-three-phase', 2, /outage from 0.052 s to 0.67 s · outcome known at .*abort/],
   ['paxos-gap', 0.27, /^Healthy: outage from 0.065 s to 0.258 s/],
   ['raft-lease', 8, /^Last work failed: 1 failed · no work is offered now$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {

@@ -73,7 +73,7 @@ function stateLine(
   const at = seconds(agreement.since);
   if (agreement.on === 'lock') return agreement.value === null ? `${said} No running client holds the lock.` : said;
   if (agreement.on === 'decision') {
-    return `${said} ${agreement.value === null ? `Undecided since ${at}` : `Decided at ${at}: ${agreement.value}`}.`;
+    return `${said} ${agreement.value === null ? `Outcome awaited since ${at}` : `Outcome known at ${at}: ${agreement.value}`}.`;
   }
   return `${said} ${agreement.value === null ? 'No leader with a majority' : `${agreement.value} leads`} since ${at}.`;
 }
