@@ -17,8 +17,8 @@ export type Allowance = {
 };
 
 /**
- * A group's normal delays, learnt in blocks of consecutive requests: the shortest delay so far, the longest in the
- * current block, and the longest in the previous block.
+ * The baseline latency of a group of clients or consumers, which decides when a request is overdue. It is sampled in
+ * blocks of consecutive requests: the shortest delay so far, and the longest in the current and in the previous block.
  */
 export type UsualDelay = {
   readonly fastest: Nanoseconds;

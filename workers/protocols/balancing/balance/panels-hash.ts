@@ -30,7 +30,10 @@ function drawnMemory(memory: Json): Memory {
 /** A policy's ring or table for a set of servers, and the server of each key. */
 type Layout = { readonly memory: Memory; readonly owners: readonly number[] };
 
-/** The most points of a ring, and cells of a table, that are drawn. */
+/**
+ * Drawing limits. A hash ring with more than `POINTS_MAX` points is drawn without its points; a lookup table is scaled
+ * down to at most `CELLS_MAX` cells.
+ */
 const POINTS_MAX = 1024;
 const CELLS_MAX = 512;
 

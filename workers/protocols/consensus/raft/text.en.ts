@@ -1,4 +1,6 @@
-/** What is said of each step of Raft, by the names of the paper. */
+/**
+ * English UI text for Raft: a caption (`.sentence`) and an explanation (`.why`) for each step, in the paper's terms.
+ */
 export const texts = {
   'raft.message.AppendEntries.small': 'heartbeat',
   'raft.start.sentence': '<n>{node}</n> starts as a follower and waits for a leader.',

@@ -24,8 +24,8 @@ type Process = Self<BalancerConfig, Message, Timer>;
 export type Failed = { readonly failure: Failure; readonly status: Status; readonly queue: number };
 
 /**
- * The most attempts of a request. With `retryAt: untried` the number of servers is the limit, including those that are
- * down.
+ * The maximum number of attempts for one request. With `retryAt: untried`, `attempts` is capped at the number of
+ * servers that have a positive weight and are not draining; servers that are down still count.
  */
 function attemptsAllowed({ attempts, retryAt, draining }: BalancerConfig, { servers }: BalancerState): number {
   if (retryAt !== 'untried') return attempts;
