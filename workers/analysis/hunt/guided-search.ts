@@ -68,6 +68,9 @@ function redrawRepairs(run: FaultyRun, dice: Dice, longestTimer: Nanoseconds): v
   run.moveRepairs(MILLISECOND, (fault) => Math.floor(most * fractionOf(fault)));
 }
 
+/** Whether a check has no verdict on the run so far, as Maelstrom's has none before the test ends. */
+const hasOpenCheck = ({ kernel }: FaultyRun): boolean => kernel.undecided.some(({ why }) => why === 'budget');
+
 export class GuidedSearch {
   /** The events that the runs have computed. */
   events = 0;
@@ -110,6 +113,7 @@ export class GuidedSearch {
     const run = new FaultyRun(this.#hunt, this.#seed);
     const { world } = run.kernel;
     for (const { event } of this.#stepsOf(run, 0)) if (event.event > this.#stormEvents) break;
+    if (hasOpenCheck(run)) this.#finish(run, () => world.violations.length > 0);
     this.events += world.event;
     return { outcome: outcomeOf(run.kernel, 'cut'), faults: [] };
   }
@@ -120,7 +124,7 @@ export class GuidedSearch {
     const { world } = run.kernel;
     const isStorm = (): boolean => world.event - start.event.event > this.#stormEvents;
     this.#addFaults(run, start, number, isStorm);
-    const isFinished = this.#finishingEvents <= FINISHING_SHARE * this.events;
+    const isFinished = this.#finishingEvents <= FINISHING_SHARE * this.events || hasOpenCheck(run);
     if (isFinished) this.#finish(run, () => isStorm() || world.violations.length > 0);
     this.events += world.event - start.checkpoint.world.event;
     const outcome = outcomeOf(run.kernel, isStorm() ? 'storm' : isFinished ? 'finished' : 'cut');
