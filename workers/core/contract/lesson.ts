@@ -7,14 +7,14 @@ import type { BranchEdit } from './branch.ts';
 import type { Problem } from './run.ts';
 
 /**
- * A position in a run: just after event number `event` (−1: before the first). `at` is the same position in the form
- * used to schedule an intervention there.
+ * A position in a run: just after event number `event` (−1: before the first event). `at` gives the same position as an
+ * `Address`, with which an intervention can be scheduled.
  */
 export type Place = { readonly event: number; readonly at: Address };
 
 /**
- * The position in the run that matches a lesson step's conditions. `slots` are the arguments of the note (a protocol's
- * log message) matched there, which fill the placeholders in the step's text.
+ * The position in the run at which a lesson step's conditions are met. `slots` holds the arguments of the protocol's
+ * log message that met them; these values fill the placeholders in the step's text.
  */
 export type FoundMoment = Place & { readonly slots: NoteArgs };
 

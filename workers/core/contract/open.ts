@@ -59,7 +59,7 @@ export type GraphProtocol = {
   readonly wholeCosts: boolean;
   /** The protocol supports directed graphs: its routes respect one-way links. */
   readonly directed?: true;
-  /** The most nodes that the protocol can handle without running out of memory. */
+  /** The maximum number of nodes that the protocol can handle without running out of memory. */
   readonly most?: number;
 };
 
@@ -94,7 +94,7 @@ export type GraphSummary = {
   readonly notes: readonly { readonly key: string; readonly args: NoteArgs }[];
 };
 
-/** A protocol set-up (`Placement`) that the page offers to run on a network that the user has drawn. */
+/** A protocol that the user can choose to run on a hand-drawn network. The fields come from its `Placement`. */
 export type Offer = PlacementText & {
   readonly what: string;
   /** The id of the protocol's family, which is its section in the scenario gallery. */

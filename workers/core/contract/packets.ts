@@ -18,7 +18,7 @@ export type PacketRow = {
   readonly process: string;
   /** The protocol's name as it is written in a Wireshark-style display filter, such as `mqtt`. */
   readonly protocol: string;
-  /** For a packet from a capture file: the protocol's display name. A simulated protocol declares its own name. */
+  /** The display name of the packet's protocol. Only set for packets that were read from a capture file. */
   readonly spelling?: string;
   readonly message: Json;
   readonly from: NodeId;

@@ -89,8 +89,8 @@ export type BranchInfo = {
   /** The first event that may differ from the parent branch. */
   readonly forkEvent: number;
   /**
-   * The simulation was stopped before it reached the point where this branch diverges from its parent, so `forkEvent`
-   * is only a lower bound. `forkTime` is exact.
+   * Set if `forkEvent` is only a lower bound, because the simulation was stopped before it reached the point where this
+   * branch diverges from its parent. `forkTime` is exact in either case.
    */
   readonly early?: true;
   readonly forkTime: Nanoseconds;

@@ -1,6 +1,6 @@
 import type { Source } from '../model/scenario.ts';
 
-/** What `netsplit serve FILE` sends to the page as a server-sent event: at once, and after each save. */
+/** The server-sent event that `netsplit serve FILE` sends to the page on connecting, and whenever FILE is saved. */
 export type Served = { readonly file: string } & (
   | { readonly code: string }
   | { readonly source: Source }

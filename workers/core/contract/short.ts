@@ -5,12 +5,12 @@ import type { NodeId } from '../model/topology.ts';
 import type { Json } from '../util/json.ts';
 import type { PlacedProblem } from './run.ts';
 
-/** Declarations of settings without their functions, so that they can be sent to the page. */
+/** Setting declarations with their functions removed, because `postMessage` cannot send functions to the page. */
 export type Declarations = { readonly [name: string]: Shape & { readonly default: Json } };
 
 /**
- * A kind of component in the system editor, such as a service or a load balancer. `settings` has the most used first.
- * `arrows` lists, for each kind of outgoing connection, the kinds of component that it may lead to.
+ * A kind of component in the system editor, such as a service or a load balancer. `settings` is ordered by how often
+ * each is used. `arrows` lists, for each kind of outgoing connection, the kinds of component that it may lead to.
  */
 export type KindOfPart = {
   readonly name: string;

@@ -193,14 +193,14 @@ export type Check = {
 export type Inspection = { readonly event: number; readonly state: Json; readonly panels: readonly Panel[] };
 
 /**
- * Whether a measurement is for the playhead, or for a later event. Charts draw the data after the playhead in a pale
- * colour.
+ * Whether metrics are measured up to the playhead, or up to a later event. Charts draw the data that lies after the
+ * playhead in a pale colour.
  */
 export type MeasuredAt = 'playhead' | 'ahead';
 
 /**
- * The chart fields of `Measures`, which hold thousands of points. Receiving one from the worker blocks the page for
- * milliseconds.
+ * The fields of `Measures` that hold thousands of chart points. Receiving one such field from the worker blocks the
+ * page for milliseconds.
  */
 export type LargePart = 'charts' | 'tracks' | 'activity';
 

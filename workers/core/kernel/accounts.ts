@@ -43,7 +43,7 @@ const NEEDS_MIN = MILLISECOND;
 const WINDOWS_MIN = 5;
 const WINDOWS_USUAL = 100;
 
-/** The largest of 1, 2 and 5 times a power of ten that does not exceed a time; at least 1 ms. */
+/** Rounds a duration down to the nearest of 1, 2, 5, 10, 20, 50, … ms. The result is at least 1 ms. */
 function roundedDown(time: Nanoseconds): Nanoseconds {
   let power = MILLISECOND;
   while (10 * power <= time) power *= 10;
@@ -201,8 +201,8 @@ export function reportWork(
   });
   const highest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
   const overall = overallState(all);
-  // The counts for one group of messages (such as a queue) in each protocol layer. They include the unnamed group (''),
-  // because a message that no broker has routed yet may belong to any group.
+  // // Collects the counts for one named group of messages (such as a queue) from every protocol layer. The unnamed
+  // group ('') is added, because a message that no broker has routed yet may end up in any group.
   const partsOfGroup = (name: string): readonly GroupReading[] =>
     [own, ...below].flatMap(({ groups }) =>
       groups.some((group) => group.name === name)

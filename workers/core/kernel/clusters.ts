@@ -17,7 +17,7 @@ export type ClusterEntry = ProtocolEntry & { readonly nodes?: ReadonlySet<NodeId
 class Cluster {
   readonly name: string;
   readonly nodes: ReadonlySet<NodeId>;
-  /** The scenario without the other clusters. */
+  /** A copy of the scenario that contains only this cluster of the protocol. */
   readonly scenario: Scenario;
   readonly #others: readonly ProcessSpec[];
   readonly #steps = new Map<Fold<Json>['step'], Fold<Json>['step']>();
@@ -70,8 +70,8 @@ class Cluster {
   }
 
   /**
-   * Wraps a reducer's `step` so that it sees only this cluster's events. The wrapper is cached, because reducers share
-   * one value only if their `step` is the same function.
+   * Wraps a reducer's `step` so that it sees only this cluster's events. The wrapper is cached: `Folds` computes
+   * identical reducers only once, and recognises them by their having the same `step` function.
    */
   #stepOf(fold: Fold<Json>): Fold<Json>['step'] {
     const step = Reflect.get(fold, 'step');

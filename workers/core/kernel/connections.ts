@@ -22,7 +22,7 @@ import {
 const SEGMENT = 1448;
 /** The initial congestion window (RFC 6928). */
 const INITIAL_WINDOW = 10 * SEGMENT;
-/** The most that Linux lets a receive buffer grow to (`tcp_rmem`). */
+/** The maximum size in bytes of a TCP receive buffer in Linux (`tcp_rmem`). */
 const WINDOW_MAX = 33_554_432;
 /** Linux's retransmission timeout is at least the round trip plus TIMEOUT_MIN, and at most TIMEOUT_MAX. */
 const TIMEOUT_MIN = 200 * MILLISECOND;
@@ -31,8 +31,8 @@ const DELAYED_ACK = 40 * MILLISECOND;
 /** Added to two round trips before a tail loss probe (RFC 8985, 7.2). */
 const PROBE_SLACK = 2 * MILLISECOND;
 /**
- * The retransmissions before Linux gives up: `tcp_retries2` and the tail loss probe; for a new connection,
- * `tcp_syn_retries` and `tcp_syn_linear_timeouts`.
+ * The number of retransmissions after which Linux gives up. `TRIES_MAX` is `tcp_retries2` plus the tail loss probe. The
+ * next two constants apply to a handshake: `tcp_syn_retries` and `tcp_syn_linear_timeouts`.
  */
 const TRIES_MAX = 16;
 const OPENING_TRIES_MAX = 10;
@@ -111,7 +111,10 @@ export function isBlocked({ written, transmitted, tries, freeAt }: Socket, now: 
   return transmitted < written || tries > 0 || freeAt > now;
 }
 
-/** A stopping process waits for its unsent messages, but not for a peer that has missed two retransmissions. */
+/**
+ * Whether a stopping process still has unsent messages to wait for. Messages to a peer that has missed two
+ * retransmissions do not count.
+ */
 export function isDraining({ sockets }: ProcessRecord): boolean {
   return sockets !== null && [...sockets.values()].some(({ unsent, tries }) => unsent.size > 0 && tries <= 2);
 }
@@ -230,9 +233,11 @@ export function openWindow(world: World, socket: Socket): { reason: SendingReaso
 }
 
 /**
- * How the receiver's socket classifies an arriving packet. `next`, `early` and `duplicate`: in order, out of order, or
- * seen before. `reset`: it resets the connection. `stale`: it resets a connection that has already ended. `replaces`:
- * the peer has lost the old connection, and opens a new one. `refused`: its connection is unknown.
+ * How the receiver's socket classifies an arriving packet:
+ * - `next`, `early`, `duplicate`: the packet is in order, out of order, or was received before.
+ * - `reset`, `stale`: the packet resets the current connection, or a connection that has already ended.
+ * - `replaces`: the peer has lost the old connection, and opens a new one.
+ * - `refused`: the packet belongs to an unknown connection.
  */
 export type Arrival = 'next' | 'early' | 'duplicate' | 'stale' | 'reset' | 'replaces' | 'refused';
 

@@ -164,8 +164,7 @@ export function addLink(world: World, spec: LinkSpec, carrier: boolean): number 
 }
 
 /**
- * The simulation state before the first event: the start of every process and the scenario's requests are in the event
- * queue.
+ * Creates the initial simulation state, with the start of every process and the scenario's requests in the event queue.
  */
 export function createWorld(setup: Setup, folds: readonly Json[]): World {
   const world: World = {

@@ -5,8 +5,9 @@ import type { Json } from '../util/json.ts';
 import type { ProcessRecord } from './world.ts';
 
 /**
- * Linux's defaults: every `vm.dirty_writeback_centisecs` it writes back each file that has been dirty for
- * `vm.dirty_expire_centisecs`, with all of the file's later writes.
+ * Linux's defaults for the page cache: a file is written back once it has been dirty for `DIRTY_EXPIRE`
+ * (`vm.dirty_expire_centisecs`), including all later writes to it. Linux checks for such files every
+ * `WRITE_BACK_INTERVAL` (`vm.dirty_writeback_centisecs`).
  */
 const DIRTY_EXPIRE = 30 * SECOND;
 const WRITE_BACK_INTERVAL = 5 * SECOND;

@@ -27,8 +27,8 @@ function partWords({ nodes, nodeIndices }: World, part: number | string): DrawWo
 }
 
 /**
- * The 64-bit hash that identifies a random draw: mixes each part of the composite key `of` into `whose`, the hash of
- * the process or link that draws.
+ * Computes the 64-bit hash that identifies a random draw. Starts from `whose`, the hash of the process or link that
+ * draws, and mixes in each element of `of`.
  */
 export function drawWords(world: World, key: DrawWords, whose: DrawWords, of: DrawKey): DrawWords {
   let words = whose;

@@ -110,7 +110,7 @@ export function mixDrawWords(key: DrawWords, whose: DrawWords, follows: DrawWord
   return [next[0]!, next[1]!];
 }
 
-/** A whole number, of up to 53 bits, as two words. */
+/** Splits an integer of up to 53 bits into its low and high 32-bit words. */
 export function numberWords(number: number): DrawWords {
   return [number >>> 0, Math.floor(number / 0x100000000) >>> 0];
 }

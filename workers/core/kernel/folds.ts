@@ -402,8 +402,8 @@ export class Folds {
   }
 
   /**
-   * Whether a counter other than the first is added to the live metrics. This is for runs with several broker clusters:
-   * if the metrics count one cluster's messages, they count the messages of all clusters.
+   * Whether this account (a counter of requests or messages) is summed into the live metrics in addition to the first
+   * account. A run with several broker clusters has one account per cluster, and the live metrics cover them all.
    */
   #isCountedToo({ headline, entry }: AccountFold, index: number): boolean {
     return (

@@ -33,8 +33,8 @@ export const CODE_EVENTS_AT_ONE_INSTANT_MAX = 20_000;
 const CODE_CHAIN_MAX = 100;
 
 /**
- * More pending entries than this mean runaway traffic, such as a broadcast storm. The largest network that can be
- * opened stays below it.
+ * The maximum size of the event queue. A larger queue means runaway traffic, such as a broadcast storm: even the
+ * largest network that can be opened needs fewer entries.
  */
 export const EVENT_QUEUE_MAX = 300_000;
 
@@ -98,8 +98,8 @@ export class Kernel {
   }
 
   /**
-   * Whether the run is quiescent: for the settling time, only background work such as heartbeats has been left, or
-   * nothing at all.
+   * Whether the run is quiescent: nothing but background work, such as heartbeats, has been scheduled for the duration
+   * `World.settling`.
    */
   get settled(): boolean {
     return this.world.settledAt !== null;
@@ -377,8 +377,8 @@ export class Kernel {
 }
 
 /**
- * Builds the record of an event. Written out key by key: this runs for every event, and object spread costs ten times
- * as much.
+ * Builds the record of an event. The fields are copied one by one, because this runs for every event and object spread
+ * is ten times slower.
  */
 function recordOf(
   event: number,

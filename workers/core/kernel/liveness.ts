@@ -1,7 +1,7 @@
 /**
- * Liveness, judged as in TigerBeetle's simulator and in dslabs: the faults end, everything is repaired, and then a
- * property must come true within a stated time, and stay true. No verdict depends on later interventions, so branches
- * can share their past.
+ * Checks liveness as TigerBeetle's simulator and dslabs do: once all faults are repaired, a property must become true
+ * within a stated time, and stay true. A verdict never depends on later interventions, so it stays valid in every
+ * branch that forks after it.
  */
 import type { Invariant, Undecided } from '../model/invariant.ts';
 import type { Scenario } from '../model/scenario.ts';

@@ -353,7 +353,7 @@ export function exitFromSwitch(world: World, from: number, via: number): Exit | 
 
 /**
  * The links that a flow's packets cross with the current forwarding tables; null if the packets do not arrive.
- * @param answering a node that counts as up, because its operating system answers
+ * @param answering the index of a crashed node to treat as up, because its operating system still sends replies
  */
 export function linksOfFlow(world: World, key: DrawWords, flow: Flow, answering = -1): readonly LinkId[] | null {
   const links: LinkId[] = [];
@@ -361,7 +361,7 @@ export function linksOfFlow(world: World, key: DrawWords, flow: Flow, answering 
   while (at !== flow.destination) {
     const exit: Exit | null = via >= 0 && via !== at ? exitFromSwitch(world, at, via) : routeFrom(world, key, at, flow);
     const link = exit && world.links[exit.direction >> 1]!;
-    // A path with more links than the network has is a loop.
+    // // A path that is longer than the total number of links must contain a routing loop.
     if (!link || links.length > world.links.length) return null;
     if (!isDirectionUsable(world, link, exit.direction & 1 ? 1 : 0, answering)) return null;
     links.push(link.spec.id);

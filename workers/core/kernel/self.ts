@@ -293,7 +293,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     return true;
   }
 
-  /** Sends a peer the reset of a connection. */
+  /** Sends a connection reset (like a TCP RST) to a peer. */
   sendReset(peer: number, connection: number, background: boolean): void {
     const world = this.#world;
     const place = { connection, number: 0, size: 0, sentAt: world.time };

@@ -1,4 +1,4 @@
-/** The texts of the metrics and link settings that all protocols share. */
+/** English translations for the metrics and link settings that all protocols share. */
 export const texts = {
   'network.delay_propagation': '{part}% of the delay is propagation',
   'network.delay_transmission': '{part}% of the delay is transmission',

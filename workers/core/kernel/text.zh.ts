@@ -1,4 +1,4 @@
-/** 无论运行什么协议，每次运行都有的度量。 */
+/** Chinese translations for the metrics and link settings that all protocols share. */
 export const texts = {
   'network.delay_propagation': '时延的 {part}% 是传播时延',
   'network.delay_transmission': '时延的 {part}% 是发送时延',
