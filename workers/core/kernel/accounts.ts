@@ -201,7 +201,7 @@ export function reportWork(
   });
   const highest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
   const overall = overallState(all);
-  // // Collects the counts for one named group of messages (such as a queue) from every protocol layer. The unnamed
+  // Collects the counts for one named group of messages (such as a queue) from every protocol layer. The unnamed
   // group ('') is added, because a message that no broker has routed yet may end up in any group.
   const partsOfGroup = (name: string): readonly GroupReading[] =>
     [own, ...below].flatMap(({ groups }) =>

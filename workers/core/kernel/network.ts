@@ -361,7 +361,7 @@ export function linksOfFlow(world: World, key: DrawWords, flow: Flow, answering 
   while (at !== flow.destination) {
     const exit: Exit | null = via >= 0 && via !== at ? exitFromSwitch(world, at, via) : routeFrom(world, key, at, flow);
     const link = exit && world.links[exit.direction >> 1]!;
-    // // A path that is longer than the total number of links must contain a routing loop.
+    // A path that is longer than the total number of links must contain a routing loop.
     if (!link || links.length > world.links.length) return null;
     if (!isDirectionUsable(world, link, exit.direction & 1 ? 1 : 0, answering)) return null;
     links.push(link.spec.id);

@@ -58,10 +58,10 @@ export function setTimer(
 }
 
 /**
- * For a timer that is being postponed, the queue entry that can be reused; null if a new entry is needed.
+ * When a timer is postponed, returns its old queue entry if that can be reused; null if a new entry is needed.
  *
  * Most timers are postponed again and again, as an election timeout is by every heartbeat. To save queue operations,
- * the old entry stays queued as an "alarm", and only when it is due is the timer queued with its latest time.
+ * the old entry (the "alarm") stays in the queue. When the alarm is due, the timer is queued with its latest expiry.
  */
 function alarmFor(before: QueueEntry | undefined, at: Nanoseconds | null): QueueEntry | null {
   if (at === null || before?.work.kind !== 'timer') return null;
@@ -115,9 +115,9 @@ const expiring: QueueEntry = {
 };
 
 /**
- * Runs the handler of a timer that is due. The timer's key stays in the map meanwhile, because many handlers set the
- * timer again, and deleting and re-adding a key is slow: V8 scans all of the key's deleted slots, and keeps thousands
- * of them in a map of 10,000 timers.
+ * Runs the handler of a timer that is due. The timer's key stays in the `timers` map while the handler runs, because
+ * many handlers set the timer again, and deleting and re-adding a key is slow: V8 scans every slot from which that key
+ * was deleted, and a map of 10,000 timers has thousands of such slots.
  */
 export function expireTimer<Result>({ timers }: ProcessRecord, timer: string, handle: () => Result): Result {
   timers.set(timer, expiring);

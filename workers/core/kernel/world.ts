@@ -47,8 +47,8 @@ export type Packet = {
   readonly bytes: number;
   readonly background: boolean;
   /**
-   * Identifies the packet in random draws: its sequence number among the packets from this process to this receiver, or
-   * null if the protocol identifies the message itself (`Protocol.identity`). `copy` tells a packet's duplicates apart.
+   * Identifies the packet when the network draws random numbers for it, as for loss. `number` counts the packets from
+   * this process to this receiver; it is null if `Protocol.identity` is used instead. `copy` distinguishes duplicates.
    */
   readonly number: number | null;
   readonly copy: number;
@@ -210,8 +210,8 @@ export type NodeRecord = {
    */
   answers: boolean;
   /**
-   * The forwarding table from before the node went down, which routes the operating system's replies, such as TCP
-   * resets.
+   * The forwarding table that the node had before it went down. Used to route the replies that its operating system
+   * still sends, such as TCP resets.
    */
   lastRoutes: Routes | null;
   /** During a graceful stop: the intervention that began it, and whether the node is to start again afterwards. */
@@ -322,8 +322,8 @@ export type World = {
   /** The number of events so far at the current virtual instant, not counting interventions. */
   done: number;
   /**
-   * For detecting a protocol that loops while no simulated time passes: the length of the longest chain of events at
-   * the current instant in which each caused the next, and the number of the first event that reached this length.
+   * Used to detect a protocol that loops while no simulated time passes. `chain` is the length of the longest causal
+   * chain of events at the current instant; `chainFrom` is the number of the first event that reached this length.
    */
   chain: number;
   chainFrom: number;
@@ -418,8 +418,8 @@ export function createQueueEntry(
 }
 
 /**
- * A queue entry that replaces another and keeps its sequence number. Written out key by key, so that all entries share
- * one V8 hidden class.
+ * Creates a replacement for a queue entry, with the same sequence number. Avoids object spread, so that all entries
+ * share one V8 hidden class.
  */
 export function replacementEntry(
   { sequence, cause, background }: QueueEntry,
@@ -431,8 +431,8 @@ export function replacementEntry(
 }
 
 /**
- * A copy of a packet in flight with some fields changed. Written out key by key for speed, so that all `Transit`
- * objects share one V8 hidden class.
+ * Copies a packet in flight with some fields changed. Avoids object spread for speed, so that all `Transit` objects
+ * share one V8 hidden class.
  */
 export function transitWith(transit: Transit, fields: Partial<Transit>): Transit {
   const { kind, stage, packet, direction, via, flight, sent, ttl, hops, copies, lossAt, damaged, delay } = transit;

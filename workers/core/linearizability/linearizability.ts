@@ -34,8 +34,8 @@ export type Judgement = {
 };
 
 /**
- * The number of search steps after which the verdict is "unknown". That many take seconds, and are far more than a
- * realistic history of one register needs.
+ * The search gives up with the verdict "unknown" after this many steps. A million steps take seconds, and are far more
+ * than a realistic history of one register needs.
  */
 export const STEPS_MAX = 1_000_000;
 
@@ -68,8 +68,8 @@ export function checkFromConfigurations(
 }
 
 /**
- * All states that the register can be in after these operations, each of which must be answered or never get an answer.
- * A redundant state is left out: one whose value another state reaches with only a subset of the same unanswered
+ * Returns all states that the register can be in after these operations, none of which may still get an answer later. A
+ * state is left out as redundant if another state has the same value and uses only a subset of its unanswered
  * operations.
  * @returns an empty list if the operations are not linearizable; null if the search exceeded its budget
  */
@@ -95,8 +95,8 @@ export function configurationsAfter(
 }
 
 /**
- * The values that nobody read but that may be the register's final value. They come from the answered puts that can be
- * ordered last, because no answered operation was invoked after the put returned.
+ * The values of answered puts that nobody read, but that the register may hold at the end. A put can be ordered last if
+ * no answered operation was invoked after the put returned.
  */
 function lastValues(operations: readonly Operation[], asked: ReadonlySet<string>): readonly string[] {
   const begun = operations.reduce(

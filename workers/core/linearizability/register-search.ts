@@ -65,7 +65,7 @@ type Way = {
    * The earliest answered operation that has not been ordered yet, as a position in the list of answered operations.
    */
   readonly first: number;
-  /** The longest valid order found that begins with this order; null if none is longer. */
+  /** The longest valid order found so far that extends this partial order; null if no extension has been found. */
   longest: Way | null;
 };
 
@@ -225,8 +225,8 @@ export class Search {
   }
 
   /**
-   * Appends an operation to the order. If it is a put, every put that could come next and whose value nobody read is
-   * inserted just before it, since its write hides theirs.
+   * Appends an operation to the order. If the operation is a put, all eligible puts whose values nobody read are
+   * inserted just before it: it overwrites their values, so their position is always valid there.
    */
   #enter(operation: number, value: number, before: Way): Way {
     let way = before;
@@ -289,8 +289,8 @@ export class Search {
   }
 
   /**
-   * The operations that may come next: those not yet ordered that were invoked before the earliest response of any
-   * operation not yet ordered.
+   * The operations that may be ordered next. An operation is eligible if it is not ordered yet, and no other unordered
+   * operation returned before it was invoked.
    */
   #candidates({ value, first }: Way): readonly number[] {
     const candidates: number[] = [];

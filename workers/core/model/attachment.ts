@@ -8,7 +8,7 @@ import type { Scenario } from './scenario.ts';
 export type CaptureOptions = {
   /** Which protocol to decode on which port, like Wireshark's "Decode As". Each item is `PORT=PROTOCOL`. */
   readonly decodeAs?: readonly string[];
-  /** With `to`: opens only the packets in this time range, in nanoseconds since the first packet. */
+  /** Opens only the packets between the times `from` and `to`, in nanoseconds since the capture's first packet. */
   readonly from?: number;
   readonly to?: number;
   /** Opens only the packets that match this Wireshark-style display filter. */

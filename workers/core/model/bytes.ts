@@ -3,7 +3,7 @@ import type { Json, JsonObject } from '../util/json.ts';
 import type { PacketId, CarriedMessage } from './packet.ts';
 import type { NodeId } from './topology.ts';
 
-/** The context in which a message is encoded: the packet, its ends, and the sender's state. */
+/** The context in which a message is encoded: the packet's id, its sender and receiver, and the sender's state. */
 export interface Carriage<State = Json, Config = JsonObject> {
   readonly packet: PacketId;
   readonly from: NodeId;
@@ -66,7 +66,7 @@ export type StreamPart = {
   readonly to: number;
   readonly text?: string;
   readonly packet?: PacketId;
-  /** Set if a message of the protocol above TCP ends within this byte range: that message. */
+  /** The application message whose last byte lies in this byte range, if any. */
   readonly parcel?: CarriedMessage;
 };
 
@@ -85,10 +85,7 @@ export interface StreamBytes<Message> {
   readonly parts: (message: Message) => readonly StreamPart[];
 }
 
-/**
- * Context needed to decode a packet that is not in the packet itself, but comes from the rest of the capture or the
- * user.
- */
+/** Hints for decoding a packet. They come from the rest of the capture or from the user, not from the packet itself. */
 export type Hints = {
   /** How many bytes of the stream just before this segment are missing from the capture. */
   readonly missed?: number;

@@ -46,7 +46,7 @@ export type RouteStory = {
 };
 
 export type Rerouting = {
-  /** The most informative changed route; null if none has changed. */
+  /** One changed route, chosen as the best example to show the user; null if no route has changed. */
   readonly example: RouteStory | null;
   /** Whether the changed route that is shown as the `example` is the one that the scenario's own traffic takes. */
   readonly carriesTraffic: boolean;

@@ -19,7 +19,7 @@ export type Input<Message = Json, Request = Json> =
       readonly link: LinkId | null;
       readonly message: Message;
       readonly bytes: number;
-      /** With `transmission` and `propagation`: the parts of the packet's delay, each summed over all hops (ns). */
+      /** The packet's queueing, transmission and propagation delays, each summed over all hops (ns). */
       readonly queueing: Nanoseconds;
       readonly transmission: Nanoseconds;
       readonly propagation: Nanoseconds;

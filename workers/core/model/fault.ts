@@ -38,9 +38,9 @@ export function usualFaults(
 export type RunningCode = { readonly code: string; readonly isLoading: boolean };
 
 /**
- * Whether a user's code may run. `stopped`: the watchdog interrupted one of the code's handlers, so the code is loaded
- * but not started. `stopped-loading`: the watchdog interrupted the code while it was loading, so it is not loaded
- * again.
+ * Whether a user's code may run. A watchdog interrupts code that runs too long. If it interrupted a handler
+ * (`stopped`), the code is loaded but not started. If it interrupted loading (`stopped-loading`), the code is not
+ * loaded again.
  */
 export type CodePermission = boolean | 'stopped' | 'stopped-loading';
 
@@ -77,7 +77,7 @@ export type MistakeKind =
   | 'definition';
 
 /**
- * The default for `hunt --effort`: the budget per seed, in thousands of events, for extra runs that time their faults
- * to hit particular steps of the protocol.
+ * The default for `hunt --effort`. After the run with random faults, the bug search makes extra runs with faults aimed
+ * at particular steps of the protocol. This is the budget for those runs, in thousands of events per seed.
  */
 export const EFFORT_USUAL = 10;

@@ -61,13 +61,13 @@ export interface Headline<Memory extends Json = Json> {
    */
   readonly concerns?: (scenario: Scenario) => boolean;
   /**
-   * Reports this protocol's requests or messages in the run's statistics and outages even when a higher protocol layer
-   * provides the live metrics, because clients also use this protocol directly.
+   * Set if clients also use this protocol directly. Its requests or messages then count in the run's statistics and
+   * outages, even when a higher protocol layer provides the live metrics.
    */
   readonly countsBelow?: true;
   /**
-   * The latency of one unit of work, such as a request, in this group of clients or consumers when nothing queues. The
-   * default, and the minimum, is a link's round trip.
+   * The expected latency of a request or message when nothing is queued, for the named group of clients or consumers.
+   * The default, and the minimum, is one round trip over a link.
    */
   readonly needs?: (scenario: Scenario, group: string) => Nanoseconds;
   /**
@@ -112,8 +112,8 @@ export type HeadlineSubject = {
 };
 
 /**
- * The live metrics over the most recent time window. `overdue` counts the requests or messages that became overdue in
- * it.
+ * The live metrics over the most recent time window. `overdue` counts the requests or messages that became overdue
+ * during that window.
  */
 export type RecentFigures = HeadlineFigures & Omit<WorkCounts, 'pending'> & { readonly offeredPerS: number };
 
@@ -134,8 +134,8 @@ export type HeadlineReading = WorkSummary & {
   readonly overdueAfter: Nanoseconds | null;
   readonly agreement: Omit<Agreement, 'grace'> | null;
   /**
-   * The values, by name, of the protocol's own metrics: the one shown next to delay, throughput and reliability, and
-   * those shown in their place before the first request or message.
+   * The values of the protocol-specific metrics that the page shows with the live metrics, by name: the protocol's
+   * `keyMetric` and its `idleMetrics`.
    */
   readonly metrics: { readonly [name: string]: number | null };
 };

@@ -12,8 +12,8 @@ export type Histogram = { readonly count: number; readonly classes: Counts };
 /** The width of the narrowest buckets (ns). */
 const UNIT = 1000;
 /**
- * The number of histogram buckets with the smallest width. Beyond them, each doubling of the latency is covered by half
- * this number of buckets.
+ * The number of buckets at the low end of the histogram, which all have the smallest width. Above them, each doubling
+ * of the latency adds half this many buckets.
  */
 const CLASSES = 256;
 
@@ -59,7 +59,10 @@ export function mergedHistograms(a: Histogram, b: Histogram): Histogram {
   return { count: a.count + b.count, classes: mergedCounts(a.classes, b.classes, plus) };
 }
 
-/** A percentile (ns, with `percent` to a tenth), as the upper end of its bucket; null without samples. */
+/**
+ * Returns a latency percentile (ns) as the upper bound of its bucket; null if the histogram is empty. `percent` may
+ * have one decimal place, such as 99.9.
+ */
 export function percentile({ count, classes }: Histogram, percent: number): Nanoseconds | null {
   // Use whole tenths of a percent: with floating-point error, 99.9% of 1,000 samples would round up to 1,000, not 999.
   let left = Math.max(1, Math.ceil((count * Math.round(percent * 10)) / 1000));

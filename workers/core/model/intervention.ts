@@ -64,10 +64,10 @@ export type Intervention =
   | { readonly kind: 'clear-breakpoint'; readonly filter: string }
   | { readonly kind: 'request'; readonly node: NodeId; readonly process: string; readonly request: Json }
   /**
-   * Changes settings of a process; without `node`, on every node that runs the process.
+   * Changes settings of the process on `node`, or on every node that runs the process if `node` is omitted.
    *
-   * `of` is only used for captions: if the value is a list and only one node's entry was changed, `of` names that node
-   * and the entry's index.
+   * `of` is only used to word the caption. If the setting is a list with an entry per node (such as server weights) and
+   * only one entry was changed, `of` gives that node and the entry's index.
    */
   | {
       readonly kind: 'configure';

@@ -63,9 +63,7 @@ export interface WorldView {
 export type Missing = {
   readonly node: NodeId;
   readonly from: number;
-  /**
-   * The missing data normally reaches the node through other nodes, so it may have been lost on the way to one of them.
-   */
+  /** The lost data normally reaches `node` through other nodes, so it may have been lost on the way to one of them. */
   readonly relayed?: true;
 };
 
@@ -116,8 +114,8 @@ export interface Invariant<Value extends Json = Json> {
    */
   settled?(worldView: WorldView, value: Value | undefined): NoteArgs | null;
   /**
-   * Makes this a liveness check with a deadline: the `settled` test must pass within this time after the last fault,
-   * instead of when the run becomes quiescent. Null: within the length of the run. See `kernel/liveness.ts`.
+   * If set, this is a liveness check: `settled` must pass within this time after the last fault, whether or not the run
+   * is quiescent by then. Null means that the time allowed is the length of the run. See `kernel/liveness.ts`.
    */
   readonly within?: Nanoseconds | null;
   /** For a `sometimes` check: whether the simulation is now in the state that some run should reach. */
@@ -227,8 +225,8 @@ export interface Metric<Value extends Json = Json> extends Fold<Value> {
  */
 export const VIOLATIONS_MAX = 20;
 /**
- * How many allowed violations, such as losses that the settings permit, are kept for each invariant. More than for
- * other violations, because each loss has its own cause and the page counts them.
+ * The maximum number of allowed violations, such as message losses that the settings permit, stored per invariant.
+ * Higher than `VIOLATIONS_MAX`, because each loss has its own cause and the page counts the losses.
  */
 export const LOSSES_MAX = 500;
 

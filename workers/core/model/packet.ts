@@ -49,8 +49,8 @@ export type CarriedMessage = {
 export const RESET = { kind: 'Reset' } as const;
 
 /**
- * Totals over all connections. `halvings` counts congestion window reductions after a loss. `read` is the bytes
- * received in order: the first was sent at `firstAt`, and the last arrived at `lastAt`.
+ * Totals over all reliable connections. `halvings` counts congestion window reductions after a loss. `read` counts the
+ * bytes received in order; the first byte was sent at `firstAt`, and the last byte arrived at `lastAt`.
  */
 export type ConnectionCounts = {
   readonly segments: number;
@@ -74,8 +74,8 @@ export type Flight = {
   /** When the packet's last bit left. */
   readonly transmitEnd: Nanoseconds;
   /**
-   * When the packet's last bit arrives, unless the packet is dropped. For a held packet, as if it had been released at
-   * once.
+   * When the packet's last bit arrives, unless the packet is dropped. If the packet is held until further notice, that
+   * hold is not included.
    */
   readonly arrive: Nanoseconds;
   /**
@@ -117,7 +117,7 @@ export function propagationDelay(flight: Flight): Nanoseconds {
   return flight.arrive - flight.transmitEnd - (flight.held?.for ?? 0);
 }
 
-/** Which fraction of the hop a bit that left at `left` has travelled at `time`, in [0, 1]. */
+/** The fraction of the link (0 to 1) that a bit has travelled by `time`, given that the bit was sent at time `left`. */
 function travelled(flight: Flight, left: Nanoseconds, time: Nanoseconds): number {
   const way = propagationDelay(flight);
   const elapsed = flightTime(flight, time) - left;

@@ -4,7 +4,9 @@ import { defaultsOf, type Range, type Settings } from './setting.ts';
 import { DAY } from './time.ts';
 import { defaultDirection } from './topology.ts';
 
-/** A pseudo-protocol name. A scenario parameter that targets it changes a setting in both directions of every link. */
+/**
+ * Used in place of a protocol name by a scenario parameter that changes a setting of every link, in both directions.
+ */
 export const LINKS = 'link';
 
 /** The settings of links that a parameter can set. */
@@ -19,8 +21,8 @@ export const linkSettings = {
 } as const satisfies Settings;
 
 /**
- * A parameter as written in a scenario: the settings that the parameter sets, and any overrides of their name, range or
- * default.
+ * A scenario parameter as its author writes it. Only `sets`, the protocol settings that it controls, is required. Name,
+ * range and default are inherited from the first of those settings unless given here.
  */
 export type ParameterDraft = Pick<Parameter, 'sets'> & Partial<Parameter>;
 

@@ -8,8 +8,8 @@ import type { Nanoseconds } from './time.ts';
 import type { NodeId, Topology } from './topology.ts';
 
 /**
- * The descriptions of a protocol set-up. Placeholders: `{first}` is the node with the first role, `{second}` the next
- * node, `{count}` the number of nodes, and `{others}` that number minus one.
+ * The texts that describe a `Placement` to the user. They may contain these placeholders: `{first}` (the node with the
+ * first role), `{second}` (the next node), `{count}` (the number of nodes) and `{others}` (`{count}` minus one).
  */
 export type PlacementText = {
   readonly title: InEachLanguage;
@@ -102,9 +102,9 @@ export type Drawing =
   /** Changes a node's label. Labels do not affect events, so all interventions stay valid. */
   | { readonly kind: 'rename'; readonly node: NodeId; readonly label: string }
   /**
-   * Replaces the scenario, and all interventions, by those of a new source document. With `rerun`, the seed and the
-   * interventions that the user added are kept; a recording cannot store such an edit, so it starts from the edited
-   * scenario instead (see `recordedBranches`).
+   * Replaces the scenario and all interventions by those of an edited source document. With `rerun`, the seed and the
+   * user's own interventions are kept. A recording cannot store a `rerun` edit, so it starts from the edited scenario
+   * instead (see `recordedBranches`).
    */
   | { readonly kind: 'source'; readonly source: Source; readonly rerun?: true }
   /** Changes settings, as `--set`, `--bug` and `--seed` do. */

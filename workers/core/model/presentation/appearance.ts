@@ -15,8 +15,8 @@ export type MessageGlyph = {
 };
 
 /**
- * Decorations on one message's symbol: white bars for the log `entries` that it carries, a stroke if it is a refusal, a
- * `small` size if it is empty, and the `attempt` number from the second attempt on.
+ * Decorations on a message's symbol. `entries`: white bars for the log entries that the message carries. `refused`: a
+ * stroke for a refusal. `small`: a smaller symbol for an empty message. `attempt`: the attempt number, shown from 2 on.
  */
 export type MessageMarks = {
   readonly entries?: number;
@@ -37,7 +37,8 @@ export type NodeKind = {
   /** The layout column for nodes of this kind. A network with several columns is drawn from left to right. */
   readonly column?: number;
   /**
-   * Lays nodes of this kind out side by side instead of stacked: always, or only where the diagram has little height.
+   * Places nodes of this kind side by side instead of stacking them. With `where-low`, only if the diagram is short of
+   * vertical space.
    */
   readonly abreast?: true | 'where-low';
   /** The node's box is drawn wider, to leave room for its load-balancing weight. */
@@ -45,8 +46,8 @@ export type NodeKind = {
   /** Nodes of this kind are end hosts, and forward no packets. */
   readonly end?: true;
   /**
-   * The name of the protocol setting that lists the nodes of this kind. A node that no such setting lists gets the
-   * protocol's default kind: the one without a `setting`.
+   * The name of the protocol setting that lists the nodes of this kind. Nodes that appear in no such list get the
+   * protocol's default kind, which is the kind without a `setting`.
    */
   readonly setting?: string;
 };
