@@ -58,9 +58,9 @@ export interface Self<Config, Message, Timer extends string> {
   /** Ids of all nodes that run this protocol, including this node, in a deterministic order. */
   readonly peers: readonly NodeId[];
   /**
-   * The configuration of another node that runs this protocol. A real program cannot know that, so use the result only
-   * for notes (log messages), and for message fields that recorded events omit. Not available in the model checker
-   * (`explore`).
+   * Reads the configuration of another node that runs this protocol. A real program could not do that, so the result
+   * must not affect behaviour: use it only in log messages, or for message fields that are not part of recorded events.
+   * Not available in the model checker (`explore`).
    */
   peerConfig?(node: NodeId): Config | undefined;
   /** The node's wall clock: virtual time plus the clock's error. Only an intervention can set this clock back. */
@@ -203,9 +203,9 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    */
   readonly takesResets?: true;
   /**
-   * For a protocol that approximates TCP between neighbours without simulating acknowledgements: how long the sender
-   * takes to notice that a message was lost (null: never). After that time the kernel calls the sender's `told` handler
-   * with the layer `connection` and a `Loss`.
+   * For a protocol that only approximates TCP between neighbours, without acknowledgements: how long the sender takes
+   * to notice that a message was lost (null: never). The kernel then notifies the sender by calling `Protocol.told`
+   * with the layer name `connection` and a `Loss`.
    */
   readonly noticesLossAfter?: (message: Message, reason: DropReason, roundTrip: Nanoseconds) => Nanoseconds | null;
   /** For scripted losses: whether the sender's settings say that this message is to be dropped on its first link. */
@@ -259,8 +259,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    */
   readonly receiveAfterCrash?: (self: Self<Config, Message, Timer>, from: NodeId, message: Message) => void;
   /**
-   * When a node loses its disk: picks the data to keep anyway, because it is only the simulation's bookkeeping, such as
-   * the counter with which a workload numbers its messages. Default: nothing is kept.
+   * Selects the data that survives even when a node loses its disk. Meant for the simulation's own bookkeeping, such as
+   * a workload's message counter. Default: nothing survives.
    */
   readonly afterDiskLoss?: (disk: Json) => Json | undefined;
   readonly linkChanged?: (self: Self<Config, Message, Timer>, state: State, link: LinkId, up: boolean) => State;
@@ -389,9 +389,9 @@ export interface EntryDefinition<
 }
 
 /**
- * Has the compiler check that a protocol's state machine, view, encoding and charts use the same types, and erases
- * those types for the registry. Erasing is safe because each of them is only given states, messages and configurations
- * of its own protocol.
+ * Defines a protocol's registry entry. The compiler checks that the state machine, view, encoding and charts use the
+ * same types, which are then erased. That is safe because each of the four is only ever given the states, messages and
+ * configurations of its own protocol.
  */
 export function defineEntry<
   const S extends Settings,

@@ -17,7 +17,10 @@ export type PoolSize = {
    * lower bound, or `given` (changed or confirmed) by the user.
    */
   readonly origin: 'inferred' | 'assumed' | 'given';
-  /** The fewest workers that explain the recorded traffic, if a worker is blocked during its calls. */
+  /**
+   * The minimum number of workers that could have served the recorded traffic, assuming that a worker is blocked while
+   * it calls other services.
+   */
   readonly atLeast: number | null;
   /**
    * Whether a worker is blocked while it calls other services; null for a connection pool, or if the model does not

@@ -55,8 +55,8 @@ export type Parameter = SettingOf<Range> & {
    */
   readonly implies?: JsonObject;
   /**
-   * Makes the parameter resize the network, as a number of servers does. Names a setting that lists nodes: nodes are
-   * added or removed until the list's length equals the parameter's value (or its length, if the value is a list).
+   * Set on a parameter that resizes the network, such as the number of servers. Names the protocol setting that lists
+   * those nodes. Nodes are added or removed until their number equals the parameter's value (for a list: its length).
    */
   readonly counts?: { readonly protocol: string; readonly config: string };
 };
@@ -70,16 +70,16 @@ export type WorkloadRequest = {
 };
 
 /**
- * Which protocol set-up (`Placement`) runs on a drawn network. `what` is its name (omitted for the default), `first` is
- * the node with its first role, and `roles` has the roles that were assigned explicitly.
+ * The user's choice of what runs on a hand-drawn network. `what` is the name of a `Placement` (omitted for the
+ * default), `first` is the node that gets its first role, and `roles` has the roles that the user assigned explicitly.
  */
 export type Runs = { readonly what?: string; readonly first?: NodeId; readonly roles?: readonly NodeRole[] };
 
 export type NodeRole = { readonly node: NodeId; readonly role: string };
 
 /**
- * The most faults of each kind that the model checker (`explore`) injects on one path. With `duplicates: 'any'`, a
- * delivered message stays in the network and can arrive again.
+ * The maximum number of faults of each kind that the model checker (`explore`) injects on one path. With `duplicates:
+ * 'any'`, a delivered message stays in the network and can arrive again.
  */
 export type Allowance = { readonly losses: number; readonly duplicates: number | 'any'; readonly crashes: number };
 

@@ -74,7 +74,7 @@ export type Setting = SettingOf<Shape> & {
    * Computes this setting's default from the settings that were given explicitly; undefined falls back to `default`.
    */
   readonly follows?: (given: JsonObject) => Json | undefined;
-  /** The smallest allowed value above 0, for a setting that 0 turns off. */
+  /** For a setting where 0 means "off": the smallest non-zero value that is allowed. */
   readonly least?: number;
   /** Narrower bounds that follow from the values of other settings; null if there are none. */
   readonly bounds?: (config: JsonObject) => Bounds | null;
@@ -372,7 +372,7 @@ export function defaultsOf<const S extends Settings>(settings: S, given: JsonObj
   return Object.assign(Object.fromEntries(usual), ...chosen);
 }
 
-/** Some of the settings, in the order of `names`. */
+/** Picks the named settings, in the order of `names`. */
 export function pickSettings<S extends Settings, const Name extends keyof S>(
   settings: S,
   names: readonly Name[],

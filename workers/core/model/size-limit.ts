@@ -6,11 +6,11 @@ import type { JsonObject } from '../util/json.ts';
 import type { Nanoseconds } from './time.ts';
 
 export type SizeLimit = {
-  /** The most nodes that should run the protocol. A larger run gets a warning that it may be slow. */
+  /** The recommended maximum number of nodes. A larger run gets a warning that it may be slow. */
   readonly nodes: number;
   /**
-   * For flooding protocols: the most links in a network of `nodes` nodes. A network with fewer nodes may have
-   * proportionally more links.
+   * For flooding protocols: the maximum number of links in a network of `nodes` nodes. A network with fewer nodes may
+   * have proportionally more links.
    */
   readonly links?: number;
   /** For routing protocols whose tables may exceed the memory: an estimate of the tables' size. */

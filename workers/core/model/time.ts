@@ -43,7 +43,7 @@ export function writeDuration(value: Nanoseconds): string {
   return value === 0 ? '0s' : `${value}ns`;
 }
 
-/** A duration in milliseconds, rounded to 1 / `parts` ms, for captions. */
+/** Converts a duration to milliseconds for a caption, rounded to the nearest 1/`parts` ms (default: 0.1 ms). */
 export function millisecondsOf(time: Nanoseconds, parts = 10): number {
   return Math.round((time * parts) / MILLISECOND) / parts;
 }

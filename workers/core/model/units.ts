@@ -85,7 +85,7 @@ function formatWithUnit(value: number, quantity: Quantity): string {
   return `${Number((value / size).toPrecision(15))}${names.split(' ')[0]}`;
 }
 
-/** A number with its unit, or the bare number where the text would not be read back exactly. */
+/** Formats a number with its unit. Returns the bare number if the formatted text would not parse back exactly. */
 export function writeQuantity(value: number, quantity: Quantity): string | number {
   if (quantity === 'milliseconds' || (quantity === 'bytes' && value < 1000)) return value;
   if (value <= 0 && quantity !== 'duration') return value;

@@ -12,7 +12,7 @@ import type { TapeEvent } from '../model/event.ts';
 
 export const BLOCK_EVENTS = 1024;
 
-/** The fields of an event that the digest covers. Listed one by one, because a spread costs as much as serialising. */
+/** The fields of an event that the digest covers. Avoids object spread, which would cost as much as the serialising. */
 export function canonicalEvent({ event, time, cause, node, process, by, input, effects }: TapeEvent): object {
   // If `by` is undefined, `JSON.stringify` omits the key, so the hashed text does not contain it.
   return { event, time, cause, node, process, by, input, effects: effects.filter(({ kind }) => kind !== 'note') };

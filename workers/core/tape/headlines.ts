@@ -3,8 +3,8 @@ import type { HeadlineReading } from '../model/headline.ts';
 import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
 
 /**
- * The metrics are sampled at least this many times up to the scenario's end time. Early samples are closer together, a
- * tenth of the elapsed time apart, because a run may end long before that time.
+ * The minimum number of samples over the scenario's duration. Early samples are denser (spaced at a tenth of the
+ * elapsed time), because a run may end long before the scenario's end time.
  */
 const PARTS = 96;
 

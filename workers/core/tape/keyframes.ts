@@ -34,9 +34,9 @@ export type Strip = { keyframes: Keyframe[] };
 type Cost = { added: number; freed: number };
 
 /**
- * Keeps keyframes (simulation snapshots) within a memory budget by dropping them one at a time. The first to go is the
- * keyframe with the best ratio of memory freed to events that a seek must then replay. If all are the same size, every
- * second one is dropped; in practice, most are dropped where the state changes fastest, as when a network starts.
+ * Stores keyframes (simulation snapshots) within a memory budget. It evicts the keyframe that frees the most memory per
+ * event that a seek must then replay. With equal sizes, every second keyframe is evicted; in practice, most evictions
+ * happen where the state changes fastest, as when a network starts.
  */
 export class KeyframeStore {
   #budget: number;
@@ -46,7 +46,7 @@ export class KeyframeStore {
   #bytes = 0;
 
   /**
-   * @param budget The most estimated bytes to keep.
+   * @param budget The memory budget, in estimated bytes.
    * @param gap The number of events between two keyframes in a small network.
    */
   constructor(budget: number = KEYFRAME_BUDGET, gap: number = KEYFRAME_GAP) {

@@ -9,8 +9,8 @@ import type { TapeEvent } from '../model/event.ts';
 const ROUTES_MARK_SHARE = 1 / 100;
 
 /**
- * The timeline marker for an event, if any. An event that only repeats an earlier marker gets none. That is decided
- * from the earlier markers (`before`) alone, so a forked branch needs to inherit nothing else.
+ * The timeline marker for an event; null if the event needs none, or would only repeat an earlier marker. Repeats are
+ * detected from the earlier markers (`before`) alone, so a forked branch needs no other state from its parent.
  */
 export function markEvent(happened: TapeEvent, before: readonly Mark[], { scenario, registry }: Setup): Mark | null {
   const { event, time, node, process, input, effects } = happened;

@@ -3,7 +3,7 @@ import type { TapeEvent } from '../model/event.ts';
 import type { Registry } from '../model/protocol.ts';
 import { MOMENT_WEIGHT } from '../model/presentation/appearance.ts';
 
-/** The most highlights that are kept for a run; the oldest are dropped first. */
+/** The maximum number of highlights stored for a run; the oldest are dropped first. */
 const MOMENTS_MAX = 200;
 
 /**

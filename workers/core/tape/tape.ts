@@ -96,9 +96,8 @@ export class Tape {
       (latest, waypoint) => (waypoint.event > latest.event ? waypoint : latest),
       kept.at(-1)!,
     );
-    // The new branch inherits the timeline markers from before the snapshot at which it resumes. A marker of quiescence
-    // (`settled`) at the event just before the snapshot is left out, because the new branch will add that marker
-    // itself.
+    // The new branch inherits the timeline markers from before the snapshot at which it resumes. The exception is a
+    // `settled` (quiescence) marker on the last event before the snapshot: the new branch will add that marker itself.
     const marks = this.#marks.filter((mark) => (mark.kind === 'settled' ? mark.event + 1 : mark.event) < last.event);
     const moments = new Moments(this.setup.registry, this.#moments.before(last.event));
     const blocks = this.#blocks.slice(0, Math.floor(last.event / BLOCK_EVENTS));
@@ -311,7 +310,10 @@ export class Tape {
   }
 }
 
-/** Applies an edit to a list of interventions sorted by position. A new one goes after others at the same position. */
+/**
+ * Applies an edit to a list of interventions sorted by position. A new intervention goes after existing ones at the
+ * same position.
+ */
 export function interventionsAfterEdit(
   interventions: readonly AddressedIntervention[],
   edit: BranchEdit,

@@ -3,8 +3,8 @@
 export type CsvCell = string | number;
 
 /**
- * Text that a spreadsheet would evaluate (OWASP, "CSV Injection"). Such text after leading apostrophes matches too, so
- * that escaping never makes two texts equal.
+ * Matches text that a spreadsheet would evaluate as a formula (OWASP, "CSV Injection"). Also matches such text if it
+ * already has leading apostrophes; otherwise `=1` and `'=1` would be escaped to the same text.
  */
 const formula = /^'*(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/;
 

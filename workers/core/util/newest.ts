@@ -6,8 +6,8 @@ import type { Json } from './json.ts';
 import { appended } from './list.ts';
 
 /**
- * A bounded list of the newest items of a sequence. Older items are in the arrays of `full`; the latest `count` items
- * are in the linked list `last`, until there are enough for another array.
+ * A bounded list of the newest items of a sequence. New items are added to the linked list `last`, which holds `count`
+ * items. Once there are enough, they are moved into an array that is appended to `full`.
  */
 export type Newest<Item extends Json> = {
   readonly full: readonly (readonly Item[])[];
@@ -27,8 +27,8 @@ const CHUNK = 48;
 export const none: Newest<never> = { full: [], count: 0, last: null };
 
 /**
- * Appends items, and discards old ones a chunk at a time: at least the newest `most` items are kept, and less than one
- * chunk more.
+ * Appends items, and discards the oldest items in whole chunks. At least the newest `most` items remain, with an excess
+ * of less than one chunk.
  *
  * Tuples such as (time, value) can be stored flat in a list of numbers, which takes a third of the memory; all tuples
  * must then have the same length, two or three.

@@ -5,8 +5,8 @@
  */
 
 /**
- * A state of the automaton. The state consumes one character that matches `reads`, or none; with `holds`, the state is
- * only passed at positions where the assertion is true.
+ * A state of the automaton. With `reads`, the state consumes one character, which must match it. With `holds`, the
+ * state is a zero-width assertion such as `^`.
  */
 type State = {
   readonly reads?: RegExp;
@@ -38,7 +38,8 @@ const tokenPattern = new RegExp(
 const isRepetition = new RegExp(`^${repetition}$`);
 const isLookahead = (token: string): boolean => token === '(?=' || token === '(?!';
 /**
- * Whether a token needs backtracking. A lookahead directly after `^`, as in `^(?!amq\.)`, does not: it is tried once.
+ * Whether a token needs backtracking. A lookahead normally does, except directly after `^`, as in `^(?!amq\.)`, where
+ * it is evaluated only once.
  */
 const needsBacktracking = (token: string, before: string | undefined): boolean =>
   isLookahead(token) ? before !== '^' : /^(\(\?|\\[1-9k])$/.test(token);

@@ -14,7 +14,8 @@ type Part<Value> = Chunk<Value> | Branch<Value>;
 export type Table<Value> = { readonly size: number; readonly chunks: readonly Part<Value>[] };
 
 /**
- * The most entries in a leaf, and the most children of an inner node. A node that exceeds its limit is split in half.
+ * The maximum number of entries in a leaf, and (`PARTS_MAX`) of children of an inner node. A node that exceeds its
+ * limit is split in half.
  */
 export const CHUNK_MAX = 32;
 const PARTS_MAX = 64;

@@ -173,13 +173,13 @@ export interface ProtocolAppearance<Message, Request = Json> {
   /** A short text for a request, the same in all languages. */
   readonly requestText?: (request: Request) => string;
   /**
-   * The data that a client request writes; null if the request is not a write. The scenario's scripted client is not a
-   * node, so the page draws the data as a tag on the server.
+   * The data that a client request writes; null if the request is not a write. The page shows this data as a label on
+   * the server, because a scripted request has no client node on which to draw it.
    */
   readonly clientWrites?: (request: Request) => string | null;
   /**
-   * By message field: reads the receiver's own value for that field, such as its term, which the inspector shows next
-   * to the message's value.
+   * Maps a message field, such as `term`, to a function that reads the receiver's own value of that field. The
+   * inspector shows the two values side by side.
    */
   readonly compares?: { readonly [field: string]: (receiver: View) => number | undefined };
   /**
@@ -227,14 +227,13 @@ export type NoteKind = {
    */
   readonly forms?: { readonly [form: string]: readonly string[] };
   /**
-   * The arguments that identify the subject of this note (log message). When two runs are compared side by side, notes
-   * with the same key and the same values of these arguments share one caption.
+   * The names of the arguments that say what this log message is about. When two runs are compared side by side, they
+   * share one caption if their log messages have the same key and the same values for these arguments.
    */
   readonly about?: readonly string[];
   /**
-   * When two compared runs share one caption for this note (log message): the name of the argument in which they
-   * differ. The translation key `<key>.both` gives the common part, and `<key>.each.<value>` describes each run by that
-   * argument's value.
+   * The name of the argument whose value may differ when two compared runs share one caption for this log message. The
+   * caption's common part has the translation key `<key>.both`, and each run's own part `<key>.each.<value>`.
    */
   readonly each?: string;
 };

@@ -62,8 +62,8 @@ export type Chart =
       readonly count: number;
       readonly counted: string;
       /**
-       * Set if the chart covers only this many most recent seconds, so that the effect of a change shows soon. The page
-       * also shows such a chart's percentiles above the network diagram.
+       * If set, the chart covers only the last `seconds` seconds, so that the effect of a change shows quickly. The
+       * page then also shows the chart's percentiles above the network diagram.
        */
       readonly seconds?: number;
       /** The name of the metric that gives the percentage of failures over the same sliding window as this chart. */
@@ -142,13 +142,13 @@ export type ActivityRow = {
   readonly node: NodeId;
   readonly name?: string;
   /**
-   * The row is not displayed. The page draws each displayed row's future from a later reading of the chart; rows that
-   * are no longer displayed by then are included with this flag, so that their spans can still be found.
+   * Set on a row that is no longer displayed, but is still needed for lookups. To draw a row's future, the page reads
+   * the chart again at a later event and finds the same row there, even if it is no longer displayed at that event.
    */
   readonly aside?: true;
   /**
-   * The row's bars: periods of waiting for others (`waits`), being idle (`pauses`), being delivered to a consumer that
-   * has not started on it (`held`), or working. `until` is null for a period that has not ended.
+   * The bars of the row. A node `works`, `waits` for other nodes, or `pauses` (is idle); a message is `held` while its
+   * consumer has received it but not started on it. `until` is null for a period that has not ended.
    */
   readonly spans: readonly {
     readonly kind: 'waits' | 'pauses' | 'held' | 'works';
@@ -278,9 +278,7 @@ export type Waterfall = {
   readonly omitted: number;
 };
 
-/**
- * A tab that one chart gets to itself on a phone. `name` is the label's translation key; tabs are sorted by `place`.
- */
+/** On a phone, a tab that shows a single chart. `name` is the label's translation key; tabs are sorted by `place`. */
 export type ChartTab = { readonly chart: string; readonly name: string; readonly place: number };
 
 /** An inspector panel that needs more than one node's state, such as what a node believes next to what is true. */
@@ -334,8 +332,8 @@ export interface ChartFold<Value extends Json = Json, Config = JsonObject> exten
   /** This reducer produces only timeline charts (`ChartReading.tracks`). */
   readonly tracks?: true;
   /**
-   * This reducer measures the load on each link. The loads are drawn as link widths if the scenario has several flows
-   * of data, that is, if it lists this protocol more than once.
+   * This reducer measures the load on each link. The page draws the loads as link widths only if the scenario has
+   * several data flows (it lists this protocol more than once).
    */
   readonly loads?: true;
   /** The chart that gets its own tab on a phone. All other charts share one tab. */

@@ -9,8 +9,8 @@ import type { Json } from '../../util/json.ts';
  */
 export type Live = {
   /**
-   * Which nodes show the control in their inspector panel: those listed under this key of the protocol's configuration.
-   * Null: the nodes that are not listed under any key.
+   * The configuration key, such as `servers`, that lists the nodes whose inspector panel shows this control. If null,
+   * the control is shown on the nodes that no such key lists.
    */
   readonly at: string | null;
   /**
@@ -19,8 +19,8 @@ export type Live = {
    */
   readonly to?: string;
   /**
-   * Set if the setting is a list with one value per node, such as a weight per server: the configuration key that lists
-   * those nodes. Each of the nodes also shows its own value.
+   * If the setting is a list with one value per node, such as a weight per server: the configuration key that lists
+   * those nodes. Each node's inspector then also shows that node's own value.
    */
   readonly each?: string;
   /** For a list with one value per node: if the list is too short, its last value applies to the remaining nodes. */
@@ -38,15 +38,15 @@ export type Live = {
   /** The step of the plus and minus buttons: by one, by about a tenth, or by a factor of two. */
   readonly step?: 'one' | 'tenth' | 'double';
   /**
-   * Sorts the setting's choices into groups, labelled by the translation keys `setting.NAME.group.ID`. The current
-   * value of a setting with groups is also shown above the network diagram, as the run's name.
+   * Sorts the setting's choices into groups for its menu, labelled by the translation keys `setting.NAME.group.ID`. A
+   * setting with groups also names the run: its current value is shown above the network diagram.
    */
   readonly groups?: readonly { readonly id: string; readonly choices: readonly string[] }[];
   /** The control only applies while the setting named here has the value `is`. */
   readonly when?: { readonly setting: string; readonly is: Json };
   /**
-   * Shows this setting's value as small text on the button that displays the selected policy, using the translation key
-   * `setting.NAME.beside`.
+   * Appends this setting's value, in small text, to the button that shows the selected policy (such as the
+   * load-balancing algorithm). The text has the translation key `setting.NAME.beside`.
    */
   readonly beside?: true;
 };

@@ -23,9 +23,9 @@ export function layersOf({ processes }: Pick<Scenario, 'processes'>): readonly s
 }
 
 /**
- * The protocol layers that start out hidden: those below the scenario's main protocol, which is the highest one that is
- * not just a traffic generator. Nothing is hidden if the main protocol's messages are drawn only as the packets of its
- * transport, such as TCP.
+ * The protocol layers that are hidden when a run opens: all layers below the scenario's main protocol (the highest
+ * layer that is not just a traffic generator). Nothing is hidden if the main protocol's messages are only visible
+ * inside the packets of its transport, such as TCP.
  */
 export function layersBelowSubject(
   scenario: Pick<Scenario, 'processes'>,
@@ -36,8 +36,8 @@ export function layersBelowSubject(
   if (subject === undefined) return [];
   const below = layers.slice(layers.indexOf(subject) + 1);
   const isInsidePackets = !appearanceOf(subject)?.seenThrough && below.some((layer) => appearanceOf(layer)?.holds);
-  // Exception: a user's algorithm (recognised by `glyphsInTurn`) has its traffic-generating clients as a lower layer.
-  // They stay visible together with the algorithm.
+  // Exception: a user's algorithm (recognised by `glyphsInTurn`) has a lower layer of clients that generate its
+  // traffic. That layer stays visible.
   const isShown = (layer: string) => appearanceOf(subject)?.glyphsInTurn && appearanceOf(layer)?.workload;
   return isInsidePackets ? [] : below.filter((layer) => !isShown(layer));
 }

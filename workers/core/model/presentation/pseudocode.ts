@@ -10,13 +10,13 @@ export type CodeLine = {
    */
   readonly notes?: readonly string[];
   /**
-   * The variables to display after this line has run: for each name, a template whose placeholders are filled from the
-   * arguments of the line's note (log message).
+   * The variables to display after this line has run, by name. Each value is a text template, filled in with the
+   * arguments of the log message that the line writes.
    */
   readonly variables?: { readonly [name: string]: string };
   /**
-   * The name of the argument, in this line's note (log message), that lists the steps of a calculation. The steps are
-   * shown instead of the note's usual explanation (translation key `<key>.why`).
+   * Names an argument of this line's log message that holds the steps of a calculation. The page shows these steps in
+   * place of the usual explanation (translation key `<key>.why`).
    */
   readonly steps?: string;
 };
@@ -25,7 +25,8 @@ export type CodeLine = {
 export type Listing = {
   readonly title: InEachLanguage;
   /**
-   * The listing is shown only while these settings, or arguments of the latest note (log message), have these values.
+   * A condition for showing this listing: each named setting, or argument of the latest log message, must have the
+   * given value.
    */
   readonly when?: JsonObject;
   readonly lines: readonly CodeLine[];

@@ -8,8 +8,8 @@ export type Version = readonly [item: string, version: number];
 /** A small summary of a process's state, with only what the page draws. It is sent to the page with each event. */
 export type View = {
   /**
-   * How to draw the node: a key of `ProtocolAppearance.nodes`. If there is no such key, a lower protocol layer on the
-   * node decides.
+   * The kind of node to draw, as a key of `ProtocolAppearance.nodes`. If the protocol has no such key, the node is
+   * drawn as a lower protocol layer on the same node specifies.
    */
   readonly glyph: string;
   /** A few characters beside the node, such as a distance or a term. */
@@ -33,7 +33,8 @@ export type View = {
    */
   readonly queues?: readonly Queue[];
   /**
-   * The consumer offsets committed at this node. For each `log`, the page draws the lowest one on that log's leader.
+   * The consumer offsets committed at this node. For each `log`, the page marks the lowest committed offset on the
+   * leader replica of that log.
    */
   readonly committed?: readonly { readonly log: string; readonly offset: number }[];
   /** A load balancer's last choice of a server, drawn on the connections to the servers. */
@@ -45,8 +46,8 @@ export type View = {
   /** During joint consensus: the old voting members, whose majority is needed too. */
   readonly votersOld?: readonly NodeId[];
   /**
-   * This process's copy of a wait queue, such as a ZooKeeper lock's sequential znodes. Of all processes' copies, the
-   * page draws the newest.
+   * This process's replica of a wait queue, such as a ZooKeeper lock's sequential znodes. The page draws only the most
+   * up-to-date replica among all processes.
    */
   readonly tickets?: Tickets;
   /**
@@ -82,7 +83,7 @@ export type View = {
    * these lists the page works out which nodes are up to date, and which messages are redundant.
    */
   readonly knows?: readonly Version[];
-  /** The process knows more items than `knows` lists, even if that list is shorter than its maximum of 64. */
+  /** Set if `knows` is incomplete. This may be so even if `knows` has fewer than its maximum of 64 items. */
   readonly knowsMore?: true;
   /** The process's state in a gossip or broadcast protocol. */
   readonly hearsay?: GossipState;
@@ -265,7 +266,7 @@ export type TriedLink = {
   readonly known: number | null;
   /** Whether the new path is shorter (`taken`), equally long, or longer (`refused`). */
   readonly outcome: 'taken' | 'equal' | 'refused';
-  /** If this relaxation found a shorter path to `to`: the last link of each path that was the best one until now. */
+  /** If this relaxation found a shorter path to `to`: the last link of each previous shortest path, now superseded. */
   readonly replaced: readonly LinkId[];
 };
 

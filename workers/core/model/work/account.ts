@@ -33,8 +33,8 @@ export type OpenUnits = Units & {
 };
 
 /**
- * A protocol's current leader, decision or lock holder; `value` is null while there is none. For a lock, null means
- * that clients are waiting and no running client holds it.
+ * What a protocol's nodes currently agree on: a leader, a decision or a lock holder. `value` is null while there is
+ * none. A lock's `value` is null only if clients are waiting for it and no running client holds it.
  */
 export type Agreement = {
   readonly on: 'leader' | 'decision' | 'lock';
@@ -82,8 +82,8 @@ export type DroppedPacket = {
 
 const FAULTS_MAX = 16;
 /**
- * The most lost messages or requests that are remembered. Beyond this, some are forgotten, and still count as failed if
- * they arrive later.
+ * The maximum number of lost messages or requests that are remembered in case they turn up later. One that has been
+ * forgotten still counts as failed even if it arrives after all.
  */
 const LOST_MAX = 10_000;
 const REPAIRS: readonly Intervention['kind'][] = ['restore', 'heal', 'restart', 'resume', 'release'];

@@ -1,11 +1,14 @@
 /**
- * Detects overload: whether pending requests or messages pile up by more than chance would explain at a load of up to
- * 85%.
+ * Detects overload: the backlog of pending requests or messages grows more than random fluctuation could explain in a
+ * healthy system, meaning one at up to 85% load.
  */
 import type { Nanoseconds } from '../time.ts';
 import type { UsualDelay } from './usual-delay.ts';
 
-/** A baseline for measuring growth: the backlog when it was last not growing, and the normal delays as known then. */
+/**
+ * The baseline from which the backlog's growth is measured: a snapshot of the backlog and of the normal delays, taken
+ * when the backlog was last not growing.
+ */
 type Calm = {
   readonly time: Nanoseconds;
   readonly size: number;
@@ -31,8 +34,8 @@ export type BacklogDraft = { -readonly [Field in keyof Backlog]: Backlog[Field] 
 /** A backlog that grows by more than this many standard deviations counts as overload, not as chance. */
 const DEVIATIONS = 4.7;
 /**
- * A healthy backlog tends to shrink: at 85% load, by this many requests on average with each arrival or completion. So
- * the longer a backlog keeps growing, the fewer standard deviations are needed to call it overload.
+ * The expected decrease of the backlog per arrival or completion in a healthy system at 85% load. Because of this
+ * drift, the longer a backlog keeps growing, the fewer standard deviations are needed to call it overload.
  */
 const SPARE_DRIFT = 0.08;
 const DEVIATIONS_MIN = 2;
@@ -42,8 +45,9 @@ const DEVIATIONS_MIN = 2;
  */
 const AGE_WITHOUT_QUEUE = 1.1;
 /**
- * A threshold on the mean age of pending requests, in service times. A healthy system of many separate queues at 85%
- * load builds up a backlog slowly, but stays below this age. Below it, therefore, only steep growth counts as overload.
+ * While the mean age of pending requests is below this multiple of the service time, only steep growth of the backlog
+ * counts as overload. A healthy system of many separate queues at 85% load also builds up a backlog, but slowly, and
+ * stays below this age.
  */
 const AGE_AT_HIGH_LOAD = 16;
 const STEEP_GROWTH = 0.25;
@@ -60,8 +64,8 @@ export function resizeBacklog(backlog: BacklogDraft, since: Nanoseconds, count: 
 }
 
 /**
- * Adds arrivals to the variance of the backlog's size. n simultaneous arrivals add n², as one large step of a random
- * walk, not n.
+ * Updates the variance of the backlog's size for `count` arrivals. The size is modelled as a random walk, in which n
+ * simultaneous arrivals are one step of length n, and so add n² to the variance.
  */
 export function countArrival(backlog: BacklogDraft, count: number, isSameInstant: boolean): void {
   const together = isSameInstant ? backlog.burst : 0;

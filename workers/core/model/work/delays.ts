@@ -24,8 +24,8 @@ export function addDelays(a: DelaySamples, b: DelaySamples): DelaySamples {
 }
 
 /**
- * The samples added between an earlier snapshot (`early`) and `all`. The maximum cannot be subtracted, so it is that of
- * `all`.
+ * The delay samples that are in `all` but not in its earlier snapshot `early`. A maximum cannot be subtracted, so the
+ * result keeps the maximum of `all`.
  */
 export function subtractDelays(all: DelaySamples, early: DelaySamples): DelaySamples {
   const classes = mergedCounts(all.histogram.classes, early.histogram.classes, (later, earlier) => later - earlier);

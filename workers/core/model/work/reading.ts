@@ -30,7 +30,8 @@ export type WorkCounts = { readonly [count in 'offered' | 'done' | 'failed' | 'o
 export type WorkSummary = HeadlineFigures & WorkCounts & { readonly state: WorkState };
 
 /**
- * The counts and delays of a period. `waits` has how long each request or message still overdue at its end has waited.
+ * The counts and delays of a period. `waits` lists the time waited so far by each request or message that is still
+ * overdue at the end of the period.
  */
 export type Outcomes = Totals & { readonly waits: readonly Nanoseconds[] };
 

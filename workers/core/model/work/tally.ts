@@ -47,8 +47,8 @@ export type Totals = {
 export const noTotals: Totals = { offered: 0, done: 0, failed: 0, delays: noDelays };
 
 /**
- * When a request or message became overdue or failed, and the number of the streak of failures (`Trouble`) that it is
- * part of.
+ * Marks a request or message as overdue or failed. `at` is when that happened, and `trouble` is the id of the streak of
+ * failures (`Trouble`) to which it belongs.
  */
 export type Verdict = { readonly at: Nanoseconds; readonly trouble: number };
 
@@ -70,8 +70,8 @@ export type Tally = Totals & {
   readonly pending: Table<Units>;
   readonly backlog: Backlog;
   /**
-   * How many requests or messages were completed or passed on to another group. `servedAt` is the time of the last, and
-   * `pauseMax` the longest gap between two.
+   * The number of requests or messages that were completed, or handed over to another group's statistics. `servedAt` is
+   * when that last happened, and `pauseMax` is the longest interval between two such events.
    */
   readonly served: number;
   readonly servedAt: Nanoseconds | null;
@@ -88,9 +88,7 @@ export type Tally = Totals & {
   readonly outages: readonly { readonly trouble: number; readonly outage: Outage }[];
   /** For the sliding window: the running totals at the start of each recent time slot in which something happened. */
   readonly slots: readonly (Totals & { readonly slot: number })[];
-  /**
-   * With `failedIn`: how many requests or messages were submitted in each time window, and how many of those failed.
-   */
+  /** The number of requests or messages submitted in each time window. `failedIn` counts how many of them failed. */
   readonly offeredIn: Counts;
   readonly failedIn: Counts;
 };
@@ -98,13 +96,13 @@ export type Tally = Totals & {
 /** The sliding window is divided into this many time slots, and advances one slot at a time. */
 export const SLOTS = 10;
 /**
- * An overloaded group still answers requests, only late. It counts as stalled only once it has answered nothing for
- * this many times its longest gap between two late answers.
+ * Distinguishes a stall from overload, in which requests are still answered, only late. A stall needs a period without
+ * answers that is this many times the longest gap seen between two late answers.
  */
 const STALLED_PAUSES = 4;
 /**
- * After an intervention, a delay above this multiple of the longest normal delay is not learnt as normal, so it does
- * not extend the time after which requests count as overdue.
+ * After an intervention, a delay above this multiple of the longest normal delay is left out of the baseline latency.
+ * Otherwise a fault would raise the threshold at which requests count as overdue.
  */
 const SUDDEN_TIMES = 2;
 /** A group of clients or consumers counts as idle after a silence of this many times its mean time between arrivals. */
@@ -327,9 +325,9 @@ export class TallyDraft {
 
   /**
    * Ends the current streak of failures early, because a run with few requests may never have enough successes to prove
-   * a recovery. Applies if no request succeeded in the middle of the streak, the cluster has since got a leader or
-   * reached a decision (at `agreedAt`), a request has completed after that, and no request is unfinished. Call this
-   * only when reading the statistics, not while processing an event.
+   * a recovery. Call this only when reading the statistics, not while processing an event. All of these must hold:
+   * - No request succeeded in the middle of the streak, and none is unfinished.
+   * - The cluster has since elected a leader or reached a decision (at `agreedAt`), and a request completed after that.
    * @param isFinal no more requests follow, so no completion is needed; for example, the transaction was aborted
    */
   assumeRecovery(agreedAt: Nanoseconds, isFinal: boolean): void {
@@ -405,8 +403,8 @@ export class TallyDraft {
   }
 
   /**
-   * Whether the group is quiet: no request is pending, and none has arrived or been served for a while. That while is
-   * the longer of the sliding window and `gaps` times the mean time between arrivals.
+   * Whether no request is pending, and none has arrived or been served recently. "Recently" means within the sliding
+   * window, or within `gaps` times the mean time between arrivals if that is longer.
    */
   #isQuietFor(gaps: number): boolean {
     const { pending, offered, firstOfferedAt, lastOfferedAt, servedAt } = this.tally;
@@ -425,8 +423,8 @@ export class TallyDraft {
   }
 
   /**
-   * Updates the baseline against which the backlog's growth is measured. While the backlog grows, restores the normal
-   * delays known at the baseline, so that rising delays do not raise the limit at which requests count as overdue.
+   * While the backlog is stable, saves it as the baseline for measuring growth. While it grows, resets the normal
+   * delays to the baseline's, so that rising delays do not raise the threshold at which requests count as overdue.
    */
   #watchBacklog(): void {
     const { tally } = this;
@@ -536,10 +534,7 @@ export class TallyDraft {
     return beginTrouble(from, cause, isExplained || served === 0);
   }
 
-  /**
-   * Adds `failed` and `late` to the counts of the current streak of failures, or of the past outage, that the failed or
-   * overdue request `bad` is part of.
-   */
+  /** Adds `failed` and `late` to the counts of the failure streak or past outage to which the request `bad` belongs. */
   #correctOutage(bad: Verdict, failed: number, late: number): void {
     const trouble = this.#lastingTrouble(bad);
     if (trouble) {

@@ -57,8 +57,8 @@ export type Trouble = Omit<Outage, 'to'> & {
    */
   readonly recovery: { readonly since: Nanoseconds; readonly at: Nanoseconds } | null;
   /**
-   * The start time of the request that completed the series of successes needed to prove a recovery; null until there
-   * is such a series.
+   * Set once enough requests in a row have succeeded to prove a recovery: the start time of the last of those requests.
+   * Null until then.
    */
   readonly provedSince: Nanoseconds | null;
 };
@@ -66,8 +66,8 @@ export type Trouble = Omit<Outage, 'to'> & {
 export type TroubleDraft = { -readonly [Field in keyof Trouble]: Trouble[Field] };
 
 /**
- * This many failed or overdue requests make an outage even if no fault explains them. An outage in which every request
- * failed ends after this many successes in a row.
+ * The number of failed or overdue requests that counts as an outage even without an injected fault. Also the minimum
+ * number of consecutive successes that ends an outage.
  */
 export const EVIDENCE = 3;
 /**
@@ -76,8 +76,8 @@ export const EVIDENCE = 3;
  */
 export const GOOD_TO_FORGET = 50;
 /**
- * A series of successes or failures counts as evidence once it is this many times its expected length. A series that
- * long occurs by chance once in 22,000 times.
+ * A run of consecutive successes or failures is significant once it is this many times its expected length. The
+ * probability of such a run by chance is about 1 in 22,000.
  */
 const TIMES_USUAL_RUN = 10;
 
@@ -139,7 +139,10 @@ export function countDone(trouble: TroubleDraft, since: Nanoseconds, now: Nanose
   if (trouble.goodInARow >= goodToRecover(trouble)) trouble.provedSince ??= since;
 }
 
-/** How many successes in a row prove a recovery. The rarer failures were during the streak, the more are needed. */
+/**
+ * The number of consecutive successes needed to prove a recovery. If failures were rare during the streak, successes in
+ * a row prove less, so more are needed.
+ */
 export function goodToRecover({ good, bad }: Trouble): number {
   return EVIDENCE + Math.ceil((TIMES_USUAL_RUN * good) / bad);
 }

@@ -17,8 +17,9 @@ export type Allowance = {
 };
 
 /**
- * The baseline latency of a group of clients or consumers, which decides when a request is overdue. It is sampled in
- * blocks of consecutive requests: the shortest delay so far, and the longest in the current and in the previous block.
+ * The baseline latency of a group of clients or consumers, which decides when a request is overdue. Delays are sampled
+ * in blocks of consecutive requests. `fastest` is the shortest delay overall; `slowest` and `slowestBefore` are the
+ * longest in the current and in the previous block.
  */
 export type UsualDelay = {
   readonly fastest: Nanoseconds;
@@ -34,14 +35,14 @@ export type UsualDelay = {
 };
 
 /**
- * A request is overdue after this multiple of the longest recent delay. An exponentially distributed delay exceeds four
- * times the longest of 64 others once in a million times.
+ * A request is overdue after this multiple of the longest recent delay. False alarms are rare: with exponentially
+ * distributed delays, only one in a million exceeds four times the maximum of 64 earlier samples.
  */
 const TIMES_SLOWEST = 4;
 const TIMES_NEEDED = 10;
 /**
- * The upper bound, in service times, on the adaptive limit after which a request counts as overdue. At 85% load, a
- * single server takes longer than this for one request in three million.
+ * A request is overdue at the latest after this multiple of the service time, however slow recent requests were. At 85%
+ * load, a single server takes longer than this for one request in three million.
  */
 const TIMES_NEEDED_MAX = 100;
 /**
@@ -51,13 +52,13 @@ const TIMES_NEEDED_MAX = 100;
 const BLOCK_MIN = 8;
 const BLOCK_MAX = 64;
 /**
- * If the scenario states no service time, requests get extra time for start-up before they count as overdue, until this
- * many have been served.
+ * The number of requests that must be served before the start-up grace period ends, if the scenario states no service
+ * time. During that period, requests may wait longer before they count as overdue.
  */
 const STARTING_UNITS = 20;
 /**
- * This many arrivals without any completion suggest an outage. On a healthy server at 85% load, so many requests arrive
- * while one is being served only a few times in a million.
+ * This many arrivals without any completion suggest an outage. On a healthy server at 85% load, the probability of so
+ * many arrivals during one request's service is only a few in a million.
  */
 const SILENT_OFFERS = 16;
 const SILENT_OFFERS_AFTER_FAULT = 5;
@@ -94,8 +95,8 @@ export function overdueLimit(service: Service, now: Nanoseconds, faultAt: Nanose
 }
 
 /**
- * Shortens the time after which a request counts as overdue, if requests keep arriving and none is served; more so
- * after a fault. Returns that shorter limit, or Infinity if there is no such stall.
+ * A shorter threshold for counting a request as overdue, which applies while requests keep arriving and none is served.
+ * The threshold is shorter still right after a fault. Returns Infinity if there is no such stall.
  */
 function limitBySilence(service: Service, now: Nanoseconds, faultAt: Nanoseconds): Nanoseconds {
   const { allowance, usual, servedAt, offersUnserved } = service;
