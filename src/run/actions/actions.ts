@@ -14,7 +14,7 @@ import { newLink, newNode } from './new-elements.ts';
 import type { IdsUnder } from '../../base/i18n/keys.ts';
 
 export type OfferedAction = {
-  /** Also selects the label, whose translation key is `act.<id>`. */
+  /** The action's id. Its label has the translation key `act.<id>`. */
   readonly id: IdsUnder<'act.'>;
   readonly icon: IconName;
   /** The keyboard shortcut as it is displayed: `⇧D` is Shift and D. */
@@ -86,7 +86,7 @@ function freshLabel(label: string, taken: ReadonlySet<string>): string {
 
 /**
  * The actions that a link offers in its current state.
- * @param at where along the link a cut is made, and the sending end whose packets a one-way cut blocks
+ * @param at `position` is where along the link to cut; `from` is the node whose outgoing packets a one-way cut blocks
  */
 export function actionsOnLink(
   { spec: { id: link, ends }, state }: LinkAt,

@@ -1,4 +1,4 @@
-/** What a person can do to a node, a link or a packet. */
+/** English labels for the actions on a node, a link or a packet. */
 export const texts = {
   'act.crash': 'Crash',
   'act.stop': 'Shut down gracefully',

@@ -1,4 +1,4 @@
-/** 可以对节点、链路或数据包做的操作。 */
+/** Chinese labels for the actions on a node, a link or a packet. */
 export const texts = {
   'act.crash': '崩溃',
   'act.stop': '优雅停机',

@@ -26,8 +26,8 @@ export function invariantText(name: string, text: Translate): string {
 }
 
 /**
- * The title of a violation. It has a text of its own, because an invariant's name says what should hold, which is the
- * opposite of what happened.
+ * The translated title for a violation of an invariant. The invariant's own name cannot serve as the title: it says
+ * what should hold, which is the opposite of what happened.
  */
 export function violationText(name: string, text: Translate): string {
   const key = `invariant.${name}.violated`;

@@ -16,7 +16,8 @@ export function newAlgorithmId(example?: string): string {
 }
 
 /**
- * A fresh run id for a new Maelstrom node. Challenge 3c is the default: it is the first with both gossip and faults.
+ * A fresh run id for a new Maelstrom node. The default is Gossip Glomers challenge 3c (fault-tolerant broadcast), the
+ * first challenge with both gossip and faults.
  */
 export function newMaelstromNodeId(challenge = '3c'): string {
   return `my-node-${challenge}-${Date.now().toString(36)}`;

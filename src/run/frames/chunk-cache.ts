@@ -16,7 +16,7 @@ export type ChunkCacheOptions = {
   readonly run: RunId;
   readonly ask: Simulator['chunk'];
   /**
-   * The number of events in a chunk. Chunks begin at multiples of this number, so that a playhead needs one chunk only.
+   * The number of events in a chunk. Chunks begin at multiples of this number, so each event is in exactly one chunk.
    */
   readonly length: number;
   /** The number of chunks to keep; the least recently used is evicted first. */

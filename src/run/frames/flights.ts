@@ -12,7 +12,10 @@ import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
  */
 export const TORN_FOR: Nanoseconds = 40_000_000;
 
-/** The index stores the packets in flight every this many events; a lookup scans on from the last such checkpoint. */
+/**
+ * The number of events between two checkpoints of the packets in flight. A lookup scans forward from the nearest
+ * earlier checkpoint.
+ */
 const CHECKPOINT_EVERY = 64;
 
 /** One packet on one hop, from the event that puts the packet on the link to the event that takes the packet off. */

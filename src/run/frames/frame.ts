@@ -15,7 +15,7 @@ type Still = Pick<Frame, 'topology' | 'nodes' | 'links' | 'flights' | 'panels' |
 type ChunkIndex = {
   readonly network: NetworkIndex;
   readonly flights: FlightIndex;
-  /** Caches the parts of a frame that change only at events, for the event requested last. */
+  /** Caches the parts of the last requested frame that stay the same between two events. */
   still: Still | null;
 };
 

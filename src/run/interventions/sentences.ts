@@ -182,9 +182,11 @@ function directionText(set: Partial<LinkDirection>): string {
 type Configure = Extract<Intervention, { kind: 'configure' }>;
 
 /**
- * The last part of the translation key for a change of settings: `NAME.on` or `NAME.off` if a node is added to or
- * removed from a list, `set-of` for one node's entry in a list, `set` for a single setting with a translated name, and
- * otherwise the generic `configure`.
+ * The last part of the translation key for a change of settings:
+ * - `NAME.on` or `NAME.off`: a node is added to or removed from the list setting NAME.
+ * - `set-of`: one node's entry in a list changes.
+ * - `set`: a single setting with a translated name changes.
+ * - `configure`: any other change.
  */
 function settingKind({ node, set, of }: Configure): string {
   const [setting, ...others] = Object.entries(set);

@@ -1,4 +1,4 @@
-/** The labels and captions of interventions, by the user or by the scenario. */
+/** English labels and captions for interventions (cuts, crashes and so on), whether by the user or scripted. */
 export const texts = {
   'caption.did.cut': '<h>{who}</h> cut {link}. Later steps are recalculated.',
   'caption.did.cut.why': '<v>packets on the way there</v>= <b>{on}</b>; still before the cut: <b>{lost}</b>',

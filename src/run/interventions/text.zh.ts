@@ -1,4 +1,4 @@
-/** 对动手或情景所做之事的说明。 */
+/** Chinese labels and captions for interventions (cuts, crashes and so on), whether by the user or scripted. */
 export const texts = {
   'caption.did.cut': '<h>{who}</h>切断了 {link}。后续步骤会重新计算。',
   'caption.did.cut.why': '<v>途中的数据包</v>= <b>{on}</b>，其中 <b>{lost}</b> 个尚未到切口',

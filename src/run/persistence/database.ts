@@ -31,7 +31,7 @@ function freeze({ persisted }: PageTransitionEvent): void {
 // `addEventListener` does not exist when tests run in Node.
 globalThis.addEventListener?.('pagehide', freeze);
 
-/** @returns a function that gives the connection, and reopens it after it has failed or the browser has closed it */
+/** Returns a getter for the database connection, which reconnects if opening failed or the browser has closed it. */
 function connectionTo(database: string, store: string): () => Promise<IDBDatabase> {
   let connection: Promise<IDBDatabase> | null = null;
   const forget = (): void => void (connection = null);

@@ -97,8 +97,8 @@ function workIn({ scenario, branches, positions, comment, lesson, progress, besi
 }
 
 /**
- * When a run is restarted, lets its new session overwrite the record that was saved last instead of adding a second
- * record, provided that the URL, the user's work and the editor drafts are all the same.
+ * Avoids duplicate records when a run is restarted: the new session overwrites the last saved record if the URL, the
+ * user's work and the editor drafts are all the same.
  */
 function reuseRecord(session: OpenSession, hash: string, recording: Recording, drafts: readonly Draft[]): void {
   if (names.has(session) || restoredRecordOf(session) || lastSaved?.run.hash !== hash) return;
@@ -266,8 +266,8 @@ function registerForAutosave(session: OpenSession, hash: string): boolean {
 }
 
 /**
- * Which page load wrote the record that a session was restored from (`writer`), and whether that record is `outdated`.
- * Autosave keeps both until the user changes the run.
+ * Two fields of the record from which a session was restored: `writer` (the page load that wrote it) and `outdated`.
+ * Autosave preserves both until the user changes the run.
  */
 function originOf(session: OpenSession): Partial<KeptRun> {
   const kept = restoredRecordOf(session);

@@ -145,7 +145,9 @@ async function all(): Promise<readonly RecentRun[]> {
   return runs.map((run) => (hasFailedSince(run.hash, run.at) && isNewestThere(run) ? { ...run, outdated: true } : run));
 }
 
-/** Updates an old record's URL: earlier releases stored all files under one URL, and a lesson under two. */
+/**
+ * Migrates an old record's URL hash. Earlier releases used one URL for all opened files, and two URLs for each lesson.
+ */
 function withOwnAddress(run: RecentRun): RecentRun {
   return { ...run, hash: run.hash === FILE_HASH ? fileHash(run.id) : normalizeHash(run.hash) };
 }

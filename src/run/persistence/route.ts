@@ -5,7 +5,7 @@ import type { CourseLesson } from '../../../workers/core/model/presentation/less
 export type Route =
   | { readonly kind: 'gallery' }
   | { readonly kind: 'scenario'; readonly id: string; /** A lesson of the course. */ readonly lesson?: string }
-  /** `beside`: the link to a second run, which older share links of two side-by-side runs contain. */
+  /** A share link. Older links to a side-by-side comparison also contain a link to the second run (`beside`). */
   | { readonly kind: 'link'; readonly id: string; readonly link: string; readonly beside?: string }
   | { readonly kind: 'file' };
 

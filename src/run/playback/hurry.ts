@@ -11,8 +11,8 @@ export type Stretch = {
 };
 
 /**
- * When fast-forwarding from a fault to its outcome, the share of the playback time that goes to waiting for timers, so
- * that their countdowns can be read.
+ * When fast-forwarding from a fault to its outcome, this fraction of the playback time is spent on periods in which the
+ * run only waits for a timer, so that the user can follow the timer's countdown.
  */
 const WAITS_SHARE = 0.55;
 

@@ -33,8 +33,8 @@ export type Tween = {
 };
 
 /**
- * The playhead at the wall-clock time `now` of an animation. Its event stays between the animation's first and last,
- * even if other events have the same time.
+ * The playhead's position in an animation at the wall-clock time `now`. The event number is clamped to the animation's
+ * range, because events outside that range may have the same simulated time.
  * @param locate gives the last event at or before a simulated time
  */
 export function tweenAt(

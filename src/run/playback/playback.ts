@@ -30,9 +30,9 @@ type Glide = {
 };
 
 /**
- * Plays one run, or several side by side in sync. All playheads have the same simulated time, and events are played in
- * order of time, then of run. When one run is at an event, the others have played all events that come before that
- * run's next event. So an intervention made in several runs at one instant appears in all of them together.
+ * Plays one run, or several side by side in sync. All playheads have the same simulated time. Events play in time
+ * order; ties go to the earlier run. When one run stops at an event, the other runs play everything that precedes that
+ * run's next event, so an intervention made in all runs at one instant appears in all of them together.
  */
 export class Playback {
   readonly turns = new ActionQueue(() => this.arrived());

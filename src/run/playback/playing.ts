@@ -16,7 +16,7 @@ export type Played = { at: number } & Pace;
  */
 export type Advance = { readonly playheads: readonly Playhead[]; readonly halt: 'starved' | 'stopped' | null };
 
-/** The most time that one frame may advance (ms), so that a hidden tab resumes where it was left. */
+/** The maximum wall-clock time (ms) that one frame may advance, so that a hidden tab resumes where it was left. */
 const LONGEST_FRAME = 100;
 
 /**

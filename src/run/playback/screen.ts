@@ -63,8 +63,8 @@ export class Screen {
   }
 
   /**
-   * Draws the network in its initial state as a placeholder, unless the first seek finishes before the first chunk
-   * loads.
+   * Draws the network in its initial state as a placeholder while the first seek is computed. Does nothing if that seek
+   * has finished by the time the initial state is loaded.
    */
   async showBeginning(branch: BranchId): Promise<void> {
     const chunk = await this.chunks.load(branch, -1);

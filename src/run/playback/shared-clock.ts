@@ -16,9 +16,9 @@ export function currentStop(run: Screen): Stop {
 type Lead = { readonly lead: Screen; readonly branch: BranchId; readonly event: number; readonly time: Nanoseconds };
 
 /**
- * For side-by-side runs: the time up to which `run` must have played its events to be in sync with `lead`, the run that
- * is being moved. Events with the same time play in the order of `runs`, so the result is `time - 1` if `lead` comes
- * before `run` and still has events at `time`.
+ * The time up to which `run` must play its events to be in sync with `lead`, the side-by-side run that the user moves.
+ * Normally that is `time`. But simultaneous events play in the order of `runs`, so it is `time - 1` if `lead` comes
+ * first in that order and has more events at `time`.
  */
 export function passedUntil(runs: readonly Screen[], run: Screen, { lead, branch, event, time }: Lead): Nanoseconds {
   // If the leading run is before its first event, so are the other runs.

@@ -49,14 +49,14 @@ function isBeyond(sought: Stop | undefined, index: TapeIndex): boolean {
 }
 
 /**
- * The position at which one run stops after a cancelled seek; the other run moves to the same time. Null if no run is
- * seeking, or the first frame has not arrived yet.
+ * Where to put the playhead after the user cancels a seek: a position in one run, which a side-by-side run then
+ * follows. Null if no run is seeking, or the first frame has not arrived yet.
  */
 function fallbackOf(
   computed: readonly Computed[],
   isFar: boolean,
 ): { readonly run: OpenSession; readonly stop: Stop } | null {
-  // Of two side-by-side runs, stop at the time of the run that has been simulated less far, so that neither needs more
+  // With two side-by-side runs, stop where the one that is behind has been simulated to, so that neither run needs more
   // computing.
   const [behind] = computed.toSorted((a, b) => a.index.time - b.index.time);
   if (!behind || computed.every(({ sought }) => !sought)) return null;

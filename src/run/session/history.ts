@@ -28,8 +28,8 @@ export type HistoryOptions = {
 };
 
 /**
- * The state update that switches to the new scenario's playback speed, if an edit replaces the protocol or changes the
- * speed in the scenario's text; otherwise empty.
+ * The store update that adopts an edited scenario's playback speed. Empty unless the edit replaces the protocol, or
+ * changes the speed in the scenario's source text.
  */
 function paceOf({ edit, facts }: BranchInfo, before: Scenario): Partial<SessionState> {
   if (!facts || edit?.kind !== 'draw') return {};
@@ -42,9 +42,8 @@ function paceOf({ edit, facts }: BranchInfo, before: Scenario): Partial<SessionS
  * choice of another source node in a drawn network. Null if the action remains an intervention.
  */
 function drawingOf(action: Intervention, { runs, parameters, source }: Scenario): Drawing | null {
-  // Do not turn the action into a scenario edit if the scenario's source text describes a system of components
-  // (`parts`) or a user's algorithm (`code`): the system's topology is derived from its components, and the algorithm
-  // would lose its code.
+  // Two kinds of scenario cannot be edited this way. A system of components (`parts`) derives its topology from those
+  // components, and a user's algorithm (`code`) would lose its code.
   if (source && ('parts' in source.document || 'code' in source.document)) return null;
   if (isDrawn(action)) return action;
   if (!runs || action.kind !== 'configure') return null;

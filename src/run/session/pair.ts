@@ -1,7 +1,7 @@
 /**
- * Two runs side by side on one clock, for comparison. Faults and other changes to the network, the clients or the
- * servers apply to both. The compared setting changes in one run only. Undo and redo treat an action in both runs as
- * one.
+ * Two runs shown side by side in sync, to compare two values of a setting. Changes to that setting apply to one run
+ * only. Faults and other changes to the network, the clients or the servers apply to both runs, and are undone and
+ * redone as a single action.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Answer, BranchEdit, BranchId, OpenRequest } from '../../../workers/service/contract.ts';
@@ -212,9 +212,8 @@ export class Pair implements PairDelegate {
   }
 
   /**
-   * Ends the comparison by closing one of the two runs.
-   * @param closing a run that the caller is about to close itself; the other run is closed here. Default: the run
-   * without the focus is closed
+   * Ends the comparison by closing one of the two runs: by default, the run without the focus.
+   * @param closing if the caller is about to close one run itself, that run; this method then closes the other
    */
   end(closing?: OpenSession): void {
     for (const stop of this.stops) stop();

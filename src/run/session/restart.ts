@@ -5,7 +5,8 @@ import { openRun } from '../state/source.ts';
 import type { OpenSession } from './session.ts';
 
 /**
- * The branches of a newly opened run. Branch 0 keeps the scenario as it was opened, since later branches may edit it.
+ * The branches of a newly opened run. The run's scenario is copied into branch 0, so that the original is still
+ * available after later branches have edited it.
  */
 export function openedBranches({ run: _run, branches, recorded: _recorded, ...facts }: RunInfo): BranchInfo[] {
   const [first, ...others] = branches;

@@ -56,9 +56,9 @@ export function controlsOf(scenario: Pick<Scenario, 'parameters'>, protocol: str
 }
 
 /**
- * The UI control whose value is displayed as the run's name, such as the load-balancing algorithm. Candidates are the
- * controls whose choices are grouped (`groups`); the first in the order of the scenario's parameters wins. Two compared
- * runs may differ in this setting, and in any other setting that configures the same nodes.
+ * The UI control whose value is displayed as the run's name, such as the load-balancing algorithm. It is the first
+ * control with `groups`, in the order of the scenario's parameters. Two compared runs may differ in this setting, and
+ * in any other setting that configures the same nodes.
  */
 export function namingControl(
   scenario: Pick<Scenario, 'processes' | 'parameters'>,

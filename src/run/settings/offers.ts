@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 
-/** The names of the protocols with live settings, found without loading their modules. */
+/** The names of the protocols whose settings can be changed during a run, found without loading their modules. */
 const protocols = new Set(
   Object.keys(import.meta.glob('/workers/protocols/**/controls.ts')).map((path) => path.split('/').at(-2)),
 );

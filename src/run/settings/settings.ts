@@ -132,7 +132,10 @@ export function nodeHoldingSetting(control: Control, settings: JsonObject, node:
   return nodesToNotify(control, settings, node)?.[0] ?? node;
 }
 
-/** The intervention that sets a control's value: for one node if only that node reads it, otherwise for all. */
+/**
+ * Builds the intervention that sets a control's value. It targets a single node if only that node reads the setting,
+ * and otherwise all nodes.
+ */
 export function configureIntervention(
   control: Control,
   settings: JsonObject,

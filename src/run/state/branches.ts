@@ -96,9 +96,9 @@ export function listedBranches(branches: readonly BranchInfo[], current: BranchI
 }
 
 /**
- * The branch from which a new action at the position `at` forks: `branch` or its nearest ancestor in which the user has
- * no intervention at or after `at`. So the user's later interventions stay behind in the old branch. The scenario's
- * scripted interventions are ignored.
+ * The branch from which to fork for a new action at the position `at`. Walks up from `branch` to the first branch in
+ * which the user has no intervention at or after `at`, so the new branch does not inherit those later interventions.
+ * The scenario's scripted interventions are ignored.
  */
 export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: Address): BranchId {
   const line = branchWithAncestors(branches, branch);
@@ -133,9 +133,11 @@ export function whereBranchesDiverge(
 }
 
 /**
- * Where to put the playhead when switching from the branch `from` to the branch `to`. Before the branches diverge, it
- * keeps its event; after that, it keeps its time (`event: null`). Exactly at the fork, it goes just after the action
- * that created `to`, or just before the action that created `from`, without skipping other events at that time.
+ * Where to put the playhead when switching from the branch `from` to the branch `to`:
+ * - Before the branches diverge, the playhead keeps its event.
+ * - After they diverge, the playhead keeps its time (`event: null`).
+ * - Exactly at the fork, it goes just after the action that created `to`, or just before the action that created
+ * `from`, without skipping other events at that time.
  */
 export function momentIn(
   branches: readonly BranchInfo[],

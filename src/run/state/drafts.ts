@@ -3,7 +3,7 @@ import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts'
 import { branchWithAncestors } from './branches.ts';
 
 export type Draft = {
-  /** The branch that introduced the scenario being edited. After undo or redo, the draft is found by this branch. */
+  /** The branch that introduced the scenario being edited. Used to find the draft again after an undo or redo. */
   readonly branch: BranchId;
   readonly text: string;
   /** The draft was imported from a file of exported runs, so it may be someone else's code. */

@@ -17,8 +17,8 @@ import { delayWork } from '../../base/util/pending-work.ts';
 import type { Playhead, Session } from './types.ts';
 
 /**
- * The minimum interval between two requests for metrics (ms): while playing, and while the user steps or seeks. The
- * first of several steps is measured at once.
+ * The minimum interval between two requests for metrics (ms) during playback, and (`INTERVAL_STEPPING`) while the user
+ * steps or seeks. The first step in a series is not delayed.
  */
 const INTERVAL_PLAYING = 300;
 const INTERVAL_STEPPING = 50;

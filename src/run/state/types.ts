@@ -57,8 +57,8 @@ export type LinkAt = LinkFrame;
 export type Frame = {
   readonly playhead: Playhead;
   /**
-   * Changes whenever a node or link is added or removed, so that the D3 join is repeated only then. Comparable only
-   * between frames of the same chunk.
+   * A version number that changes whenever a node or link is added or removed, so that the view rebinds its D3 data
+   * only then. Comparable only between frames of the same chunk.
    */
   readonly topology: number;
   readonly nodes: readonly NodeAt[];
@@ -182,7 +182,10 @@ export type SessionState = {
         readonly findings?: readonly Problem[];
       })
     | null;
-  /** The event at which the worker died; null while it is alive. The last frame stays, and a restart resumes there. */
+  /**
+   * The event at which the worker died; null while the worker is alive. The page keeps showing the last frame, and a
+   * restarted worker resumes at this event.
+   */
   readonly stoppedAt: number | null;
 };
 

@@ -7,10 +7,9 @@ import type { Session } from './types.ts';
 const INTERVAL = 1000;
 
 /**
- * Calls `ask` for the current branch, again whenever the worker has computed more events (at most once a second), and
- * at once when the branch is complete.
- * @param ask must be memoised; resolves to a callback that applies the answer, which is called only if the answer is
- * still current
+ * Keeps a query on the current branch up to date. Calls `ask` at once, whenever the worker has computed more events (at
+ * most once a second), and as soon as the branch is complete.
+ * @param ask must be memoised; resolves to a callback that applies the answer, which is skipped if the answer is stale
  */
 export function useWhileComputed({ store }: Session, ask: (run: RunId, branch: BranchId) => Promise<() => void>): void {
   const run = useStore(store, (state) => state.info.run);

@@ -24,8 +24,8 @@ export function viewStateOf({ store, player }: Session): ViewState {
 }
 
 /**
- * The event at which a saved file or share link will open: the event under the playhead, capped at the most events that
- * a recording may replay.
+ * The event at which a saved file or share link will open: the event under the playhead, capped at the maximum number
+ * of events that a recording may replay.
  */
 export function sharedEvent({ player }: Session): number {
   return Math.min(player.playhead.event, EVENTS_MAX - 1);

@@ -78,8 +78,8 @@ class Connection {
   private readonly remote: Remote<Simulator>;
   private readonly onDeath: (reason: WorkerDied) => void;
   /**
-   * The `reject` functions of the pending calls. `Promise.race` with one long-lived "died" promise would leak every
-   * answer.
+   * The `reject` functions of the pending calls, to be called if the worker dies. Racing each call against one
+   * long-lived "died" promise would be simpler, but `Promise.race` would then leak every answer.
    */
   private readonly waiting = new Set<(reason: WorkerDied) => void>();
   private blockedBy: RunningCode | null = null;
@@ -237,7 +237,8 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     }
     await greeting;
   };
-  // Like `ask`, but not counted as pending work of the page: polling goes on as long as the worker computes ahead.
+  // Calls the worker like `ask` below, but without marking the page as busy, because polling continues for as long as
+  // the worker simulates ahead.
   const poll = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
     await greeting;
     return connection.call(question);
@@ -254,8 +255,8 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     }
   };
 
-  // The ids of closed runs. No request for a closed run, or for a run of an earlier worker, may be sent (a late answer
-  // can trigger one): the worker would throw, and all other runs would be lost.
+  // The ids of closed runs. A late answer can still trigger a request for a closed run, or for a run of a dead worker.
+  // Such a request must not be sent: the worker would throw, and all other runs would be lost.
   const closed = new Set<string>();
   const openedIn = new Map<string, Connection>();
   const askOf = <Value>(
