@@ -95,8 +95,8 @@ export interface Simulation<State> {
    */
   runUntil(isReached: (states: RunResult<State>['states']) => unknown): boolean;
   /**
-   * Applies a fault or a request now. It is written like an entry of `events` in a short-form scenario file: `{ crash:
-   * 'n1' }`, `{ partition: ['n1', 'n2'] }`.
+   * Applies a fault or a request now. `event` is written like an entry of `events` in a scenario file.
+   * Examples: `{ crash: 'n1' }`, `{ partition: ['n1', 'n2'] }`.
    */
   inject(event: object): void;
   /** Simulates to the end, and returns the result. If `inject` was used, the scenario's duration counts from now. */
@@ -111,7 +111,10 @@ export type HuntOptions = Options & {
   readonly faults?: readonly string[];
   /** Whether to shrink the failure in `recording` to fewer faults and events. Default: false. */
   readonly shrink?: boolean;
-  /** How much to simulate per seed in additional runs with targeted faults, in thousands of events. Default: 10. */
+  /**
+   * The budget per seed for extra runs with faults aimed at particular protocol steps, in thousands of events. Default:
+   * 10.
+   */
   readonly effort?: number;
 };
 
@@ -184,12 +187,15 @@ export type ExploreResult = {
 
 export type SweepOptions = Options & {
   /**
-   * The one or two settings to vary, each with a list or a range `FROM..TO:STEP`: `{ nodes: [3, 5], 'links.loss':
-   * '0%..10%:2%' }`.
+   * The one or two settings to vary, each with a list of values or a range `FROM..TO:STEP`.
+   * Example: `{ nodes: [3, 5], 'links.loss': '0%..10%:2%' }`.
    */
   readonly vary: { readonly [setting: string]: string | readonly (string | number | boolean)[] };
   readonly seeds?: Seeds;
-  /** The start of each run that is not measured: a share such as `'10%'` (the default), or a time such as `'2s'`. */
+  /**
+   * The warm-up period that is excluded from each run's metrics: a percentage such as `'10%'` (the default), or a
+   * duration such as `'2s'`.
+   */
   readonly warmUp?: string;
 };
 

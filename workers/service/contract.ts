@@ -44,8 +44,8 @@ export type { ProtocolDefinition, Self } from '../protocols/algorithms/own/inter
 export const CONTRACT_VERSION = 1;
 
 /**
- * The worker's message with the name of a Web Lock that it holds as long as it lives. The page requests the same lock;
- * being granted it means that the worker has died.
+ * Lets the page detect that the worker has died. The worker holds the named Web Lock for its whole lifetime, and the
+ * page requests the same lock, so the page is granted it only once the worker is gone.
  */
 export type Alive = { readonly lock: string };
 
@@ -101,9 +101,11 @@ export interface Simulator {
   /** The progress of a task; null if the task is not running or cannot measure its progress. */
   progress(task: Task): Promise<Progress | null>;
   /**
-   * Stops a long task early. What the pending call then does: opening a recording and creating a branch still succeed
-   * (the branch gets `early` set); `export` and `share` leave out the digest; `digest` and `capture` return null;
-   * reading a capture file fails.
+   * Stops a long task early. The effect depends on the call that is pending:
+   * - Opening a recording and creating a branch still succeed (the branch gets `early` set).
+   * - `export` and `share` leave out the digest.
+   * - `digest` and `capture` return null.
+   * - Reading a capture file fails.
    */
   stop(task: Task): Promise<void>;
   branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Answer<BranchInfo>>;
@@ -215,7 +217,8 @@ export interface Simulator {
    */
   counterexample(request: HuntRequest, seed: number, small: boolean): Promise<Answer<Counterexample | null>>;
   /**
-   * Model-checks until `states` states have been found, blocking the worker. A null request continues the last search.
+   * Runs the model checker until it has found `states` states. Blocks the worker. A null `request` continues the
+   * previous search.
    */
   explore(request: ExploreRequest | null, states: number): Promise<Answer<Explored>>;
   /**

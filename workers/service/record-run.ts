@@ -7,8 +7,8 @@ import { progressInEvents, untracked, type Track } from './tasks.ts';
 import { assembleRecording } from '../core/contract/assemble-recording.ts';
 
 /**
- * A recording's digest covers the events up to the playhead, and at least this many if they have been computed: enough
- * to tell two runs apart, and quick to verify.
+ * The minimum number of events that a recording's digest covers, if that many have been computed. It is enough to tell
+ * two runs apart, and quick to verify. The digest always extends at least to the playhead.
  */
 const EVENTS_DIGESTED = 50_000;
 

@@ -67,7 +67,10 @@ export class Runs {
     return this.#runs.get(run)?.branch(branch)?.tape;
   }
 
-  /** Starts computing a branch at the lowest priority. `isAhead` is true until that job ends, even while it waits. */
+  /**
+   * Starts simulating a branch in the background, at the lowest priority, unless it already has such a job. `isAhead`
+   * is true until the job ends, even while more urgent jobs run.
+   */
   computeAhead(run: Run, id: BranchId): void {
     const branch = run.branch(id)!;
     if (this.#ahead.has(branch)) return;

@@ -14,8 +14,8 @@ import type { Catalog } from '../protocols/catalog.ts';
 import { requestedScenario, type LoadedScenario } from './requested-scenario.ts';
 
 /**
- * How much a fault hunt simulates per seed, in thousands of events. It is less than on the command line, because the
- * page has one thread for it and runs a user's code in the sandbox.
+ * The simulation budget per seed for a bug search by random faults, in thousands of events. It is lower than on the
+ * command line, because the page searches on a single thread and runs a user's code in the slower sandbox.
  */
 const EFFORT = 3;
 

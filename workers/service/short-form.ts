@@ -1,7 +1,7 @@
 /**
- * A lazy stand-in for `io/scenarios/short/source.ts` in the built worker (see vite.config.ts), which keeps the code for
- * short-form scenarios out of the initial bundle. The real module is loaded with `catalog.registry`, which every
- * short-form scenario calls first.
+ * Replaces `io/scenarios/short/source.ts` in the built worker (see vite.config.ts), to keep the code for short-form
+ * (user-written) scenarios out of the initial bundle. The real module is loaded lazily by `catalog.registry`, which is
+ * always called before such a scenario is used.
  */
 import type * as Source from '../io/scenarios/short/source.ts';
 import type { Catalog } from '../protocols/catalog.ts';

@@ -8,9 +8,9 @@ import { watchers } from '../io/code/watchdog.ts';
 import type { RunningCode } from '../core/model/fault.ts';
 
 /**
- * The memory for state snapshots (bytes). It is lower than on the command line, because a browser lets garbage grow to
- * four times the live data. A much smaller budget would use more memory, not less: one snapshot of the largest network
- * takes three quarters of this budget, and with too few snapshots the replays from them get long.
+ * The memory budget for state snapshots (bytes). It is lower than on the command line, because a browser lets garbage
+ * grow to four times the live data. Lowering it much further would increase memory use: one snapshot of the largest
+ * network takes three quarters of this budget, and with too few snapshots every seek needs a long replay.
  */
 const KEYFRAME_BUDGET = 104 * 1024 * 1024;
 

@@ -2,7 +2,7 @@ import type { Tape } from '../core/tape/tape.ts';
 import type { Setup } from '../core/kernel/world.ts';
 
 /**
- * Keeps one incremental reader for the branch that was last asked about. Queries run one after another, because they
+ * Caches one incremental reader of events, for the most recently queried branch. Queries are serialised, because they
  * share the reader's position in the events.
  */
 export class Follower<Reader> {

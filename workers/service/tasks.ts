@@ -14,7 +14,7 @@ export const untracked: Track = (work) => work;
 
 export class Tasks {
   readonly #progress = new Map<Task, Progress>();
-  /** How often each task was stopped: work ends when the count differs from the one at its start. */
+  /** The number of `stop` calls so far, by task. Running work notices a stop when this count changes. */
   readonly #stops = new Map<Task, number>();
 
   /** The progress of a task; null if the task is not running. */

@@ -88,8 +88,8 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
       const { world, folds, worldView } = kernel;
       tape.leave(world);
       const readAt = kernel.readingTime(playhead);
-      // After a run's last event, metrics over the recent past must still be evaluated at the playhead, which keeps
-      // moving when the run is shown beside a longer run.
+      // A run that is shown beside a longer run has a playhead that keeps moving after the run's last event. The
+      // sliding-window metrics must then still be evaluated at the playhead's time.
       const hasEnded = kernel.nextTime === null && !kernel.halt;
       const work = folds.report(world, hasEnded ? Math.max(readAt, playhead ?? 0) : readAt)!;
       const system = folds.system(world, 'recent', work);

@@ -1,4 +1,7 @@
-/** The worker's methods for fault hunts, model checking and parameter sweeps. They use runs of their own. */
+/**
+ * The worker's methods for bug searches by random faults, model checking and parameter sweeps. They start their own
+ * simulations, and do not touch the open runs.
+ */
 import type { Simulator } from '../contract.ts';
 import type { Searches } from '../searches.ts';
 import { answerOrProblem, type Service } from './service.ts';

@@ -60,8 +60,8 @@ const routesOptimal: Invariant = {
       }),
     );
     const oracle = new RouteOracle(nodes.length, edges, scale);
-    // Only nodes that search from themselves are checked: a search from another source does not yield the node's own
-    // routes.
+    // Check only the nodes that are the source of their own search. A search from another source does not produce this
+    // node's routes.
     return firstWrongRoute(oracle, nodes, (node) =>
       stateOf(dijkstra, worldView, node)?.source === node ? worldView.routes(node) : null,
     );

@@ -1,2 +1,2 @@
-/** The settings are exported so that the page can offer to make any node the source. */
+/** Exposes the settings to the page, which uses them to offer a "make this node the source" button. */
 export { dijkstraSettings } from './settings.ts';

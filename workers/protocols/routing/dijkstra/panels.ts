@@ -49,7 +49,7 @@ function searchOf({ labels, queue, tried }: State): Search {
 
 /** The row limit of a table, kept low because every event carries a copy of its panels. */
 const ROWS_MAX = 100;
-/** In a network with more nodes, the shortest-path tree is shown only once the search has finished. */
+/** In a network with more nodes than this, the shortest-path tree is shown only once the search has finished. */
 const TREE_MAX = 1_000;
 
 function queuePanel(queue: Table<number>): Panel {

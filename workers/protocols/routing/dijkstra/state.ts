@@ -13,13 +13,13 @@ export type Predecessor = { readonly node: NodeId; readonly link: LinkId };
 
 /** What the search knows about a node v so far. */
 export type Label = {
-  /** d(v): the least cost found so far; null while no way is known (∞). */
+  /** d(v): the lowest path cost found so far; null while no path is known (∞). */
   readonly distance: number | null;
   /** The predecessors on all shortest paths of equal cost. */
   readonly predecessors: readonly Predecessor[];
   /** The node's position in the order in which nodes were settled, from 0; null while it is not settled. */
   readonly settled: number | null;
-  /** The earlier paths to the node, which shorter ones have replaced. The table of steps shows them. */
+  /** Earlier paths to the node that shorter ones have since replaced. Stored for the textbook-style table of steps. */
   readonly replaced?: readonly StepEntry[];
 };
 

@@ -7,8 +7,8 @@ const byName = (a: NodeId, b: NodeId): number =>
   /^\d+$/.test(a) && /^\d+$/.test(b) ? Number(a) - Number(b) : a < b ? -1 : 1;
 
 /**
- * The textbook table of the search so far, with a row for each settled node. A path appears from the step that settled
- * its predecessor; of equal-cost paths, only the first is shown.
+ * Builds the textbook table of the search so far, with one row per settled node. A path first appears in the row that
+ * settles its predecessor. If several paths have equal cost, only the first is shown.
  */
 export function stepTable({ labels, source }: State): StepTable {
   const nodes: NodeId[] = [];

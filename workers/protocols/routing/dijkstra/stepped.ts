@@ -186,7 +186,8 @@ function routesOf(self: Process, state: State): Routes {
     if (label.settled !== null) order[label.settled] = { node, label };
   });
   const hops = new Map<NodeId, Set<string>>(order.map(({ node }) => [node, new Set<string>()]));
-  // Zero-cost edges can make a later node a predecessor of an earlier one, so this goes on until nothing is added.
+  // Repeat until no next hop is added. One pass is not enough, because with zero-cost edges a node's predecessor may
+  // have been settled after the node.
   for (let grew = true; grew;) {
     grew = false;
     for (const { node, label } of order) {

@@ -1,4 +1,4 @@
-/** What is said about each step of Dijkstra's algorithm. */
+/** English captions and labels for Dijkstra's algorithm. */
 export const texts = {
   'dijkstra.on-graphs': 'Finds the shortest paths from one node, step by step.',
   'dijkstra.initialise.sentence':

@@ -1,4 +1,4 @@
-/** 对 Dijkstra 算法每一步的说明。 */
+/** Chinese captions and labels for Dijkstra's algorithm. */
 export const texts = {
   'dijkstra.on-graphs': '从一个节点出发，逐步求出最短路径。',
   'dijkstra.initialise.sentence': 'Dijkstra 算法从 <n>{source}</n> 开始：它自己的距离为 0，其他节点的距离为无穷大。',

@@ -1,7 +1,7 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { nodes } from '../nodes.ts';
 
-/** How the page draws the search, and how important each kind of event-log message is (`weight`). */
+/** How the page draws the search. `weight` ranks the protocol's log messages for display as captions. */
 export const dijkstraAppearance: ProtocolAppearance<never> = {
   title: { en: 'Dijkstra', zh: 'Dijkstra 算法' },
   nodes,

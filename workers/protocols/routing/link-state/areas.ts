@@ -24,8 +24,8 @@ export function areaBetween(config: Pick<Config, 'areas'>, a: NodeId, b: NodeId)
 }
 
 /**
- * Separates a timer's name from its area number, as in `spf:area 2`. A border router has one such timer per area; those
- * of its first area have no suffix.
+ * The separator between a timer's name and its area number, as in `spf:area 2`. A border router has separate timers for
+ * each area; the timers of its first area have no such suffix.
  */
 const SIGN = ':area ';
 

@@ -43,9 +43,9 @@ function within(self: Process, state: State, index: number, handle: (process: Pr
 }
 
 /**
- * The routes that a border router advertises into one area (`part`) as summary-LSAs: one for each destination that it
- * cannot reach within that area, even a member of the area if the area is partitioned. Routes learnt from the backbone
- * are not advertised back to it (RFC 2328, 12.4.3).
+ * The routes that a border router advertises into the area `part` as summary-LSAs: one for each destination that it
+ * cannot reach within that area. If the area is partitioned, that includes members of the area. Routes learnt from the
+ * backbone are not advertised back into it (RFC 2328, 12.4.3).
  */
 function summariesFor(part: State, parts: readonly State[], table: Routes): readonly LinkDescription[] {
   const reaches = (area: State, to: NodeId): boolean => !!area.within && tableGet(area.within, to) !== undefined;

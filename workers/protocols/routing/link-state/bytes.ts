@@ -114,7 +114,10 @@ function summaryOf(header: Header, packet: Packet): JsonObject {
   return { ...head, ...rest };
 }
 
-/** The fields of a Database Description. The brief exchange has one packet each way, and no sequence number. */
+/**
+ * The wire-format fields of a Database Description packet. The defaults are for the simplified (`brief`) exchange,
+ * which has one packet each way and no sequence number.
+ */
 function descriptionOf(
   {
     initial = false,

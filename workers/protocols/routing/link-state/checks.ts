@@ -90,8 +90,8 @@ function lsasIn({ database }: State): Lsa[] {
 }
 
 /**
- * A lower bound on the time between two SPF runs under the back-off of RFC 8405 (section 5.1): the least of the short
- * delay, the long delay, and the part of the hold-down interval that is left after a run.
+ * A lower bound on the time between two SPF runs under the back-off of RFC 8405 (section 5.1). It is the minimum of the
+ * short delay, the long delay, and what remains of the hold-down interval after a run.
  */
 function leastBetweenRuns({ spfInitial, spfShort, spfLong, spfHolddown, lateBy }: Config): Nanoseconds {
   return Math.min(spfShort, spfLong, Math.max(0, spfHolddown - Math.max(spfInitial, spfShort, spfLong) - lateBy));
@@ -110,8 +110,8 @@ const runsApart: Invariant<Table<Nanoseconds>> = {
     const { runs } = (area === null ? stateOf(linkState, worldView, node)! : stateIn(worldView, node, area)).spf;
     const key = `${node} ${input.timer}`;
     const before = tableGet(value, key);
-    // A router's first SPF run after a start is exempt. The minimum gap is halved because a router's clock may run
-    // twice as fast.
+    // A router's first SPF run after a start is exempt. The minimum gap is halved to allow for clock drift: a router's
+    // clock may run up to twice as fast as simulated time.
     const isEarly =
       runs > 1 && before !== undefined && time - before < leastBetweenRuns(configOf(linkState, worldView, node)!) / 2;
     if (isEarly) broken({ node, apart: millisecondsOf(time - before) });

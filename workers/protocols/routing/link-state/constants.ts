@@ -4,9 +4,9 @@ import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 
 /** How often a router originates its LSA anew although nothing changed. */
 export const LS_REFRESH_TIME: Nanoseconds = 1800 * SECOND;
-/** The least time between two originations of one LSA. */
+/** The minimum time between two originations of one LSA. */
 export const MIN_LS_INTERVAL: Nanoseconds = 5 * SECOND;
-/** The least time between two instances of one LSA that are accepted while flooding. */
+/** The minimum time between accepting two flooded instances of one LSA. */
 export const MIN_LS_ARRIVAL: Nanoseconds = 1 * SECOND;
 /** The age, in seconds, at which an LSA expires and is no longer used for routing. */
 export const MAX_AGE = 3600;
@@ -21,8 +21,8 @@ export const MAX_SEQUENCE = 0x7fffffff;
 /** The cost of an unreachable destination, which no summary-LSA advertises. */
 export const LS_INFINITY = 0xffffff;
 /**
- * The highest cost of a link in a router-LSA: with it, paths lead over a router only where there is no other (RFC
- * 6987).
+ * The maximum link cost in a router-LSA. A router that advertises it on all links carries transit traffic only if there
+ * is no other path (RFC 6987).
  */
 export const MAX_LINK_METRIC = 0xffff;
 /** Seconds added to the age of an LSA on each link (RFC 2328, C.3, InfTransDelay). */

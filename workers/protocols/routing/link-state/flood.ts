@@ -49,8 +49,9 @@ function leaving(self: Process, batches: readonly Batch[]): readonly Copy[] {
 }
 
 /**
- * Floods LSAs to every neighbour in state Exchange or beyond except their sender, and repeats them until each
- * acknowledges (RFC 2328, 13.3). @param replaced the origins that had an earlier instance
+ * Floods LSAs to every neighbour in state Exchange or beyond, except their sender, and retransmits them until each
+ * neighbour acknowledges (RFC 2328, 13.3).
+ * @param replaced the origins of those LSAs in `batch` that replace an older instance
  */
 export function flood(
   self: Process,

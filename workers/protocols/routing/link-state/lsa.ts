@@ -60,8 +60,8 @@ export function olderBy(copy: Copy, seconds: number): Copy {
 const lists = new WeakMap<Copy, readonly Copy[]>();
 
 /**
- * Shares equal lists to save memory: a router's pending acknowledgements mostly equal its neighbour's retransmission
- * list.
+ * Returns an existing array with the same LSAs if one is cached, to save memory. That is common: a router's pending
+ * acknowledgements mostly equal its neighbour's retransmission list.
  */
 export function sharedList(copies: readonly Copy[]): readonly Copy[] {
   const first = copies[0];
@@ -86,7 +86,8 @@ export function subjectOf({ origin, other }: Lsa): NodeId {
 }
 
 /**
- * The key of a network-LSA or summary-LSA. It includes the advertising router, because several may describe one node.
+ * The database key of a network-LSA or summary-LSA. It includes the advertising router (`by`), because several routers
+ * may advertise the same node (`about`).
  */
 export function lsaName(about: NodeId, by: NodeId): string {
   return joinNames([about, by]);

@@ -82,8 +82,8 @@ export function takesPartInFlooding(neighbour: Neighbour): boolean {
 }
 
 /**
- * Whether a neighbour on a shared segment is before ExStart. Its exchange packets are ignored until both ends have
- * elected the designated router (RFC 2328, 10.6).
+ * Whether a neighbour on a shared segment has not yet reached the state ExStart. Its database exchange packets are
+ * ignored until both ends have elected the designated router (RFC 2328, 10.6).
  */
 export function isWaiting({ shared, phase }: Neighbour): boolean {
   return shared !== undefined && (phase === 'Down' || phase === 'Init' || phase === '2-Way');
@@ -95,8 +95,8 @@ export function isSynchronizing({ phase }: Neighbour): boolean {
 }
 
 /**
- * What our router-LSA says: links to fully adjacent neighbours (RFC 2328, 12.4.1), in the order of the interfaces; then
- * those to shared segments.
+ * The links to list in our router-LSA (RFC 2328, 12.4.1): first the links to fully adjacent neighbours, in interface
+ * order, then the links to shared segments.
  */
 export function describeLinks(state: State): LinkDescription[] {
   const costOf = (cost: number): number => (state.withdrawn ? MAX_LINK_METRIC : cost);

@@ -16,9 +16,9 @@ import { linkStateAppearance, versionOfLsa, WITHDRAWN } from './view.ts';
 
 type Row = Extract<Panel, { kind: 'table' }>['rows'][number];
 
-/** The most rows in the database panel. A larger database shows only its most recently learnt LSAs. */
+/** The maximum number of rows in the database panel. A larger database shows only its most recently learnt LSAs. */
 const DATABASE_ROWS = 64;
-/** The most links of one LSA that a panel lists. */
+/** The maximum number of links that a panel lists for one LSA. */
 const LINKS_SHOWN = 8;
 
 /** Memoises a panel by the object that it shows, so that events that leave the object unchanged share one panel. */
@@ -213,11 +213,11 @@ function versionOf(lsa: Lsa): Version {
 const learnt = new WeakMap<readonly NodeId[], readonly Version[]>();
 
 /**
- * A database with more LSAs than this is listed only in part in a router's display data, which is rebuilt at every
- * event.
+ * Above this number of LSAs, a router reports only a few of them to the page, because its display data is rebuilt at
+ * every event.
  */
 const LARGE = 200;
-/** The most LSAs that a router reports to the page as known, for drawing how an LSA spreads. */
+/** The maximum number of LSAs that a router reports to the page as known, for drawing how an LSA spreads. */
 const KNOWN_MAX = 64;
 const TOLD_OF_LARGE = 16;
 
@@ -226,8 +226,8 @@ function isLarge({ size }: Database): boolean {
 }
 
 /**
- * The name and sequence number of each recently learnt LSA. Cached by the array `recent`, which is replaced whenever an
- * LSA is installed.
+ * The name and sequence number of each recently learnt LSA. The cache key is the array `recent`, which is replaced
+ * whenever an LSA is installed.
  */
 function versionsOf({ database, recent }: State): readonly Version[] {
   const known = learnt.get(recent);

@@ -120,7 +120,7 @@ function merge(
   return part({ copies, learnt }, 0, copies.length);
 }
 
-/** Inserts or replaces a single copy: the usual case, in which the engine can copy the arrays natively. */
+/** A fast path for the usual case: inserts or replaces a single LSA, using the native `toSpliced`. */
 function withOne({ copies, learnt }: DatabaseChunk, copy: Copy, time: Nanoseconds): DatabaseChunk {
   const at = lowerBound(copies, copy.lsa.origin);
   const replaced = copies[at]?.lsa.origin === copy.lsa.origin ? 1 : 0;

@@ -4,8 +4,8 @@ import { sharedList } from './lsa.ts';
 import type { Batch, Copy, Neighbour, Sent } from './state.ts';
 
 /**
- * Adds LSAs to a retransmission list. The list keeps them in the batches in which they were sent, because batches are
- * shared: in a large network hundreds of LSAs are on every list of every router.
+ * Adds a batch of LSAs to a retransmission list. The list stores a reference to the batch, so that all lists share one
+ * array: in a large network hundreds of LSAs are on every list of every router.
  */
 
 export function addSent({ times, lists }: Sent, time: Nanoseconds, copies: readonly Copy[]): Sent {

@@ -36,8 +36,8 @@ export type Lsa = {
 };
 
 /**
- * A network-LSA lists the routers of a shared segment (RFC 2328, 12.4.2), a summary-LSA tells how far it is to a router
- * of another area (12.4.3).
+ * The LSA types other than the router-LSA. A network-LSA lists the routers of a shared segment (RFC 2328, 12.4.2). A
+ * summary-LSA gives the cost of reaching a router in another area (12.4.3).
  */
 export type OtherType = 'network' | 'summary';
 
@@ -48,9 +48,9 @@ export type Copy = { readonly lsa: Lsa; readonly age: number };
 export type Header = Pick<Lsa, 'origin' | 'sequence' | 'checksum' | 'other'> & { readonly age: number };
 
 /**
- * The link-state database: LSAs ascending by origin, each with its age on arrival and its arrival time, so that ageing
- * changes nothing. Parallel arrays save memory: in a large network every router holds every LSA, and an object for each
- * would take most of it.
+ * The link-state database, sorted by origin. Each LSA is stored with its age on arrival and its arrival time, so its
+ * current age can be computed without ever updating the record. Parallel arrays save memory: in a large network every
+ * router holds every LSA, and one object per record would take most of the memory.
  */
 export type Database = { readonly size: number; readonly chunks: readonly DatabaseChunk[] };
 export type DatabaseChunk = { readonly copies: readonly Copy[]; readonly learnt: readonly Nanoseconds[] };
@@ -123,8 +123,8 @@ export type Exchange = {
 };
 
 /**
- * Neighbour states (RFC 2328, 10.1). On a point-to-point link every neighbour becomes adjacent, so 2-Way is left at
- * once.
+ * Neighbour states (RFC 2328, 10.1). On a point-to-point link every neighbour becomes adjacent, so no neighbour stays
+ * in 2-Way.
  */
 export type NeighbourPhase = 'Down' | 'Init' | '2-Way' | 'ExStart' | 'Exchange' | 'Loading' | 'Full';
 
@@ -164,13 +164,13 @@ export type Neighbour = {
   /** LSAs held back by flood pacing until the next LS Update, in the batches in which they arrived. */
   readonly waiting: readonly Batch[];
   /**
-   * The link state retransmission list (RFC 2328, 13.3): LSAs that were sent and are not acknowledged. It is always the
-   * database's instance that counts: a newer one takes the older one's place on every list.
+   * The link state retransmission list (RFC 2328, 13.3): LSAs that were sent and are not acknowledged yet. It always
+   * holds the database's current instance: a newer instance replaces the older one on every neighbour's list.
    */
   readonly sent: Sent;
   /** When the oldest LSA on the retransmission list is sent again. */
   readonly resendAt: Nanoseconds | null;
-  /** The LSAs that wait for a delayed acknowledgement, in the lists in which they came. */
+  /** The LSAs that wait for a delayed acknowledgement, grouped as they were received. */
   readonly acks: readonly (readonly Copy[])[];
 };
 
@@ -188,8 +188,8 @@ export type Spf = {
 
 /**
  * The LSA that a router installed last, kept for the inspector and the invariants. `replaced` lists all old instances
- * that the same LS Update replaced. For the MinLSArrival check, `stood` is the shortest time that any of them had been
- * in the database, counting only instances that came by flooding.
+ * that the same LS Update replaced. `stood`, for the MinLSArrival check, is the shortest time that any of those
+ * instances had been in the database; only instances that arrived by flooding count.
  */
 export type Learnt = {
   readonly from: NodeId;

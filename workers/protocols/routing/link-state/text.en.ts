@@ -1,4 +1,4 @@
-/** What is said about each step of Link-State routing. */
+/** English captions and labels for Link-State routing. */
 export const texts = {
   'link-state.on-graphs': 'Every router floods the state of its links and computes its own forwarding table.',
   'link-state.hello-sent.sentence':

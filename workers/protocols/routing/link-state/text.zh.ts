@@ -1,4 +1,4 @@
-/** 对链路状态路由每一步的说明。 */
+/** Chinese captions and labels for Link-State routing. */
 export const texts = {
   'link-state.on-graphs': '每台路由器泛洪自己的链路状态，再各自计算转发表。',
   'link-state.hello-sent.sentence': '<n>{node}</n> 在 {count} 个接口上发送了 Hello，每 {interval} s 一次。',

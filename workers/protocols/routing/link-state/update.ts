@@ -266,7 +266,7 @@ function noteLearnt(
     interfaces: floodWidth(state, neighbour.link),
     count: newer.length,
   };
-  // The installed instance is not newer than the one that it replaces, which takes a deliberately enabled bug.
+  // The installed instance is not newer than the one that it replaces. That happens only if a bug switch is on.
   if (before && newer[0]!.age < MAX_AGE && first.sequence <= before.sequence) {
     return self.note('link-state.learn-old', { ...args, was: sequenceText(before.sequence) });
   }

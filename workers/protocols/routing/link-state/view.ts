@@ -4,8 +4,8 @@ import { nodes } from '../nodes.ts';
 import type { Lsa, Message } from './state.ts';
 
 /**
- * An LSA's name and version, by which the page shows its spread. The name includes the area, because a border router's
- * LSA differs in each.
+ * An LSA's name and sequence number, which the page uses to draw how far the LSA has spread. The name includes the
+ * area, because a border router originates a different LSA in each area.
  */
 export function versionOfLsa({ origin, sequence, area }: Lsa): Version {
   return [area === undefined ? origin : `${area} ${origin}`, sequence];
@@ -14,7 +14,7 @@ export function versionOfLsa({ origin, sequence, area }: Lsa): Version {
 /** The badge of a router that advertises the maximum cost, so that others route around it. */
 export const WITHDRAWN = 'max';
 
-/** How the page draws Link-State routing, and how important each kind of event-log message is (`weight`). */
+/** How the page draws Link-State routing. `weight` ranks the protocol's log messages for display as captions. */
 export const linkStateAppearance: ProtocolAppearance<Message> = {
   spelling: 'Link-State',
   title: { en: 'Link-State', zh: '链路状态' },

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Candidacy } from '../state.ts';
 
-/** A candidate for designated router. `rank`, the order of its router ID, breaks ties between equal priorities. */
+/** A candidate for designated router. `rank` is its position in router ID order, and breaks ties in priority. */
 export type Candidate = Candidacy & { readonly node: NodeId; readonly rank: number };
 export type Elected = Pick<Candidacy, 'designated' | 'backup'>;
 

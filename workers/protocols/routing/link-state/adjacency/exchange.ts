@@ -184,7 +184,7 @@ function isNewer(self: Process, state: State, header: Header): boolean {
   return !held || compareInstances(header, lsaHeader(held)) > 0;
 }
 
-/** ExchangeDone (RFC 2328, 10.3): requests the LSAs that we lack. */
+/** Handles the event ExchangeDone (RFC 2328, 10.3) by requesting the LSAs that we lack. */
 function endExchange(self: Process, state: State, neighbour: Neighbour): State {
   self.clearTimer(`database:${neighbour.link}`);
   return continueLoading(self, withNeighbour(state, { ...neighbour, phase: 'Loading' }));

@@ -82,8 +82,8 @@ export function shutDown(self: Process, state: State): State {
 }
 
 /**
- * Handles a Hello (RFC 2328, 10.5). If the neighbour may not know yet that we hear it, we answer at once instead of
- * after the hello interval, as real routers do; the RFC leaves that open.
+ * Handles a Hello (RFC 2328, 10.5). If the neighbour may not know yet that we hear it, we reply immediately instead of
+ * waiting for the next hello interval. Real routers do the same; the RFC leaves it open.
  */
 export function receiveHello(self: Process, state: State, neighbour: Neighbour, heardUs: boolean): State {
   const heard: Neighbour = { ...neighbour, heard: self.monotonic };

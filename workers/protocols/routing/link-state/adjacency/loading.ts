@@ -11,7 +11,10 @@ import type { Neighbour, State } from '../state.ts';
 /** The number of LSA requests that fit into one Link State Request packet. */
 const REQUESTS_MAX = Math.floor((PACKET_USUAL - REQUESTS_EMPTY) / REQUEST);
 
-/** Requests the next LSAs once the last ones have arrived. A neighbour with an empty request list becomes Full. */
+/**
+ * Requests the next batch of LSAs from each neighbour that has answered the previous batch. A neighbour from which we
+ * need no more LSAs goes to the state Full.
+ */
 export function continueLoading(self: Process, state: State): State {
   let after = state;
   for (const { link, phase } of state.neighbours) {

@@ -14,16 +14,17 @@ export function tellShared(self: Process, { link, network, part }: Segment, pack
 
 /**
  * Whether an LSA is flooded back onto the segment from which it came (RFC 2328, 13.3 (3) and (4)). Only the designated
- * router does that, and not if the sender considers itself the backup and so has already sent the LSA to all routers.
+ * router does that. It skips LSAs from the backup designated router, which has already sent them to all routers.
  */
 export function goesBack({ part }: Segment, { node, shared }: Neighbour): boolean {
   return part === 'DR' && node !== shared?.backup;
 }
 
 /**
- * Which LSAs from a neighbour get a delayed acknowledgement (RFC 2328, 13.5, table 19). Usually those that are `newer`
- * than our copy; `none` if we flood them back onto the shared segment, which acknowledges them implicitly. The backup
- * designated router acknowledges `all` from the designated router, and `none` from other routers.
+ * Which of a neighbour's LSAs get a delayed acknowledgement (RFC 2328, 13.5, table 19):
+ * - Normally, the LSAs that are `newer` than our copy.
+ * - `none` if we flood them back onto the shared segment, which acknowledges them implicitly.
+ * - If we are the backup designated router: `all` from the designated router, and `none` from other routers.
  */
 export function whichToAcknowledge(state: State, neighbour: Neighbour): 'newer' | 'all' | 'none' {
   const segment = segmentOf(state, neighbour.shared?.over);

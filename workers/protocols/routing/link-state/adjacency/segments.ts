@@ -50,7 +50,10 @@ export function withSegment(state: State, segment: Segment): State {
   return { ...state, segments: state.segments!.map((old) => (old.link === segment.link ? segment : old)) };
 }
 
-/** InterfaceUp (RFC 2328, 9.3): the router listens for a dead interval, in case the segment has a designated router. */
+/**
+ * Handles the event InterfaceUp (RFC 2328, 9.3). The router waits for RouterDeadInterval before it starts an election,
+ * in case the segment already has a designated router.
+ */
 export function interfaceUp(self: Process, state: State, segment: Segment): State {
   const isCandidate = self.config.priority > 0;
   if (isCandidate) self.setTimer(`wait:${segment.link}`, self.config.deadInterval);
@@ -138,7 +141,10 @@ function isAdjacent(self: Process, { designated, backup }: Segment, { node }: Ne
   return [designated, backup].some((chosen) => chosen === self.id || chosen === node);
 }
 
-/** AdjOK? (RFC 2328, 10.3): an adjacency begins where there should be one, and ends where there should be none. */
+/**
+ * Handles the event "AdjOK?" (RFC 2328, 10.3): forms or tears down the adjacency with a neighbour, depending on whether
+ * the two routers should now be adjacent.
+ */
 function reviewAdjacency(self: Process, state: State, neighbour: Neighbour): State {
   const should = isAdjacent(self, segmentOf(state, neighbour.shared!.over)!, neighbour);
   if (neighbour.phase === '2-Way') return should ? beginDatabaseExchange(self, state, neighbour) : state;

@@ -48,8 +48,8 @@ const floodedOnce: Invariant = {
     const { node, state, last } = installed;
     for (const before of last.replaced) {
       const now = findLsaRecord(state.database, before.origin)?.copy;
-      // With equal sequence numbers, the higher checksum is newer, and then the instance of age MaxAge (RFC 2328,
-      // 13.1).
+      // If the sequence numbers are equal, the instance with the higher checksum is newer; if those are equal too, the
+      // instance whose age is MaxAge is newer (RFC 2328, 13.1).
       if (!now || now.lsa.sequence > before.sequence) continue;
       if (now.lsa.sequence === before.sequence && (now.lsa.checksum > before.checksum || now.age === MAX_AGE)) continue;
       broken({ node, origin: before.origin, sequence: now.lsa.sequence, was: before.sequence });
@@ -60,8 +60,8 @@ const floodedOnce: Invariant = {
 };
 
 /**
- * The invariant of MinLSArrival: without that limit, a router that keeps originating new instances keeps all other
- * routers busy.
+ * The invariant that a router accepts at most one flooded instance of an LSA per MinLSArrival. Without that rate limit,
+ * one router that keeps originating new instances would keep all others busy.
  */
 const arrivalsApart: Invariant = {
   name: 'link-state.arrivals-apart',

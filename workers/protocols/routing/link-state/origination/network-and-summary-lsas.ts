@@ -80,8 +80,8 @@ export function originateOthers(self: Process, state: State, again?: Lsa): State
 }
 
 /**
- * The database key of one of our LSAs. It must differ from every router's id, which is the key of a router-LSA and may
- * be any text.
+ * The database key of one of our network-LSAs or summary-LSAs. Router-LSAs are keyed by the router's id, which may be
+ * any text, so the key is padded until it clashes with no such id.
  */
 function originOf(self: Process, about: NodeId): string {
   let origin = lsaName(about, self.id);

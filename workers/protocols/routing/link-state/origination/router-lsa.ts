@@ -33,7 +33,7 @@ function areOwnLsasCurrent(state: State): boolean {
   );
 }
 
-/** Makes a new instance of our router-LSA (RFC 2328, 12.4.1) if it would say something new, installs and floods it. */
+/** Originates, installs and floods a new instance of each of our LSAs whose content has changed (RFC 2328, 12.4.1). */
 export function originateLsas(self: Process, state: State): State {
   return originateOthers(self, originateRouter(self, state));
 }

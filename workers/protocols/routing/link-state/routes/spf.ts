@@ -25,8 +25,8 @@ export type LsaGraph = {
 };
 
 /**
- * Caches the last graph, because after a flood all routers compute on the same LSAs in turn. The result depends on the
- * LSAs alone.
+ * Caches the last graph built, because after a flood all routers run SPF on the same LSAs, one after another. Sharing
+ * is safe: the graph depends only on the LSAs.
  */
 let lastMade: LsaGraph | null = null;
 
