@@ -1,7 +1,4 @@
-/**
- * What must hold of a log that several servers keep alike, and what is measured of it, for each protocol that keeps
- * one.
- */
+/** Invariants and metrics for a replicated log, shared by Multi-Paxos and Viewstamped Replication. */
 import type { NoteArgs } from '../../core/model/event.ts';
 import type { Invariant, WorldView, Metric, Fold } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
@@ -11,7 +8,10 @@ import type { NodeId } from '../../core/model/topology.ts';
 import { isSame, nothing, valueAt, withValue, type ByIndex } from '../shared/folds/by-index.ts';
 import { placeAt } from './log.ts';
 
-/** The notes by which a protocol tells of its log, and the slot in which the place stands. */
+/**
+ * The keys of the log messages that a protocol writes when a server becomes leader, commits an entry and applies an
+ * entry. `index` is the name of the argument that holds the entry's log index.
+ */
 export type LogWords = {
   readonly process: string;
   readonly leads: string;
@@ -22,17 +22,17 @@ export type LogWords = {
 
 type Applied = { readonly node: NodeId; readonly command: Json };
 
-/** The log of a server, and up to which place it has applied it. */
+/** A server's log, and the index of the last entry that the server has applied. */
 type AppliedLog<Entry> = { readonly log: Table<Entry>; readonly applied: number };
 
-/** How the logs of a protocol are read, and which part of an entry must be the same on all servers. */
+/** Accessors for a protocol's logs. `commandOf` extracts the part of an entry that must be equal on all servers. */
 type Reading<Entry> = {
-  /** Undefined where no server runs on the node. */
+  /** Reads a node's log; undefined if no server is running on the node. */
   readonly logAt: (worldView: WorldView, node: NodeId) => AppliedLog<Entry> | undefined;
   readonly commandOf: (entry: Entry) => Json;
 };
 
-/** The first place at which two running servers have applied different commands. */
+/** Finds a log index at which two running servers have applied different commands; null if there is none. */
 function divergence<Entry extends Json>(
   { index }: LogWords,
   { logAt, commandOf }: Reading<Entry>,
@@ -53,7 +53,7 @@ function divergence<Entry extends Json>(
   return null;
 }
 
-/** At each place, all servers apply the same. */
+/** Creates the invariant that all servers apply the same command at each log index. */
 export function sameApplied<Entry extends Json>(
   words: LogWords,
   said: Pick<Invariant, 'name' | 'source'>,
@@ -83,7 +83,9 @@ export function sameApplied<Entry extends Json>(
   };
 }
 
-/** `silence`: the longest time without a new decision, from the first leader on. */
+/**
+ * The counters behind the metrics. `silence` is the longest time without a commit since the first leader was elected.
+ */
 export type LogCounts = {
   readonly messages: number;
   readonly bytes: number;
@@ -93,7 +95,7 @@ export type LogCounts = {
   readonly silence: Nanoseconds;
 };
 
-/** Makes metrics of what is counted once for all of them. */
+/** Returns a factory for metrics that all read one shared set of counters (`LogCounts`). */
 export function logMetric({
   process,
   leads,
@@ -126,7 +128,7 @@ export function logMetric({
     name,
     ...counted,
     read(counts, _worldView, work) {
-      // A silence that lasts counts too, unless nobody wants anything.
+      // The time since the last commit counts as well, but only if a request is pending or an outage is ongoing.
       const { time, groups, outages } = work();
       const isWanted = groups.some(({ open }) => open.length > 0) || outages.at(-1)?.to === null;
       const lasting = isWanted ? time - (counts.lastAt ?? 0) : 0;

@@ -1,4 +1,7 @@
-/** A log as a table, whose keys are places with leading zeros, so that they stand in order; and how it is shown. */
+/**
+ * A replicated log stored as a sorted map, and its display on the page. The keys are log indices ("places"), padded
+ * with leading zeros so that they sort numerically.
+ */
 import type { Json } from '../../core/util/json.ts';
 import { tableGet, tableRemove, tableSet, type Table } from '../../core/util/table.ts';
 import type { Panel } from '../../core/model/presentation/panel.ts';
@@ -22,7 +25,7 @@ export function withoutPlace<Value>(log: Table<Value>, place: number): Table<Val
   return tableRemove(log, keyOf(place));
 }
 
-/** What stands in the places from one to another, at most so many. */
+/** The entries with indices `from` to `to` inclusive, skipping gaps. Returns at most `most` entries. */
 export function placesFrom<Value>(log: Table<Value>, from: number, to: number, most = Infinity): readonly Value[] {
   const found: Value[] = [];
   for (let place = from; place <= to && found.length < most; place++) {
@@ -32,21 +35,21 @@ export function placesFrom<Value>(log: Table<Value>, from: number, to: number, m
   return found;
 }
 
-/** Places in the strip beside the node, and in the inspector's list. */
+/** The number of log entries drawn in the strip beside a node, and (`SHOWN`) listed in the inspector. */
 const STRIP = 8;
 const SHOWN = 64;
 
-/** A log that is shown: how far it reaches, how far it is decided, and what to say of an entry. */
+/** A log to display, with its last index, its commit index, and accessors for its entries. */
 export type ShownLog<Value> = {
   readonly log: Table<Value>;
   readonly last: number;
   readonly committed: number;
-  /** The number of the leader by whom it stands there. */
+  /** The ballot or view number in which the entry was written. */
   readonly termOf: (entry: Value) => number;
   readonly commandOf: (entry: Value) => string;
 };
 
-/** The newest places by their leaders; 0 for a gap. */
+/** The strip drawn beside a node: the ballot or view number of each of the newest entries, or 0 for a gap. */
 export function stripOf<Value extends Json>({
   log,
   last,
@@ -61,7 +64,7 @@ export function stripOf<Value extends Json>({
   return { length: last, committed, terms };
 }
 
-/** @param sign what stands before the number of a leader */
+/** The inspector's panel for a log. @param sign the letter shown before each ballot or view number */
 export function logPanel<Value extends Json>(
   { log, last, committed, termOf, commandOf }: ShownLog<Value>,
   title: string,

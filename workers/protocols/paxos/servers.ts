@@ -1,4 +1,4 @@
-/** What servers have in common that keep one log, one of them leading, whatever decides who leads. */
+/** Helpers shared by the leader-based log protocols, Multi-Paxos and Viewstamped Replication. */
 import type { Self } from '../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
@@ -17,7 +17,7 @@ export function sendToOthers<Message>(
   for (const peer of self.peers) if (peer !== self.id) self.send(peer, message, undefined, background);
 }
 
-/** Waits for a leader, for a time drawn anew. */
+/** Restarts the election timer with a new random timeout, and returns that timeout. */
 export function waitForLeader(
   self: Pick<Self<Timing, never, 'election'>, 'config' | 'random' | 'setTimer'>,
 ): Nanoseconds {
@@ -27,7 +27,7 @@ export function waitForLeader(
   return timeout;
 }
 
-/** Nodes in the order of the servers, with one more. */
+/** Adds `node` to `nodes` unless it is already there. The result is in the order of `peers`. */
 export function withNode(
   { peers }: Pick<Self<never, never, never>, 'peers'>,
   nodes: readonly NodeId[],

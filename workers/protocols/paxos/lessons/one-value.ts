@@ -1,7 +1,7 @@
 import type { CourseLesson } from '../../../core/model/presentation/lesson.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 
-/** Lamport, "Paxos made simple" (2001), section 2.2. */
+/** A lesson on how Paxos chooses one value, following Lamport, "Paxos Made Simple" (2001), section 2.2. */
 export const oneValue: CourseLesson = {
   id: 'one-value',
   scenario: 'paxos-round',

@@ -14,7 +14,7 @@ const words: LogWords = {
   index: 'slot',
 };
 
-/** "Only a single value is chosen", in each slot; all servers apply the same log. */
+/** The invariant that all servers apply the same command in each slot: "Only a single value is chosen". */
 const slotAgreement = sameApplied(
   words,
   {
@@ -31,8 +31,8 @@ const slotAgreement = sameApplied(
 );
 
 /**
- * The invariant that no ballot is won twice. Each ballot number belongs to one server, so of two leaders one has the
- * older ballot, and can get no more commands chosen.
+ * The invariant that no ballot is won twice. Each ballot number belongs to one server, so if there are two leaders, one
+ * of them has the lower ballot and can no longer get commands chosen.
  */
 const oneLeaderABallot: Invariant<{ readonly [ballot: string]: NodeId }> = {
   name: 'multi-paxos.ballot-owner',

@@ -6,7 +6,7 @@ import { followOrRefuse } from './leading.ts';
 import { slotsFrom, withSlot } from './slots.ts';
 import type { Message, State } from './state.ts';
 
-/** The most slots in one reply to a server that is catching up. */
+/** The maximum number of slots in one reply to a server that is catching up. */
 const ENTRIES_MAX = 64;
 
 export function onAccept(

@@ -7,8 +7,8 @@ import { slotsFrom } from './slots.ts';
 import type { Accepted, Command, Message, State } from './state.ts';
 
 /**
- * Starts phase 1 after the leader timeout: "a new leader … executes phase 1 of infinitely many instances" with one
- * message.
+ * Starts phase 1 after the leader timeout. A single Prepare covers all slots that are not known to be chosen: "a new
+ * leader … executes phase 1 of infinitely many instances".
  */
 export function campaign(self: Process, state: State): State {
   const from = state.chosen + 1;

@@ -1,4 +1,4 @@
-/** The leader's work: one round trip a command, heartbeats, and linearizable reads. */
+/** The Multi-Paxos leader: phase 2 for each command, heartbeats, and linearizable reads. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { dataText } from '../../shared/layers/command-text.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
@@ -86,8 +86,8 @@ function applyChosenSlots(self: Process, state: State): State {
 }
 
 /**
- * Sends a round of heartbeats with the chosen index. A reply confirms the leadership for all reads requested before the
- * round.
+ * Sends a round of heartbeats, which announce the highest chosen slot. Replies confirm the leadership for all reads
+ * that were requested before this round.
  */
 function sendHeartbeatRound(self: Process, state: State): State {
   const round = state.round + 1;

@@ -5,7 +5,7 @@ import { electionTiming } from '../../shared/scenarios/election-timing.ts';
 export const multiPaxosSettings = {
   /** A server that hears from no leader for a random time in [min, max] starts phase 1. */
   ...electionTiming,
-  /** The most slots in flight at once; further commands are queued. */
+  /** The maximum number of slots in phase 2 at once; further commands are queued. */
   window: { type: 'integer', default: 64, minimum: 1, maximum: 10_000 },
   /** The process on the same node that applies the chosen commands; empty: none. */
   stateMachine: { type: 'text', choices: ['', 'kv'], default: '' },

@@ -1,8 +1,9 @@
 /**
- * Multi-Paxos: a log in which every slot is decided by Paxos, with one ballot for all slots, so that a leader asks for
- * promises once and then needs one round trip a command (Lamport, "Paxos Made Simple", 2001, section 3; for what a
- * system needs besides: Chandra, Griesemer, Redstone, "Paxos Made Live", 2007, and van Renesse, Altinbuken, "Paxos Made
- * Moderately Complex", 2015).
+ * The state and messages of Multi-Paxos. Each log slot is decided by Paxos, with one ballot for all slots, so a leader
+ * asks for promises once and then needs one round trip per command (Lamport, "Paxos Made Simple", 2001, section 3).
+ *
+ * The practical additions follow Chandra, Griesemer, Redstone, "Paxos Made Live" (2007), and van Renesse, Altinbuken,
+ * "Paxos Made Moderately Complex" (2015).
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
@@ -52,7 +53,7 @@ export type Message =
  */
 export type Pending = { readonly slot: number; readonly by: readonly NodeId[]; readonly round: number };
 
-/** A read that waits until a majority has confirmed, in a round begun after it, that this server still leads. */
+/** A pending read. It waits until a majority confirms this leader in a heartbeat round that began after the read. */
 export type Read = { readonly ref: string; readonly round: number; readonly slot: number };
 
 export type State = {

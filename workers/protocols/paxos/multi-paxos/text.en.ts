@@ -1,4 +1,4 @@
-/** What is said of each step of Multi-Paxos. */
+/** English captions and labels for Multi-Paxos. */
 export const texts = {
   'multi-paxos.recover.sentence': '<n>{node}</n> restarted and read its promise and its accepted slots from disk.',
   'multi-paxos.recover.why':

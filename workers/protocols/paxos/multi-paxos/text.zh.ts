@@ -1,4 +1,4 @@
-/** 对 Multi-Paxos 每一步的说明。 */
+/** Chinese captions and labels for Multi-Paxos. */
 export const texts = {
   'multi-paxos.recover.sentence': '<n>{node}</n> 重启，从磁盘读出了自己的承诺和各槽位已接受的命令。',
   'multi-paxos.recover.why': '<v>ballot</v>= <b>{ballot}</b>；槽位 <b>{slots}</b> 个。哪些已选定，需从领导者得知',

@@ -9,8 +9,8 @@ function isPropose(request: Json): request is Extract<Request, { kind: 'propose'
 }
 
 /**
- * How the page draws Multi-Paxos, in the colours of single-decree Paxos, and how important each kind of event-log
- * message is (`weight`).
+ * How the page draws Multi-Paxos, in the colours of single-decree Paxos. `weight` ranks the protocol's log messages for
+ * display as captions.
  */
 export const multiPaxosAppearance: ProtocolAppearance<Message> = {
   spelling: 'Multi-Paxos',

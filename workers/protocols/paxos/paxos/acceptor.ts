@@ -1,4 +1,4 @@
-/** The acceptor: what it promises and accepts ("Paxos Made Simple", section 2.2, and 2.5 for its memory). */
+/** The Paxos acceptor: promising and accepting ("Paxos Made Simple", section 2.2), and its persistent state (2.5). */
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Process } from './roles.ts';
 import type { Proposal, ServerState, ProposedValue } from './state.ts';

@@ -27,7 +27,8 @@ type Stairs = {
   /** For the last two ballots that completed phase 1: the majority of acceptors that promised. */
   readonly majorities: readonly Majority[];
   /**
-   * For the chart's captions: the first refused Accept of the newest ballot that had a refusal, and the chosen value.
+   * Arguments for the chart's captions. `refused` describes the first Accept refused in the highest ballot that had a
+   * refusal, and `chosen` the chosen value.
    */
   readonly refused: NoteArgs | null;
   readonly chosen: NoteArgs | null;
@@ -46,7 +47,7 @@ const nothing: Stairs = {
   chosen: null,
 };
 
-/** The most ballots that the chart shows; with one more, the older half is dropped. */
+/** The maximum number of ballots in the chart. When it is exceeded, the older half is dropped. */
 const BALLOTS_SHOWN = 6;
 const MARKS_MAX = 64;
 const TALLIES_MAX = 64;
@@ -104,8 +105,8 @@ const refuse: Step = (stairs, said, time) => {
   const outdone = stairs.promised
     .find(({ name }) => name === said['node'])
     ?.points.find(([, ballot]) => ballot > Number(said['ballot']));
-  // No higher promise is plotted for this acceptor: the node is also a proposer and promised its own higher ballot, and
-  // the chart plots only promises made to other nodes.
+  // The chart shows no higher promise that would explain this refusal. That happens if the acceptor is also a proposer
+  // and has promised its own ballot, because the chart plots only promises made to other nodes.
   if (!outdone) return { marks: withMark(stairs, 'paxos.chart.refused', said, time, true) };
   const args = { ...said, promised: outdone[1], late: millisecondsOf(time - outdone[0]) };
   const isNewer = Number(said['ballot']) > Number(stairs.refused?.['ballot'] ?? 0);

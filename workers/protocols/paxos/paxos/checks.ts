@@ -37,7 +37,7 @@ const agreement: Invariant = ofState({
   wrong: disagreement,
 });
 
-/** What the acceptor of this event has just accepted; null where it accepted nothing. */
+/** The proposal that an acceptor has accepted in this event; null if it accepted none. */
 function acceptedAt(
   { process, node, effects }: TapeEvent,
   worldView: WorldView,

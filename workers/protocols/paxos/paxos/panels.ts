@@ -16,8 +16,8 @@ function saysOf({
   accepts,
 }: ServerState): TextRef | null {
   if (chosen) return { key: 'paxos.says.chosen', args: { value: accepted!.wish.value } };
-  // After a retry, `majority` still lists the acceptors that promised the previous ballot. So the current ballot is in
-  // phase 2 only once it has as many promises, or an acceptance.
+  // After a retry, `majority` still lists the acceptors that promised the previous ballot, so it does not prove that
+  // phase 1 is over. The current ballot must also have that many promises, or an acceptance.
   const isInPhaseTwo = accepts.length > 0 || (majority.length > 0 && promises.length >= majority.length);
   if (wish) {
     return isInPhaseTwo

@@ -7,7 +7,7 @@ import { acceptProposal, persistAcceptor, reportedProposal } from './acceptor.ts
 import { acceptorsOf, ballotAbove, acceptorMajority, activeProposersOf, type Process } from './roles.ts';
 import type { Message, Proposal, ServerState, ProposedValue } from './state.ts';
 
-/** The most times that the backoff doubles. */
+/** The maximum number of times that the backoff doubles. */
 const DOUBLINGS_MAX = 10;
 
 function sendToOthers(self: Process, nodes: readonly NodeId[], message: Message): void {

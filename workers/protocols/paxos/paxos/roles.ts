@@ -19,7 +19,7 @@ export function proposersOf(self: Pick<Process, 'config' | 'peers'>): readonly N
   return self.config.proposers.length > 0 ? self.config.proposers : serversOf(self);
 }
 
-/** The active proposers: the distinguished one, or else all. */
+/** The nodes that may start ballots: only the distinguished proposer if there is one, otherwise all proposers. */
 export function activeProposersOf(self: Pick<Process, 'config' | 'peers'>): readonly NodeId[] {
   const { distinguished } = self.config;
   return distinguished === '' ? proposersOf(self) : [distinguished];

@@ -2,8 +2,8 @@ import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 
 /**
- * Who has which role ("Paxos Made Simple", section 2); a node may have several. Empty: every node that runs Paxos and
- * is no client.
+ * The settings of Paxos, starting with the nodes that have each role ("Paxos Made Simple", section 2). A node may have
+ * several roles. An empty list means all nodes that run Paxos, except the clients.
  */
 export const paxosSettings = {
   proposers: { type: 'node', list: true, default: [] },
@@ -22,10 +22,7 @@ export const paxosSettings = {
   refusals: { type: 'boolean', default: true },
   /** How long a proposer waits for a majority before it tries a higher ballot; 0: for ever. */
   timeout: { type: 'duration', default: 100 * MILLISECOND, maximum: DAY },
-  /**
-   * The most that a proposer waits, at random, after a refusal; the limit doubles with each further refusal. 0: no
-   * wait.
-   */
+  /** The upper bound of a proposer's random wait after a refusal; it doubles with each further refusal. 0: no wait. */
   backoff: { type: 'duration', default: 0, maximum: DAY },
 } as const satisfies Settings;
 

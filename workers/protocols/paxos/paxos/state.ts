@@ -39,8 +39,8 @@ export type ServerState = {
   /** The promises for the current ballot, each with its accepted proposal, in the order of the acceptors. */
   readonly promises: readonly { readonly from: NodeId; readonly accepted: Proposal | null }[];
   /**
-   * The acceptors in the last majority of promises, which the page keeps showing during a retry. Left empty when
-   * `refusals` is off, so that model checking finds the same states as in the published Paxos model.
+   * The last majority of acceptors that promised, which the page keeps showing during a retry. Left empty if the
+   * setting `refusals` is off, so that the model checker counts the same states as the published Paxos model.
    */
   readonly majority: readonly NodeId[];
   /** The acceptors that have accepted the current ballot, in their order. */

@@ -1,4 +1,4 @@
-/** What is said of each step of Paxos, by the names of "Paxos Made Simple". */
+/** English captions and labels for Paxos, in the terms of "Paxos Made Simple". */
 export const texts = {
   'paxos.node.server': 'server',
   'paxos.node.client': 'client',

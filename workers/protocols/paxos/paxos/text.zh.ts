@@ -1,4 +1,4 @@
-/** 对 Paxos 每一步的说明，术语沿用《Paxos Made Simple》。 */
+/** Chinese captions and labels for Paxos, in the terms of "Paxos Made Simple". */
 export const texts = {
   'paxos.node.server': '服务器',
   'paxos.node.client': '客户端',

@@ -5,8 +5,8 @@ const asked = ['node', 'from', 'ballot', 'promised'];
 const counted = ['node', 'from', 'ballot', 'majority'];
 
 /**
- * How the page draws Paxos, and how important each kind of event-log message is (`weight`). Phase 1 is orange, phase 2
- * violet.
+ * How the page draws Paxos: phase 1 is orange, phase 2 violet. `weight` ranks the protocol's log messages for display
+ * as captions.
  */
 export const paxosAppearance: ProtocolAppearance<Message, Request> = {
   nodes: {

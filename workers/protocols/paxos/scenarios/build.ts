@@ -20,7 +20,7 @@ const settings = {
   raft: raftSettings,
 };
 
-/** A scenario of the Paxos family, with what most of them share. */
+/** Builds a scenario of the Paxos family from a draft, filling in the defaults. */
 export function paxosScenario(draft: Draft): Scenario {
   return scenarioOf({ family: 'paxos', ...draft }, settings);
 }
@@ -37,7 +37,7 @@ export function viewstampedOn(nodes: readonly NodeId[], config: JsonObject = {})
   return { protocol: 'viewstamped', nodes, config };
 }
 
-/** The times that can be set before any run of these protocols. */
+/** Scenario parameters for the election timeouts and the heartbeat interval, applied to all of `protocols`. */
 export function timingOf(...protocols: readonly string[]): readonly ParameterDraft[] {
   return ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'].map((config) => ({
     sets: protocols.map((protocol) => ({ protocol, config })),
@@ -45,12 +45,12 @@ export function timingOf(...protocols: readonly string[]): readonly ParameterDra
   }));
 }
 
-/** A request that a proposer get a value chosen. */
+/** A scripted request that asks the proposer `node` to propose `value`. */
 export function wants(time: Nanoseconds, node: NodeId, value: string): WorkloadRequest {
   return { time, node, process: 'paxos', request: { kind: 'propose', value } };
 }
 
-/** Two proposers above, three acceptors below, where no links cross. */
+/** Drawing positions: the two proposers in the top row, and the three acceptors below them. */
 const places: readonly (readonly [NodeId, number, number])[] = [
   ['S1', 250, 100],
   ['S2', 750, 100],
@@ -59,7 +59,9 @@ const places: readonly (readonly [NodeId, number, number])[] = [
   ['S5', 750, 400],
 ];
 
-/** How far each proposer is from each acceptor: both have S4 nearest, and then one of their own. */
+/**
+ * Link latencies (ms). S4 is the nearest acceptor to both proposers; the second nearest is S3 for S1, and S5 for S2.
+ */
 const latencies: readonly (readonly [NodeId, NodeId, number])[] = [
   ['S1', 'S3', 40],
   ['S1', 'S4', 30],
@@ -85,7 +87,7 @@ export function twoProposers(config: JsonObject = {}): readonly ProcessSpec[] {
   ];
 }
 
-/** What can be set before any run of two proposers. */
+/** Scenario parameters for the proposers' backoff and timeout. */
 export const retryParameters: readonly ParameterDraft[] = (['backoff', 'timeout'] as const).map((config) => ({
   sets: [{ protocol: 'paxos', config }],
   maximum: 60 * SECOND,

@@ -8,8 +8,8 @@ const servers = serversOf(3);
 const clients = clientsOf(2);
 
 /**
- * Small enough that every order of its messages can be tried: three servers with all roles, and clients with a value
- * each.
+ * A scenario small enough for exhaustive model checking: three servers with all roles, and two clients that propose one
+ * value each.
  */
 export const count: Scenario = paxosScenario({
   id: 'paxos-count',

@@ -5,7 +5,9 @@ import { paxosScenario, retryParameters, twoAboveThree, twoProposers, wants } fr
 
 const far = { ...defaultDirection, latency: 60 * MILLISECOND };
 
-/** Tea is chosen by S3 and S4. S4 is the only one from whom S2 can hear of it. */
+/**
+ * Shows why acceptors need a disk: S3 and S4 accept the value "tea", and S2 can learn that only from S4, which crashes.
+ */
 export const forgetful = paxosScenario({
   id: 'paxos-memory',
   text: {
@@ -37,7 +39,7 @@ export const forgetful = paxosScenario({
   processes: twoProposers(),
   workload: [wants(10 * MILLISECOND, 'S1', 'tea'), wants(400 * MILLISECOND, 'S2', 'coffee')],
   interventions: [
-    // Nobody is told that tea is chosen, and S2 cannot ask S3.
+    // The cuts keep S2 from hearing that "tea" was chosen, and from asking S3.
     happens('alone', 5 * MILLISECOND, {
       kind: 'partition',
       cuts: [{ link: 'S1-S2' }, { link: 'S1-S5' }, { link: 'S2-S3' }],
@@ -51,7 +53,7 @@ export const forgetful = paxosScenario({
   opening: { time: 240 * MILLISECOND, speed: 0.02, select: 'S4', paused: true },
 });
 
-/** S5 does not hear of the outcome, until a proposal that changes nothing tells it. */
+/** S5 misses the decision, and learns it only when a later proposal finds the value that is already chosen. */
 export const learner = paxosScenario({
   id: 'paxos-learner',
   text: {

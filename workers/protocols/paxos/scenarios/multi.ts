@@ -18,7 +18,7 @@ const campaign: WorkloadRequest = {
   request: { kind: 'campaign' },
 };
 
-/** The first phase once, the second for every command. */
+/** Normal operation of Multi-Paxos: phase 1 runs once, and phase 2 runs for every command. */
 export const multi = paxosScenario({
   id: 'paxos-multi',
   text: {
@@ -47,7 +47,10 @@ export const multi = paxosScenario({
   opening: { time: 18 * MILLISECOND, speed: 0.01, select: 'S1' },
 });
 
-/** S1 has slot 2 accepted by S3, and slot 1 by nobody else, when it fails: its successor hears of 2 and not of 1. */
+/**
+ * The leader S1 crashes after S3 has accepted slot 2 but no other server has accepted slot 1. The next leader therefore
+ * finds a gap in the log.
+ */
 export const gap = paxosScenario({
   id: 'paxos-gap',
   text: {
@@ -100,7 +103,10 @@ export const gap = paxosScenario({
 });
 
 const [three, two] = [serversOf(3), clientsOf(2)];
-/** S1 stays with C1. Each link is cut where it crosses x = 425, so that the cuts are drawn as one. */
+/**
+ * The cuts that isolate the leader S1 and the client C1. Each link is cut where it crosses x = 425 in the drawing, so
+ * that the cuts appear as one straight line.
+ */
 const aroundLeader = [
   { link: 'S1-S2', position: 0.5 },
   { link: 'S1-S3', position: 0.5 },
@@ -123,7 +129,7 @@ const failoverPlaces = new Map([
   ['C2', [900, 200]],
 ] as const);
 
-/** The leader is cut off and does not know it: it can neither decide nor answer a read. */
+/** The leader is partitioned from the majority without knowing it, and can neither commit writes nor answer reads. */
 export const failover = paxosScenario({
   id: 'paxos-failover',
   text: {
@@ -162,7 +168,7 @@ export const failover = paxosScenario({
 
 const [cluster, clients] = [serversOf(5), clientsOf(3)];
 
-/** The store, the clients and the faults of `raft-chaos`, above Multi-Paxos. */
+/** The same key-value store, clients and faults as in the scenario `raft-chaos`, but replicated by Multi-Paxos. */
 export const chaos = paxosScenario({
   id: 'paxos-chaos',
   text: {
@@ -207,7 +213,7 @@ export const chaos = paxosScenario({
   opening: { time: 400 * MILLISECOND, speed: 0.05, select: 'C1' },
 });
 
-/** The leader of both fails at the same moment and comes back; clients, arrivals and faults are the same. */
+/** Raft and Multi-Paxos side by side with the same clients and faults: in both, the leader crashes and restarts. */
 export const besideRaft = paxosScenario({
   id: 'paxos-beside-raft',
   text: {

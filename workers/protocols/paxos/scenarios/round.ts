@@ -2,7 +2,9 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { noted } from '../../shared/scenarios/builder.ts';
 import { paxosScenario, retryParameters, twoAboveThree, twoProposers, wants } from './build.ts';
 
-/** One proposer has its value chosen; a later one finds it, and has to propose it too. */
+/**
+ * One proposer gets its value chosen. A later proposer discovers that value, and must propose it instead of its own.
+ */
 export const round = paxosScenario({
   id: 'paxos-round',
   text: {

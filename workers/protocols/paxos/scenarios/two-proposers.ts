@@ -4,7 +4,7 @@ import { paxosScenario, retryParameters, twoAboveThree, twoProposers, wants } fr
 
 const workload = [wants(SECOND, 'S1', 'tea'), wants(1070 * MILLISECOND, 'S2', 'coffee')];
 
-/** Each prepare comes just before the other proposer's accept, for ever. */
+/** Duelling proposers: each Prepare arrives just before the other proposer's Accept, so no value is ever chosen. */
 export const twoProposersNoDecision = paxosScenario({
   id: 'paxos-two-proposers',
   text: {
@@ -30,7 +30,7 @@ export const twoProposersNoDecision = paxosScenario({
   opening: { time: 1240 * MILLISECOND, speed: 0.01, select: 'S4' },
 });
 
-/** The same, but who is refused waits at random. */
+/** Duelling proposers with random backoff: a refused proposer waits before it retries, so the other can finish. */
 export const backOff = paxosScenario({
   id: 'paxos-back-off',
   text: {
@@ -56,7 +56,7 @@ export const backOff = paxosScenario({
   opening: { time: 1100 * MILLISECOND, speed: 0.02, beside: { backoff: 0 } },
 });
 
-/** Only one of them proposes: what every practical system does, and why Raft and Multi-Paxos have a leader. */
+/** Only one distinguished proposer starts ballots, so none compete. This is why Raft and Multi-Paxos have a leader. */
 export const distinguished = paxosScenario({
   id: 'paxos-distinguished',
   text: {

@@ -7,7 +7,7 @@ import { paxosScenario, timingOf, viewstampedOn } from './build.ts';
 
 const [group, clients] = [serversOf(5), clientsOf(2)];
 
-/** S1 is primary of view 1 and fails: view 2 is S2's. */
+/** S1, the primary of view 1, crashes, and S2 takes over as the primary of view 2. */
 export const viewChange = paxosScenario({
   id: 'paxos-view-change',
   text: {
@@ -57,7 +57,7 @@ const commands = Array.from({ length: 20 }, (_item, at): WorkloadRequest => ({
   request: { kind: 'propose', data: `x ← ${at + 1}` },
 }));
 
-/** S3 loses everything, its disk included. */
+/** S3 crashes and loses all its state, including its disk, and has to recover from the other replicas. */
 export const amnesia = paxosScenario({
   id: 'paxos-amnesia',
   text: {
@@ -92,8 +92,8 @@ export const amnesia = paxosScenario({
 });
 
 /**
- * Each replica is asked all the time, one that still takes itself for the primary too: so a log can be the longest and
- * not the newest.
+ * Sends requests to all replicas continuously. A deposed primary that does not know it yet keeps appending them, so the
+ * longest log need not be the one from the latest view.
  */
 const asked = Array.from({ length: 120 }, (_round, at) =>
   replicas.map((node): WorkloadRequest => ({

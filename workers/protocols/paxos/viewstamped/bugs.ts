@@ -1,6 +1,6 @@
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 
-/** Rules of Viewstamped Replication that can be turned off, each with where it stands. */
+/** The bugs that a user can switch on in Viewstamped Replication. Each disables one rule, and cites its source. */
 export const viewstampedBugs: readonly BugSwitch[] = [
   {
     name: 'longest-log-taken',

@@ -1,4 +1,4 @@
-/** What must hold of every run of Viewstamped Replication, and what is measured. */
+/** The invariants and metrics of Viewstamped Replication. */
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { stateOf } from '../../shared/folds/access.ts';
@@ -32,11 +32,12 @@ const sameOperations = sameApplied(
 );
 
 /**
- * A committed entry and its view. The primary of an earlier view may begin that view late, and need not have the entry.
+ * A committed entry, and the view in which it was first executed. Only primaries of that view or a later one must have
+ * the entry: the primary of an earlier view may start its view late, without it.
  */
 type Committed = { readonly entry: Entry; readonly view: number };
 
-/** The primary of a new view has everything that was committed in the views before it, at the same numbers. */
+/** The invariant that a new primary has every operation committed in earlier views, at the same operation number. */
 const committedKept: Invariant<ByIndex<Committed>> = {
   name: 'viewstamped.committed-kept',
   source:

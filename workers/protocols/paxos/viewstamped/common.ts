@@ -1,4 +1,4 @@
-/** What the parts of a replica share: who is primary, how the log changes, and what is executed. */
+/** Helpers for a replica's handlers: finding the primary, changing the log, and executing committed operations. */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { dataText } from '../../shared/layers/command-text.ts';
@@ -8,7 +8,7 @@ import type { Config, Entry, Message, State, Timer } from './state.ts';
 
 export type Process = Self<Config, Message, Timer>;
 
-/** The replicas are primary in turns: the number of a view says whose it is. */
+/** The primary of a view. The role rotates through the replicas as the view number rises. */
 export function primaryOf({ peers }: Pick<Process, 'peers'>, view: number): NodeId {
   return peers[(view - 1) % peers.length]!;
 }
@@ -17,7 +17,7 @@ export function commandOf({ data }: Entry): string {
   return data === null ? 'no-op' : dataText(data);
 }
 
-/** The log up to operation `after`, and then these entries and nothing else. */
+/** Truncates the log after the operation number `after`, and appends `entries`. */
 export function continued({ log, op }: State, after: number, entries: readonly Entry[]): Pick<State, 'log' | 'op'> {
   const last = after + entries.length;
   let next = entries.reduce((made, entry, at) => withPlace(made, after + 1 + at, entry), log);
@@ -25,7 +25,7 @@ export function continued({ log, op }: State, after: number, entries: readonly E
   return { log: next, op: last };
 }
 
-/** Executes what is committed, in the order of the numbers, as far as the log reaches. */
+/** Executes the committed operations in order, up to the operation number `to` or the end of the log. */
 export function execute(self: Process, state: State, to: number): State {
   const last = Math.min(to, state.op);
   if (last <= state.commit) return state;
@@ -37,7 +37,7 @@ export function execute(self: Process, state: State, to: number): State {
   return { ...state, commit: last };
 }
 
-/** It leaves the view in which it was, or the attempt to begin one. */
+/** Leaves the current view, view change or recovery: stops the heartbeat timer, and clears the per-view state. */
 export function leave(self: Process, state: State, primary: NodeId | null): State {
   self.clearTimer('heartbeat');
   if (state.role === 'primary') notifyStateMachine(self, { kind: 'stepped-down', term: state.view, leader: primary });

@@ -28,7 +28,8 @@ export const viewstampedDefinition = defineEntry({
     const { processes, topology } = scenario;
     const specs = processes.filter(({ protocol }) => protocol === viewstamped.name);
     const count = specs.reduce((sum, { nodes }) => sum + (nodes === 'all' ? topology.nodes : nodes).length, 0);
-    // Recovery needs the answers of a majority, without the recovering replica (section 4.3).
+    // Fewer than three replicas get a warning below: recovery needs replies from a majority that does not include the
+    // recovering replica (section 4.3).
     const timing = findConflicts(scenario, 'viewstamped', viewstampedSettings, (config, conflicts) => [
       timingConflicts(scenario, config, conflicts),
     ]);

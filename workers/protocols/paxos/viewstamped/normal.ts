@@ -1,6 +1,6 @@
 /**
- * A view at work: the primary gives each operation its number, and has it committed when a majority has it (section
- * 4.1).
+ * Normal operation: the primary numbers each operation, and commits it once a majority has it in its log ("Viewstamped
+ * Replication Revisited", section 4.1).
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -28,7 +28,7 @@ function order(self: Process, state: State, data: Json, ref: string | null): Sta
   return settle(self, { ...state, ...continued(state, state.op, [entry]), reads });
 }
 
-/** A read takes its place among the other operations, so that no other primary can have overtaken it. */
+/** Handles a write or a read. Reads go through the log like writes, so a deposed primary cannot return stale data. */
 export function propose(self: Process, state: State, asked: Exclude<Request, { kind: 'campaign' }>): State {
   const { ref = null } = asked;
   if (state.role === 'primary') return order(self, state, asked.kind === 'read' ? null : asked.data, ref);
@@ -39,7 +39,8 @@ export function propose(self: Process, state: State, asked: Exclude<Request, { k
 }
 
 /**
- * What a majority has is committed. Its log is as long as the primary's at most, so a number stands for all before it.
+ * Commits and executes the operations that a majority has acknowledged. A backup's log is a prefix of the primary's, so
+ * its acknowledgement of one operation covers all earlier ones.
  */
 export function settle(self: Process, state: State): State {
   const majority = majorityOf(self);
@@ -76,8 +77,8 @@ export function onPrepareOk(
 }
 
 /**
- * Says what is committed. Who lacks what was already asked for the last time gets the newest operation again, and sees
- * what is missing.
+ * The primary's heartbeat, which sends the commit number to all backups. If operations from before the previous
+ * heartbeat are still uncommitted, a backup that lacks them gets the newest Prepare again, and so notices its gap.
  */
 export function remind(self: Process, state: State): State {
   const { view, op, commit, reminded } = state;
@@ -92,7 +93,10 @@ export function remind(self: Process, state: State): State {
   return reminded === op ? state : { ...state, reminded: op };
 }
 
-/** Whether this comes from the primary of its own view. One of a later view shows that it has missed how that began. */
+/**
+ * Whether to process a Prepare or Commit: only if this replica is a backup in the message's view. If the replica has
+ * missed the start of that view, it requests a state transfer instead.
+ */
 function isFollowed(self: Process, state: State, from: NodeId, view: number): boolean {
   if (state.role === 'recovering' || view < state.view) return false;
   waitForLeader(self);

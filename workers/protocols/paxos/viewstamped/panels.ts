@@ -1,4 +1,4 @@
-/** What is shown of a replica: beside its node, and in the inspector. */
+/** What the page shows of a replica: beside its node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
 import { logPanel, stripOf, type ShownLog } from '../log.ts';

@@ -4,7 +4,10 @@ import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'];
 
-/** Every node is a replica. With fewer than three, nobody could tell one that has crashed what it knew. */
+/**
+ * Sets Viewstamped Replication up on a user's network, with every node as a replica. At least three are needed, because
+ * a crashed replica can only recover from a majority formed by the others.
+ */
 export const viewstampedPlacement: Placement = {
   name: 'viewstamped',
   title: { en: 'Viewstamped Replication', zh: 'Viewstamped Replication（视图戳复制）' },

@@ -37,7 +37,7 @@ const blank: Omit<State, 'servers'> = {
   responses: [],
 };
 
-/** The group begins in view 1. Who comes back later has nothing left of what it knew. */
+/** At first boot, all replicas start in view 1. A restarted replica has lost all its state, and must recover first. */
 function start(self: Process, reason: 'boot' | 'restart'): State {
   const fresh: State = { ...blank, servers: self.peers };
   if (reason === 'restart' && !self.bug('recovery-skipped')) return recover(self, fresh);
@@ -88,7 +88,7 @@ function receive(self: Process, state: State, from: string, message: Message): S
   }
 }
 
-/** A replicated log without a disk. It serves the same store as Raft and Multi-Paxos. */
+/** A replicated log that needs no disk. Like Raft and Multi-Paxos, it can drive the key-value store. */
 export const viewstamped: Protocol<Config, State, Message, Timer, Request> = {
   name: 'viewstamped',
   behaviour: 1,

@@ -1,4 +1,4 @@
-/** How a replica comes back that has forgotten everything (section 4.3). */
+/** Recovery of a replica that has lost its state in a crash ("Viewstamped Replication Revisited", section 4.3). */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { placesFrom } from '../log.ts';
 import { majorityOf, sendToOthers } from '../servers.ts';
@@ -8,8 +8,8 @@ import type { Message, State } from './state.ts';
 import { follow } from './transfer.ts';
 
 /**
- * It takes part in nothing until it knows what it may have promised. What its clock shows tells this recovery from any
- * before it.
+ * Starts recovery. Until that is complete the replica takes no part in the protocol, because it has forgotten what it
+ * acknowledged before the crash. Its clock reading is the nonce that distinguishes this recovery from earlier ones.
  */
 export function recover(self: Process, fresh: State): State {
   const nonce = Math.max(1, self.monotonic);
@@ -17,7 +17,7 @@ export function recover(self: Process, fresh: State): State {
   return ask(self, { ...fresh, role: 'recovering', lives: [{ node: self.id, since: nonce }] }, false);
 }
 
-/** Asks all others, and again as long as that is not enough. */
+/** Sends Recovery to all other replicas, and sets the timer that repeats it until recovery is complete. */
 export function ask(self: Process, state: State, again: boolean): State {
   self.setTimer('heartbeat', self.config.heartbeatInterval, true);
   sendToOthers(self, { kind: 'Recovery', nonce: incarnationOf(state.lives, self.id) }, again);
@@ -25,8 +25,8 @@ export function ask(self: Process, state: State, again: boolean): State {
 }
 
 /**
- * From now on, what that replica said before its crash does not count here. Only who is in a view that works can tell
- * about it.
+ * Handles Recovery. Records the sender's new incarnation, so that its replies from before the crash no longer count.
+ * Only a replica in normal operation responds, and only the primary includes its log.
  */
 export function onRecovery(
   self: Process,
@@ -46,8 +46,8 @@ export function onRecovery(
 }
 
 /**
- * A majority has answered, among them the primary of the latest view that they know of: its log is at least as new as
- * what was forgotten.
+ * Handles RecoveryResponse. Recovery is complete once a majority has responded, including the primary of the latest
+ * view among the responses. That primary's log is at least as up to date as the log that this replica lost.
  */
 export function onRecoveryResponse(
   self: Process,

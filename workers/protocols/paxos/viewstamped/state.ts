@@ -1,9 +1,10 @@
 /**
- * Viewstamped Replication: a primary that follows from the number of the view orders what clients ask, and backups take
- * over its log when it fails (Liskov, Cowling, "Viewstamped Replication Revisited", MIT-CSAIL-TR-2012-021). Nothing is
- * written to a disk: whoever has crashed learns everything from the others. That a vote from before a crash must not
- * count after it is from Michael, Ports, Sharma, Szekeres, "Recovering Shared Objects Without Stable Storage", DISC
- * 2017.
+ * The state and messages of Viewstamped Replication (Liskov, Cowling, "Viewstamped Replication Revisited",
+ * MIT-CSAIL-TR-2012-021). The view number determines the primary, which orders the clients' operations. If the primary
+ * fails, a backup takes over. Nothing is written to disk, so a crashed replica recovers its state from the others.
+ *
+ * The rule that votes from before a crash no longer count comes from Michael, Ports, Sharma, Szekeres, "Recovering
+ * Shared Objects Without Stable Storage", DISC 2017.
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
@@ -15,11 +16,11 @@ import type { viewstampedRequests, viewstampedSettings } from './settings.ts';
 export type Config = ConfigOf<typeof viewstampedSettings>;
 export type Request = RequestOf<typeof viewstampedRequests>;
 
-/** An operation, with the view in which it got its number. A read changes nothing and has no data. */
+/** A log entry: an operation, and the view in which the primary ordered it. `data` is null for a read. */
 export type Entry = { readonly view: number; readonly data: Json };
 
 export type Message =
-  /** Operation `op` is this one; all up to `commit` are committed. */
+  /** Asks a backup to append `entry` as operation number `op`. All operations up to `commit` are committed. */
   | {
       readonly kind: 'Prepare';
       readonly view: number;
@@ -27,7 +28,7 @@ export type Message =
       readonly entry: Entry;
       readonly commit: number;
     }
-  /** It has everything up to `op`. */
+  /** Acknowledges that the backup has all operations up to `op`. */
   | { readonly kind: 'PrepareOk'; readonly view: number; readonly op: number }
   | { readonly kind: 'Commit'; readonly view: number; readonly commit: number }
   | { readonly kind: 'StartViewChange'; readonly view: number }
@@ -41,7 +42,7 @@ export type Message =
     }
   | { readonly kind: 'StartView'; readonly view: number; readonly log: readonly Entry[]; readonly commit: number }
   | { readonly kind: 'Recovery'; readonly nonce: number }
-  /** Only the primary tells its log. */
+  /** The reply to Recovery. `log` is null unless the sender is the primary. */
   | {
       readonly kind: 'RecoveryResponse';
       readonly view: number;
@@ -51,7 +52,7 @@ export type Message =
       readonly lives: readonly Incarnation[];
     }
   | { readonly kind: 'GetState'; readonly view: number; readonly op: number }
-  /** What follows operation `op`. */
+  /** The reply to GetState: the log entries after operation number `op`. */
   | {
       readonly kind: 'NewState';
       readonly view: number;
@@ -60,37 +61,42 @@ export type Message =
       readonly commit: number;
     };
 
-/** A message of this kind, and who sent it. */
+/** A received message of the given kind, with its sender. */
 export type Received<Kind extends Message['kind']> = {
   readonly from: NodeId;
   readonly message: Extract<Message, { readonly kind: Kind }>;
 };
 
 export type State = {
-  /** All servers, itself included. */
+  /** All replicas, including this one. */
   readonly servers: readonly NodeId[];
-  /** In a view at work it is primary or backup; otherwise it takes part in no view. */
+  /**
+   * `primary` or `backup` in normal operation. During a view change or recovery, the replica processes no operations.
+   */
   readonly role: 'primary' | 'backup' | 'view-change' | 'recovering';
   readonly view: number;
-  /** The last view in which it was primary or backup. */
+  /** The last view in which this replica was in normal operation, as primary or backup. */
   readonly lastNormal: number;
   readonly log: Table<Entry>;
   /** The number of the newest operation in the log. */
   readonly op: number;
   /** All operations up to this one are committed, and applied. */
   readonly commit: number;
-  /** Which replicas have crashed and come back, as far as it knows. */
+  /** The crash vector: the latest known incarnation of each replica that has restarted. */
   readonly lives: readonly Incarnation[];
-  /** As primary: up to which operation each backup has the log. */
+  /** As primary: the highest operation number that each backup has acknowledged. */
   readonly prepared: readonly { readonly node: NodeId; readonly op: number }[];
-  /** As primary: the newest operation when it last reminded the backups. */
+  /** As primary: the number of the newest operation at the time of the last heartbeat. */
   readonly reminded: number;
-  /** As primary: reads, with the operation by which each has its place among the others. */
+  /** As primary: the pending reads, each with the operation number of its log entry. */
   readonly reads: readonly { readonly ref: string; readonly op: number }[];
-  /** In a view change: who wants this view too, and, as its primary to be, whose logs have come. */
+  /**
+   * During a view change: the replicas that have voted for the new view. `logs` has the DoViewChange messages that the
+   * new primary has received.
+   */
   readonly wanting: readonly NodeId[];
   readonly logs: readonly Received<'DoViewChange'>[];
-  /** Recovering: who has answered. */
+  /** During recovery: the responses received so far. */
   readonly responses: readonly Received<'RecoveryResponse'>[];
 };
 

@@ -1,4 +1,4 @@
-/** What is said of each step of Viewstamped Replication. */
+/** English captions and labels for Viewstamped Replication. */
 export const texts = {
   'viewstamped.term': 'view {term}',
   'viewstamped.prepare.sentence': '<n>{node}</n> logged <b>{command}</b> as operation {op} and sent it to all backups.',

@@ -1,4 +1,4 @@
-/** 对 Viewstamped Replication 每一步的说明。 */
+/** Chinese captions and labels for Viewstamped Replication. */
 export const texts = {
   'viewstamped.term': '视图 {term}',
   'viewstamped.prepare.sentence': '<n>{node}</n> 把 <b>{command}</b> 编为第 {op} 号操作，发给所有备份副本。',

@@ -1,4 +1,4 @@
-/** How a replica that has fallen behind gets what it lacks (section 5.2). */
+/** State transfer, by which a lagging replica catches up ("Viewstamped Replication Revisited", section 5.2). */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { placesFrom } from '../log.ts';
 import { waitForLeader } from '../servers.ts';
@@ -6,8 +6,9 @@ import { continued, execute, leave, type Process } from './common.ts';
 import type { Message, State } from './state.ts';
 
 /**
- * Asks for what follows its log; from a later view, for what follows the committed part, as the rest may have been
- * replaced. It keeps that rest until the answer is there: others may still need it.
+ * Requests the entries after the end of this replica's log. If the replica has missed a view change, it requests
+ * everything after its commit number instead, because its uncommitted entries may have been replaced. It keeps those
+ * entries until the reply arrives, since other replicas may still need them.
  */
 export function askForState(self: Process, state: State, from: NodeId, view: number): void {
   const op = view === state.view && state.role === 'backup' ? state.op : state.commit;
@@ -50,9 +51,7 @@ export function onNewState(
   );
 }
 
-/**
- * It is a backup of this view, with the log that the view has. What is not committed yet it confirms to the primary.
- */
+/** Makes the replica a backup with the given view and log, and acknowledges any uncommitted entries to the primary. */
 export function follow(
   self: Process,
   state: State,

@@ -1,4 +1,7 @@
-/** The next view: a majority has to want it, and its primary takes over the log of the latest view (section 4.2). */
+/**
+ * The view change: once a majority has voted for the next view, its primary adopts the most recent of their logs
+ * ("Viewstamped Replication Revisited", section 4.2).
+ */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { placesFrom } from '../log.ts';
 import { majorityOf, sendToOthers, waitForLeader, withNode } from '../servers.ts';
@@ -8,7 +11,7 @@ import { remind, settle } from './normal.ts';
 import type { Message, Received, State } from './state.ts';
 import { follow } from './transfer.ts';
 
-/** It has heard no primary for too long. */
+/** Starts a view change after the replica has heard nothing from the primary for too long. */
 export function suspect(self: Process, state: State): State {
   const view = state.view + 1;
   self.note('viewstamped.view-change', {
@@ -29,7 +32,9 @@ function change(self: Process, state: State, view: number): State {
   return want(self, after, self.id);
 }
 
-/** Hears of a view that is to begin: it joins in, unless it has a later one. */
+/**
+ * Joins the view change that another replica has started, unless this replica is recovering or has reached that view.
+ */
 function join(self: Process, state: State, from: NodeId, view: number): State {
   if (state.role === 'recovering' || view <= state.view) return state;
   self.note('viewstamped.join', { node: self.id, from, view, was: state.view, primary: primaryOf(self, view) });
@@ -50,7 +55,7 @@ export function onStartViewChange(
   return isChangingTo(after, view) ? want(self, after, from) : after;
 }
 
-/** One more wants the view. When a majority does, it gives its log to the primary of that view. */
+/** Counts a vote for the new view. When a majority has voted, sends this replica's log to the new primary. */
 function want(self: Process, state: State, from: NodeId): State {
   const { view, lastNormal, commit, lives } = state;
   const [wanting, majority] = [withNode(self, state.wanting, from), majorityOf(self)];
@@ -79,7 +84,7 @@ function want(self: Process, state: State, from: NodeId): State {
   return after;
 }
 
-/** Who sends its log wants the view as well. */
+/** Handles DoViewChange at the new primary. The message also counts as its sender's vote for the new view. */
 export function onDoViewChange(
   self: Process,
   state: State,
@@ -106,7 +111,7 @@ function gather(self: Process, state: State, received: Received<'DoViewChange'>)
   return logs.length >= majority && logs.some(({ from }) => from === self.id) ? begin(self, after) : after;
 }
 
-/** Whether a log is to be taken rather than another: it is of a later view, or longer and of the same one. */
+/** Whether the first log is more recent than the second: it is from a later view, or from the same view and longer. */
 function isNewer(
   self: Process,
   { message: a }: Received<'DoViewChange'>,
@@ -116,7 +121,10 @@ function isNewer(
   return a.log.length > b.log.length;
 }
 
-/** A majority has told its logs, so one of them has everything that was ever committed. */
+/**
+ * Starts the new view as its primary, with the most recent of a majority's logs. That log is guaranteed to contain
+ * every committed operation.
+ */
 function begin(self: Process, state: State): State {
   const { view, logs } = state;
   const best = logs.reduce((found, other) => (isNewer(self, other, found) ? other : found));

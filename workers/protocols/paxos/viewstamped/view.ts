@@ -6,7 +6,7 @@ function isPropose(request: Json): request is Extract<Request, { kind: 'propose'
   return typeof request === 'object' && request !== null && 'data' in request;
 }
 
-/** The operations that a message carries. */
+/** The number of log entries that a message carries. */
 function carried(message: Message): number {
   if (message.kind === 'DoViewChange' || message.kind === 'StartView' || message.kind === 'RecoveryResponse') {
     return message.log?.length ?? 0;
@@ -15,8 +15,8 @@ function carried(message: Message): number {
 }
 
 /**
- * How Viewstamped Replication looks and how heavy its notes are: work is violet, a view change orange, recovery and
- * catching up teal.
+ * How the page draws Viewstamped Replication: normal operation is violet, a view change orange, and recovery and state
+ * transfer teal. `weight` ranks the protocol's log messages for display as captions.
  */
 export const viewstampedAppearance: ProtocolAppearance<Message> = {
   nodes: { replica: { name: 'viewstamped.node.replica', outline: 'disc' } },
