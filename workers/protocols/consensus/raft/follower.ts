@@ -14,8 +14,8 @@ export function resetElectionTimer(self: Process): Nanoseconds {
 }
 
 /**
- * Whether the server has heard from a leader within the minimum election timeout, during which it grants no vote
- * (Ongaro's dissertation, 4.2.3). A leader's lease depends on that (6.4.1), so it holds even if the server learns of a
+ * Whether the server has heard from a leader within the minimum election timeout. If so, it grants no vote (Ongaro's
+ * dissertation, 4.2.3). Leader leases rely on this rule (6.4.1), so it applies even if the server has since learnt of a
  * newer term.
  */
 export function hasJustHeard(self: Process, { leaderHeardAt }: State): boolean {
@@ -23,8 +23,8 @@ export function hasJustHeard(self: Process, { leaderHeardAt }: State): boolean {
 }
 
 /**
- * The figures for the event-log message about a withheld vote: the time since the server last heard from a leader or
- * restarted, and the election timeout.
+ * The arguments of the event-log message about a withheld vote: the time since the server last heard from a leader (or
+ * restarted), and the election timeout.
  */
 export function promiseOf(
   self: Process,

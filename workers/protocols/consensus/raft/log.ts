@@ -23,7 +23,7 @@ const CHUNK = 32;
 
 export const emptyLog: Log = { snapshotIndex: 0, snapshotTerm: 0, firstIndex: 1, chunks: [], tail: [], lastIndex: 0 };
 
-/** The log that is left when a snapshot has replaced all of it. */
+/** An empty log that continues after a snapshot with the given last index and term. */
 export function logAfterSnapshot(index: number, term: number): Log {
   return { snapshotIndex: index, snapshotTerm: term, firstIndex: index + 1, chunks: [], tail: [], lastIndex: index };
 }
@@ -82,7 +82,7 @@ export function truncateAfter(log: Log, index: number): Log {
   return { snapshotIndex, snapshotTerm, firstIndex, chunks: log.chunks.slice(0, whole), tail, lastIndex: index };
 }
 
-/** The log without what a snapshot up to `index` has replaced. `index` must be in the log. */
+/** Discards the entries up to `index`, which a snapshot has replaced. `index` must be in the log. */
 export function compactTo(log: Log, index: number): Log {
   const term = termAt(log, index);
   if (term === undefined) return log;
@@ -110,9 +110,9 @@ export function sliceLog(log: Log, from: number, count: number): readonly Entry[
 }
 
 /**
- * The first index after both snapshots at which two logs hold different entries, compared by identity; if one log is a
- * prefix of the other, the index after the shorter log. Logs that share a chunk also share all earlier chunks, so
- * comparing a log with its extension takes constant time.
+ * The first index at which two logs differ; if one is a prefix of the other, the index after the end of the shorter
+ * log. Entries are compared by identity, and those within either log's snapshot are skipped. Logs that share a chunk
+ * also share all earlier chunks, so comparing a log with its extension takes constant time.
  */
 export function firstDifferingIndex(a: Log, b: Log): number {
   const start = Math.max(a.snapshotIndex, b.snapshotIndex) + 1;

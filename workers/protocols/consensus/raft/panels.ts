@@ -9,7 +9,7 @@ import { isQuorum, votesOf } from './membership/quorum.ts';
 import type { Message, Progress, State } from './state.ts';
 import { raftAppearance } from './view.ts';
 
-/** The most log entries that the inspector lists. */
+/** The maximum number of log entries that the inspector lists. */
 const ENTRIES_SHOWN = 64;
 /** How many of the newest log entries are drawn in the strip beside a node. */
 const STRIP = 8;

@@ -33,8 +33,8 @@ export function sendAll(self: Process, state: State, messages: readonly Outgoing
 }
 
 /**
- * Whether there will be unsynced data after a write made now. A server counts its own vote and entries only once they
- * are synced.
+ * Whether a write made now would have to wait for a disk sync. A server counts its own vote and its own log entries
+ * towards a majority only once they are synced.
  */
 export function hasUnsyncedWrites(self: Process, state: State): boolean {
   return state.syncing || self.config.syncDelay > 0;

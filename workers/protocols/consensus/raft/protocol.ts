@@ -51,8 +51,8 @@ export const raft: Protocol<Config, State, Message, Timer, Request> = {
   name: 'raft',
   behaviour: 4,
   header: TCP_HEADERS,
-  // The time to quiescence: one election timeout until a crashed leader is missed, and further timeouts for split
-  // votes.
+  // How long only heartbeats may occur before the run counts as quiescent. It allows one election timeout for noticing
+  // a crashed leader, and several more for split votes.
   settling: (config) => 10 * config.electionTimeoutMax,
   size: raftMessageSize,
   start: (self, config, disk) => start(self, config, disk as Disk | undefined),
@@ -157,8 +157,8 @@ function initialDisk(initial: Initial | null): Disk {
 }
 
 /**
- * Rules for All Servers: a server that sees a higher term becomes a follower in that term. RequestVote is handled
- * first, because it may leave the term unchanged.
+ * Dispatches a message, after applying the rule that a server which sees a higher term becomes a follower in that term.
+ * RequestVote bypasses this step, because a voter may keep its term (as for a Pre-Vote).
  */
 function receive(self: Process, state: State, from: NodeId, message: Message): State {
   if (message.kind === 'RequestVote') return receiveRequestVote(self, state, from, message);

@@ -127,9 +127,9 @@ function readInLease(self: Process, state: State, reader: Reader, left: Nanoseco
 }
 
 /**
- * When the leader's lease ends, by its own clock: one election timeout, less the allowed clock drift, after the start
- * of the newest heartbeat round that a majority has acknowledged. Until then that majority refuses votes. TimeoutNow
- * overrides the refusal, so sending it ends the lease.
+ * When the leader's lease ends, by its own clock. Take the newest heartbeat round that a majority has acknowledged:
+ * that majority refuses votes for one election timeout from the round's start, so the lease lasts that long, minus the
+ * allowed clock drift. Sending TimeoutNow ends the lease, because it overrides the refusal.
  */
 function leaseEnd(self: Process, state: State): Nanoseconds {
   if (state.timeoutNowSent) return -Infinity;

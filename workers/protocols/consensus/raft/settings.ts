@@ -24,7 +24,7 @@ function longestTimeout(given: JsonObject): Nanoseconds | undefined {
   return Math.min(DAY, 2 * Number(given['electionTimeoutMin'] ?? ofEtcd));
 }
 
-/** Every optional part of the algorithm is a setting. */
+/** The settings of Raft. Each optional feature of the algorithm has its own setting. */
 export const raftSettings = {
   /** Voters of the first configuration; empty: every node that runs Raft. */
   voters: { type: 'node', list: true, default: [] },
@@ -65,7 +65,7 @@ export const raftSettings = {
   noOp: { type: 'boolean', default: true },
   /** A refused AppendEntries names the conflicting term and its first index (Raft paper, end of section 5.3). */
   conflictBackup: { type: 'boolean', default: true },
-  /** Most entries in one AppendEntries. */
+  /** The maximum number of entries in one AppendEntries. */
   entriesMax: { type: 'integer', default: 64, minimum: 1, maximum: 1_000_000 },
   /**
    * How members change: one at a time (Ongaro's dissertation, section 4.2), or any number by joint consensus (Raft
@@ -84,8 +84,8 @@ export const raftSettings = {
   /** How a read is served (Ongaro's dissertation, section 6.4). */
   reads: { type: 'text', choices: ['log', 'read-index', 'lease'], default: 'read-index' },
   /**
-   * The most by which clock rates may differ, in parts per million: a lease is that much shorter than an election
-   * timeout.
+   * The maximum difference between the servers' clock rates, in parts per million. A lease is shorter than the election
+   * timeout by this fraction.
    */
   clockDriftBound: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000 },
   /** How long the disk takes to sync, which delays the messages that depend on the write. 0: no delay. */

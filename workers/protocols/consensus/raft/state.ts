@@ -29,7 +29,7 @@ export type Entry =
   | { readonly term: number; readonly kind: 'no-op' }
   | { readonly term: number; readonly kind: 'configuration'; readonly configuration: Configuration };
 
-/** What replaces the log's beginning (Raft paper, Figure 12). */
+/** A snapshot of the state machine, which replaces a prefix of the log (Raft paper, Figure 12). */
 export type Snapshot = {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
@@ -219,7 +219,7 @@ export type State = Disk & {
   readonly reads: readonly PendingRead[];
   /** The requests forwarded to the leader, oldest first. */
   readonly forwarded: readonly Forwarded[];
-  /** This server was asked to stop while it led, and waits for its successor. */
+  /** The server was asked to shut down while it was the leader, and is waiting for its successor to take over. */
   readonly isStopping: boolean;
   /** When this server last heard from a leader of its term (own clock); null: never since it started. */
   readonly leaderHeardAt: Nanoseconds | null;

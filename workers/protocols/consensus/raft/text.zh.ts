@@ -1,4 +1,6 @@
-/** 对 Raft 每一步的说明，名称与论文一致。 */
+/**
+ * Chinese UI text for Raft: a caption (`.sentence`) and an explanation (`.why`) for each step, in the paper's terms.
+ */
 export const texts = {
   'raft.message.AppendEntries.small': '心跳',
   'raft.start.sentence': '<n>{node}</n> 以跟随者的身份启动，等待领导者。',

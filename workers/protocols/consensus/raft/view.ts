@@ -4,15 +4,15 @@ import { clientWrites, raftAsks, requestText } from './user-requests.ts';
 import type { Message } from './state.ts';
 
 /**
- * The placeholder names that several event-log messages share: about a vote, a membership change, and a count of
- * voters. `joint` adds the count of the old voters in a joint configuration.
+ * Argument names that several event-log messages share: for a vote, a membership change, and a count of voters. `joint`
+ * adds the count of the old voters in a joint configuration.
  */
 const vote = ['node', 'for', 'term', 'currentTerm', 'votedFor', 'lastLogIndex', 'lastLogTerm', 'lastIndex', 'lastTerm'];
 const change = ['node', 'to', 'term', 'index', 'commitIndex', 'committedTerm'];
 const tally = ['count', 'majority', 'servers'];
 const joint = { joint: ['countOld', 'majorityOld', 'serversOld'] };
 
-/** How the page draws Raft, and how important each kind of event-log message is (`weight`). */
+/** How the page draws Raft. `weight` ranks the protocol's event-log messages for display as captions. */
 export const raftAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Raft', zh: 'Raft 算法' },
   nodes: { disc: server },

@@ -37,8 +37,8 @@ function defendsLeader(self: Process, state: State, { preVote, transfer, term }:
   }
   const isNewer = term > state.currentTerm;
   if (state.role === 'leader') return isNewer;
-  // A server that has just heard from a leader refuses votes for a newer term, and also for its current term if it has
-  // not voted yet: it may have entered that term while the previous term's leader still holds a lease.
+  // A server that has just heard from a leader refuses votes for a newer term. It also refuses in its current term if
+  // it has not voted yet, because it may have moved to that term while the previous term's leader still holds a lease.
   const isOpen = isNewer || (state.votedFor === null && !self.bug('promise-ends-with-term'));
   return isOpen && hasJustHeard(self, state);
 }

@@ -8,8 +8,8 @@ import { raft } from '../protocol.ts';
 type Elected = { readonly node: NodeId; readonly term: number };
 
 /**
- * A leader may serve reads from its lease only while no newer leader has been elected. This check fails even if no
- * client has seen stale data yet, which would also take a write. It remembers the newest leader.
+ * The invariant that a leader serves reads from its lease only while no newer leader has been elected. This is stricter
+ * than "no stale read", which would also need a write at the new leader. The check's state is the newest leader.
  */
 const leaseHolds: Invariant<Elected | null> = {
   name: 'raft.lease-holds',

@@ -101,8 +101,8 @@ const leaderCompleteness: Invariant<Completeness> = {
       }
     };
     const elected = event.effects.some((effect) => effect.kind === 'note' && effect.key === 'raft.leader');
-    // Checks a newly elected leader's log first, before recording what it commits: a no-op that it commits in this same
-    // event was not yet committed at its election.
+    // Check a newly elected leader's log before recording what it commits. The leader may commit its no-op entry in
+    // this same event, and that entry must not count as committed before the election.
     if (elected && (leader === null || state.currentTerm > leader.term)) {
       leader = { node: event.node!, term: state.currentTerm, log: state.log };
       if (highest > 0 && termAt(state.log, highest) !== valueAt(committed, highest)) missing(leader, 1, highest);

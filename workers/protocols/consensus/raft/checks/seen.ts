@@ -25,7 +25,7 @@ export function changedServer(event: TapeEvent, worldView: WorldView): State | n
   return found;
 }
 
-/** All servers that run. */
+/** The Raft servers that are currently up, with their states. */
 export function runningServers(worldView: WorldView): readonly { readonly node: NodeId; readonly state: State }[] {
   return worldView.nodes.flatMap((node) => {
     const state = stateOf(raft, worldView, node);
@@ -34,8 +34,8 @@ export function runningServers(worldView: WorldView): readonly { readonly node: 
 }
 
 /**
- * Whether the event is a node's first boot, with an empty state, rather than a restart. A removed node may have had the
- * same name.
+ * Whether the event is a node's first boot rather than a restart. Checks must then forget what they know under this
+ * node's name, because a removed node may have had the same name.
  */
 export function isNew(event: TapeEvent): boolean {
   return event.input.kind === 'start' && event.input.reason === 'boot';

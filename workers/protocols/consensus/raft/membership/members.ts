@@ -1,5 +1,5 @@
 /**
- * Who belongs to the cluster: a server always uses the newest configuration in its log, committed or not (Ongaro's
+ * Cluster membership. A server always uses the newest configuration in its log, committed or not (Ongaro's
  * dissertation, section 4.1).
  */
 import type { NodeId } from '../../../../core/model/topology.ts';

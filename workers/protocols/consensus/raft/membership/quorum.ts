@@ -1,5 +1,6 @@
 /**
- * Majorities of a configuration. In a joint one (C_old,new) it takes a majority of both halves (Raft paper, section 6).
+ * Quorums. A joint configuration (C_old,new) needs a majority of both the old and the new voters (Raft paper, section
+ * 6).
  */
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -109,7 +110,7 @@ export function tallyOfOwnVote(self: Pick<Process, 'bug' | 'id'>, configuration:
   return tallyOf(self, configuration, (server) => server === self.id);
 }
 
-/** How many voters are for a candidate. */
+/** Counts the votes that a candidate has been granted. */
 export function votesOf(
   self: Pick<Process, 'bug'>,
   { configuration, votes }: Pick<State, 'configuration' | 'votes'>,

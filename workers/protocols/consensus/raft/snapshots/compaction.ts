@@ -1,6 +1,6 @@
 /**
- * Log compaction: each server replaces the committed beginning of its log by a snapshot, by itself (Raft paper, section
- * 7 and Figure 12).
+ * Log compaction: each server independently replaces a committed prefix of its log by a snapshot (Raft paper, section 7
+ * and Figure 12).
  */
 import type { Json } from '../../../../core/util/json.ts';
 import { notifyStateMachine } from '../../../shared/layers/replicated-log.ts';
