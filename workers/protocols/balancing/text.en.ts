@@ -1,4 +1,4 @@
-/** What can be set while a run plays, as it stands inside a sentence: "the policy". */
+/** English names of the settings that can be changed during a run, worded to fit inside a sentence. */
 export const texts = {
   'setting.policy': 'policy',
   'setting.policy.group.turn': 'In turn',

@@ -1,4 +1,4 @@
-/** 运行中可以更改的设置，写成放在句子里的样子。 */
+/** Chinese names of the settings that can be changed during a run, worded to fit inside a sentence. */
 export const texts = {
   'setting.policy': '策略',
   'setting.policy.group.turn': '轮流',

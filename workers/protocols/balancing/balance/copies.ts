@@ -1,6 +1,6 @@
 /**
- * Copies with changed fields, for the states that every request changes. Written out key by key: in Node 20, spreading
- * an object with a large number is ten times slower than an object literal.
+ * Fast copy-with-changes functions for the states that every request updates. They list each field, because in Node 20
+ * spreading an object that holds a large number is ten times slower than an object literal.
  */
 import type { BalancerState, ClientState, Known, ServerState } from './state.ts';
 

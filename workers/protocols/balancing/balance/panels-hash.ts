@@ -142,7 +142,7 @@ function placeOfKey(policy: PolicyId, key: string, size: number): number {
   return (policy === 'ring-hash' ? ringPosition(key) : remainderOf(xxhash64(key), size)) / size;
 }
 
-/** The points of a ring; none where they are too many to be told apart. */
+/** The hash ring's points for drawing; empty if there are too many to tell apart. */
 function pointsOf(
   { places = [], owners = [] }: Memory,
   servers: readonly NodeId[],

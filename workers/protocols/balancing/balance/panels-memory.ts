@@ -9,7 +9,7 @@ type Field = Extract<Panel, { kind: 'fields' }>['fields'][number];
 
 type Told = Pick<BalancerState, 'policy' | 'memory' | 'servers' | 'open' | 'isEased'>;
 
-/** The most servers that one field of the panel lists. */
+/** The maximum number of servers that one field of the panel lists. */
 const TOLD_MAX = 16;
 
 /** The fields of the round-robin policies' state that this panel shows. Hashing policies have a separate panel. */

@@ -11,7 +11,7 @@ import { requestsAtServer } from './server.ts';
 import type { BalancerState, ClientState, Job, Message, ServerState, State } from './state.ts';
 import { balanceAppearance } from './view.ts';
 
-/** The most rows that a panel lists. */
+/** The maximum number of rows in a panel. */
 const ROWS_MAX = 40;
 
 const tenths = (time: number): number => Math.round(time / (MILLISECOND / 10)) / 10;
@@ -110,7 +110,7 @@ function requestsPanel({ begun, pending, done, failed }: ClientState): Panel {
   };
 }
 
-/** The most waiting requests, and the most workers, that are drawn. */
+/** The maximum number of waiting requests that are drawn at a server, and (`SERVING_MAX`) of busy workers. */
 const WAITING_MAX = 64;
 const SERVING_MAX = 16;
 

@@ -23,8 +23,8 @@ const added = { live: balancers, isAdded: true } as const;
 const withPolicy = (is: string) => ({ at: 'balancers', when: { setting: 'policy', is } }) as const satisfies Live;
 
 /**
- * The settings of clients, servers and balancers, the most used first. A setting that a real system has takes that
- * system's default: Kubernetes' for scaling, and Envoy's where none is named.
+ * The settings of clients, servers and balancers, the most used first. Defaults follow real systems: Kubernetes for
+ * autoscaling, and Envoy for the rest unless a comment names another system.
  */
 export const balanceSettings = {
   /** The balancers' nodes. Every node that is neither balancer nor server is a client. */
@@ -102,7 +102,7 @@ export const balanceSettings = {
     group: 'first',
     live: withPolicy('maglev'),
   },
-  /** Time in which an old latency loses all but 1/e of its weight (peak EWMA). */
+  /** The time constant of the `peak-ewma` policy: after this time, a latency sample has 1/e of its original weight. */
   decay: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /**
    * The servers' weights, in the order of `servers`; an empty list gives each weight 1. A server with weight 0, or
@@ -167,7 +167,7 @@ export const balanceSettings = {
   queueLimit: { type: 'integer', default: 1000, minimum: 0, maximum: NO_LIMIT, group: 'work', live: servers },
   /** The queue discipline: first in, last in, or shortest job first. */
   discipline: { type: 'text', choices: disciplines, default: 'FIFO', group: 'work', live: servers },
-  /** How long a server that has started is slower, and how many times slower it is at first. */
+  /** How long a server runs slowly after it starts. At first it is `coldFactor` times slower than normal. */
   warmUp: { type: 'duration', default: 0, maximum: HOUR, group: 'work', live: servers },
   coldFactor: { type: 'number', default: 4, minimum: 1, maximum: 1000, group: 'work', live: servers },
 
@@ -216,7 +216,7 @@ export const balanceSettings = {
   sizes: { type: 'text', choices: distributions, default: 'constant', group: 'clients', live: clients },
   sizesShape: { type: 'number', default: 2, minimum: 0.01, maximum: 20, group: 'clients', live: clients },
 
-  /** The most attempts of a request, and the timeout of each attempt; 0: no timeout. */
+  /** The maximum number of attempts per request. The next setting is the timeout of each attempt; 0: no timeout. */
   attempts: {
     type: 'integer',
     default: 1,
@@ -227,21 +227,22 @@ export const balanceSettings = {
   },
   attemptTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'retries', live: balancers },
   /**
-   * Exponential backoff with jitter: a retry waits a random part of this time, which doubles with each retry up to
-   * tenfold (Envoy).
+   * The base of the exponential backoff (Envoy). A retry waits a random time below a bound that starts at this value,
+   * and doubles with each retry up to ten times this value.
    */
   backOff: { type: 'duration', default: 25 * MILLISECOND, maximum: HOUR, group: 'retries', live: balancers },
   /**
-   * The most concurrent retries, in per cent of the active and pending requests, but at least 3 (Envoy); 0: no budget.
+   * The maximum number of concurrent retries, as a percentage of the active and pending requests (Envoy). At least 3
+   * retries are always allowed. 0: no budget.
    */
   retryBudget: { type: 'number', default: 20, minimum: 0, maximum: MANY, group: 'retries', live: balancers },
-  /** The most concurrent retries if there is no retry budget (Envoy, `max_retries`); 0: no limit. */
+  /** The maximum number of concurrent retries if there is no retry budget (Envoy, `max_retries`); 0: no limit. */
   retriesMax: { type: 'integer', default: 0, minimum: 0, maximum: MANY, group: 'retries', ...added },
   /** The failures after which a request is sent again. */
   retryOn: { type: 'text', list: true, choices: failures, default: failures, group: 'retries', isAdded: true },
   /**
-   * Where a retry goes: wherever the policy says, to a server that the request has not been to (nginx), to the same
-   * server (HAProxy), or to another one than the last (HAProxy, `option redispatch`).
+   * Where a retry goes. `any`: wherever the policy chooses. `untried`: to a server that this request has not tried
+   * (nginx). `same`: to the same server (HAProxy). `other`: to any but the last server (HAProxy, `option redispatch`).
    */
   retryAt: { type: 'text', choices: ['any', 'untried', 'same', 'other'], default: 'any', group: 'retries', ...added },
   /**
@@ -318,8 +319,8 @@ export const balanceSettings = {
   /** Whether responses also report the server's queue length; otherwise only health checks do. */
   reports: { type: 'boolean', default: true },
   /**
-   * Outlier ejection after this many consecutive errors; 0: none. An ejection lasts `ejectTime` × the server's recent
-   * ejections, and at most `ejectMost` per cent of the servers are ejected.
+   * The number of consecutive errors after which a server is ejected as an outlier; 0: never. An ejection lasts
+   * `ejectTime` × the number of the server's recent ejections. At most `ejectMost` per cent of the servers are ejected.
    */
   ejectAfter: {
     type: 'integer',
@@ -345,10 +346,10 @@ export const balanceSettings = {
   slowStart: { type: 'duration', default: 0, maximum: HOUR, group: 'health', live: balancers },
   aggression: { type: 'number', default: 1, minimum: 0.01, maximum: 100, group: 'health', live: balancers },
 
-  /** Circuit breaker: the most requests in flight at one server; 0: no limit. */
+  /** Circuit breaker: the maximum number of requests in flight at one server; 0: no limit. */
   requestsMax: { type: 'integer', default: 0, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
   /**
-   * The most requests in flight at each server, in the order of `servers`. Servers beyond the list use `requestsMax`.
+   * Per-server limits on the requests in flight, in the order of `servers`. Servers beyond the list use `requestsMax`.
    */
   serverLimits: {
     type: 'integer',
@@ -360,15 +361,15 @@ export const balanceSettings = {
     isAdded: true,
   },
   /**
-   * Whether a request queues at the balancer when servers are at their limit. `queueTimeout` bounds the wait; 0:
-   * `connectTimeout` does, or else nothing.
+   * Whether a request queues at the balancer when servers are at their limit. `queueTimeout` limits the wait. If that
+   * is 0, `connectTimeout` applies instead; if both are 0, the wait is unlimited.
    */
   queueWhenFull: { type: 'boolean', default: false, group: 'limits', ...added },
   queueTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'limits', ...added },
   /**
-   * Circuit breaker of all servers together (Envoy, max_connections and max_pending_requests; over HTTP/1.1 a
-   * connection carries one request): the most requests in flight, 0: no limit. Up to `pendingMax` more wait at the
-   * balancer, and the rest are refused.
+   * Circuit breaker: the maximum number of requests in flight at all servers together; 0: no limit. Up to `pendingMax`
+   * more wait at the balancer, and the rest are refused. These are Envoy's `max_connections` (over HTTP/1.1 a
+   * connection carries one request at a time) and `max_pending_requests`.
    */
   connectionsMax: { type: 'integer', default: 1024, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
   pendingMax: { type: 'integer', default: 1024, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
@@ -412,7 +413,7 @@ export const balanceSettings = {
     group: 'scaling',
     live: { ...balancers, step: 'one' },
   },
-  /** The most servers that autoscaling uses; 0: all. */
+  /** The maximum number of servers that autoscaling uses; 0: all. */
   scaleMax: {
     type: 'integer',
     default: 0,

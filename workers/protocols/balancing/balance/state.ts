@@ -16,9 +16,7 @@ import type { balanceRequests, balancerSettings, balanceSettings } from './setti
 export type Config = ConfigOf<typeof balanceSettings>;
 export type BalancerConfig = ConfigOf<typeof balancerSettings>;
 
-/**
- * Data for drawing a hashing policy: the candidate servers at the last choice, and those before the set last changed.
- */
+/** The current and the previous set of servers under a hashing policy, from which the page draws which keys moved. */
 export type KeyAssignment = {
   readonly servers: readonly NodeId[];
   readonly keys: readonly string[];
@@ -27,7 +25,7 @@ export type KeyAssignment = {
   readonly before: Members | null;
 };
 
-/** What travels with a request from service to service. A balancer passes it on unchanged. */
+/** The context that is propagated with a request from service to service. A balancer passes it on unchanged. */
 export type RequestContext = {
   /** The trace id: identifies the end user's request that caused this request. */
   readonly trace: string;
@@ -86,8 +84,8 @@ export type Message =
   | { readonly kind: 'HealthReply'; readonly number: number; readonly queue: number };
 
 /**
- * 404: not in the cache; 429: too many requests; 500: the server failed; 502: its connection was closed; 503: no room, or nobody to send it
- * to; 504: no answer in time.
+ * An HTTP status. 404: cache miss. 429: too many requests. 500: the server failed. 502: the connection to the server
+ * was closed. 503: a queue is full, or no server is available. 504: no answer in time.
  */
 export type Status = 200 | 404 | 429 | 500 | 502 | 503 | 504;
 
@@ -116,13 +114,13 @@ export type Fails = {
   readonly isSuspended: boolean;
 };
 
-/** A queue of requests that wait for a server with room, in the order of their `place`. */
+/** A queue of requests that wait for a server with a free slot, ordered by the sequence number `place`. */
 export type Backlog = NumberMap<{ readonly asked: PendingRetry; readonly place: number; readonly at: Nanoseconds }>;
 
 /** What a balancer knows of a server. */
 export type Known = Required<Candidate> & {
   readonly fails: Fails;
-  /** The queue of requests that wait for a free slot at this server. They are included in the count `bound`. */
+  /** The requests that wait for a free slot at this server. They are also counted in `Candidate.bound`. */
   readonly backlog: Backlog;
   /**
    * When the server's last health check began or ended, and whether any check has passed. Used when the balancer

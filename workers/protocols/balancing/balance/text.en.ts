@@ -1,4 +1,4 @@
-/** What is said about clients, balancers and servers. */
+/** English captions and labels for clients, balancers and servers. */
 export const texts = {
   'balance.node.client': 'client',
   'balance.node.balancer': 'balancer',

@@ -1,4 +1,4 @@
-/** 对客户端、负载均衡器和服务器的说明。 */
+/** Chinese captions and labels for clients, balancers and servers. */
 export const texts = {
   'balance.node.client': '客户端',
   'balance.node.balancer': '均衡器',

@@ -7,7 +7,7 @@ const atServer = [...request, 'server'];
 const aboutServer = ['node', 'server', 'target'];
 const unanswered = { refused: [], 'connect-timeout': [], reset: [] };
 
-/** How the page draws nodes and requests, and how important each kind of event-log message is (`weight`). */
+/** How the page draws nodes and requests. `weight` ranks the protocol's log messages for display as captions. */
 export const balanceAppearance: ProtocolAppearance<Message> = {
   nodes: {
     client: { name: 'balance.node.client', outline: 'circle', column: 0, end: true },

@@ -1,4 +1,4 @@
-/** What checks and charts see of clients, balancers and servers. */
+/** Accessors through which checks and charts read the states and settings of clients, balancers and servers. */
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';

@@ -1,7 +1,7 @@
 import type { CourseLesson } from '../../../core/model/presentation/lesson.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 
-/** Round-robin with health checks, as every load balancer begins. */
+/** An introductory lesson on load balancing: round-robin with health checks. */
 export const whoseRequest: CourseLesson = {
   id: 'whose-request',
   scenario: 'balance-turns',

@@ -8,8 +8,8 @@ function isBefore(a: Due, b: Due): boolean {
 }
 
 /**
- * The EDF schedule: each server's deadline, by server index, unsorted because one scan costs less than keeping it
- * sorted. `size` counts the scheduled servers.
+ * The earliest-deadline-first schedule: each server's deadline, by server index. It is unsorted, because a linear scan
+ * costs less than keeping it sorted. `size` counts the scheduled servers.
  */
 type Line = {
   readonly now: number;

@@ -10,8 +10,8 @@ import { findCandidate, type Candidate, type Policy } from './policy.ts';
 const SCALE = 16;
 
 /**
- * A server's next turn in a round-robin round. `due` is the position in the round at which it is to be picked. Turns
- * lie total weight / weight apart, and `rest` carries the remainder of that division to the following turn.
+ * A server's next turn. `due` is the position in the round at which the server is to be picked. A server's turns are
+ * (total weight ÷ its weight) positions apart; `rest` carries the remainder of that division to the following turn.
  */
 type Turn = { readonly index: number; readonly weight: number; readonly due: number; readonly rest: number };
 
@@ -62,8 +62,8 @@ function firstRound(servers: readonly Candidate[]): Round {
 }
 
 /**
- * Adjusts a round to a changed set of servers. A server that comes up gets its first turn (remaining positions / its
- * weight) positions ahead.
+ * Adjusts a round to a changed set of servers. A server that comes up is first due after n positions, where n is the
+ * number of positions left in the round divided by its weight.
  */
 function withServers(before: Readonly<Round>, servers: readonly Candidate[]): Round {
   const stays = ({ index, weight }: Turn): boolean => {

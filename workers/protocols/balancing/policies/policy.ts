@@ -70,8 +70,8 @@ export type Candidate = {
 };
 
 /**
- * The servers including those that cannot be chosen now, for policies in which an unavailable server still uses up its
- * turn.
+ * All servers, including those that cannot be chosen now. Needed by policies in which an unavailable server still uses
+ * up its turn.
  */
 export type Pool = {
   readonly all: readonly Candidate[];
@@ -99,9 +99,9 @@ export type PolicyRequest = {
 };
 
 /**
- * The arithmetic behind a choice, as the page shows it. `steps` has each candidate's value (`s2: 3 / 2 = 1.5`) and the
- * rule with its numbers (`i = (1 + 1) mod 3 = 2`), and the last step decides; `after` is the update that follows the
- * choice.
+ * The calculation behind a choice, as lines for the page to show. `steps` has each candidate's value (`s2: 3 / 2 =
+ * 1.5`) or the policy's formula with its numbers (`i = (1 + 1) mod 3 = 2`); the last line decides the choice. `after`
+ * shows how the policy's state is then updated.
  */
 export type Explanation = { readonly steps: readonly string[]; readonly after?: string };
 
@@ -158,7 +158,7 @@ export type PolicySettings = {
   readonly like?: string;
 };
 
-/** The most candidates that the explanation of a choice lists. */
+/** The maximum number of candidates that the explanation of a choice lists. */
 const TOLD_MAX = 12;
 
 /** One explanation for each candidate; none if there are more than `TOLD_MAX` candidates. */

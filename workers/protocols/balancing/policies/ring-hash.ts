@@ -3,7 +3,7 @@ import { areMembers, membersOf, nobody, type Members } from './members.ts';
 import { placeAfter, tellEach, type Candidate, type Choice, type Policy } from './policy.ts';
 import { xxhash64 } from './xxhash64.ts';
 
-/** Places on the ring are the upper 52 bits of a hash, so that a plain number holds them. */
+/** The size of the ring, 2^52. A position is the upper 52 bits of a hash, so that it fits exactly into a `number`. */
 export const RING_SIZE = 4_503_599_627_370_496;
 
 /** A hash ring: its points in ascending order, and the server of each. */
@@ -34,8 +34,8 @@ function pointsOf({ index, server, weight }: Candidate, virtualNodes: number): P
 }
 
 /**
- * The most points on a ring (Envoy's maximum_ring_size is 8 million). With heavy weights, each unit of weight gets
- * fewer points.
+ * The maximum number of points on a ring (Envoy's maximum_ring_size is 8 million). If the weights would need more, each
+ * unit of weight gets fewer points.
  */
 const POINTS_MAX = 200_000;
 

@@ -63,8 +63,8 @@ export const sourceHash: Policy<Table> = {
     const { table } = after;
     const place = remainderOf(xxhash64(key), table.length);
     const server = table[place]!;
-    // Collects the table entries that belong to the chosen server. The explanation lists them, unless the server's only
-    // entry is simply at its own index.
+    // Collect the table entries that belong to the chosen server, for the explanation. They are omitted if the server
+    // has a single entry whose position equals the server's index.
     const own: number[] = [];
     for (let at = table.indexOf(server); at >= 0 && own.length <= TOLD_MAX; at = table.indexOf(server, at + 1)) {
       own.push(at);

@@ -3,8 +3,9 @@ import { commonDivisor, findCandidate, type Candidate, type Policy } from './pol
 import { mapOf } from './source-hash.ts';
 
 /**
- * The state of static round-robin: a table of server indices, and the position `at`. If the weights of the servers that
- * are up share a divisor, HAProxy's own table is several repetitions of `table`; `size` is that full length.
+ * The state of static round-robin: a table of server indices, and the current position `at`. HAProxy's own table has
+ * the length `size`; if the weights have a common divisor, it is several repetitions of the shorter `table` stored
+ * here.
  */
 type Round = {
   readonly members: Members;

@@ -1,6 +1,6 @@
 import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
 
-/** The resolution of a random draw over the sum of the weights, which need not be integers. */
+/** The number of equal steps into which a random draw divides the sum of the weights, which need not be an integer. */
 const PARTS = 0x100000000;
 
 /** The server whose interval contains `mark`, when all weights are laid end to end. */

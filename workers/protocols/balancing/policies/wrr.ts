@@ -16,8 +16,8 @@ function divisorOf(candidates: readonly Candidate[]): number {
 }
 
 /**
- * When servers change, the greatest common divisor of the weights changes from `step` to `now`. This converts the least
- * weight served in this round (`current`) to a multiple of the new divisor, as Linux does.
+ * Converts the round's weight threshold (`current`) to a multiple of the weights' new greatest common divisor, as Linux
+ * does when servers change. `step` is the old divisor, and `now` the new one.
  */
 function inSteps({ current, step }: { readonly current: number; readonly step: number }, now: number): number {
   const least = current - step + 1;

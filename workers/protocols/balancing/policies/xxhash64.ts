@@ -1,7 +1,7 @@
 /**
  * xxHash64 (Collet: "xxHash fast digest algorithm", version 0.1.1, section XXH64): the hash of Envoy's ring and Maglev
- * tables. Numbers of 64 bits are two halves, which is exact everywhere and several times faster than whole numbers of
- * any size: a ring of a thousand servers takes a hundred thousand hashes.
+ * tables. A 64-bit value is a pair of 32-bit halves, which is exact in every engine and several times faster than
+ * `BigInt`. Speed matters: a ring of a thousand servers takes a hundred thousand hashes.
  */
 import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 

@@ -2,7 +2,9 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
-/** The rule sees the load when it is there, and a server has to start before it helps. */
+/**
+ * Autoscaling lags behind a load spike: the autoscaler must first measure the load, and new servers need time to boot.
+ */
 export const autoscaling = balanceScenario({
   id: 'balance-autoscaling',
   text: {

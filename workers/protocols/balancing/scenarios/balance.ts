@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { noted } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
-/** Any policy, step by step. */
+/** The basic scenario for stepping through the choices of any load-balancing policy. */
 export const balance = balanceScenario({
   id: 'balance',
   text: {

@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
-/** A server that fails at once looks idle, and draws everything to itself. */
+/** A server that fails every request instantly looks idle, so the least-connections policy sends it more traffic. */
 export const blackHole = balanceScenario({
   id: 'balance-black-hole',
   text: {

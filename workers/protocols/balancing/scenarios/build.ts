@@ -7,8 +7,8 @@ import { linksBetween, nodesOf, numbered } from '../../shared/scenarios/topology
 import { balanceSettings } from '../balance/settings.ts';
 
 /**
- * Clients are somewhere in the country, servers in the same town: so a request is seen on its way where a run is shown
- * slowly.
+ * The latencies from the balancer to the clients and to the servers. They are longer than in a data centre, so that a
+ * request is visible in flight during slow playback.
  */
 const CLIENT_LATENCY = 20 * MILLISECOND;
 const SERVER_LATENCY = 5 * MILLISECOND;
@@ -29,7 +29,9 @@ function starOf(
   };
 }
 
-/** How these parameters differ from the settings that they set. */
+/**
+ * By setting name: how the scenario parameter deviates from the setting's own declaration, such as a narrower range.
+ */
 const overrides: { readonly [name: string]: Partial<Parameter> } = {
   weights: { counts: { protocol: 'balance', config: 'servers' } },
   // A rate of 0 would send no requests.
@@ -44,7 +46,7 @@ const overrides: { readonly [name: string]: Partial<Parameter> } = {
 /** The choices of `arrivals` in a scenario that has no `trace` parameter. */
 const untraced = { choices: ['constant', 'poisson', 'bursty'] };
 
-/** Settings that every scenario has; the others come with what it is about. */
+/** The settings that every scenario exposes as parameters. A scenario adds others with `more`. */
 const common = ['policy', 'weights', 'requests', 'rate', 'arrivals', 'service', 'serviceMean', 'speeds', 'workers'];
 
 type Draft = ScenarioBasics & {

@@ -1,7 +1,10 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from './build.ts';
 
-/** Who waits does not ask: a closed loop slows down with its servers, and the median looks as if nothing were wrong. */
+/**
+ * Closed-loop clients send nothing while they wait, so a slow server lowers the load, and the median latency looks
+ * healthy.
+ */
 export const closedLoop = balanceScenario({
   id: 'balance-closed-loop',
   text: {

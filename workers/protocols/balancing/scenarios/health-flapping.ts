@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from './build.ts';
 
-/** Health checks that wait in the line take a busy server for a dead one. */
+/** Health checks queue behind requests, so a busy server answers them late and is wrongly marked as down. */
 export const healthFlapping = balanceScenario({
   id: 'balance-health-flapping',
   text: {

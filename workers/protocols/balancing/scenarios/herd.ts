@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from './build.ts';
 
-/** Several balancers follow the same old news to the same server. */
+/** Several balancers see the same stale queue lengths, and so all pick the same server. */
 export const herd = balanceScenario({
   id: 'balance-herd',
   text: {

@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
-/** A server goes: which keys move depends on the hash. */
+/** Compares how many keys move under different hashing policies when a server crashes. */
 export const losingAServer = balanceScenario({
   id: 'balance-losing-a-server',
   text: {

@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
-/** Retries feed on the overload that they are the answer to. */
+/** Overload causes timeouts, and the retries after those timeouts keep the servers overloaded. */
 export const retryStorm = balanceScenario({
   id: 'balance-retry-storm',
   text: {
@@ -39,6 +39,6 @@ export const retryStorm = balanceScenario({
     happens('back', 4 * SECOND, { kind: 'restart', node: 'S3' }),
   ],
   horizon: 10 * SECOND,
-  // Ten times as many retries as requests: no limit.
+  // The second run has a retry budget of 1,000%, which in effect is no limit.
   opening: { time: 1250 * MILLISECOND, speed: 0.05, beside: { retryBudget: 1000 } },
 });

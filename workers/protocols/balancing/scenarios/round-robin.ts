@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from './build.ts';
 
-/** The textbook: each in its turn, whatever it has to do. */
+/** Plain round-robin: the servers take turns, regardless of their load. */
 export const roundRobin = balanceScenario({
   id: 'balance-round-robin',
   text: {

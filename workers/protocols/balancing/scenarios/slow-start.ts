@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
-/** Who comes back cold gets little at first. */
+/** A restarted server is slow until it has warmed up, so the balancer raises its share of the traffic gradually. */
 export const slowStart = balanceScenario({
   id: 'balance-slow-start',
   text: {

@@ -2,7 +2,9 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { noted } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
-/** So slow that each request can be followed with the finger, and with health checks, so that a server may go. */
+/**
+ * Round-robin at a rate low enough to follow each request. Health checks are on, so that the user can crash a server.
+ */
 export const turns = balanceScenario({
   id: 'balance-turns',
   text: {

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from './build.ts';
 
-/** Mitzenmacher 2001: two random choices instead of one. */
+/** The power of two choices (Mitzenmacher 2001): picking the less loaded of two random servers shortens the queues. */
 export const twoChoices = balanceScenario({
   id: 'balance-two-choices',
   text: {

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from './build.ts';
 
-/** Servers of different speed: counting requests is not enough, looking at them is. */
+/** With servers of different speeds, round-robin overloads the slowest; a policy that considers their load does not. */
 export const unequal = balanceScenario({
   id: 'balance-unequal',
   text: {

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from './build.ts';
 
-/** One server is worth six: all its requests in a row, or every second one. */
+/** One server has weight 6. It gets its requests in a burst under one policy, and interleaved under the other. */
 export const weighted = balanceScenario({
   id: 'balance-weighted',
   text: {

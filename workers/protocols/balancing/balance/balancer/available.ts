@@ -31,8 +31,8 @@ export function slowStartFactor(age: Nanoseconds, window: Nanoseconds, aggressio
 }
 
 /**
- * Whether a server is ejected as an outlier. The time is not compared here: an ejection ends only when the periodic
- * sweep finds it expired, or a health check passes.
+ * Whether a server is ejected as an outlier. `ejectedUntil` is deliberately not compared with the current time: an
+ * ejection ends only when the periodic sweep finds it expired, or a health check passes.
  */
 export function isEjected({ ejectedUntil }: Known): boolean {
   return ejectedUntil > 0;

@@ -1,4 +1,7 @@
-/** HAProxy's queues before servers that are at their limit: one for each server, and one for requests that any may take. */
+/**
+ * HAProxy's queues for requests that wait while servers are at their connection limit: one queue per server, and a
+ * shared queue for requests that any server may take.
+ */
 import type { Self } from '../../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { numberMapFirst, numberMapRemove, numberMapSet } from '../../../../core/util/number-map.ts';
@@ -43,8 +46,8 @@ export function takeFromBacklog(state: BalancerState, server: number): { asked: 
 const firstPlace = (backlog: Backlog): number => numberMapFirst(backlog)?.place ?? Infinity;
 
 /**
- * Whether a server has noticed the oldest request in the queue that all servers share. A primary server always has; a
- * backup server looks at that queue only when it finishes a request or comes up.
+ * Whether a server may take the oldest request of the shared queue. A primary server always may. A backup server may
+ * only if it has finished a request or come up since that request was queued.
  */
 function hasLookedAt({ isBackup, latencyAt, since }: Known, backlog: Backlog): boolean {
   return !isBackup || Math.max(latencyAt, since) >= numberMapFirst(backlog)!.at;

@@ -60,9 +60,9 @@ export function reviewFails(self: Process, state: BalancerState, index: number):
 }
 
 /**
- * Updates nginx's failure tracking after a server was chosen. Each server that the policy weighed regains 1 of the
- * weight that it lost through failures. If the chosen server's `failTimeout` has passed, this request is its trial
- * request, and the timeout starts again.
+ * Updates nginx's passive health checks after a server was chosen. Failures lower a server's weight, and each server
+ * that the policy considered now regains 1 of it. If the chosen server's `failTimeout` has passed, this request is its
+ * trial request, and the timeout starts again.
  */
 export function countChoice(self: Process, state: BalancerState, { server, weighed = [] }: Chosen): BalancerState {
   const { config } = self;

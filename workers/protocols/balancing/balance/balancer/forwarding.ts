@@ -106,8 +106,8 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
   if (!choice) {
     const isFull = config.queueWhenFull && pool.open.some((one) => !serverHasRoom(config, state.servers[one.index]!));
     if (!isFull) return refuseForNoServer(self, state, asked, candidates.length);
-    // All servers are full, so the request is queued. The policy advances as after a failed search, but only if the
-    // queue is empty: HAProxy does not search for a server while other requests are queued.
+    // All servers are full, so the request is queued. HAProxy searches for a server only if the queue is empty, so only
+    // then does the policy's state advance as after a failed search.
     const passed = state.backlog.size > 0 ? undefined : policyOf(state.policy).passOver?.(state.memory, pool);
     return addToBacklog(self, balancerWith(state, { memory: passed ?? state.memory }), asked, ANY_SERVER);
   }

@@ -1,6 +1,4 @@
-/**
- * Data for drawing a hashing policy: the candidate servers at the last choice, and those before the set last changed.
- */
+/** Tracks the current and the previous set of servers under a hashing policy, so that the page can draw moved keys. */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { areMembers, membersOf, nobody } from '../../policies/members.ts';
 import type { Candidate, PolicyId } from '../../policies/policy.ts';
@@ -9,7 +7,7 @@ import type { BalancerConfig, Message, KeyAssignment, Timer } from '../state.ts'
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** The most keys that the drawing of the hash ring or table shows. */
+/** The maximum number of keys drawn on the hash ring or table. */
 const KEYS_MAX = 40;
 
 /**

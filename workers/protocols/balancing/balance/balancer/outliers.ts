@@ -44,8 +44,8 @@ export function recordServerResult(
 }
 
 /**
- * Ejects a server, unless the ejected share would exceed `ejectMost`: at the default of 10%, none of four servers can
- * be ejected.
+ * Ejects a server, unless more than `ejectMost` per cent of the servers would then be ejected. With the default of 10%,
+ * for example, a pool of four servers can eject none.
  */
 function eject(self: Process, state: BalancerState, index: number, errors: number): BalancerState {
   const { config, now } = self;
@@ -57,8 +57,8 @@ function eject(self: Process, state: BalancerState, index: number, errors: numbe
     self.note('balance.spare', { ...said, out, servers: scale.ready, most: config.ejectMost });
     return state;
   }
-  // The ejection time is the base time × `ejections`. That count stops growing once the product is a full base time
-  // above the maximum ejection time.
+  // The ejection lasts `ejectTime` × `ejections`. The multiplier stops growing once that product exceeds the maximum
+  // ejection time by a whole `ejectTime`.
   const ejections =
     known.ejections +
     (config.ejectTime * known.ejections < Math.max(EJECTION_TIME_MAX, config.ejectTime) + config.ejectTime ? 1 : 0);

@@ -82,8 +82,8 @@ export function failedAt(self: Process, before: BalancerState, asked: ForwardedR
 }
 
 /**
- * Whether a retry goes to another server, by HAProxy's rule (stream_choose_redispatch). The retry after attempt n is
- * retry number n.
+ * Whether a retry goes to another server, by HAProxy's rule (stream_choose_redispatch). That rule counts retries, and
+ * the number of the next retry equals `attempt`.
  */
 function isRedispatched(config: BalancerConfig, state: BalancerState, { server, attempt }: ForwardedRequest): boolean {
   const { redispatch, attempts, sticky } = config;

@@ -22,7 +22,7 @@ const SLICES = 64;
 export const LATELY = 3 * SECOND;
 /** The name of the metric for the percentage of requests that failed within the last `LATELY`. */
 export const FAILED_LATELY = 'failedLatelyPercent';
-/** The fewest responses from which one point of the latency-over-time chart is computed. */
+/** The minimum number of responses from which one point of the latency-over-time chart is computed. */
 const GROUP_MIN = 30;
 const percents = [50, 55, 60, 65, 70, 75, 80, 85, 90, 92.5, 95, 97.5, 99, 99.5, 99.9];
 const nothing: Latencies = slicesOf(emptyHistogram);

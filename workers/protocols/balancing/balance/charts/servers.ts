@@ -21,7 +21,7 @@ type Seen = {
   readonly slices: Slices<Slice>;
 };
 
-/** The most time slices that are kept; fewer if slices × servers would exceed `KEPT`. */
+/** The maximum number of time slices stored. With many servers it is lowered, so that slices × servers ≤ `KEPT`. */
 const SLICES = 256;
 const KEPT = 16_384;
 const LINES = 16;
@@ -177,8 +177,8 @@ function sharesOf({ picks }: Seen, worldView: WorldView): Chart {
 type Overload = { readonly node: NodeId; readonly gets: number; readonly serves: number };
 
 /**
- * The servers with a queue whose arrivals in the window exceed their capacity by more than two standard deviations of a
- * Poisson count.
+ * The servers that are overloaded in the time window: requests are queued there, and arrivals exceed the server's
+ * capacity by more than chance explains (two standard deviations of a Poisson count).
  */
 function overloadedIn(
   window: Nanoseconds,

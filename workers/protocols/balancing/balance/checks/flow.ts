@@ -77,9 +77,10 @@ function countsOf({ effects }: TapeEvent): FlowNotes {
 }
 
 /**
- * One observation window for Little's law. `age` is the total age of the requests in the system at its start (`since`).
- * `ended` and `took` are the number and total latency of the requests that have ended in it, and `area` is the time
- * integral of `inSystem`.
+ * One observation window for Little's law:
+ * - `age`: the total age of the requests that were in the system at the window's start (`since`).
+ * - `ended`, `took`: the number and the total latency of the requests that have ended in the window.
+ * - `area`: the integral of `inSystem` over time.
  */
 type Window = {
   readonly since: Nanoseconds;

@@ -23,8 +23,8 @@ type Placed = {
   readonly lost: Counts;
   readonly places: Table<Place>;
   /**
-   * Counts the keys that had no reason to change server since the last change of servers, because their old server lost
-   * no weight and their new one gained none: how many `stayed`, and how many `moved` anyway.
+   * Of the keys that the last change of servers gave no reason to move, how many `stayed` and how many `moved` anyway.
+   * A key has no reason to move if its old server lost no weight and its new server gained none.
    */
   readonly stayed: number;
   readonly moved: number;
@@ -35,7 +35,7 @@ type Placed = {
   readonly layout: number;
 };
 
-/** The most keys that the check tracks. */
+/** The maximum number of keys that the check tracks. */
 const KEYS_MAX = 4096;
 /**
  * The check that Maglev hashing moves few keys applies only if the table has at least 100 entries per server (Maglev

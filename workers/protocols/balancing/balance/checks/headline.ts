@@ -12,8 +12,8 @@ import { commonConfig, stateAt } from '../world-view.ts';
 import { forEachLostWithServer, waitsForEver } from './metrics.ts';
 
 /**
- * The mean service time, or the longest service time in the replayed trace if that is greater, scaled up for the
- * slowest server if its speed is below 1.
+ * An estimate of the longest service time: the mean service time or the longest in the replayed trace, whichever is
+ * greater. It is scaled up if the slowest server's speed is below 1.
  */
 function longestWork(scenario: Scenario): Nanoseconds {
   const [config] = configsOf(scenario, 'balance', balanceSettings).values();

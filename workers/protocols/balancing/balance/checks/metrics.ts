@@ -149,7 +149,7 @@ function fairness({ picks }: Work, worldView: WorldView): number | null {
   return over(sum * sum, counts.length * squares);
 }
 
-/** The part of the time in which a worker was busy, on average over all of them. */
+/** The fraction of the time for which a worker was busy, averaged over all workers. */
 function utilisation({ busySum, firstAt, lastAt }: Work, worldView: WorldView): number | null {
   const config = commonConfig(worldView);
   const workers = (config?.servers ?? []).length * (config?.workers ?? 0);

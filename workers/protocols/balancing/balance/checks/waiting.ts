@@ -5,7 +5,7 @@ import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 
-/** `area`: the integral of `waiting` over the time from `since` to `at`. */
+/** The servers' queue lengths. `area` is the integral of their sum (`waiting`) over the time from `since` to `at`. */
 type Queues = {
   readonly byServer: Table<number>;
   readonly waiting: number;

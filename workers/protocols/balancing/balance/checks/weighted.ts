@@ -1,4 +1,4 @@
-/** A weighted round-robin, in each of its forms, gives every server exactly its share over a cycle. */
+/** Checks that each variant of weighted round-robin gives every server exactly its weighted share over one cycle. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
