@@ -20,7 +20,8 @@ import { layersBelowSubject } from '../core/model/presentation/layers.ts';
 export type Branch = {
   info: BranchInfo;
   readonly tape: Tape;
-  /** The simulated time up to which the worker should compute this branch in the background. */ wanted: Nanoseconds;
+  /** The simulated time up to which the worker should compute this branch in the background. */
+  wanted: Nanoseconds;
 };
 
 export class Run {
@@ -246,7 +247,7 @@ function recordedOf(
   return { ...recorded, changed: changedProtocols(behaviours, registry) };
 }
 
-/** The most events that the worker computes ahead; later events are computed when the user seeks them. */
+/** The maximum number of events that the worker computes ahead; later ones are computed when the user seeks. */
 const EVENTS_AHEAD_MAX = 5_000_000;
 
 function addressOf(interventions: readonly AddressedIntervention[], id: string): Address {

@@ -50,8 +50,8 @@ export type Explored = {
    */
   readonly gaps: readonly ('limit' | 'random' | 'clock')[];
   /**
-   * For each `sometimes` check (a state that should be reachable): the fewest steps that reach it; null if none was
-   * found.
+   * For each `sometimes` check (a state that should be reachable): the minimum number of steps to reach that state;
+   * null if no path was found.
    */
   readonly sometimes: { readonly [name: string]: number | null };
   /** The invariants checked in every state. `eventually` lists those checked in final states. */

@@ -90,8 +90,8 @@ export type Limit = {
     readonly bottleneck: string | null;
   } | null;
   /**
-   * If the model's worker counts were guessed from recorded traffic: the limit recomputed with the fewest possible
-   * workers and with twice the guess, to show the uncertainty.
+   * An uncertainty range for the limit, if the model's worker counts were guessed from recorded traffic. The limit is
+   * recomputed with the minimum possible number of workers, and with twice the guess.
    */
   readonly band?: { readonly fewest: BandEdge; readonly twice: BandEdge };
 };

@@ -104,8 +104,8 @@ export class AccountFold implements Fold<Kept> {
     this.headline = headline;
     this.#scenario = scenario;
     this.#present = present;
-    // The expected latency of a group of requests or messages is the longest that any protocol declares for the group.
-    // A higher layer may add its own time, as a service does when it processes a broker's message.
+    // A group's expected latency is the maximum that any protocol layer declares for it. A higher layer may declare
+    // more, as a service does when it adds its processing time to a broker's delivery time.
     const needs = (group: string): Nanoseconds =>
       Math.max(0, ...entries.map((entry) => entry.headline?.needs?.(scenario, this.#nameOf(group)) ?? 0));
     this.#rules = {

@@ -31,8 +31,8 @@ const DELAYED_ACK = 40 * MILLISECOND;
 /** Added to two round trips before a tail loss probe (RFC 8985, 7.2). */
 const PROBE_SLACK = 2 * MILLISECOND;
 /**
- * The number of retransmissions after which Linux gives up. `TRIES_MAX` is `tcp_retries2` plus the tail loss probe. The
- * next two constants apply to a handshake: `tcp_syn_retries` and `tcp_syn_linear_timeouts`.
+ * The number of retransmissions after which Linux gives up: `tcp_retries2` plus the tail loss probe. During a
+ * handshake (`OPENING_TRIES_MAX`) it is `tcp_syn_retries` plus `tcp_syn_linear_timeouts`.
  */
 const TRIES_MAX = 16;
 const OPENING_TRIES_MAX = 10;
@@ -149,7 +149,10 @@ export function noteLoss(world: World, packet: Packet): void {
   keepUnsent(world, socket, packet);
 }
 
-/** Whether only a timeout can tell the sender of a loss, because nothing that was sent later has arrived (RFC 8985). */
+/**
+ * Whether the sender can detect this message's loss only by a timeout. Fast detection (RFC 8985) needs a later message
+ * to have arrived.
+ */
 function isSilent({ tries, arrivedSentAt }: Socket, { sentAt }: Place): boolean {
   return tries > 0 || (sentAt !== null && sentAt > arrivedSentAt);
 }

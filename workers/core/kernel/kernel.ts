@@ -26,8 +26,8 @@ import { isRunning, type ProcessRecord, type QueueEntry, type Halt, type Setup, 
 export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
 
 /**
- * The limit of events at one virtual instant for a user's own algorithm, whose events take far longer to compute. The
- * run halts only if the events also form a long causal chain.
+ * A lower limit on the events at one virtual instant for a user's own algorithm, whose events take far longer to
+ * compute. The run halts only if these events also form a long causal chain, which indicates a loop.
  */
 export const CODE_EVENTS_AT_ONE_INSTANT_MAX = 20_000;
 const CODE_CHAIN_MAX = 100;

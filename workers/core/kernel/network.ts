@@ -49,8 +49,8 @@ function purposeOf(purpose: number, direction: number, hops: number, copy: numbe
 /**
  * The state that a packet has accumulated over its earlier hops.
  *
- * The delay is a separate object for speed: a field that holds small numbers at first and large ones later changes the
- * hidden class of all objects with that field, and V8 may then keep migrating every packet between two classes.
+ * The delay is a separate object for speed. When a field outgrows V8's small integers, V8 changes the hidden class of
+ * all objects with that field, and may then keep migrating every packet between two classes.
  */
 export type Way = Pick<Transit, 'ttl' | 'hops' | 'copies' | 'delay'>;
 

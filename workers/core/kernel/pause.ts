@@ -69,8 +69,8 @@ export function postponeUntilResume(world: World, entry: QueueEntry): readonly E
 }
 
 /**
- * Call this when the queue entry `entry` is replaced by `next`, which it returns. If the entry is a timer, the
- * process's timer map is pointed at `next`; otherwise `next` would be taken for a stale timer.
+ * Updates the process's timer map when the queue entry `entry` is replaced by `next`, and returns `next`. Without this,
+ * a replaced timer entry would be taken for a stale one.
  */
 function moved({ processes }: World, entry: QueueEntry, next: QueueEntry): QueueEntry {
   if (entry.work.kind !== 'timer') return next;

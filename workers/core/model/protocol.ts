@@ -164,10 +164,9 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   /** Exact length of the message's encoding in bytes. */
   readonly size: (message: Message) => number;
   /**
-   * A stable identity for a message, such as (client, request, attempt, leg of the route), which seeds the network's
-   * random decisions about it. With such an identity, whether the answer to a client's tenth request is lost does not
-   * depend on how many other messages used the link before. Default: the packet's sequence number from this sender to
-   * this receiver.
+   * A stable key for a message, such as (client, request, attempt, leg of the route), which seeds the network's random
+   * decisions about it, such as loss. Those decisions then do not depend on how many other messages used the link
+   * before. Default: the packet's sequence number from this sender to this receiver.
    */
   readonly identity?: (message: Message) => DrawKey | null;
   /**

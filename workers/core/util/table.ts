@@ -5,8 +5,8 @@
  */
 export type Chunk<Value> = { readonly keys: readonly string[]; readonly values: readonly Value[] };
 /**
- * An inner node of the B-tree. `keys` holds only the lowest key, so that a search reads `keys[0]` of inner nodes and
- * leaves alike.
+ * An inner node of the B-tree. `keys` holds only the subtree's lowest key, so that a search can read `keys[0]` of inner
+ * nodes and leaves in the same way.
  */
 type Branch<Value> = Table<Value> & { readonly keys: readonly string[] };
 type Part<Value> = Chunk<Value> | Branch<Value>;

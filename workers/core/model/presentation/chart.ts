@@ -299,8 +299,8 @@ export type ChartReading = {
   /** The rows of the activity timeline. */
   readonly activity?: readonly ActivityRow[];
   /**
-   * Calculations written out with this run's numbers, shown with the activity timeline. A `fixed` calculation depends
-   * only on the settings, so it is shown only once if it is the same in two compared runs.
+   * Worked calculations with this run's numbers, shown with the activity timeline. `fixed` marks a calculation that
+   * depends only on the settings; if it is the same in two compared runs, it is shown only once.
    */
   readonly sums?: readonly (TextRef & { readonly fixed?: true })[];
   /**

@@ -11,7 +11,7 @@ import type { InEachLanguage } from './language.ts';
 
 export const STEPS_MAX = 100;
 export const CHOICES_MAX = 8;
-/** The most entries that a task may have in its `goal`, and in its `allow` list. */
+/** The maximum number of entries in a task's `goal`, and in its `allow` list. */
 export const CONDITIONS_MAX = 20;
 export const LESSON_TEXT_MAX = 1_000;
 

@@ -523,8 +523,8 @@ export class TallyDraft {
     const { backlog, served, outages, allowance, usual } = this.tally;
     const { now, faults, window } = this.#moment;
     const began = this.#isGrowing ? Math.min(since, backlog.calm.time) : since;
-    // If a fault was injected at this very instant, it is the cause. The requests that it destroys may have been
-    // submitted long ago without being overdue, so the streak of failures starts at the fault, not at their submission.
+    // A fault injected at this very instant is the cause. It may destroy requests that were submitted long ago and were
+    // not overdue, so the streak of failures starts at the fault, not at their submission.
     const destroying = faults.findLast(({ time, isRepair }) => time === now && !isRepair);
     const cause = destroying ?? causeOfTrouble(faults, began, began + slowestUsual(allowance, usual));
     const isExplained = cause !== null && !cause.isRepair && since - cause.time <= Math.max(this.limit, window);

@@ -64,8 +64,8 @@ const SILENT_OFFERS = 16;
 const SILENT_OFFERS_AFTER_FAULT = 5;
 const SILENT_TIMES_NEEDED = 4;
 /**
- * Until a delay has been measured, delays up to this multiple of the minimum delay count as normal. The minimum may be
- * just one round trip, while three-phase commit, for example, takes three plus some work.
+ * Until a delay has been measured, delays up to this multiple of the minimum delay count as normal. The margin is
+ * needed because the minimum may be one round trip, while three-phase commit, for example, takes more than three.
  */
 const FIRST_TIMES_NEEDED = 4;
 

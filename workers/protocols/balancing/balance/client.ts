@@ -1,6 +1,6 @@
 /**
- * A client: requests come at times that depend on nothing but the seed (open loop), or each after the answer before it
- * (closed loop).
+ * A client. In an open loop, it sends requests at times that depend only on the seed. In a closed loop, it sends each
+ * request after the answer to the previous one.
  */
 import { emptyNumberMap, numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
 import { timeOutCalls, watchTimeout } from '../../shared/requests/calls.ts';

@@ -7,7 +7,7 @@ import { policyIds } from '../policies/policy.ts';
 import { failures, programDefaults, programs } from './programs.ts';
 
 const HOUR = 3600 * SECOND;
-/** More than any sensible count of requests or servers. */
+/** A generous upper bound for settings that count requests or servers. */
 const MANY = 1_000_000;
 /** A value large enough to stand for "no limit". */
 const NO_LIMIT = 1_000_000_000_000;
@@ -72,7 +72,7 @@ export const balanceSettings = {
       ],
     },
   },
-  /** How many servers `power-of-two` looks at. */
+  /** The number of random servers that the `power-of-two` policy compares. */
   choices: {
     type: 'integer',
     default: 2,
@@ -189,8 +189,8 @@ export const balanceSettings = {
   /** Recorded requests to replay, sorted by time. They are dealt out to the clients in turn. */
   trace: { type: 'trace', default: [], group: 'clients' },
   /**
-   * Open loop: requests arrive regardless of those in flight. Closed loop: each client sends again `think` after its
-   * answer.
+   * In an open loop, clients send regardless of the requests in flight. In a closed loop, each client waits for its
+   * answer, and then for the time `think`, before it sends again.
    */
   loop: { type: 'text', choices: ['open', 'closed'], default: 'open', group: 'clients' },
   think: {
@@ -216,7 +216,7 @@ export const balanceSettings = {
   sizes: { type: 'text', choices: distributions, default: 'constant', group: 'clients', live: clients },
   sizesShape: { type: 'number', default: 2, minimum: 0.01, maximum: 20, group: 'clients', live: clients },
 
-  /** The maximum number of attempts per request. The next setting is the timeout of each attempt; 0: no timeout. */
+  /** The maximum number of attempts per request. `attemptTimeout` limits each attempt; 0: no timeout. */
   attempts: {
     type: 'integer',
     default: 1,

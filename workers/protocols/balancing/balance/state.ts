@@ -143,7 +143,7 @@ export type Known = Required<Candidate> & {
   readonly since: Nanoseconds;
 };
 
-/** The servers that a request has been to, and when its first attempt began. */
+/** The servers that a request has already tried, and the time of its first attempt. */
 type History = { readonly tried: readonly number[]; readonly since: Nanoseconds };
 
 /** A request as the balancer stores it. `history` is null during the first attempt. */

@@ -20,7 +20,7 @@ import { weightedLeastConnections } from './weighted-least-connections.ts';
 import { weightedRandom } from './weighted-random.ts';
 import { wrr } from './wrr.ts';
 
-/** All policies, from the simplest on. */
+/** All policies, the simplest first. */
 export const policies: readonly Policy[] = [
   roundRobin,
   random,

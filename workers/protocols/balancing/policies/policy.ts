@@ -50,7 +50,9 @@ export type Candidate = {
   readonly server: NodeId;
   /** The server's weight, above 0: a server of weight 0 is no candidate. Slow start lowers it. */
   readonly weight: number;
-  /** The requests that this balancer has in flight at the server, and all that it has ever sent there. */
+  /**
+   * The number of this balancer's requests in flight at the server. `picked` counts all that it has ever sent there.
+   */
   readonly active: number;
   readonly picked: number;
   /** The server's last reported queue length: requests waiting and in service. */

@@ -25,7 +25,7 @@ function comesBefore(a: Point, b: Point): boolean {
   return a.place < b.place || (a.place === b.place && a.index < b.index);
 }
 
-/** Each server has points in proportion to its weight, by the hashes of `SERVER_0`, `SERVER_1` and so on. */
+/** A server's points on the ring: the hashes of `SERVER_0`, `SERVER_1` and so on, in proportion to its weight. */
 function pointsOf({ index, server, weight }: Candidate, virtualNodes: number): Point[] {
   return Array.from({ length: Math.max(1, Math.round(virtualNodes * weight)) }, (_item, number) => ({
     place: ringPosition(`${server}_${number}`),

@@ -5,7 +5,7 @@ function whole({ weight }: Candidate): number {
   return Math.max(1, Math.round(weight));
 }
 
-/** The greatest number that divides all weights. */
+/** The greatest common divisor of the weights. */
 function divisorOf(candidates: readonly Candidate[]): number {
   let divisor = 0;
   for (const candidate of candidates) {

@@ -11,7 +11,7 @@ import { handleRead } from './reads.ts';
 import { proposeCommand } from './replication.ts';
 import { stateWith, type Config, type Forwarded, type Message, type State } from './state.ts';
 
-/** After this time etcd gives a request up (`ServerConfig.ReqTimeout`). */
+/** The time after which etcd gives up on a request (`ServerConfig.ReqTimeout`). */
 export function requestTimeout({ electionTimeoutMin }: Config): Nanoseconds {
   return 5 * SECOND + 2 * electionTimeoutMin;
 }

@@ -28,7 +28,7 @@ export function logAfterSnapshot(index: number, term: number): Log {
   return { snapshotIndex: index, snapshotTerm: term, firstIndex: index + 1, chunks: [], tail: [], lastIndex: index };
 }
 
-/** The entry at an index, or undefined where the log has none (any more). */
+/** The entry at an index; undefined if the index is beyond the log's end, or a snapshot has replaced the entry. */
 export function entryAt(log: Log, index: number): Entry | undefined {
   if (index <= log.snapshotIndex || index > log.lastIndex) return undefined;
   const place = index - log.firstIndex;

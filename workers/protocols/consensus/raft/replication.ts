@@ -81,8 +81,8 @@ function quorumTimeout({ config }: Process): Nanoseconds {
 }
 
 /**
- * A leader steps down if an election timeout passes in which no majority answered it (Ongaro's dissertation, section
- * 6.2).
+ * Whether a majority has answered the leader within an election timeout. If not, the leader steps down (Ongaro's
+ * dissertation, section 6.2).
  */
 function hearsMajority(self: Process, { configuration, progress }: State): boolean {
   const since = self.monotonic - quorumTimeout(self);
@@ -124,7 +124,7 @@ export function proposeCommand(self: Process, state: State, data: Json, ref: str
   return after;
 }
 
-/** Appends an entry to the leader's log, and sends it on. */
+/** Appends an entry to the leader's log, and replicates it to the followers. */
 export function appendOwn(self: Process, state: State, entry: Entry): State {
   const longer = draftOfState(state);
   longer.log = appendToLog(state.log, [entry]);

@@ -54,7 +54,10 @@ export const raftSettings = {
     ...electionTiming.heartbeatInterval,
     follows: (given) => readFlag(given, 'heartbeat-interval', ETCD_HEARTBEAT_MS),
   },
-  /** Ask whether an election could be won before the term is raised (Ongaro's dissertation, section 9.6). */
+  /**
+   * Pre-Vote: a server checks that it could win an election before it raises its term (Ongaro's dissertation, section
+   * 9.6).
+   */
   preVote: { type: 'boolean', default: false },
   /**
    * CheckQuorum: a leader steps down if no majority answers for an election timeout, and a follower that hears from a

@@ -1,6 +1,6 @@
 /**
- * The vocabulary of Raft, with the names of the extended paper (Ongaro, Ousterhout: "In Search of an Understandable
- * Consensus Algorithm", extended version, 2014) and of the dissertation (Ongaro: "Consensus: Bridging Theory and
+ * Raft's state and message types, named as in the extended paper (Ongaro, Ousterhout: "In Search of an Understandable
+ * Consensus Algorithm", extended version, 2014) and in the dissertation (Ongaro: "Consensus: Bridging Theory and
  * Practice", 2014).
  */
 import type { Json } from '../../../core/util/json.ts';
@@ -15,8 +15,8 @@ export type Config = ConfigOf<typeof raftSettings>;
 export type Initial = NonNullable<Config['initial']>;
 
 /**
- * Who belongs to the cluster. In a joint configuration (C_old,new) `votersOld` holds the voters of C_old; otherwise it
- * is empty.
+ * The cluster's members. In a joint configuration (C_old,new) `votersOld` holds the voters of C_old; otherwise it is
+ * empty.
  */
 export type Configuration = {
   readonly voters: readonly NodeId[];
@@ -52,7 +52,7 @@ export type Message =
       readonly candidateId: NodeId;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
-      /** A Pre-Vote changes no server's term (Ongaro's dissertation, section 9.6). */
+      /** The request is a Pre-Vote, which changes no server's term (Ongaro's dissertation, section 9.6). */
       readonly preVote: boolean;
       /**
        * The leader asked for this election (Ongaro's dissertation, section 3.10), so voters grant it even though they
@@ -228,7 +228,7 @@ export type State = Disk & {
    * same time.
    */
   readonly recoveredAt: Nanoseconds | null;
-  /** To whom leadership is being handed (Ongaro's dissertation, section 3.10). */
+  /** The target of an ongoing leadership transfer (Ongaro's dissertation, section 3.10). */
   readonly transferTo: NodeId | null;
   /** This leader has sent TimeoutNow, so an election may come at any time, and the lease is void. */
   readonly timeoutNowSent: boolean;

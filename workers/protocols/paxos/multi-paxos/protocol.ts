@@ -34,7 +34,10 @@ const fresh: Omit<State, 'servers'> = {
   reads: [],
 };
 
-/** Only promises and accepted slots are on the disk, so a restarted server learns from the leader which are chosen. */
+/**
+ * The state at a start or restart. The disk has only the promise and the accepted slots, so a restarted server learns
+ * from the leader which slots are chosen.
+ */
 function start(self: Process, disk: Disk | undefined): State {
   waitForLeader(self);
   if (disk) self.note('multi-paxos.recover', { node: self.id, ballot: disk.ballot, slots: disk.lastSlot });

@@ -25,7 +25,7 @@ export function activeProposersOf(self: Pick<Process, 'config' | 'peers'>): read
   return distinguished === '' ? proposersOf(self) : [distinguished];
 }
 
-/** More than half of the acceptors: any two such sets share a member. */
+/** The quorum size: more than half of the acceptors, so that any two quorums intersect. */
 export function acceptorMajority(self: Pick<Process, 'config' | 'peers' | 'bug'>): number {
   const half = acceptorsOf(self).length >> 1;
   return self.bug('majority-floor-half') ? Math.max(1, half) : half + 1;

@@ -43,7 +43,7 @@ export type ServerState = {
    * setting `refusals` is off, so that the model checker counts the same states as the published Paxos model.
    */
   readonly majority: readonly NodeId[];
-  /** The acceptors that have accepted the current ballot, in their order. */
+  /** The acceptors that have accepted the current ballot, in the order of the list of acceptors. */
   readonly accepts: readonly NodeId[];
   /** The number of ballots begun for the current value. */
   readonly attempts: number;

@@ -37,8 +37,8 @@ export function areaOfTimer(timer: string): { readonly timer: Timer; readonly ar
 }
 
 /**
- * Wraps a router's `Process` so that a handler sees only one area: that area's links, and timers of its own. @param
- * install called with the area's routes, in place of installing them
+ * Wraps a router's `Process` so that a handler sees only one area: that area's links, and its own set of timers.
+ * @param install called with the area's routes, instead of installing them
  */
 export class AreaProcess implements Process {
   readonly #self: Process;

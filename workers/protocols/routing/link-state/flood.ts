@@ -19,7 +19,7 @@ import type { Batch, Copy, Header, Neighbour, Packet, Sent, State } from './stat
 /** Bytes of an LS Update without its LSAs. */
 const UPDATE_EMPTY = 28;
 
-/** LS Updates that hold these LSAs, each within one IP datagram. */
+/** Packs LSAs into LS Update packets that each fit into one IP datagram. */
 function updatesOf(copies: readonly Copy[]): Packet[] {
   const starts = [0];
   let size = UPDATE_EMPTY;
@@ -168,7 +168,8 @@ export function resendExpired(self: Process, state: State, neighbour: Neighbour)
 
 /**
  * Updates the pacing and retransmission timers after acknowledged or superseded LSAs were taken off a neighbour's
- * lists. @param before the neighbour before the removal
+ * lists.
+ * @param before the neighbour before the removal
  */
 export function updateListTimers(self: Process, before: Neighbour, after: Neighbour): Neighbour {
   if (after === before) return before;
@@ -176,7 +177,7 @@ export function updateListTimers(self: Process, before: Neighbour, after: Neighb
   return watchSent(self, after);
 }
 
-/** Gathers acknowledgements for one packet (RFC 2328, 13.5: delayed acknowledgements). */
+/** Queues LSAs to be acknowledged later, together in one packet (RFC 2328, 13.5: delayed acknowledgements). */
 export function acknowledgeLater(self: Process, neighbour: Neighbour, copies: readonly Copy[]): Neighbour {
   if (copies.length === 0) return neighbour;
   if (neighbour.acks.length === 0) self.setTimer(`ack:${neighbour.link}`, self.config.ackDelay);
@@ -219,8 +220,8 @@ function isNamed({ lsa, age }: Copy, header: Header | undefined): boolean {
 }
 
 /**
- * An LSA of age MaxAge is forgotten once no neighbour has still to acknowledge it and none is exchanging databases (RFC
- * 2328, 14).
+ * Removes each MaxAge LSA from the database once all neighbours have acknowledged it, unless a database exchange is in
+ * progress (RFC 2328, 14).
  */
 export function forgetFlushed(state: State): State {
   if (state.flushed.length === 0 || state.neighbours.some(isSynchronizing)) return state;

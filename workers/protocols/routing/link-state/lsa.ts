@@ -7,8 +7,8 @@ import type { Copy, Header, LinkDescription, Lsa, Message } from './state.ts';
 
 /**
  * Which of two instances of one LSA is newer (RFC 2328, 13.1): by sequence number, then checksum, then MaxAge, then an
- * age that differs by more than 15 minutes. @returns positive if `a` is newer, negative if `b` is newer, 0 if they are
- * the same instance
+ * age that differs by more than 15 minutes.
+ * @returns positive if `a` is newer, negative if `b` is newer, 0 if they are the same instance
  */
 export function compareInstances(a: Header, b: Header): number {
   if (a.sequence !== b.sequence) return a.sequence - b.sequence;

@@ -20,9 +20,9 @@ import { expireAtRouter, linkChanged, receiveAtRouter, requestAtRouter, startRou
 import type { Config, Message, Request, State, Timer } from './state.ts';
 
 /**
- * Link-State routing after OSPFv2 (RFC 2328): areas, point-to-point links and shared segments. The departures are
- * described where they are made: the brief database exchange (brief-exchange.ts), its checksum (checksum.ts), and the
- * immediate answer to a Hello (hello.ts).
+ * Link-State routing modelled on OSPFv2 (RFC 2328), with areas, point-to-point links and shared segments. It deviates
+ * from the RFC in the simplified database exchange (brief-exchange.ts), the checksum used with that exchange
+ * (checksum.ts), and the immediate reply to a Hello (hello.ts).
  */
 export const linkState: Protocol<Config, State, Message, Timer, Request> = {
   name: 'link-state',

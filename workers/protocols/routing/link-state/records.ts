@@ -69,7 +69,8 @@ export function headersAt(database: Database, now: Nanoseconds): Header[] {
 
 /**
  * Puts LSAs into the database. Each chunk is copied once, however many of its records change: a large network floods
- * hundreds of LSAs in one packet. @param batch must be sorted by origin, without duplicates
+ * hundreds of LSAs in one packet.
+ * @param batch must be sorted by origin, without duplicates
  */
 export function withRecords(database: Database, { copies, learnt }: Batch): Database {
   if (copies.length === 0) return database;

@@ -63,7 +63,7 @@ export function startRouter(self: Process, area: number | undefined): State {
   return helloExpired(self, state);
 }
 
-/** Several areas may share a segment, and a router drops the packets from areas other than its own (RFC 2328, 8.2). */
+/** Whether a packet on a shared segment comes from another OSPF area, and so must be dropped (RFC 2328, 8.2). */
 function isFromOtherArea(self: Process, { area }: State, sender: NodeId, segment: Segment | undefined): boolean {
   return segment !== undefined && area !== undefined && areaBetween(self.config, sender, segment.network) !== area;
 }

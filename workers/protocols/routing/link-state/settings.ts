@@ -1,10 +1,13 @@
 import { defaultsOf, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
-/** Point-to-point defaults of RFC 2328 (appendix C), and the example values of RFC 8405 for the back-off. */
+/**
+ * The settings of Link-State routing. The defaults are RFC 2328's for point-to-point links (appendix C), and RFC 8405's
+ * example values for the SPF back-off.
+ */
 export const linkStateSettings = {
   helloInterval: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
-  /** Silence after which a neighbour counts as gone. */
+  /** How long a neighbour may send no Hello before it is declared down. */
   deadInterval: { type: 'duration', default: 40 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /** The database exchange: `full` as in RFC 2328, or `brief` with all headers in one packet each way. */
   databaseExchange: { type: 'text', default: 'brief', choices: ['brief', 'full'], fixed: true },

@@ -44,7 +44,7 @@ export type OtherType = 'network' | 'summary';
 /** An LSA with its `age` in seconds, as it is sent and stored. */
 export type Copy = { readonly lsa: Lsa; readonly age: number };
 
-/** What identifies an instance of an LSA (RFC 2328, 12.1). */
+/** An LSA's header: the fields that identify one instance of the LSA (RFC 2328, 12.1). */
 export type Header = Pick<Lsa, 'origin' | 'sequence' | 'checksum' | 'other'> & { readonly age: number };
 
 /**

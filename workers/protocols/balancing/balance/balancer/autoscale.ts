@@ -1,7 +1,7 @@
 /**
- * Autoscaling by request rate, like the Kubernetes Horizontal Pod Autoscaler: wanted = ⌈requests a second / target⌉.
- * Servers are used in their order, and those beyond the count stand by. Each balancer scales by the requests that it
- * sees itself, so the rule is meant for a single balancer.
+ * Autoscaling by request rate, like the Kubernetes Horizontal Pod Autoscaler: desired = ⌈requests per second / target⌉.
+ * The first servers in the list are active, and the rest are on standby. Each balancer counts only its own requests, so
+ * autoscaling is meant for a single balancer.
  */
 import {
   countReplicas,

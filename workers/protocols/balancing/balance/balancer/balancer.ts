@@ -1,4 +1,4 @@
-/** A balancer's handlers, and how an attempt ends: with a response, a timeout or the end of its connection. */
+/** A balancer's event handlers. They end each attempt on a response, a timeout or a closed connection. */
 import { timeOutCalls } from '../../../shared/requests/calls.ts';
 import { emptyQueue } from '../../../shared/requests/queue.ts';
 import {
@@ -153,7 +153,7 @@ function expireNumbered(self: Process, state: BalancerState, timer: Timer): Bala
   return name === 'connect' ? connectAgain(self, state, numberMapGet(state.connecting, Number(number))!) : state;
 }
 
-/** The connection to a peer has been reset, or has ended otherwise. */
+/** Handles a reset or closed connection. If the peer is a server, its requests in flight and its health check fail. */
 export function disconnectBalancer(self: Process, state: BalancerState, peer: NodeId): BalancerState {
   const index = self.config.servers.indexOf(peer);
   return index < 0 ? state : admitWaiting(self, checkFailed(self, failAllAt(self, state, index), index));
@@ -246,7 +246,8 @@ function failedWithoutResponse(
 
 /**
  * Updates the balancer's bookkeeping when a forwarded request has ended. As in Finagle, the duration counts as a
- * latency sample even if the request failed. @param known the balancer's current record of the request's server
+ * latency sample even if the request failed.
+ * @param known the balancer's current record of the request's server
  */
 function settled(
   { now, config }: Process,

@@ -69,7 +69,7 @@ export function chooseServer(self: Process, state: BalancerState, asked: Pending
   );
 }
 
-/** A sticky session: the server that the key was given before, while that server is available. */
+/** The server that a sticky session assigned to the request's key earlier, as long as that server is available. */
 function stickyChoice(
   { config }: Process,
   state: BalancerState,

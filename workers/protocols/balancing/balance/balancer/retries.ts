@@ -41,7 +41,10 @@ function ruleAgainstRetry({ config, now }: Process, asked: ForwardedRequest, fai
   return config.retryTime > 0 && now - (asked.history?.since ?? asked.at) >= config.retryTime ? 'time' : null;
 }
 
-/** An attempt has failed: the request is retried if the rules, attempts and budget allow, or else the client is told. */
+/**
+ * Handles a failed attempt: retries the request if the retry rules, the attempt limit and the retry budget allow it,
+ * and otherwise returns an error to the client.
+ */
 export function failedAt(self: Process, before: BalancerState, asked: ForwardedRequest, failed: Failed): BalancerState {
   const { config } = self;
   const { client, request, attempt } = asked;

@@ -114,8 +114,8 @@ const record: Fold<Flow> = {
 };
 
 /**
- * A metric: the percentage of recently ended requests that failed; null if none has ended. @param lost counts the
- * requests sent after `since` that will never be answered; they count as failed
+ * A metric: the percentage of recently ended requests that failed; null if none has ended.
+ * @param lost counts the requests sent after `since` that will never be answered; they count as failed
  */
 export function failedLatelyMetric(
   name: string,

@@ -119,7 +119,7 @@ function waitingAt(seen: Seen, time: Nanoseconds, index: number, count: number):
   };
 }
 
-/** A server that goes down loses its queue. */
+/** Records a queue length of 0 for a server that has gone down. */
 function emptied(seen: Seen, time: Nanoseconds, node: NodeId): Seen {
   const index = seen.names.indexOf(node);
   return index < 0 ? seen : waitingAt(seen, time, index, 0);

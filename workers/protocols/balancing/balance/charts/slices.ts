@@ -1,6 +1,6 @@
 /**
- * Virtual time in a bounded number of equal slices. When the slices are used up, neighbours merge and each slice
- * becomes twice as long.
+ * A time series in a bounded number of equal time slices. When the limit is reached, adjacent slices are merged in
+ * pairs, which doubles their length.
  */
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 
@@ -21,7 +21,7 @@ export type Slicing<Slice> = {
 
 /**
  * Advances the slices until the current one contains `time`.
- * @param most the most slices to keep; an even number
+ * @param most the maximum number of slices; must be even
  */
 export function slicesAt<Slice>(
   slices: Slices<Slice>,

@@ -141,7 +141,7 @@ function worked(before: Work, event: TapeEvent): Work {
   return { picks, served, waitSum, busySum, places, moved, firstAt: before.firstAt ?? event.time, lastAt: event.time };
 }
 
-/** Jain's index: 1 where all servers got the same, 1 / n where one got everything. */
+/** Jain's fairness index of the requests per server: 1 if all n servers got equally many, 1 / n if one got them all. */
 function fairness({ picks }: Work, worldView: WorldView): number | null {
   const counts = (commonConfig(worldView)?.servers ?? []).map((_server, index) => countAt(picks, index));
   const sum = counts.reduce((total, count) => total + count, 0);

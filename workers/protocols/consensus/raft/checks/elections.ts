@@ -68,8 +68,8 @@ const oneVoteATerm: Invariant<Votes> = {
 };
 
 /**
- * The votes seen so far: each server's newest, and all of them by server and term, because a server that forgets a term
- * may vote in it again.
+ * The votes seen so far: each server's `newest` vote, and `all` votes by server and term. The full history is needed
+ * because a server that has forgotten a term may vote in that term again.
  */
 type Votes = {
   readonly newest: ByServer<{ readonly term: number; readonly votedFor: NodeId }>;

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Process } from '../persistence.ts';
 import type { Configuration, State } from '../state.ts';
 
-/** ⌊n / 2⌋ + 1 of n voters. */
+/** The size of a majority of n voters: ⌊n / 2⌋ + 1. */
 export function majoritySize(self: Pick<Process, 'bug'>, voters: readonly NodeId[]): number {
   const half = voters.length >> 1;
   return self.bug('majority-floor-half') ? Math.max(1, half) : half + 1;

@@ -16,7 +16,7 @@ import { areaStatesOf } from '../area-states.ts';
 import { haveSameTimers } from '../settings.ts';
 import type { Neighbour, Segment, State } from '../state.ts';
 
-/** Tells a neighbour that we are there, and whether we have heard it (RFC 2328, 9.5). */
+/** Sends a Hello to a neighbour. The packet lists that neighbour if we have heard from it (RFC 2328, 9.5). */
 export function sendHello(self: Process, neighbour: Neighbour): void {
   const neighbours = neighbour.heard === null ? [] : [neighbour.node];
   sendToNeighbour(self, neighbour, { kind: 'Hello', neighbours }, true);
@@ -66,8 +66,8 @@ export function refusesHello(self: Process, sender: NodeId): boolean {
 }
 
 /**
- * A router that shuts down sends Hellos that list nobody, which end its adjacencies at once (RFC 2328, 10.5,
- * 1-WayReceived).
+ * On shutdown, sends Hellos with an empty neighbour list, so that the neighbours end their adjacencies at once (RFC
+ * 2328, 10.5, 1-WayReceived).
  */
 export function shutDown(self: Process, state: State): State {
   for (const part of areaStatesOf(state)) {

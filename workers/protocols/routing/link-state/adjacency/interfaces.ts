@@ -46,8 +46,8 @@ export function interfacesChanged(self: Process, state: State): State {
 }
 
 /**
- * Handles changed interfaces to shared segments. Such a link ends at the switch, so its being up says nothing about the
- * routers behind the switch.
+ * Handles changes of the interfaces to shared segments. Such an interface's link ends at a switch, so the link being up
+ * does not mean that the routers behind the switch are reachable.
  */
 function segmentsChanged(self: Process, state: State): State {
   let after = state;

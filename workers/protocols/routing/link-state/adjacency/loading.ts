@@ -49,8 +49,8 @@ export function requestExpired(self: Process, state: State, neighbour: Neighbour
 }
 
 /**
- * Sends a neighbour the LSAs that it requests. @returns false, and sends nothing, if we lack any of them, which means
- * that the database exchange has gone wrong
+ * Sends a neighbour the LSAs that it requests.
+ * @returns false, without sending anything, if we lack any of them; the database exchange has then gone wrong
  */
 export function answerRequest(self: Process, state: State, neighbour: Neighbour, origins: readonly NodeId[]): boolean {
   const copies = origins.flatMap((origin) => {

@@ -33,7 +33,7 @@ function installedAt(
 }
 
 /**
- * The invariant that an LSA which is not newer than the stored one is neither installed nor flooded: such an LSA would
+ * The invariant that an LSA is installed and flooded only if it is newer than the stored instance. Otherwise it would
  * circulate for ever.
  */
 const floodedOnce: Invariant = {
@@ -79,7 +79,7 @@ const arrivalsApart: Invariant = {
   },
 };
 
-/** The invariant that LSAs age on each hop: an LSA that does not age is never removed after its router has gone. */
+/** The invariant that an LSA's age increases on each hop. Otherwise a dead router's LSA might never expire. */
 const growsOlder: Invariant = {
   name: 'link-state.grows-older',
   source: 'RFC 2328, section 13.3 (5)',

@@ -89,8 +89,9 @@ function distanceIn(worldView: WorldView, area: Area): Distance {
 }
 
 /**
- * The correct cost of the route between any two routers (RFC 2328, 16.2). A path within an area wins. Any other path
- * leads to a border router, from there over the backbone to a second border router if need be, and on within one area.
+ * The correct cost of the route between any two routers (RFC 2328, 16.2). An intra-area path is always preferred. An
+ * inter-area path goes to a border router, over the backbone to a second border router if necessary, and from there
+ * through one area to the destination.
  */
 function expectedCosts(worldView: WorldView, areas: readonly Area[]): Distance {
   const distances = areas.map((area) => distanceIn(worldView, area));
@@ -112,8 +113,8 @@ function expectedCosts(worldView: WorldView, areas: readonly Area[]): Distance {
 }
 
 /**
- * Compares the route of every pair of routers with the cost that OSPF's area rules prescribe. @returns the first
- * mismatch, or null
+ * Compares the route of every pair of routers with the cost that OSPF's area rules prescribe.
+ * @returns the first mismatch, or null
  */
 export function faultBetweenAreas(worldView: WorldView, areas: readonly Area[]): NoteArgs | null {
   if (areas[0]!.isOnly) return null;

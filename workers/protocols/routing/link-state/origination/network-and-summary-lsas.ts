@@ -57,8 +57,9 @@ export function othersAreSaid(state: State): boolean {
 }
 
 /**
- * Brings our network-LSAs and summary-LSAs up to date, and flushes the obsolete ones. @param again an LSA to originate
- * even if unchanged, because an instance from before our restart has come back (RFC 2328, 13.4)
+ * Brings our network-LSAs and summary-LSAs up to date, and flushes the obsolete ones.
+ * @param again an LSA to originate even if unchanged, because an instance from before our restart has come back (RFC
+ * 2328, 13.4)
  */
 export function originateOthers(self: Process, state: State, again?: Lsa): State {
   if (!state.segments && !state.summaries && !again) return state;

@@ -27,8 +27,8 @@ export function scheduleSpf(self: Process, state: State): State {
 }
 
 /**
- * TIME_TO_LEARN has passed, so further changes are taken for more than a single failure, and get the long SPF delay
- * (RFC 8405, transition 3).
+ * Switches to the long SPF delay once TIME_TO_LEARN has passed, because changes that go on for so long come from more
+ * than a single failure (RFC 8405, transition 3).
  */
 export function learnExpired(state: State): State {
   return { ...state, spf: { ...state.spf, backoff: 'long' } };

@@ -50,8 +50,8 @@ function lsasOf(database: Database): readonly Lsa[] {
 }
 
 /**
- * A link counts only if both ends describe it (RFC 2328 16.1 (2)(b)). A shared segment joins all its routers, and the
- * hop from the segment to a router costs nothing.
+ * Builds the SPF graph from LSAs. A link is included only if both ends advertise it (RFC 2328 16.1 (2)(b)). A shared
+ * segment connects all its routers, and the hop from the segment to a router costs nothing.
  */
 function makeGraph(lsas: readonly Lsa[]): LsaGraph {
   const networks = new Map(
@@ -130,8 +130,8 @@ export function shortestPathTree(
 }
 
 /**
- * The forwarding table for a router's shortest-path tree. @param like an earlier table of that router, whose unchanged
- * parts are shared
+ * The forwarding table for a router's shortest-path tree.
+ * @param like an earlier table of that router, whose unchanged parts are shared
  */
 function routesIn(tree: ReturnType<typeof shortestPathTree>, like: Routes): Routes {
   if (!tree) return emptyTable<Route>();
