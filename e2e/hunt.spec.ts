@@ -18,6 +18,8 @@ test('with a majority of half, a hunt finds a run that breaks a check, makes it 
   await dialog.getByRole('button', { name: 'Start' }).click();
   await expect(dialog.getByText(/^With seed \d+, a check fails at /)).toBeVisible(WORK);
   await expect(dialog.getByText('Reducing the faults …')).toBeHidden(WORK);
+  const story = dialog.getByRole('list', { name: 'Faults and steps that lead to it' });
+  await expect(story).toContainText('becomes leader');
   await dialog.getByRole('button', { name: 'Open this run' }).click();
   await expect(page).toHaveURL(/#\/raft-chaos\?r=/, WORK);
   await settle(page);

@@ -234,6 +234,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     )
     .option('--bug <name>', 'turn a bug switch on; may repeat', repeated)
     .option('--expect <condition>', EXPECT, repeated)
+    .option('--bail', 'stop at the first seed that fails')
     .option('--shrink', 'make the first failure small: few interventions, a short tape')
     .option('--shard <i/n>', 'try only the i-th of n equal shares of the seeds')
     .option(

@@ -12,6 +12,7 @@ import { initialHuntState, hunt, type HuntState } from './hunter.ts';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { useSearch, parseWholeNumber } from './search.ts';
 import { SearchForm } from './SearchForm.tsx';
+import { Story } from './Story.tsx';
 
 /** What is asked for before a hunt. */
 type Asked = {
@@ -59,6 +60,7 @@ export function HuntDialog({ session, close }: { readonly session: Session; read
         {state ? <Progress state={state} total={total} /> : null}
         {state ? <Sought session={session} reached={state.reached} /> : null}
         {state?.found && state.failure ? <Found state={state} found={state.found} /> : null}
+        {state?.found?.story ? <Story story={state.found.story} /> : null}
       </SearchForm>
     </Dialog>
   );

@@ -32,6 +32,8 @@ export const texts = {
   'hunt.size_one': '{count} fault, {events} events.',
   'hunt.size_other': '{count} faults, {events} events.',
   'hunt.shrinking': 'Reducing the faults …',
+  'hunt.story': 'Faults and steps that lead to it',
+  'hunt.story.state': 'Last state',
   'hunt.open': 'Open this run',
   'explore.title': 'Try every order',
   'explore.what':

@@ -28,6 +28,8 @@ export const texts = {
   'hunt.found': '种子为 {seed} 时，有一项检查在 {time} 失败。',
   'hunt.size_other': '{count} 个故障，{events} 个事件。',
   'hunt.shrinking': '正在精简故障…',
+  'hunt.story': '导致它的故障和步骤',
+  'hunt.story.state': '最终状态',
   'hunt.open': '打开这次运行',
   'explore.title': '穷举所有顺序',
   'explore.what':

@@ -7,7 +7,7 @@ import { aimedEvents } from './aimed-faults.ts';
 import { drawFaults } from './faults.ts';
 import { FaultyRun, type Hunt } from './faulty-run.ts';
 import { GuidedSearch } from './guided-search.ts';
-import { outcomeOf, runOn, type Trial } from './outcome.ts';
+import { hasFailed, outcomeOf, runOn, type Trial } from './outcome.ts';
 
 export type { Hunt };
 
@@ -19,20 +19,19 @@ export type { Hunt };
 export function huntSeed(hunt: Hunt, seed: number): Trial {
   const first = runWithRandomFaults(hunt, seed);
   const budget = aimedEvents(hunt);
-  if (budget === 0 || hasFailed(first)) return first;
+  if (budget === 0 || hasFailed(first.outcome)) return first;
   const search = new GuidedSearch(hunt, seed, first.outcome.events);
   const reached = new Set(first.outcome.reached);
   let worst = first;
   for (const trial of search.runs(budget)) {
     for (const name of trial.outcome.reached ?? []) reached.add(name);
-    if (hasFailed(trial) || (trial.outcome.result === 'unknown' && worst.outcome.result === 'fine')) worst = trial;
-    if (hasFailed(trial)) break;
+    const isFailure = hasFailed(trial.outcome);
+    if (isFailure || (trial.outcome.result === 'unknown' && worst.outcome.result === 'fine')) worst = trial;
+    if (isFailure) break;
   }
   const events = first.outcome.events + search.events;
   return { ...worst, outcome: { ...worst.outcome, events, ...(reached.size > 0 && { reached: [...reached] }) } };
 }
-
-const hasFailed = ({ outcome: { result } }: Trial): boolean => result === 'violation' || result === 'halted';
 
 /** One run up to the first violation, the horizon or rest. */
 function runWithRandomFaults(hunt: Hunt, seed: number): Trial {

@@ -18,6 +18,8 @@ export type Trial = {
   readonly aimedBy?: ReadonlyMap<string, Rule>;
 };
 
+export const hasFailed = ({ result }: HuntOutcome): boolean => result === 'violation' || result === 'halted';
+
 /** Runs to the horizon or to rest, or until `over`. */
 export function runOn(kernel: Kernel, horizon: Nanoseconds, over: (world: World) => boolean): void {
   const { world, setup } = kernel;

@@ -1,13 +1,17 @@
-/** The words of a failure's story. In English, for the command line. */
-import type { TapeEvent } from '../../core/model/event.ts';
+/** Puts the steps and faults of a failure's story into words. */
+import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
 import type { PacketId } from '../../core/model/packet.ts';
+import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { filled } from '../../io/text/input-error.ts';
 import { kindOf } from './steps.ts';
+import { texts as en } from './text.en.ts';
+import { texts as zh } from './text.zh.ts';
 
 const TEXT_MAX = 160;
-const CHANGES_MAX = 6;
+const CHANGES_MAX = 8;
 const VALUE_MAX = 32;
 
 /** An event, the role that its process has taken in it, and the process's state before it, or before its crash. */
@@ -17,6 +21,13 @@ export type ReplayedEvent = TapeEvent & {
   /** The step's own feature (`coverage.ts`); null for what is no step, or a step of the clients' protocol. */
   readonly feature: string | null;
 };
+
+/** Gives a phrase of the story in one language, with its slots filled. */
+export type Say = (key: keyof typeof en, args?: NoteArgs) => string;
+
+export function sayIn(language: keyof InEachLanguage): Say {
+  return (key, args = {}) => filled({ en, zh }[language][key], args);
+}
 
 const shorten = (text: string): string => (text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text);
 const milliseconds = (time: Nanoseconds): string => `${Number((time / MILLISECOND).toPrecision(3))} ms`;
@@ -48,14 +59,14 @@ function valueText(value: Json): string {
 }
 
 /** Of a long list only the length is told, and of a large object nothing. */
-function shortValueText(value: Json): string | null {
+function shortValueText(value: Json, say: Say): string | null {
   const text = valueText(value);
   if (text.length <= VALUE_MAX) return text;
-  return Array.isArray(value) ? `${value.length} items` : null;
+  return Array.isArray(value) ? say('story.items', { count: value.length }) : null;
 }
 
 /** `Vote {term: 2}` */
-export function messageText(message: Json): string {
+function messageText(message: Json): string {
   if (!isObject(message)) return shorten(valueText(message));
   const kind = kindOf(message);
   const fields = Object.entries(message).filter(([name, value]) => !(value === kind && /^(kind|type)$/.test(name)));
@@ -63,109 +74,156 @@ export function messageText(message: Json): string {
 }
 
 /** `term 2, role leader, log [term 1×4, 2]`: plain values, then lists, then objects. */
-export function stateText(state: JsonObject): string {
+export function stateText(state: JsonObject, say: Say): string {
   const rankOf = (value: Json): number => (isObject(value) ? 2 : Array.isArray(value) ? 1 : 0);
   const sorted = Object.entries(state).sort(([, a], [, b]) => rankOf(a) - rankOf(b));
   const fields = sorted.flatMap(([name, value]) => {
-    const text = value === null ? null : shortValueText(value);
+    const text = value === null ? null : shortValueText(value, say);
     return text === null || text === '[]' || text === '{}' ? [] : `${name} ${text}`;
   });
   return shorten(fields.join(', '));
 }
 
-function inputText({ input }: TapeEvent): string {
-  if (input.kind === 'receive') return `receives ${messageText(input.message)} from ${input.from}`;
-  if (input.kind === 'timer') return `has its timer ${input.timer} expire`;
-  if (input.kind === 'start') return input.reason === 'boot' ? 'starts' : 'starts again';
-  if (input.kind === 'request') return `is asked ${messageText(input.request)}`;
-  if (input.kind === 'told') return `handles ${messageText(input.data)}`;
-  return input.kind === 'link' ? `sees ${input.link} go ${input.up ? 'up' : 'down'}` : input.kind;
+/** A node, with those of its numbers that are ahead of the message's: `n3 (term 2)` shows that a message of term 1 is old. */
+function receiverText({ node, before }: ReplayedEvent, message: Json): string {
+  if (!isObject(before) || !isObject(message)) return node!;
+  const ahead = Object.entries(before).flatMap(([field, own]) => {
+    const sent = message[field];
+    return typeof own === 'number' && typeof sent === 'number' && own > sent ? `${field} ${own}` : [];
+  });
+  return ahead.length > 0 ? `${node} (${ahead.join(', ')})` : node!;
+}
+
+function inputText(event: ReplayedEvent, say: Say): string {
+  const { input, node } = event;
+  switch (input.kind) {
+    case 'receive': {
+      const { message, from } = input;
+      return say('story.receives', { node: receiverText(event, message), message: messageText(message), from });
+    }
+    case 'timer':
+      return say('story.timer', { node, timer: input.timer });
+    case 'start':
+      return say(input.reason === 'boot' ? 'story.starts' : 'story.starts-again', { node });
+    case 'request':
+      return say('story.is-asked', { node, message: messageText(input.request) });
+    case 'told':
+      return say('story.handles', { node, message: messageText(input.data) });
+    case 'link':
+      return say(input.up ? 'story.link-up' : 'story.link-down', { node, link: input.link });
+    default:
+      return `${node} ${input.kind}`;
+  }
+}
+
+export const isSame = (a: Json | undefined, b: Json | undefined): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
+
+type Change = { readonly field: string; readonly was: Json; readonly now: Json };
+
+function changedFields(before: JsonObject, state: JsonObject): readonly Change[] {
+  return Object.entries(state)
+    .map(([field, now]) => ({ field, was: before[field] ?? null, now }))
+    .filter(({ was, now }) => !isSame(was, now));
+}
+
+/** Of an object in which only one entry has changed, that entry: `match.n2`. */
+function narrowed(change: Change): Change {
+  const { field, was, now } = change;
+  const [only, ...others] = isObject(was) && isObject(now) ? changedFields(was, now) : [];
+  return only && others.length === 0 ? { ...only, field: `${field}.${only.field}` } : change;
 }
 
 /** The fields that a step has changed. */
-function changesText({ before, state, becomes }: ReplayedEvent): readonly string[] {
+function changesText({ before, state, becomes }: ReplayedEvent, say: Say): readonly string[] {
   if (!isObject(before) || !isObject(state)) return [];
-  const changes = Object.entries(state).flatMap(([field, now]) => {
-    const was = before[field] ?? null;
-    // The new role is told already.
-    if ((becomes !== null && now === becomes) || was === now || JSON.stringify(was) === JSON.stringify(now)) return [];
-    const [old, fresh] = [shortValueText(was), shortValueText(now)];
+  // The new role is told already.
+  const others = changedFields(before, state).filter(({ now }) => becomes === null || now !== becomes);
+  const changes = others.map(narrowed).flatMap(({ field, was, now }) => {
+    const [old, fresh] = [shortValueText(was, say), shortValueText(now, say)];
     if (old === null || fresh === null) return [];
-    return old === fresh ? `${field} changed` : `${field} ${old} → ${fresh}`;
+    return old === fresh ? say('story.changed', { field }) : `${field} ${old} → ${fresh}`;
   });
   const told = changes.length > CHANGES_MAX ? [...changes.slice(0, CHANGES_MAX), '…'] : changes;
   return told.length > 0 ? [told.join(', ')] : [];
 }
 
 /** One message is told whole; several by their kinds. */
-function sentText(event: TapeEvent): readonly string[] {
+function sentText(event: TapeEvent, say: Say): readonly string[] {
   const sends = sendsOf(event);
   const whole = [...new Set(sends.map(({ message }) => messageText(message)))];
-  const sent = whole.length === 1 ? whole : [...new Set(sends.map(({ message }) => kindOf(message) || 'a message'))];
-  return sends.length > 0 ? [`sends ${sent.join(', ')} to ${[...new Set(sends.map(({ to }) => to))].join(', ')}`] : [];
+  const kinds = [...new Set(sends.map(({ message }) => kindOf(message) || say('story.a-message')))];
+  const to = [...new Set(sends.map((send) => send.to))];
+  return sends.length > 0 ? [say('story.sends', { message: whole.length === 1 ? whole : kinds, to })] : [];
 }
 
-function repliesText({ effects }: TapeEvent): readonly string[] {
+function repliesText({ effects }: TapeEvent, say: Say): readonly string[] {
   return effects.flatMap((effect) => {
     const { request, answer } = effect.kind === 'tell' && isObject(effect.data) ? effect.data : {};
     if (!isObject(request) || !answer) return [];
-    const [client, op, key] = ['client', 'op', 'key'].map((field) => valueText(request[field] ?? null));
-    return `answers ${client}'s ${op} ${key} ${messageText(answer)}`;
+    const fields = ['client', 'op', 'key'].map((field) => [field, valueText(request[field] ?? null)]);
+    return say('story.answers', { ...Object.fromEntries(fields), message: messageText(answer) });
   });
 }
 
-export function stepText(event: ReplayedEvent): string {
+export function stepText(event: ReplayedEvent, say: Say): string {
   const outcome = answerIn(event);
   if (outcome) {
-    const { text, server, took } = outcome.args;
-    const how = { 'client.ok': 'is answered', 'client.fail': 'fails' }[outcome.key] ?? 'gives up';
-    return `${event.node} ${how}: ${String(text)} (by ${String(server)}, asked ${String(took)} ms before)`;
+    const key = `story.${outcome.key}` as 'story.client.ok' | 'story.client.fail' | 'story.client.info';
+    return say(key, { ...outcome.args, node: event.node });
   }
   return [
-    `${event.node} ${inputText(event)}`,
-    ...(event.becomes ? [`becomes ${event.becomes}`] : []),
-    ...changesText(event),
-    ...(event.effects.some(({ kind }) => kind === 'persist') ? ['writes to disk'] : []),
-    ...sentText(event),
-    ...repliesText(event).slice(0, 2),
-  ].join('; ');
+    inputText(event, say),
+    ...(event.becomes ? [say('story.becomes', { role: event.becomes })] : []),
+    ...changesText(event, say),
+    ...(event.effects.some(({ kind }) => kind === 'persist') ? [say('story.writes')] : []),
+    ...sentText(event, say),
+    ...repliesText(event, say).slice(0, 2),
+  ].join(say('story.and'));
 }
 
-const packetWords = { delay: 'delayed', drop: 'lost', duplicate: 'duplicated', hold: 'held back', release: 'let go' };
+const packetFaultKinds = ['delay', 'drop', 'duplicate', 'hold', 'release'] as const;
 
-type PacketFault = Extract<Intervention, { readonly kind: keyof typeof packetWords }>;
+type PacketFault = Extract<Intervention, { readonly kind: (typeof packetFaultKinds)[number] }>;
 
 export const isPacketFault = (action: Intervention | null): action is PacketFault =>
-  action !== null && action.kind in packetWords;
+  packetFaultKinds.some((kind) => kind === action?.kind);
 
-/** @param named says which message a packet is */
-export function faultText(action: Intervention, named: (packet: PacketId) => string): string {
+function packetText(id: PacketId, events: readonly TapeEvent[], say: Say): string {
+  for (const event of events) {
+    const sent = sendsOf(event).find(({ packet }) => packet === id);
+    if (sent) return say('story.packet', { message: messageText(sent.message), from: event.node, to: sent.to });
+  }
+  return say('story.unknown-packet', { id });
+}
+
+/** @param events the run, in which a packet's message is looked up */
+export function faultText(action: Intervention, events: readonly TapeEvent[], say: Say): string {
+  if (isPacketFault(action)) {
+    const packet = packetText(action.packet, events, say);
+    if (action.kind === 'delay') return say('story.delayed-by', { by: milliseconds(action.by), packet });
+    return say('story.packet-fault', { fault: say(`story.${action.kind}`), packet });
+  }
   switch (action.kind) {
     case 'crash':
-      return `${action.node} crashes${action.disk === 'lost' ? ' and loses its disk' : ''}`;
+      return say(action.disk === 'lost' ? 'story.crash-disk-lost' : 'story.crash', { node: action.node });
     case 'restart':
     case 'pause':
     case 'resume':
-      return `${action.node} ${action.kind}s`;
+      return say(`story.${action.kind}`, { node: action.node });
     case 'cut':
     case 'partition': {
       const cuts = action.kind === 'cut' ? [action] : action.cuts;
-      return `cut: ${cuts.map(({ link, from }) => (from ? `${link} (only from ${from})` : link)).join(', ')}`;
+      const links = cuts.map(({ link, from }) => (from ? say('story.one-way', { link, from }) : link));
+      return say('story.cut', { links });
     }
     case 'restore':
-      return `repaired: ${action.link}`;
+      return say('story.repaired', { links: action.link });
     case 'heal':
-      return `repaired: ${action.links.join(', ')}`;
-    case 'delay':
-      return `delayed by ${milliseconds(action.by)}: ${named(action.packet)}`;
-    case 'drop':
-    case 'duplicate':
-    case 'hold':
-    case 'release':
-      return `${packetWords[action.kind]}: ${named(action.packet)}`;
+      return say('story.repaired', { links: action.links });
     case 'set-link': {
       const { latency, ...others } = action.set;
-      return `${action.link} gets ${latency === undefined ? messageText(others) : `a latency of ${milliseconds(latency)}`}`;
+      if (latency === undefined) return say('story.link-set', { link: action.link, values: messageText(others) });
+      return say('story.latency', { link: action.link, latency: milliseconds(latency) });
     }
     default:
       return messageText(action);
@@ -173,8 +231,10 @@ export function faultText(action: Intervention, named: (packet: PacketId) => str
 }
 
 /** `messages: 5 delayed, 2 lost` */
-export function countsText(faults: readonly PacketFault[]): string {
-  const words = faults.map(({ kind }) => packetWords[kind]);
-  const counts = [...new Set(words)].map((word) => `${words.filter((other) => other === word).length} ${word}`);
-  return `messages: ${counts.join(', ')}`;
+export function countsText(faults: readonly PacketFault[], say: Say): string {
+  const counts = [...new Set(faults.map(({ kind }) => kind))].map((kind) => {
+    const count = faults.filter((fault) => fault.kind === kind).length;
+    return say('story.packet-count', { count, fault: say(`story.${kind}`) });
+  });
+  return say('story.packet-faults', { counts });
 }

@@ -1,12 +1,12 @@
 /** A failure as a story: its faults, the few steps that lead to the violation, and the states in which it ends. */
-import type { Recording } from '../../core/contract/types.ts';
+import type { Recording, StoryLine } from '../../core/contract/types.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { World } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
 import type { PacketId } from '../../core/model/packet.ts';
+import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import type { Registry } from '../../core/model/protocol.ts';
-import type { Nanoseconds } from '../../core/model/time.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import { explainViolation } from '../verdicts.ts';
 import { FeatureReader } from './coverage.ts';
@@ -16,22 +16,16 @@ import {
   countsText,
   faultText,
   isPacketFault,
-  messageText,
-  sendsOf,
+  isSame,
+  sayIn,
   stateText,
   stepText,
   type ReplayedEvent,
+  type Say,
 } from './story-text.ts';
 
-export type StoryLine = {
-  readonly event: number;
-  readonly time: Nanoseconds;
-  readonly kind: 'fault' | 'step' | 'state' | 'violation';
-  readonly text: string;
-};
-
 /** Besides the faults. */
-const STEPS_MAX = 16;
+const STEPS_MAX = 18;
 /** More faults than these would hide the steps. */
 const FAULTS_MAX = 12;
 const CAUSES_MAX = 4;
@@ -43,14 +37,16 @@ const STATES_MAX = 5;
 const faultOf = ({ input }: TapeEvent): Intervention | null =>
   input.kind === 'intervention' && input.applied ? input.intervention.do : null;
 const isWrite = ({ effects }: TapeEvent): boolean => effects.some(({ kind }) => kind === 'persist');
-const changesState = ({ before, state }: ReplayedEvent): boolean =>
-  before !== state && JSON.stringify(before) !== JSON.stringify(state);
+const changesState = ({ before, state }: ReplayedEvent): boolean => !isSame(before, state);
 /** Whether a step receives this packet, or a copy of it. */
 const receives = ({ input }: TapeEvent, packet: PacketId): boolean =>
   input.kind === 'receive' && `${input.packet}.`.startsWith(`${packet}.`);
 
 const changesField = ({ before, state }: ReplayedEvent, field: string): boolean =>
-  isObject(before) && isObject(state) && before[field] !== state[field];
+  isObject(before) && isObject(state) && !isSame(before[field], state[field]);
+
+const isMapOfNumbers = (value: Json): boolean =>
+  isObject(value) && Object.values(value).every((entry) => typeof entry === 'number');
 
 function changedPlainFields(step: ReplayedEvent): readonly string[] {
   return Object.entries(isObject(step.state) ? step.state : {})
@@ -68,17 +64,29 @@ function earlierChanges(step: ReplayedEvent, steps: readonly ReplayedEvent[]): r
 
 /**
  * The last step of each other node that has changed the same number. An invariant compares nodes, and the step that
- * breaks it is often right, while an earlier one elsewhere was wrong.
+ * breaks it is often right, while an earlier one elsewhere was wrong. A restart is told with its fault.
  */
 function changesElsewhere(step: ReplayedEvent, steps: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
   const { state } = step;
   const numbers = changedPlainFields(step).filter((field) => isObject(state) && typeof state[field] === 'number');
-  const others = steps.filter(({ node, process }) => node !== step.node && process === step.process);
+  const others = steps.filter(({ node, process, input }) => node !== step.node && process === step.process && input.kind !== 'start');
   return numbers.flatMap((field) =>
     others
       .filter((other) => changesField(other, field))
       .filter((other, at, all) => all.findIndex(({ node }) => node === other.node) === at),
   );
+}
+
+/**
+ * The reports on which a step has relied: for each map of its state, such as what each follower has stored, the last
+ * message that changed the map, and the step that sent this message.
+ */
+function reportsBefore(step: ReplayedEvent, events: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
+  const isOwn = ({ event, node, process }: TapeEvent): boolean =>
+    event <= step.event && node === step.node && process === step.process;
+  const receipts = events.filter((other) => isOwn(other) && other.input.kind === 'receive');
+  const maps = Object.entries(isObject(step.state) ? step.state : {}).filter(([, value]) => isMapOfNumbers(value));
+  return maps.flatMap(([field]) => causesOf(receipts.findLast((other) => changesField(other, field)), events).slice(0, 2));
 }
 
 /** The steps in which the algorithm takes a client's write to a key, the last first. */
@@ -143,12 +151,14 @@ function rankSteps(
   const [newRoles, hit] = [steps.filter(({ becomes }) => becomes), stepsHitByFaults(events, steps)];
   const changing = unusual.filter(changesState);
   const allChanges = steps.filter((step) => step.before !== undefined && changesState(step));
+  const elsewhere = key === undefined && causes[0] ? changesElsewhere(causes[0], steps).slice(0, 4) : [];
   const ranked = [
     causes,
     operationsOn(key, events).slice(0, 4),
     writesTaken(key, steps).slice(0, 2),
-    key === undefined && causes[0] ? changesElsewhere(causes[0], steps).slice(0, 4) : [],
+    elsewhere,
     hit.slice(0, 4),
+    elsewhere.flatMap((step) => reportsBefore(step, events)).slice(0, 4),
     changing.slice(0, 6),
     newRoles.slice(0, 4),
     steps.filter((step) => isWrite(step) && steps.find((last) => isWrite(last) && last.node === step.node) === step),
@@ -182,16 +192,8 @@ function replayEvents(kernel: Kernel, isOver: (world: World) => boolean): readon
   return events;
 }
 
-function packetText(events: readonly ReplayedEvent[], id: PacketId): string {
-  for (const event of events) {
-    const sent = sendsOf(event).find(({ packet }) => packet === id);
-    if (sent) return `${messageText(sent.message)} from ${event.node} to ${sent.to}`;
-  }
-  return `the packet ${id}`;
-}
-
 /** Where faults are many, those on packets that no told step receives share one line between two steps. */
-function faultLines(events: readonly ReplayedEvent[], steps: readonly ReplayedEvent[]): readonly StoryLine[] {
+function faultLines(events: readonly ReplayedEvent[], steps: readonly ReplayedEvent[], say: Say): readonly StoryLine[] {
   const faults = events.filter((event) => faultOf(event));
   const lines = new Map<ReplayedEvent | number, ReplayedEvent[]>();
   for (const fault of faults) {
@@ -205,23 +207,31 @@ function faultLines(events: readonly ReplayedEvent[], steps: readonly ReplayedEv
     const first = line[0]!;
     const text =
       line.length > 1
-        ? countsText(line.map(faultOf).filter(isPacketFault))
-        : faultText(faultOf(first)!, (packet) => packetText(events, packet));
+        ? countsText(line.map(faultOf).filter(isPacketFault), say)
+        : faultText(faultOf(first)!, events, say);
     return { event: first.event, time: first.time, kind: 'fault', text };
   });
 }
 
 /** The last state of each node that is up, in the protocol of the last step. */
-function finalStates({ processes, nodes }: World, events: readonly ReplayedEvent[]): readonly string[] {
+function finalStates({ processes, nodes }: World, events: readonly ReplayedEvent[], say: Say): readonly string[] {
   const protocol = events.findLast(({ feature }) => feature !== null)?.process;
   const own = processes.filter(({ name }) => name === protocol);
   return (own.length > STATES_MAX ? [] : own).flatMap(({ node, state }) =>
-    isObject(state) && stateText(state) ? `${nodes[node]!.spec.id}: ${stateText(state)}` : [],
+    isObject(state) && stateText(state, say) ? `${nodes[node]!.spec.id}: ${stateText(state, say)}` : [],
   );
 }
 
-/** @param recording ends at its violation */
-export function tellStory(recording: Recording, registry: Registry): StoryLine[] {
+/**
+ * @param recording ends at its violation
+ * @param language of all lines but the violation's, which has the check's own sentence
+ */
+export function tellStory(
+  recording: Recording,
+  registry: Registry,
+  language: keyof InEachLanguage = 'en',
+): StoryLine[] {
+  const say = sayIn(language);
   const { scenario, seed, interventions } = recording;
   const setup = { scenario, seed, registry, folds: 'invariants' } as const;
   const [kernel, calm] = [new Kernel({ ...setup, interventions }), new Kernel({ ...setup, interventions: [] })];
@@ -232,15 +242,20 @@ export function tellStory(recording: Recording, registry: Registry): StoryLine[]
     .slice(0, STEPS_MAX)
     .sort((a, b) => a.event - b.event);
   const lines = [
-    ...steps.map((step): StoryLine => ({ event: step.event, time: step.time, kind: 'step', text: stepText(step) })),
-    ...faultLines(events, steps),
+    ...steps.map((step): StoryLine => ({
+      event: step.event,
+      time: step.time,
+      kind: 'step',
+      text: stepText(step, say),
+    })),
+    ...faultLines(events, steps, say),
   ].sort((a, b) => a.event - b.event);
   if (!violation) return lines;
   const { event, time, invariant } = violation;
   const sentence = explainViolation(violation, registry);
   return [
     ...lines,
-    ...finalStates(kernel.world, events).map((text): StoryLine => ({ event, time, kind: 'state', text })),
+    ...finalStates(kernel.world, events, say).map((text): StoryLine => ({ event, time, kind: 'state', text })),
     { event, time, kind: 'violation', text: sentence ? `${invariant}: ${sentence}` : invariant },
   ];
 }

@@ -52,6 +52,15 @@ describe('the table', () => {
   });
 });
 
+test('--bail stops at the first seed that fails, and that is no interruption', async () => {
+  const whole = await result(...ring);
+  const first = whole.violations[0]!.seed;
+  const bailed = await result(...ring, '--bail');
+  expect(first).toBeLessThan(10);
+  expect([bailed.tried, bailed.violations, bailed.interrupted]).toEqual([first, [whole.violations[0]], undefined]);
+  expect(bailed.recording).toEqual(whole.recording);
+});
+
 describe('--json', () => {
   test('says what was tried and what became of it', async () => {
     const said = await result('routing-ring', '--seeds', '4', '--faults', 'none');

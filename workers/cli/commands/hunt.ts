@@ -12,6 +12,7 @@ import type { WorkerPool, Hunting } from './worker-pool.ts';
 import { merged, rate, readResult, type HuntResult } from './hunt-result.ts';
 import { tellStory } from '../../analysis/hunt/story.ts';
 import { undecidedTexts } from '../../analysis/verdicts.ts';
+import { hasFailed } from '../../analysis/hunt/outcome.ts';
 import { tally } from '../../analysis/hunt/tally.ts';
 import { findScenario, inputsOf, wholeNumber } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
@@ -41,6 +42,7 @@ export type HuntOptions = {
   readonly bug?: readonly string[];
   readonly expect?: readonly string[];
   readonly effort?: string;
+  readonly bail?: true;
   readonly shrink?: true;
   readonly shard?: string;
   readonly merge?: readonly string[];
@@ -65,20 +67,33 @@ function faultsOf(text: string | undefined, protocols: Registry): readonly Fault
 /** Seeds that a thread gets at once: few enough that all end together, enough that talking costs nothing. */
 const BATCH_MAX = 16;
 
-/** Runs all seeds, one batch for each thread at a time, or as many as are done when the command is interrupted. */
-async function runSeeds(hunting: Hunting, seeds: readonly number[], context: Context): Promise<HuntOutcome[]> {
+/**
+ * Runs all seeds, one batch for each thread at a time, or as many as are done when the command is interrupted.
+ * @param bail whether to stop at the first seed that fails
+ */
+async function runSeeds(
+  hunting: Hunting,
+  seeds: readonly number[],
+  bail: boolean,
+  context: Context,
+): Promise<HuntOutcome[]> {
   const outcomes: HuntOutcome[] = [];
   let failed = 0;
+  let firstFailed = Infinity;
   const showProgress = (): void =>
     context.terminal.progress?.(`${outcomes.length} of ${seeds.length} seeds, ${failed} failed`);
   const report = (outcome: HuntOutcome): void => {
     outcomes.push(outcome);
     if (outcome.result === 'violation') failed++;
+    if (hasFailed(outcome)) firstFailed = Math.min(firstFailed, outcome.seed);
     showProgress();
   };
   showProgress();
-  await inBatches(seeds, BATCH_MAX, context, async (workerPool, batch) => workerPool.hunt(hunting, batch, report));
-  return outcomes;
+  await inBatches(seeds, bail ? 1 : BATCH_MAX, context, async (workerPool, batch) => {
+    if (!bail || firstFailed === Infinity) await workerPool.hunt(hunting, batch, report);
+  });
+  // Other threads may have tried later seeds. These do not count, so the result does not depend on the number of cores.
+  return bail ? outcomes.filter(({ seed }) => seed <= firstFailed) : outcomes;
 }
 
 /** The recording of a seed that fails. Shrinking takes long, so an interrupted hunt records the failure as found. */
@@ -114,8 +129,9 @@ async function hunted(name: string, options: HuntOptions, catalog: Catalog, cont
   const hunting = { scenario, faults, effort };
   const mine = share(seeds, shard);
   const start = performance.now();
-  const found = tally(await runSeeds(hunting, mine, context), { scenario, registry });
+  const found = tally(await runSeeds(hunting, mine, options.bail === true, context), { scenario, registry });
   const seconds = Math.round(performance.now() - start) / 1000;
+  const wasInterrupted = found.tried < mine.length && context.signal?.aborted;
   const [failure] = found.violations;
   const recording = failure ? await recordSeed(hunting, failure.seed, options.shrink === true, context) : null;
   return {
@@ -128,7 +144,7 @@ async function hunted(name: string, options: HuntOptions, catalog: Catalog, cont
     seeds,
     shardCount: shard.count,
     shards: [shard.index],
-    ...(found.tried < mine.length && { interrupted: true }),
+    ...(wasInterrupted && { interrupted: true }),
     ...found,
     seconds,
     seedsPerSecond: rate(found.tried, seconds),

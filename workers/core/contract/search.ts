@@ -5,6 +5,7 @@
 import type { NoteArgs } from '../model/event.ts';
 import type { FaultKind } from '../model/fault.ts';
 import type { Undecided } from '../model/invariant.ts';
+import type { InEachLanguage } from '../model/presentation/language.ts';
 import type { Allowance } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { OpenRequest } from './open.ts';
@@ -63,6 +64,14 @@ export type Explored = {
   readonly violations: readonly { readonly invariant: string; readonly depth: number; readonly args: NoteArgs }[];
 };
 
+/** A line in the story of a failure. A `state` line is a node's last state. */
+export type StoryLine = {
+  readonly event: number;
+  readonly time: Nanoseconds;
+  readonly kind: 'fault' | 'step' | 'state' | 'violation';
+  readonly text: string;
+};
+
 /** A run that violates an invariant. The recording ends at the violation, with the playhead there. */
 export type Counterexample = {
   readonly recording: Recording;
@@ -70,6 +79,8 @@ export type Counterexample = {
   readonly time: Nanoseconds;
   /** The violation's details, such as the `reason` returned by a check that the user wrote. */
   readonly args?: NoteArgs | undefined;
+  /** The faults and the steps that lead to the violation; only for a hunt's failure after shrinking. */
+  readonly story?: InEachLanguage<readonly StoryLine[]>;
   /** The recording as a share link; null if the link would be too long. */
   readonly link: string | null;
 };

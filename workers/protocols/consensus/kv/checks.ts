@@ -21,8 +21,10 @@ const linearizability: Invariant<Live> = {
     broken(after.broken.args, mayBeStale ? { allowed: true } : undefined);
     return after;
   },
-  explain: ({ client, text, key, values }) =>
-    `${String(client)} got ${String(text)}, which no order of the operations on ${String(key)} explains; possible values: ${String(values)}`,
+  explain({ client, text, key, values, form }) {
+    const result = form === 'failed' ? `was told that ${String(text)} failed` : `got ${String(text)}`;
+    return `${String(client)} ${result}, which no order of the operations on ${String(key)} explains; possible values: ${[values].flat().join(', ')}`;
+  },
   unknown: (value) => unknownKeys(value) > 0,
 };
 

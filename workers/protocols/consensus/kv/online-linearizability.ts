@@ -92,7 +92,8 @@ function take(live: Live, said: HistoryEvent, event: number, args: NoteArgs): Li
     : [...live.keys, history];
   if (history.closed !== 'violation') return { position, keys, broken: live.broken };
   const { client = null, request = null, op = null, key = null, value = null, text = null } = args;
-  return { position, keys, broken: { event, args: { client, request, op, key, value, text, values: possible } } };
+  const details = { client, request, op, key, value, text, values: possible };
+  return { position, keys, broken: { event, args: said.type === 'fail' ? { ...details, form: 'failed' } : details } };
 }
 
 /** The key's history with one event more. */

@@ -102,6 +102,8 @@ export const texts = {
   'invariant.linearizability.violated': 'Operations are not linearizable',
   'invariant.linearizability.broken':
     '<n>{client}</n> got a result that no valid order of the operations on {key} explains: <b>{text}</b>. Possible values: {values}.',
+  'invariant.linearizability.broken_failed':
+    '<n>{client}</n> was told that <b>{text}</b> failed, which no valid order of the operations on {key} explains. Possible values: {values}.',
   'invariant.clients-answered': 'After the faults, clients are answered again',
   'invariant.clients-answered.violated': 'Clients get no answers',
   'invariant.clients-answered.broken': 'Everything is repaired, but no client gets its requests carried out.',

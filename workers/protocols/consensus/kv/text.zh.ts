@@ -83,6 +83,8 @@ export const texts = {
   'invariant.linearizability.violated': '操作不满足线性一致性',
   'invariant.linearizability.broken':
     '<n>{client}</n> 得到的结果 <b>{text}</b> 无法用 {key} 上任何合法的操作顺序解释，此时可能的值是 {values}。',
+  'invariant.linearizability.broken_failed':
+    '<n>{client}</n> 被告知 <b>{text}</b> 失败，这无法用 {key} 上任何合法的操作顺序解释，此时可能的值是 {values}。',
   'invariant.clients-answered': '故障结束后，客户端重新得到答复',
   'invariant.clients-answered.violated': '客户端得不到答复',
   'invariant.clients-answered.broken': '故障都已修复，但没有一个客户端的请求得到执行。',
