@@ -1,17 +1,17 @@
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { smallName } from '../base/i18n/message-names.ts';
 import { useText } from '../base/i18n/text.ts';
 import { sessionNames } from '../run/state/session-names.ts';
+import { useRuns } from '../run/state/runs.ts';
 import { Glyph } from '../base/protocols/Glyph.tsx';
 import { lazyComponent } from '../base/ui/lazy-component.tsx';
 import { PHONE } from '../base/ui/useMedia.ts';
 import { glyphOf, marksOf, messageName, visibleMessageOf, appearanceOf } from '../base/protocols/appearance.ts';
-import type { MessageGlyph, MessageMarks } from '../../workers/core/model/presentation/appearance.ts';
+import type { MessageGlyph } from '../../workers/core/model/presentation/appearance.ts';
 import type { EventChunk } from '../../workers/service/contract.ts';
 import type { Session } from '../run/state/types.ts';
 import { carriedOf } from './paint/glyphs.ts';
-import type { KeyLine } from './lanes/LaneKey.tsx';
+import { linesOf, nameOf, type KeyLine, type MetKind } from './key-lines.ts';
 import type { LanesDescription } from './scene/description.ts';
 import { RouteKey } from './overlays/route/StageRoute.tsx';
 import { RingKey } from './RingKey.tsx';
@@ -66,9 +66,12 @@ export function StageKey({
 }: Props): ReactNode {
   const text = useText();
   const seen = useSeen(session);
+  // Two runs have one legend, below the second.
+  const above = useRuns(session).find((run) => run.letter === 'A' && run.session !== session)?.session ?? null;
+  const seenAbove = useSeen(above ?? session, above !== null);
   const spreads = canSpread && seen.news;
   const told = useStore(session.store, (state) => state.drawer === 'spacetime');
-  const lines = linesOf(session, seen, cluster);
+  const lines = linesOf([...(above ? metKindsOf(above, seenAbove) : []), ...metKindsOf(session, seen)]);
   const ref = useCallback((key: HTMLDivElement) => watchReach(key, measured), [measured]);
   if (lanes) {
     return <LaneKey ref={ref} lines={laneLinesOf(lines, seen)} {...lanes} />;
@@ -94,13 +97,15 @@ export function StageKey({
         </span>
       ) : null}
       {hasArrows ? <ArrowKey session={session} /> : null}
-      {lines.map(({ process, kind, glyph, marks, alike }) => (
-        <span key={`${kind} ${marks.small}`}>
-          <Glyph glyph={glyph} marks={marks} />
-          {marks.small ? smallName(process, kind) : kind}
-          {alike}
-        </span>
-      ))}
+      {lines
+        // In a cluster, requests and replies come in pairs: one line explains all that is hollow.
+        .filter(({ glyph }) => !cluster || !glyph.hollow)
+        .map((line) => (
+          <span key={JSON.stringify([line.glyph, line.marks])}>
+            <Glyph glyph={line.glyph} marks={line.marks} />
+            {nameOf(line)}
+          </span>
+        ))}
       {cluster && hasReplies(seen) ? (
         <span>
           <Glyph glyph={replyGlyph} />
@@ -176,12 +181,13 @@ type Seen = {
 const nothing: Seen = { kinds: new Map(), empty: new Set(), replies: new Set(), refused: new Set(), news: false };
 
 /** Follows the chunks: a kind that never occurs, or is hidden, needs no line. */
-function useSeen(session: Session): Seen {
+function useSeen(session: Session, isWanted = true): Seen {
   const [seen, setSeen] = useState(nothing);
   const hidden = useStore(session.store, (state) => state.hidden);
   // Other code sends other kinds.
   const source = useStore(session.store, (state) => state.info.scenario.source);
   useEffect(() => {
+    if (!isWanted) return undefined;
     let last: EventChunk | null = null;
     let met = nothing;
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -203,7 +209,7 @@ function useSeen(session: Session): Seen {
       stop();
       clearTimeout(timer);
     };
-  }, [session, hidden, source]);
+  }, [session, hidden, source, isWanted]);
   return seen;
 }
 
@@ -235,10 +241,6 @@ function withChunk(before: Seen, chunk: EventChunk, hidden: readonly string[] | 
     : { kinds, empty, replies, refused, news };
 }
 
-const bars: MessageMarks = { entries: 1 };
-const small: MessageMarks = { small: true };
-const plain: MessageMarks = {};
-
 function hasReplies({ replies }: Seen): boolean {
   return replies.size > 0;
 }
@@ -251,55 +253,32 @@ function laneLinesOf(lines: readonly KeyLine[], { refused }: Seen): readonly Key
   const answer = lines.find(({ glyph }) => glyph.hollow);
   return lines
     .filter((line) => !line.glyph.hollow || line === answer)
-    .flatMap((line) => (refused.has(line.kind) ? [line, { ...line, marks: { refused: true } }] : [line]));
+    .flatMap((line) =>
+      line.kinds.some(({ kind }) => refused.has(kind)) ? [line, { ...line, marks: { refused: true } }] : [line],
+    );
 }
 
-const UNDECLARED_MAX = 6;
-
-/** The first looks that have been met of a protocol that declares no kinds, each named by its two latest kinds. */
-function undeclaredLinesOf(process: string, kinds: Seen['kinds']): readonly KeyLine[] {
-  const looks = new Map<string, { readonly glyph: MessageGlyph; readonly names: readonly string[] }>();
-  for (const [name, glyph] of kinds) {
-    if (!name.startsWith(`${process} `)) continue;
-    const look = JSON.stringify(glyph);
-    looks.set(look, { glyph, names: [...(looks.get(look)?.names.slice(-1) ?? []), name.slice(process.length + 1)] });
-  }
-  return [...looks.values()]
-    .slice(0, UNDECLARED_MAX)
-    .map(({ glyph, names }) => ({ process, kind: names.join(', '), glyph, marks: plain }));
+/** A protocol's kinds with their looks: those that it declares, then the others that have been met. */
+function kindsOf(process: string, kinds: Seen['kinds']): readonly (readonly [kind: string, glyph: MessageGlyph])[] {
+  const { glyphs = {}, recorded } = appearanceOf(process) ?? {};
+  const others = [...kinds].flatMap(([name, glyph]) => {
+    const kind = name.slice(process.length + 1);
+    // The look of a captured packet does not follow from its kind.
+    return name.startsWith(`${process} `) && !Object.hasOwn(glyphs, kind) && !recorded ? [[kind, glyph] as const] : [];
+  });
+  return [...Object.entries(glyphs), ...others];
 }
 
-/**
- * One line for kinds that look alike, in the order of their protocols; a kind that was met both with and without
- * something in it has two.
- * @param cluster where requests and replies come in pairs: one line tells what is hollow.
- */
-function linesOf(session: Session, { kinds, empty }: Seen, cluster: boolean): readonly KeyLine[] {
+function metKindsOf(session: Session, { kinds, empty }: Seen): readonly MetKind[] {
   const { processes } = session.store.getState().info.scenario;
-  const lines = new Map<string, readonly KeyLine[]>();
   // Where there is no room for all, what a run is about comes before the connections that carry it.
   const protocols = [...new Set(processes.map((process) => process.protocol))].toSorted(
     (a, b) => Number(appearanceOf(a)?.streams ?? false) - Number(appearanceOf(b)?.streams ?? false),
   );
-  for (const protocol of protocols) {
-    const { glyphs = {}, recorded } = appearanceOf(protocol) ?? {};
-    const declared = Object.entries(glyphs);
-    // The look of a captured packet does not follow from its kind.
-    if (declared.length === 0 && !recorded) lines.set(protocol, undeclaredLinesOf(protocol, kinds));
-    for (const [kind, glyph] of declared) {
-      const look = JSON.stringify(glyph);
-      const name = `${protocol} ${kind}`;
-      const met = [...(kinds.has(name) ? [empty.has(name) ? bars : plain] : []), ...(empty.has(name) ? [small] : [])];
-      if (met.length === 0 || lines.has(look) || (cluster && glyph.hollow)) continue;
-      const [, second, third] = declared.filter(
-        ([other, its]) => kinds.has(`${protocol} ${other}`) && JSON.stringify(its) === look,
-      );
-      const alike = second && second[0] !== kind && !glyph.hollow ? `, ${second[0]}${third ? ', …' : ''}` : '';
-      lines.set(
-        look,
-        met.map((marks) => ({ process: protocol, kind, glyph, marks, alike: marks.small ? '' : alike })),
-      );
-    }
-  }
-  return [...lines.values()].flat();
+  return protocols.flatMap((process) =>
+    kindsOf(process, kinds).flatMap(([kind, glyph]) => {
+      const [isFull, isEmpty] = [kinds.has(`${process} ${kind}`), empty.has(`${process} ${kind}`)];
+      return isFull || isEmpty ? [{ process, kind, glyph, isFull, isEmpty }] : [];
+    }),
+  );
 }

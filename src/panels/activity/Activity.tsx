@@ -121,9 +121,14 @@ const keyOf = ({ node, name = '' }: ActivityRow): string => joinNames([node, nam
  * depend on that.
  */
 function useRows(session: Session): readonly (ActivityRow & { readonly drawn: ActivityRow })[] {
-  const now = useMeasures(session, 'activity')?.activity ?? [];
+  const { activity: now = [], time = 0 } = useMeasures(session, 'activity') ?? {};
   const ahead = new Map(useAhead(session)?.activity?.map((row) => [keyOf(row), row]));
-  return now.filter(({ aside }) => !aside).map((row) => ({ ...row, drawn: ahead.get(keyOf(row)) ?? row }));
+  return now.filter(({ aside }) => !aside).map((row) => ({ ...row, drawn: ahead.get(keyOf(row)) ?? upTo(row, time) }));
+}
+
+/** A row whose future is not known: what still lasts is drawn up to `time`, and no further. */
+function upTo(row: ActivityRow, time: number): ActivityRow {
+  return { ...row, spans: row.spans.map((span) => ({ ...span, until: span.until ?? time })) };
 }
 
 type RunProps = { readonly run: RunOnPage; readonly x: Scale; readonly width: number; readonly sizes: Sizes };

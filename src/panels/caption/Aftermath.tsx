@@ -55,12 +55,15 @@ export function AftermathText({
   const more = runs.length === 1 ? (summariseFault(aftermath.session)?.more ?? []) : [];
   return (
     <CaptionText>
-      {runs.map(({ session, letter }) => (
-        <p key={letter}>
-          {runs.length > 1 ? text('caption.of', { run: letter }) : null}
-          <Sentences list={summariseFault(session)?.main ?? []} />
-        </p>
-      ))}
+      {runs.map(({ session, letter }) => {
+        const summary = summariseFault(session);
+        return summary ? (
+          <p key={letter}>
+            {runs.length > 1 ? text('caption.of', { run: letter }) : null}
+            <Sentences list={summary.main} />
+          </p>
+        ) : null;
+      })}
       {more.length > 0 ? (
         <div className="why">
           <span>
@@ -98,11 +101,13 @@ function Countdown({ session, wait: { until } }: { readonly session: Session; re
 
 type Repair = Extract<Intervention, { kind: 'restore' | 'heal' | 'restart' | 'resume' }>;
 
-function findRepair(action: Intervention): Repair | null {
+function findRepair(action: Intervention, { player }: Session): Repair | null {
   if (action.kind === 'cut') return { kind: 'restore', link: action.link };
   if (action.kind === 'partition') return { kind: 'heal', links: action.cuts.map(({ link }) => link) };
   if (action.kind === 'pause') return { kind: 'resume', node: action.node };
-  return action.kind === 'crash' || action.kind === 'stop' ? { kind: 'restart', node: action.node } : null;
+  if (action.kind !== 'crash' && action.kind !== 'stop') return null;
+  const isBack = player.frame().nodes.some(({ spec, up }) => up && spec.id === action.node);
+  return isBack ? null : { kind: 'restart', node: action.node };
 }
 
 export function AftermathButtons({ aftermath: { kind, session } }: { readonly aftermath: Aftermath }): ReactNode {
@@ -110,7 +115,7 @@ export function AftermathButtons({ aftermath: { kind, session } }: { readonly af
   const { player, store } = session;
   const { followed } = store.getState();
   if (!followed) return null;
-  const repair = kind === 'result' && followed.isOwn ? findRepair(followed.action) : null;
+  const repair = kind === 'result' && followed.isOwn ? findRepair(followed.action, session) : null;
   const go = (): void => {
     player.pause();
     player.seekEvent((kind === 'result' ? followed.fault : followed.end).event);

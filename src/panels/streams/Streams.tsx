@@ -74,7 +74,12 @@ function Strips({
   const said = {
     above: [
       [reach.from, text('streams.acknowledged'), Math.min(sender.acknowledged, sender.written) - 1],
-      [sender.acknowledged, text('streams.flying'), sender.next - sender.acknowledged],
+      // SYN and FIN take a number each, but are no bytes.
+      [
+        sender.acknowledged,
+        text('streams.flying'),
+        Math.min(sender.next, sender.written) - Math.max(1, sender.acknowledged),
+      ],
       [sender.next, text('streams.allowed'), Math.max(0, Math.min(sender.allowed, sender.written) - sender.next)],
       [
         Math.max(sender.next, sender.allowed),

@@ -5,7 +5,7 @@ import type { Mark, TapeIndex } from '../../../workers/service/contract.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { actionText, changeText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { useLanguage } from '../../base/i18n/text.ts';
+import { translate, useLanguage } from '../../base/i18n/text.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import {
@@ -80,7 +80,9 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
   const names = sessionNames(session);
   const inView = lanes.map((lane) => ({
     branch: lane.branch,
-    name: lane.actions.map((action) => actionText(action, names)).join(' · '),
+    name: translate('timeline.branch.other', {
+      actions: lane.actions.map((action) => actionText(action, names)).join(' · '),
+    }),
     fork: x(valueOf(kind, lane)),
   }));
   const placed = placeLanes(

@@ -50,7 +50,7 @@ export function lanesOf(branches: readonly BranchInfo[], current: BranchId): rea
 /** The room of a label: about this much a letter, never more than this; Chinese letters are wider (px). */
 const LETTER = 6.6;
 const WIDE_LETTER = 11.5;
-const WIDEST = 200;
+const WIDEST = 280;
 const GAP = 10;
 
 function roomFor(name: string): number {

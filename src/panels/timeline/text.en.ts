@@ -37,6 +37,7 @@ export const texts = {
   'timeline.fork': 'Fork here',
   'timeline.fork.nothing': 'Cut a link or crash a node to begin a branch',
   'timeline.branch.original': 'Original run',
+  'timeline.branch.other': 'Other branch: {actions}',
   'timeline.branch.removed': 'With one change undone',
 } as const;
 

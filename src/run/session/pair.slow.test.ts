@@ -199,6 +199,7 @@ describe('two runs side by side', () => {
   test('look at the same node', () => {
     b.select({ kind: 'node', id: 'S4' });
     expect(a.store.getState().selection).toEqual({ kind: 'node', id: 'S4' });
+    expect(pair.store.getState().focused).toBe(b);
     a.store.setState({ speed: 2, drawer: 'events', tool: 'scissors' });
     expect(b.store.getState()).toMatchObject({ speed: 2, drawer: 'events', tool: 'scissors' });
   });

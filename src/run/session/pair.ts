@@ -330,6 +330,8 @@ export class Pair implements PairDelegate {
     if (now.reading !== before.reading) other.store.setState({ reading: now.reading ?? false });
     if (now.selection !== before.selection) other.select(this.counterpartSelection(run, now.selection));
     this.sharing = false;
+    // The inspector describes the focused run, which has to be the one in which something was selected.
+    if (now.selection && now.selection !== before.selection) this.focus(run);
     // When playing stops at a violation, the focus moves to the run that has it.
     const { event } = run.player.playhead;
     if (before.playing && !now.playing && now.index?.violations.some((violation) => violation.event === event)) {

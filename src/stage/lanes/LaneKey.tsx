@@ -1,22 +1,11 @@
 import type { ReactNode, Ref } from 'react';
-import { plainName, smallName } from '../../base/i18n/message-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Glyph } from '../../base/protocols/Glyph.tsx';
-import type { MessageGlyph, MessageMarks } from '../../../workers/core/model/presentation/appearance.ts';
+import { nameOf, type KeyLine } from '../key-lines.ts';
 import type { LanesDescription } from '../scene/description.ts';
 import { RingKey } from '../RingKey.tsx';
 import { SHADES } from './slots.ts';
 import { FoldedLegend } from '../../base/ui/FoldedLegend.tsx';
-
-/** A kind of message that has been met. */
-export type KeyLine = {
-  readonly process: string;
-  readonly kind: string;
-  readonly glyph: MessageGlyph;
-  readonly marks: MessageMarks;
-  /** Follows the name where other kinds that were met have the same look: `, COMMIT`. */
-  readonly alike?: string;
-};
 
 /** One slot for each shade, and how far apart (px). */
 const shades = [2, 3, 4, 5, 6];
@@ -47,11 +36,10 @@ export function LaneKey({
           <RingKey />
         </>
       ) : null}
-      {lines.map(({ process, kind, glyph, marks, alike }) => (
-        <span key={`${kind} ${marks.refused} ${marks.small}`}>
-          <Glyph glyph={glyph} marks={marks} />
-          {marks.refused ? text('stage.key.refused') : (marks.small ? smallName : plainName)(process, kind)}
-          {marks.refused ? null : alike}
+      {lines.map((line) => (
+        <span key={JSON.stringify([line.glyph, line.marks])}>
+          <Glyph glyph={line.glyph} marks={line.marks} />
+          {line.marks.refused ? text('stage.key.refused') : nameOf(line)}
         </span>
       ))}
       {waits ? (

@@ -1,6 +1,6 @@
 /** A frame with replicated logs: the records of those that it leads, and a chip for each that it follows. */
 import type { Selection } from 'd3-selection';
-import type { Queue } from '../../../workers/core/model/presentation/view.ts';
+import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { huesOf } from '../../base/ui/hues.ts';
@@ -12,6 +12,8 @@ import './logs.css';
 type Group = Selection<SVGGElement, unknown, null, undefined>;
 /** A place in the frame (px): its left and right edge, its middle, and its height. */
 type Row = { readonly left: number; readonly right: number; readonly middle: number; readonly height: number };
+
+type LogCell = Omit<QueueCell, 'state'> & { readonly state: QueueCell['state'] | 'gap'; readonly offsets?: string };
 
 /** Sizes (px). A frame that is roomy has a column for its label and its chips. */
 const ROOMY = 420;
@@ -37,13 +39,29 @@ export function committedIn(nodes: readonly NodeAt[]): ReadonlyMap<string, numbe
   return lowest;
 }
 
+/** A log has the same hue on all nodes, whichever other logs a node has. */
+export function logHuesIn(nodes: readonly NodeAt[]): ReadonlyMap<string, string> {
+  const queues = nodes.flatMap(({ processes }) => processes.flatMap(({ view }) => view.queues ?? []));
+  return huesOf([...new Set(queues.flatMap(({ name, isLog }) => (isLog ? [name] : [])))].toSorted());
+}
+
+/** The records, and a cell for each run of offsets between them that has no record. */
+export function withGaps(cells: readonly QueueCell[]): readonly LogCell[] {
+  return cells.flatMap((cell, at): readonly LogCell[] => {
+    const [first, last] = [(cells[at - 1]?.offset ?? NaN) + 1, (cell.offset ?? NaN) - 1];
+    if (!(first <= last)) return [cell];
+    const offsets = first === last ? String(first) : `${first}–${last}`;
+    return [{ text: translate('stage.log.gap'), state: 'gap', offset: first, offsets }, cell];
+  });
+}
+
 export function drawLogs(
   group: Group,
   logs: readonly Queue[],
   { box: { halfWidth, halfHeight }, spec }: NodeMark,
   committed: ReadonlyMap<string, number>,
+  hues: ReadonlyMap<string, string>,
 ): void {
-  const hues = huesOf(logs.map(({ name }) => name));
   const groupOf = ({ name, look }: Queue): Group =>
     group.append('g').attr('class', `log ${look} ${hues.get(name) ?? 'k-blue'}`);
   const isRoomy = 2 * halfWidth >= ROOMY;
@@ -109,11 +127,12 @@ function drawChips(logs: readonly Queue[], groupOf: (log: Queue) => Group, first
  */
 function drawLed(
   group: Group,
-  { name, says, cells, length, readable = length }: Queue,
+  { name, says, cells: records, length, readable = length }: Queue,
   row: Row,
   isRoomy: boolean,
   committed: number | undefined,
 ): void {
+  const cells = withGaps(records);
   const hasOffsets = row.height >= WITH_OFFSETS;
   const [above, below] = [hasOffsets ? LINE : 0, row.height >= WITH_LAG ? LINE : 0];
   const height = Math.min(CELL_MAX, row.height - GAP - above - below);
@@ -140,7 +159,7 @@ function drawLed(
     const line = { left, right, middle: middle + (height + LINE) / 2 + 1, height: LINE };
     drawLag(group.append('g').attr('class', 'lag'), committed, readable, line, row.left - PAD);
   }
-  shown.forEach(({ text, state, offset }, at) => {
+  shown.forEach(({ text, state, offset, offsets }, at) => {
     const left = leftOf(at);
     const cell = group
       .append('g')
@@ -154,7 +173,7 @@ function drawLed(
       .attr('class', 'offset')
       .attr('x', left + width / 2)
       .attr('y', middle - height / 2 - 4)
-      .text(offset);
+      .text(offsets ?? offset);
   });
 }
 

@@ -5,7 +5,7 @@ import { currentLanguage } from '../../base/i18n/text.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import type { Box } from '../layout/geometry.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
-import { committedIn, drawLogs } from './logs.ts';
+import { committedIn, logHuesIn, drawLogs } from './logs.ts';
 import { drawFramedQueues, widestLabelInColumn } from './framed-queues.ts';
 import { drawQueuesBeside, measureRoomBeside } from './queue-places.ts';
 import './sources.css';
@@ -25,6 +25,7 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
     draw(scene, { nodes }, width) {
       const states = new Map(nodes.map((node) => [node.spec.id, node]));
       const committed = committedIn(nodes);
+      const hues = logHuesIn(nodes);
       layer
         .selectAll<SVGGElement, NodeMark>('g.of')
         .data(
@@ -34,8 +35,8 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
         .join((enter) => enter.append('g').attr('class', 'of'))
         .each(function drawNode(mark) {
           const queues = queuesOf(states, mark.spec.id);
-          const offsets = queues.map(({ name, isLog }) => (isLog ? committed.get(name) : undefined));
-          const rest = `${width} ${currentLanguage()} ${offsets.join()}`;
+          const logs = queues.map(({ name, isLog }) => (isLog ? [committed.get(name), hues.get(name)] : []));
+          const rest = `${width} ${currentLanguage()} ${logs.join()}`;
           const last = drawn.get(this);
           const content = last?.queues === queues ? last.content : JSON.stringify(queues);
           drawn.set(this, { queues, content, box: mark.box, rest });
@@ -45,8 +46,9 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
             .attr('transform', `translate(${mark.box.x.toFixed(1)} ${mark.box.y.toFixed(1)})`)
             .selectChildren()
             .remove();
-          if (mark.outline === 'frame' && queues.some(({ isLog }) => isLog)) drawLogs(group, queues, mark, committed);
-          else if (mark.outline === 'frame') {
+          if (mark.outline === 'frame' && queues.some(({ isLog }) => isLog)) {
+            drawLogs(group, queues, mark, committed, hues);
+          } else if (mark.outline === 'frame') {
             drawFramedQueues(
               group,
               scene.lanes?.band ? unnamed(queues) : queues,

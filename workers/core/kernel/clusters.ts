@@ -100,7 +100,9 @@ class Cluster {
       }));
       return { ...reading, charts };
     };
-    return { ...fold, step: this.#stepOf(fold), read };
+    const step: ChartFold['step'] = (value, event, worldView) =>
+      this.concerns(event) ? fold.step(value, event, this.view(worldView)) : value;
+    return { ...fold, step, read };
   }
 
   headline(headline: Headline): Headline {

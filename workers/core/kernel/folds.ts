@@ -13,7 +13,6 @@ import {
   LOSSES_MAX,
   VIOLATIONS_MAX,
   type Circumstances,
-  type Fold,
   type Invariant,
   type Undecided,
   type WorldView,
@@ -34,6 +33,9 @@ import { Liveness } from './liveness.ts';
 import { isDirectionUsable, isUp, trafficOf } from './network.ts';
 import { trafficChart } from './traffic.ts';
 import { findLink, findNode, processNamed, type Packet, type ProcessRecord, type Setup, type World } from './world.ts';
+
+/** What a metric, a chart and an account have in common. */
+type Reader = Pick<ChartFold, 'on' | 'initial' | 'step'>;
 
 /** The read-only view of the simulation state that invariants, metrics and charts are given. */
 export class KernelWorldView implements WorldView {
@@ -172,7 +174,7 @@ export class Folds {
    * The distinct reducers behind the metrics and charts. Those with the same `on`, `initial` and `step` share one
    * value, and are listed once.
    */
-  readonly #records: readonly Fold<Json>[];
+  readonly #records: readonly Reader[];
   /**
    * For each metric, then each chart, then each counter of requests or messages: the index of its reducer in
    * `#records`.
@@ -222,16 +224,11 @@ export class Folds {
         owned.invariant.deadline === undefined ? [] : [{ ...owned, deadline: owned.invariant.deadline }],
       )
       .sort((a, b) => a.deadline - b.deadline);
-    const counting: Fold<Json> | undefined = system && {
+    const counting: Reader | undefined = system && {
       ...system,
-      step: (value, event) => system.step(value, event, this.#now!.worldView, this.subject.window),
+      step: (value, event, worldView) => system.step(value, event, worldView, this.subject.window),
     };
-    const readers = [
-      ...this.metrics,
-      ...this.charts,
-      ...this.#accounts,
-      ...(counting ? [counting] : []),
-    ] as Fold<Json>[];
+    const readers = [...this.metrics, ...this.charts, ...this.#accounts, ...(counting ? [counting] : [])] as Reader[];
     const leads = readers.map((reader) =>
       readers.findIndex(
         (other) => other.step === reader.step && other.initial === reader.initial && other.on === reader.on,
@@ -292,7 +289,7 @@ export class Folds {
         haltAtMistake(world, error);
       }
     } else {
-      world.folds[index] = this.#records[index - this.invariants.length]!.step(value, event);
+      world.folds[index] = this.#records[index - this.invariants.length]!.step(value, event, worldView);
     }
   }
 

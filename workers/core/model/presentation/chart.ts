@@ -1,3 +1,4 @@
+import type { TapeEvent } from '../event.ts';
 import type { Fold, WorldView } from '../invariant.ts';
 import type { Json, JsonObject } from '../../util/json.ts';
 import type { Panel } from './panel.ts';
@@ -322,7 +323,9 @@ export type ChartReading = {
  * A reducer over a run's events that produces charts. Its state is JSON, is saved in simulation snapshots, and stays
  * bounded however long the run is. So a chart can be read at any event, and is the same after stepping back.
  */
-export interface ChartFold<Value extends Json = Json, Config = JsonObject> extends Fold<Value> {
+export interface ChartFold<Value extends Json = Json, Config = JsonObject> extends Omit<Fold<Value>, 'step'> {
+  /** @param worldView the world after the event, for a chart of something that no event states */
+  step(value: Value, event: TapeEvent, worldView: WorldView): Value;
   /**
    * This reducer produces no charts, only the rows for the tab that shows the servers' replicated logs side by side.
    */

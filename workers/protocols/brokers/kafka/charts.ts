@@ -1,23 +1,13 @@
 /** How far the groups have come, and how far they are behind, partition by partition. */
 import type { Chart, ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { NoteArgs } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
-import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../core/util/table.ts';
+import { tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
-import { listIn } from '../../shared/folds/notes.ts';
 import { offsetKey } from './broker/offsets.ts';
-import { brokerAt, committedOffset } from './checks.ts';
+import { brokerAt, committedOffset, lagsIn } from './checks.ts';
 import { isInternal } from './topics.ts';
 import type { Partition } from './state.ts';
-
-/** `ends` and `groups` by partition, `committed` by line. */
-type Behind = {
-  readonly ends: Table<number>;
-  readonly committed: Table<number>;
-  readonly groups: Table<readonly string[]>;
-  readonly curves: readonly Curve[];
-};
 
 /**
  * The log of each partition as its leader has it (without one, as another replica does), and the offsets that groups
@@ -82,73 +72,25 @@ export const underReplicated = warningOf(
   ({ isr, replicas }) => isr.length < replicas.length,
 );
 
-/** The first group that commits in a partition has the line that bears its name alone. */
-function lineOf(groups: readonly string[], group: string, partition: string): string {
-  return group === groups[0] ? partition : offsetKey(group, partition);
+/** With the present lags. A line bears its group's name only where several groups read the partition. */
+function withLags(curves: readonly Curve[], worldView: WorldView, time: Nanoseconds): readonly Curve[] {
+  const lags = lagsIn(worldView) ?? [];
+  return lags.reduce((all, { group, partition, lag }) => {
+    const isShared = lags.some((other) => other.partition === partition && other.group !== group);
+    const name = isShared ? offsetKey(group, partition) : partition;
+    const last = all.find((curve) => curve.name === name)?.points.at(-1)?.[1] ?? 0;
+    return lag === last ? all : withPoint(all, name, [time, lag]);
+  }, curves);
 }
 
-function appended({ ends, committed, groups, curves }: Behind, args: NoteArgs, time: Nanoseconds): Behind {
-  const partition = String(args['partition']);
-  const end = Number(args['offset']) + Number(args['records']);
-  const lines = tableGet(groups, partition)?.map((group, _at, all) => lineOf(all, group, partition)) ?? [partition];
-  return {
-    ends: tableSet(ends, partition, end),
-    committed,
-    groups,
-    curves: lines.reduce(
-      (all, line) => withPoint(all, line, [time, Math.max(0, end - (tableGet(committed, line) ?? 0))]),
-      curves,
-    ),
-  };
-}
-
-function committedBy(
-  { ends, committed, groups, curves }: Behind,
-  group: string,
-  partition: string,
-  offset: number,
-  time: Nanoseconds,
-): Behind {
-  const known = tableGet(groups, partition) ?? [];
-  const all = known.includes(group) ? known : [...known, group];
-  const line = lineOf(all, group, partition);
-  return {
-    ends,
-    committed: tableSet(committed, line, offset),
-    groups: tableSet(groups, partition, all),
-    curves: withPoint(curves, line, [time, Math.max(0, (tableGet(ends, partition) ?? 0) - offset)]),
-  };
-}
-
-/** Log end less committed offset, by what brokers append and consumers commit: a line for each partition and group. */
-export const kafkaLag: ChartFold<Behind> = {
+/** The parts of `consumerLag` over time. No note says that a high watermark has moved, so these stand in for it. */
+export const kafkaLag: ChartFold<readonly Curve[]> = {
   name: 'kafka.lag-over-time',
-  on: ['kafka.append', 'kafka.commit'],
-  initial: {
-    ends: emptyTable<number>(),
-    committed: emptyTable<number>(),
-    groups: emptyTable<readonly string[]>(),
-    curves: [],
-  },
-  step(value, { effects, time }) {
-    let behind = value;
-    for (const effect of effects) {
-      if (effect.kind !== 'note') continue;
-      const { key, args } = effect;
-      if (key === 'kafka.append') behind = appended(behind, args, time);
-      if (key !== 'kafka.commit') continue;
-      const offsets = listIn(args, 'offsets');
-      for (const [at, partition] of listIn(args, 'partitions').entries()) {
-        behind = committedBy(behind, String(args['group']), String(partition), Number(offsets[at]), time);
-      }
-    }
-    return behind;
-  },
-  read({ groups, curves }, _time, worldView) {
-    const lines = curves.map(({ name, points }) => {
-      const [first, second] = tableGet(groups, name) ?? [];
-      return { name: first !== undefined && second !== undefined ? offsetKey(first, name) : name, points };
-    });
+  on: ['kafka.append', 'broker.confirm', 'broker.deliver', 'broker.settle', 'kafka.lead', 'kafka.retention'],
+  initial: [],
+  step: (curves, { time }, worldView) => withLags(curves, worldView, time),
+  read(curves, time, worldView) {
+    const lines = withLags(curves, worldView, time);
     return {
       charts: [
         offsetsOf(worldView),

@@ -247,28 +247,36 @@ function subscriptions(worldView: WorldView, broker: NodeId): ReadonlyMap<string
   return groups;
 }
 
+type Lag = { readonly group: string; readonly partition: string; readonly lag: number };
+
 /**
- * The high watermark less the committed offset, over all groups and the partitions that they read. It is unknown while
+ * The high watermark less the committed offset, for each group and each partition that it reads. It is unknown while
  * a broker is down and a group has no coordinator: the group's offsets may be on that broker alone.
  */
+export function lagsIn(worldView: WorldView): readonly Lag[] | null {
+  const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
+  const [any] = brokers;
+  if (!any) return null;
+  const groups = [...subscriptions(worldView, any.id)];
+  const isCoordinated = ([group]: (typeof groups)[number]): boolean =>
+    brokers.some((broker) => tableGet(broker.groups, group));
+  const isBrokerDown = configOf(kafka, worldView, any.id)!.brokers.some((node) => !brokerAt(worldView, node));
+  if (isBrokerDown && !groups.every(isCoordinated)) return null;
+  return groups.flatMap(([group, topics]) =>
+    partitionsIn(any.metadata, topics).map((partition) => ({
+      group,
+      partition,
+      lag: lagOf(brokers, group, partition),
+    })),
+  );
+}
+
 export const consumerLag: Metric = {
   name: 'consumerLag',
   on: [],
   initial: null,
   step: (value) => value,
-  read(_value, worldView) {
-    const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
-    const [any] = brokers;
-    if (!any) return null;
-    const groups = [...subscriptions(worldView, any.id)];
-    const isCoordinated = ([group]: (typeof groups)[number]): boolean =>
-      brokers.some((broker) => tableGet(broker.groups, group));
-    const isBrokerDown = configOf(kafka, worldView, any.id)!.brokers.some((node) => !brokerAt(worldView, node));
-    if (isBrokerDown && !groups.every(isCoordinated)) return null;
-    return groups
-      .flatMap(([group, topics]) => partitionsIn(any.metadata, topics).map((each) => lagOf(brokers, group, each)))
-      .reduce((sum, each) => sum + each, 0);
-  },
+  read: (_value, worldView) => lagsIn(worldView)?.reduce((sum, { lag }) => sum + lag, 0) ?? null,
 };
 
 function lagOf(brokers: readonly BrokerState[], group: string, partition: string): number {

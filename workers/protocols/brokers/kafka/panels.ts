@@ -40,17 +40,20 @@ const looks = { leads: 'solid', 'in-sync': 'open', out: 'hatched' } as const;
 const RECORDS_MAX = 14;
 const KEY_MAX = 8;
 
+/** The end of a transaction takes an offset, like a record. */
+const markers = { commit: '✓', abort: '✗' } as const;
+
 /** A record is `held` until all in-sync replicas have it. */
 function newestRecords({ log, highWatermark }: Replica): readonly QueueCell[] {
   const batches = log.chunks
     .slice(-2)
     .flatMap((chunk) => chunk.slice(-RECORDS_MAX))
     .slice(-RECORDS_MAX);
-  const cells = batches.flatMap(({ base, entries }) =>
+  const cells = batches.flatMap(({ base, entries, control }) =>
     entries.slice(-RECORDS_MAX).map(({ key, number = '', delta }): QueueCell => {
       const offset = base + delta;
       return {
-        text: key.slice(0, KEY_MAX) || String(number),
+        text: control ? markers[control] : key.slice(0, KEY_MAX) || String(number),
         offset,
         state: offset < highWatermark ? 'waits' : 'held',
       };

@@ -27,12 +27,8 @@ function inReceiving(receiving: Table<Publish>): Holding[] {
   return tableValues(receiving).flatMap((message) => held(message));
 }
 
-function inSession({ connection, sending, queue, receiving }: Session): Holding[] {
-  return [
-    ...inCopies(unreleased(sending), connection === null),
-    ...inCopies(tableValues(queue), true),
-    ...inReceiving(receiving),
-  ];
+function inSession({ sending, queue, receiving }: Session): Holding[] {
+  return [...inCopies([...unreleased(sending), ...tableValues(queue)], true), ...inReceiving(receiving)];
 }
 
 function inBroker({ sessions }: BrokerState): Holding[] {

@@ -3,13 +3,14 @@ import { tableFirstValues, tableValues, type Table } from '../../../core/util/ta
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
-import type { BrokerState, ClientState, Copy, Message, Sending, Session, State, Request } from './state.ts';
+import type { BrokerState, ClientState, Content, Copy, Message, Sending, Session, State, Request } from './state.ts';
 import { mqttAppearance } from './view.ts';
 
 /** Rows of a list that a person can take in. */
 const ROWS_MAX = 40;
 const CELLS_MAX = 32;
 const QUEUES_MAX = 8;
+const RETAINED_MAX = 3;
 
 function cellOf({ content, retain }: Copy, state: QueueCell['state'], attempt = 1): QueueCell {
   return { text: content.number > 0 && !retain ? String(content.number) : (content.text ?? '•'), state, attempt };
@@ -42,13 +43,22 @@ function projectClient({ role, phase, line, sending, waiting, published, receivi
   return { glyph: role, ...(phase !== 'connected' && { role: 'away' }), ...(queues.length > 0 && { queues }), numbers };
 }
 
+function filterOf({ filter, group }: Session['subscriptions'][number]): string {
+  return group === '' ? filter : `$share/${group}/${filter}`;
+}
+
+function retainedRow({ topic, number, text }: Content): Queue {
+  const cells: readonly QueueCell[] = [{ text: text ?? String(number), state: 'waits' }];
+  return { name: topic, cells, length: 1, says: { key: 'mqtt.says.retained' } };
+}
+
 function projectBroker({ sessions, retained }: BrokerState): View {
   const readers = tableValues(sessions).filter(({ subscriptions }) => subscriptions.length > 0);
   const sum = (count: (session: Session) => number): number =>
     readers.reduce((total, session) => total + count(session), 0);
   const queues = readers.slice(0, QUEUES_MAX).map(({ node, connection, sending, queue, subscriptions }): Queue => ({
     ...rowOf(node, sending, queue),
-    takes: subscriptions.map(({ filter }) => filter).join(', '),
+    takes: subscriptions.map(filterOf).join(', '),
     says:
       connection === null
         ? { key: 'mqtt.says.away', args: { waiting: sending.flight.size + queue.size } }
@@ -56,7 +66,7 @@ function projectBroker({ sessions, retained }: BrokerState): View {
   }));
   return {
     glyph: 'broker',
-    queues,
+    queues: [...queues, ...tableFirstValues(retained, RETAINED_MAX).map(retainedRow)],
     numbers: {
       sessions: sessions.size,
       waiting: sum(({ queue }) => queue.size),
@@ -85,9 +95,7 @@ function sessionsPanel({ sessions }: BrokerState): Panel {
           { value: client, node },
           { value: connection === null ? '–' : '✓' },
           {
-            value: subscriptions
-              .map(({ filter, group, qos }) => `${group === '' ? filter : `$share/${group}/${filter}`} (${qos})`)
-              .join(', '),
+            value: subscriptions.map((each) => `${filterOf(each)} (${each.qos})`).join(', '),
             style: 'code',
           },
           { value: sending.flight.size },

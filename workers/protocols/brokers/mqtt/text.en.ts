@@ -63,6 +63,7 @@ export const texts = {
   'mqtt.timer.save.next': '{node} writes to its disk',
   'mqtt.timer.will.next': '{node} publishes a last will',
   'mqtt.timer.expiry.next': 'a session expires at {node}',
+  'mqtt.says.retained': 'retained',
   'mqtt.says.away': 'offline, {waiting} kept',
   'mqtt.says.session': '{waiting} queued, {held} unacked',
   'mqtt.panel.sessions': 'Sessions',

@@ -52,6 +52,7 @@ export const texts = {
   'mqtt.timer.save.next': '{node} 写入磁盘',
   'mqtt.timer.will.next': '{node} 发布遗嘱',
   'mqtt.timer.expiry.next': '{node} 删除一个会话',
+  'mqtt.says.retained': '保留消息',
   'mqtt.says.away': '离线，保留 {waiting}',
   'mqtt.says.session': '排队 {waiting}，未确认 {held}',
   'mqtt.panel.sessions': '会话',

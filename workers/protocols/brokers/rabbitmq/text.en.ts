@@ -74,7 +74,7 @@ export const texts = {
   'rabbitmq.says.exchange': '{type} exchange',
   'rabbitmq.says.dead': '{ready} dead: {reason}',
   'rabbitmq.says.prefetch': '{count} of prefetch {prefetch}',
-  'rabbitmq.says.places': 'holds {count}',
+  'rabbitmq.says.places': '{count} held',
   'rabbitmq.says.apart': 'not connected',
   'rabbitmq.panel.queue': 'Queue {queue}, the head first',
   'rabbitmq.panel.deaths': 'Dead letters in {queue}',

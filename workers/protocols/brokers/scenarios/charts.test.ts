@@ -10,6 +10,7 @@ import { compaction } from './kafka/compaction.ts';
 import { deadLeader } from './kafka/dead-leader.ts';
 import { exactlyOnce } from './kafka/exactly-once.ts';
 import { replay } from './kafka/replay.ts';
+import { topics } from './kafka/topics.ts';
 import { sameJob } from './same-job.ts';
 import { session } from './mqtt/session.ts';
 import { unroutable } from './rabbitmq/unroutable.ts';
@@ -43,6 +44,14 @@ test('two groups that read one partition have a line of lag each', () => {
     chart.kind === 'lines' && chart.id === 'lag' ? chart.lines : [],
   );
   expect(lines.map(({ name }) => name).toSorted()).toEqual(['audit orders-0', 'billing orders-0']);
+});
+
+test('the lines of lag add up to the total lag, also after a commit that no broker has received', () => {
+  const done = run(topics, 20 * SECOND);
+  const lines = done.kernel.folds
+    .chartReading(done.kernel.world, done.kernel.worldView)
+    .charts.flatMap((chart) => (chart.kind === 'lines' && chart.id === 'lag' ? chart.lines : []));
+  expect(lines.reduce((sum, { points }) => sum + points.at(-1)![1], 0)).toBe(metric(done, 'consumerLag'));
 });
 
 test('a partition whose leader is down is warned of', () => {

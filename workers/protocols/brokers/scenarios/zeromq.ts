@@ -54,13 +54,13 @@ const slowJoiner = zeromqScenario({
     en: {
       title: 'ZeroMQ: a slow joiner misses the first messages',
       watch:
-        'The ticker publishes from the start, and both screens connect at the same moment. Until a subscription has reached the ticker, it drops every message: ZeroMQ filters at the publisher.',
+        'The ticker publishes from the start, and the subscribers “all” and “tea” connect at the same moment. The ticker drops every message until their subscriptions have reached it: ZeroMQ filters at the publisher.',
       try: 'Set the time of the first message to 100 ms. Is anything missing now?',
     },
     zh: {
       title: 'ZeroMQ：刚加入的订阅者错过开头',
       watch:
-        '行情源 ticker 一开始就发布，两个屏幕也在同一刻连接。订阅到达 ticker 之前发布的消息都被丢弃：ZeroMQ 在发布端过滤消息。',
+        '行情源 ticker 一开始就发布，订阅者 all 和 tea 也在同一刻连接。订阅到达 ticker 之前发布的消息都被丢弃：ZeroMQ 在发布端过滤消息。',
       try: '把第一条消息推迟到 100 ms。现在还缺消息吗？',
     },
   },
@@ -100,7 +100,7 @@ const stuck = zeromqScenario({
       title: 'ZeroMQ: REQ waits for ever for a dead server',
       watch:
         'The shop asks two servers in turn. s2 crashes while it works on a request. Nobody sends that request again, and the shop may not send another one before it has its answer: it is stuck, although s1 is idle and s2 comes back.',
-      try: 'Set the pattern to DEALER/ROUTER, which can send again without waiting for an answer.',
+      try: 'Set the pattern to DEALER/ROUTER, which sends the next request without waiting for an answer.',
     },
     zh: {
       title: 'ZeroMQ：REQ 一直等待已宕机的服务器',
@@ -199,14 +199,14 @@ const linger = zeromqScenario({
     en: {
       title: 'ZeroMQ LINGER: a program exits before its messages have left',
       watch:
-        'The job sends 10 reports and exits at 2 s. Every send has succeeded, but the collector starts only at 4 s, so the reports still wait in the job’s socket. With LINGER 0, closing the socket drops them.',
+        'The job sends 10 reports and exits at 2 s. Every send has succeeded, but the collector binds its socket only at 4 s, so the reports still wait in the job’s socket. With LINGER 0, closing the socket drops them.',
       try: 'Set LINGER to -1, the default: the job waits for the collector. Then try 1000 ms.',
     },
     zh: {
       title: 'ZeroMQ LINGER：消息还没发出，程序就退出了',
       watch:
-        '作业 job 发出 10 份报告，2 s 时退出。每次发送都成功了，但收集器 4 s 才启动，报告其实还在 job 的套接字里排队。LINGER 为 0 时，一关闭套接字它们就被丢弃。',
-      try: '把 LINGER 设为默认值 -1：job 会一直等到收集器启动。再试试 1000 ms。',
+        '作业 job 发出 10 份报告，2 s 时退出。每次发送都成功了，但收集器 4 s 才绑定套接字，报告其实还在 job 的套接字里排队。LINGER 为 0 时，一关闭套接字它们就被丢弃。',
+      try: '把 LINGER 设为默认值 -1：job 会一直等到收集器就绪。再试试 1000 ms。',
     },
   },
   suggestion: { set: { LINGER: -1 }, expect: ['messagesLost = 0'] },

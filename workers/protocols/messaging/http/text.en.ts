@@ -101,7 +101,7 @@ export const texts = {
   'http.timer.away.next': '{node} shuts down',
   'http.node.program': 'program',
   'http.says.files': 'files complete: {done} of {of}',
-  'http.says.answers': '{ready} of {of} responses can be sent',
+  'http.says.answers': 'can answer {ready} of {of}',
   'role.server': 'server',
   'http.panel.answers': 'Responses in progress',
   'http.panel.window': 'window of the connection: {window}',

@@ -16,7 +16,7 @@ import { waterfall } from './waterfall.ts';
 
 function rowsOf(scenario: Scenario, set: JsonObject = {}): readonly ActivityRow[] {
   const { events, kernel } = run(applySettings(scenario, { set }, registry), scenario.horizon);
-  const value = events.reduce((before, event) => waterfall.step(before, event), waterfall.initial);
+  const value = events.reduce((before, event) => waterfall.step(before, event, kernel.worldView), waterfall.initial);
   return waterfall.read(value, events.at(-1)!.time, kernel.worldView).activity!;
 }
 

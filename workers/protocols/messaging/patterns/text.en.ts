@@ -62,7 +62,7 @@ export const texts = {
   'patterns.sum.throughput': '<v>throughput</v> {bytes} B ÷ {time} ms = <b>{rate} kB/s</b>',
   'patterns.sum.reliability': '<v>reliability</v> {delivered} ÷ {sent} = <b>{part} %</b>',
   'patterns.sum.copies':
-    '<v>cost</v> {copies} {copies:copy|copies} ÷ {wanted} {wanted:delivery|deliveries} = <b>{each}</b>',
+    '<v>cost</v> {copies} {copies:copy|copies} ÷ {wanted} {wanted:delivery|deliveries} due = <b>{each}</b>',
   'patterns.sum.json': '<v>JSON</v> {bytes} B, <b>{time} ms</b>',
   'patterns.sum.cbor': '<v>CBOR</v> {bytes} B, <b>{time} ms</b>',
   'patterns.sum.messagepack': '<v>MessagePack</v> {bytes} B, <b>{time} ms</b>',

@@ -31,7 +31,7 @@ export const texts = {
   'tcp.close-again.sentence': '<n>{node}</n> sends its FIN again: no acknowledgement has come from <n>{peer}</n>.',
   'tcp.close-again.why': '<v>waited</v>= <b>{waited}</b> ms; next try in <b>{next}</b> ms',
   'tcp.closed.sentence': 'The connection between <n>{node}</n> and <n>{peer}</n> is closed in both directions.',
-  'tcp.closed.why': '<v>bytes</v>sent <b>{sent}</b>, received <b>{received}</b>',
+  'tcp.closed.why': '<n>{node}</n> sent <b>{sent}</b> {sent:byte|bytes}, and received <b>{received}</b>',
   'tcp.received.sentence': '<n>{node}</n> has everything up to byte {until}, in order.',
   'tcp.received.why': '<v>bytes</v>+ <b>{bytes}</b>',
   'tcp.read.sentence': 'The program on <n>{node}</n> reads “{text}”.',

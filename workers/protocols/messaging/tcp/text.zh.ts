@@ -27,7 +27,7 @@ export const texts = {
   'tcp.close-again.sentence': '<n>{node}</n> 没有收到 <n>{peer}</n> 的确认，重传 FIN。',
   'tcp.close-again.why': '<v>已等待</v>= <b>{waited}</b> ms；<b>{next}</b> ms 后再试',
   'tcp.closed.sentence': '<n>{node}</n> 与 <n>{peer}</n> 的连接在两个方向上都已关闭。',
-  'tcp.closed.why': '<v>字节</v>发送 <b>{sent}</b>，接收 <b>{received}</b>',
+  'tcp.closed.why': '<n>{node}</n> 发送了 <b>{sent}</b> 字节，接收了 <b>{received}</b> 字节',
   'tcp.received.sentence': '<n>{node}</n> 已按顺序收到前 {until} 字节。',
   'tcp.received.why': '<v>字节</v>+ <b>{bytes}</b>',
   'tcp.read.sentence': '<n>{node}</n> 上的程序读到“{text}”。',

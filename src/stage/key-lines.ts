@@ -1,0 +1,45 @@
+/** The lines of the legend that explain messages. */
+import type { MessageGlyph, MessageMarks } from '../../workers/core/model/presentation/appearance.ts';
+import { plainName, smallName } from '../base/i18n/message-names.ts';
+
+/** A kind of message that has been met: with a payload (`isFull`), without one (`isEmpty`), or both. */
+export type MetKind = {
+  readonly process: string;
+  readonly kind: string;
+  readonly glyph: MessageGlyph;
+  readonly isFull: boolean;
+  readonly isEmpty: boolean;
+};
+
+/** A look, with all the kinds that have it. */
+export type KeyLine = {
+  readonly kinds: readonly MetKind[];
+  readonly glyph: MessageGlyph;
+  readonly marks: MessageMarks;
+};
+
+const NAMES_MAX = 2;
+
+/** One line for each look, in the order of the kinds. Messages without a payload are smaller, and have their own. */
+export function linesOf(met: readonly MetKind[]): readonly KeyLine[] {
+  const looks = new Map<string, readonly MetKind[]>();
+  for (const each of met) {
+    const look = JSON.stringify(each.glyph);
+    looks.set(look, [...(looks.get(look) ?? []), each]);
+  }
+  return [...looks.values()].flatMap((alike) => {
+    const { glyph } = alike[0]!;
+    const full = alike.filter(({ isFull }) => isFull);
+    const lines: readonly KeyLine[] = [
+      { kinds: full, glyph, marks: full[0]?.isEmpty ? { entries: 1 } : {} },
+      { kinds: alike.filter(({ isEmpty }) => isEmpty), glyph, marks: { small: true } },
+    ];
+    return lines.filter(({ kinds }) => kinds.length > 0);
+  });
+}
+
+/** The first kinds of a line, and an ellipsis for the others. */
+export function nameOf({ kinds, marks }: KeyLine): string {
+  const names = [...new Set(kinds.map(({ process, kind }) => (marks.small ? smallName : plainName)(process, kind)))];
+  return (names.length > NAMES_MAX ? [...names.slice(0, NAMES_MAX), '…'] : names).join(', ');
+}

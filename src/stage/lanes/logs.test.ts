@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import type { NodeAt } from '../../run/state/types.ts';
+import { logHuesIn, withGaps } from './logs.ts';
+
+test('offsets that have no record any more are drawn as one gap', () => {
+  const cells = withGaps([3, 4, 6, 10].map((offset) => ({ text: 'key', state: 'waits', offset })));
+  expect(cells.map(({ offset, offsets }) => offsets ?? offset)).toEqual([3, 4, '5', 6, '7–9', 10]);
+  expect(cells.filter(({ state }) => state === 'gap')).toHaveLength(2);
+});
+
+function brokerWith(...names: readonly string[]): NodeAt {
+  const queues = names.map((name) => ({ name, isLog: true, cells: [], length: 0 }));
+  return { processes: [{ view: { queues } }] } as unknown as NodeAt;
+}
+
+test('first partitions of two topics differ in hue, also where a broker has only one of them', () => {
+  const hues = logHuesIn([brokerWith('payments-0'), brokerWith('clicks-0', 'payments-0')]);
+  expect([...hues]).toEqual([
+    ['clicks-0', 'k-teal'],
+    ['payments-0', 'k-orange'],
+  ]);
+});
