@@ -41,6 +41,14 @@ test('the clients that write to Raft stand at their servers, from their first wr
   await expect(clients).toHaveCount(4);
 });
 
+test('a client leaves the stage after its last write', async ({ page }) => {
+  await openScenario(page, 'raft-leader-crash', '2.015 s');
+  const clients = network(page).locator('.clients text');
+  await expect(clients).toHaveText([/x ← 8/]);
+  await goTo(page, '5 s');
+  await expect(clients).toHaveCount(0);
+});
+
 /** The pairs of elements of two kinds that lie on each other, by their texts. */
 function findOverlaps(page: Page, kinds: readonly [string, string]): Promise<readonly string[]> {
   return page.evaluate((selectors) => {

@@ -8,6 +8,7 @@ export const texts = {
   'stage.node.times-out': 'times out in {time}',
   'stage.node.powerless': 'cannot reach a majority',
   'stage.node.paused': 'paused',
+  'stage.node.clock': 'clock at {speed} speed',
   'stage.node.crashed': 'down',
   'stage.node.fresh': 'has the news',
   'stage.node.distance': 'distance {distance}',
@@ -53,6 +54,9 @@ export const texts = {
 
   'stage.island.majority': '{has} of {of}, a majority',
   'stage.island.none': '{has} of {of}, no majority',
+  'stage.island.joint': '{old} old, {new} new',
+  'stage.island.joint-majority': '{old} old, {new} new: a majority',
+  'stage.island.joint-none': '{old} old, {new} new: no majority',
   'stage.island.short': '{has}/{of}',
   'stage.island.short-majority': '{has}/{of}, a majority',
   'stage.log.committed': 'committed {offset}',

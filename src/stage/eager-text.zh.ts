@@ -8,6 +8,7 @@ export const texts = {
   'stage.node.times-out': '{time} 后超时',
   'stage.node.powerless': '联系不上多数派',
   'stage.node.paused': '已暂停',
+  'stage.node.clock': '时钟速度 {speed}',
   'stage.node.crashed': '已停机',
   'stage.node.fresh': '已收到更新',
   'stage.node.distance': '距离 {distance}',
@@ -53,6 +54,9 @@ export const texts = {
 
   'stage.island.majority': '{of} 台中的 {has} 台，是多数派',
   'stage.island.none': '{of} 台中的 {has} 台，不到多数',
+  'stage.island.joint': '旧 {old}，新 {new}',
+  'stage.island.joint-majority': '旧 {old}，新 {new}，是多数派',
+  'stage.island.joint-none': '旧 {old}，新 {new}，不到多数',
   'stage.island.short': '{has}/{of}',
   'stage.island.short-majority': '{has}/{of}，多数派',
   'stage.log.committed': '已提交 {offset}',

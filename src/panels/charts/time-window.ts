@@ -4,6 +4,7 @@
  */
 import { useCallback, useSyncExternalStore } from 'react';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { roundUp } from './scales.ts';
 
@@ -26,10 +27,20 @@ export function timeWindowAt(now: Nanoseconds, length: Nanoseconds): TimeWindow 
   return { from, until: from + length };
 }
 
-/** The visible time window. The window changes seldom, while the playhead moves all the time. */
+/** The time of a run's last event; infinity while more may come. */
+function endOf({ store }: Session): Nanoseconds {
+  const { index } = store.getState();
+  return index?.ended ? index.time : Infinity;
+}
+
+/** The visible time window. The window changes seldom, while the playhead moves all the time. It stops at the end of the runs on the page, beyond which it would be empty. */
 export function useTimeWindow(session: Session, lengthOf: WindowLength): TimeWindow {
   const follow = useCallback((changed: () => void) => session.player.onFrame(changed), [session]);
   const length = lengthOf(session);
-  const from = useSyncExternalStore(follow, () => timeWindowAt(session.player.playhead.time, length).from);
+  const runs = useRuns(session);
+  const from = useSyncExternalStore(follow, () => {
+    const end = Math.max(...runs.map((run) => endOf(run.session)));
+    return timeWindowAt(Math.min(session.player.playhead.time, end), length).from;
+  });
   return { from, until: from + length };
 }

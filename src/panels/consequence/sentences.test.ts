@@ -44,6 +44,14 @@ function drawn(detection: number | null = 10 * MILLISECOND): Scenario {
 
 const cut = (link: string): Intervention => ({ kind: 'cut', link });
 
+test('under an algorithm, a cut is told by the messages that it costs, not by the routes below', () => {
+  const flooding = builtinScenarios.find(({ id }) => id === 'algorithm-flooding')!;
+  expect(follow(flooding, [0.03, cut('n2-n5')])).toMatchObject({
+    rerouting: null,
+    said: '2 messages have been lost since.',
+  });
+});
+
 describe('a network without traffic', () => {
   test('tells for how long a route was broken, and where it goes now', () => {
     const { said, detail } = follow(drawn(), [60, cut('a-b')]);

@@ -27,7 +27,7 @@ export const texts = {
   'consequence.locked': 'The waiting clients were blocked for <b>{span}</b>.',
   'consequence.locked.stays': 'The waiting clients are blocked since <b>{since}</b>, for good.',
   'consequence.locked.lasts': 'The waiting clients are blocked since <b>{since}</b>, and still at {until}.',
-  'consequence.unharmed': 'No outage: no {units} failed in the {span} since, and {done} got through.',
+  'consequence.unharmed': 'No outage: no {units} failed in the {span} since, and {done} completed.',
   'consequence.backlog': 'No {units} failed in the {span} since, but the backlog grows.',
   'consequence.strays': 'No outage in the {span} since ({units}: {done} done, <b>{failed}</b> failed).',
   'consequence.no-work': 'No outage: no work has failed or been done since.',

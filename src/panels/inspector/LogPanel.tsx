@@ -19,6 +19,8 @@ export function LogPanel({ panel }: { readonly panel: LogOf }): ReactNode {
   const uncommitted = entries.filter(({ index }) => index > commitIndex).length;
   const shown = entries.slice(0, Math.max(PAGE, Math.min(uncommitted + 1, 2 * PAGE)) + (pages - 1) * PAGE);
   const rest = entries.length - shown.length;
+  // The worker lists only the newest entries of a long log.
+  const unlistedUpTo = (entries.at(-1)?.index ?? 1) - 1;
   const newest = entries.reduce((most, { term }) => Math.max(most, term), 0);
   return (
     <>
@@ -41,8 +43,11 @@ export function LogPanel({ panel }: { readonly panel: LogOf }): ReactNode {
       </table>
       {rest > 0 ? (
         <button type="button" className="more" onClick={() => setPages(pages + 1)}>
-          {text('inspector.log.more', { more: formatCount(Math.min(rest, PAGE)), rest: formatCount(rest) })}
+          {text('inspector.log.more', { more: formatCount(Math.min(rest, PAGE)) })}
         </button>
+      ) : null}
+      {rest === 0 && unlistedUpTo > snapshotIndex ? (
+        <p className="cm">{text('inspector.log.unlisted', { index: unlistedUpTo })}</p>
       ) : null}
       {rest === 0 && snapshotIndex > 0 ? (
         <p className="cm">{text('inspector.log.snapshot', { index: snapshotIndex })}</p>

@@ -66,7 +66,8 @@ export const texts = {
   'inspector.log.commit': 'commit index',
   'inspector.log.commit-not-applied': 'commit index, not applied',
   'inspector.log.not-applied': 'not applied',
-  'inspector.log.more': 'Show {more} of the {rest} older {rest:entry|entries}',
+  'inspector.log.more': 'Show {more} more {more:entry|entries}',
+  'inspector.log.unlisted': 'The entries up to index {index} are not listed.',
   'inspector.log.snapshot': 'A snapshot replaces the entries up to index {index}.',
 
   'link.up': 'up',

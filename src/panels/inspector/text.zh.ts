@@ -62,7 +62,8 @@ export const texts = {
   'inspector.log.commit': '提交索引',
   'inspector.log.commit-not-applied': '提交索引，未应用',
   'inspector.log.not-applied': '未应用',
-  'inspector.log.more': '再显示 {more} 条，更早的还有 {rest} 条',
+  'inspector.log.more': '再显示 {more} 条',
+  'inspector.log.unlisted': '索引 {index} 及之前的条目未列出。',
   'inspector.log.snapshot': '索引 {index} 及之前的条目已由快照取代。',
 
   'link.up': '畅通',

@@ -27,7 +27,12 @@ export function drawIslands(parent: HTMLElement, notes: readonly IslandNote[], s
     });
 }
 
-function wordsOf({ island: { up, majority }, of }: IslandNote, short: boolean): string {
+function wordsOf({ island: { up, shares, majority }, of }: IslandNote, short: boolean): string {
+  const [newShare, oldShare] = shares.map((share) => translate('stage.island.short', share));
+  if (newShare && oldShare) {
+    const key = short ? 'stage.island.joint' : majority ? 'stage.island.joint-majority' : 'stage.island.joint-none';
+    return translate(key, { old: oldShare, new: newShare });
+  }
   if (short && !majority) return translate('stage.island.short', { has: up, of });
   const key = short ? 'stage.island.short-majority' : majority ? 'stage.island.majority' : 'stage.island.none';
   return translate(key, { has: up, of });
@@ -38,14 +43,15 @@ const DOTS_MAX = 15;
 const PITCH = 9.6;
 const BAR = 5;
 
-function drawDots(svg: SVGSVGElement | null, { island: { up }, of, majority }: IslandNote): void {
+function drawDots(svg: SVGSVGElement | null, { island: { up, shares }, of, majority }: IslandNote): void {
   if (!svg) return;
-  const key = `${up} ${of}`;
+  const key = `${up} ${of} ${shares.length}`;
   if (svg.dataset['dots'] === key) return;
   svg.dataset['dots'] = key;
   const drawing = select(svg);
   drawing.selectChildren().remove();
-  if (of > DOTS_MAX) {
+  // One row of dots cannot show the two majorities of joint consensus.
+  if (of > DOTS_MAX || shares.length > 1) {
     drawing.attr('width', 0);
     return;
   }

@@ -15,6 +15,7 @@ export function culpritFinder(): (frame: Frame, state: SessionState) => Readonly
     if (last?.violation !== violation) {
       last = { violation, culprits: culpritsOf(violation, new Set(frame.nodes.map(({ spec }) => spec.id))) };
     }
-    return last.culprits;
+    // Without anyone to point at, fading the rest would only hide the picture.
+    return last.culprits.size > 0 ? last.culprits : null;
   };
 }

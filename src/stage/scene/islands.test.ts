@@ -79,6 +79,10 @@ describe('the islands of five servers', () => {
         : each,
     );
     expect(told(nodes, splitOff(['S1', 'S2']))).toEqual(['S1 S2: 2 of 5', 'S3 S4 S5: 3 of 5']);
+    expect(islandsOf(nodes, splitOff(['S1', 'S2']))?.list[1]?.shares).toEqual([
+      { has: 3, of: 3 },
+      { has: 1, of: 3 },
+    ]);
     expect(powerless(nodes, splitOff(['S1', 'S2']))).toEqual(['S1']);
     expect(powerless(nodes, splitOff(['S5']))).toEqual([]);
   });

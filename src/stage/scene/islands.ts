@@ -10,6 +10,8 @@ export type Island = {
   readonly voters: readonly NodeId[];
   /** How many of them are running. */
   readonly up: number;
+  /** For each group of `Voters`: how many of its members run here, and its size. */
+  readonly shares: readonly { readonly has: number; readonly of: number }[];
   readonly majority: boolean;
 };
 
@@ -86,8 +88,12 @@ function votersIn({ voters = [], votersOld }: View): Voters {
 }
 
 /** A majority is ⌊n / 2⌋ + 1, in each group by itself. */
-function haveMajority(running: readonly NodeId[], voters: Voters): boolean {
-  return voters.every((group) => group.filter((node) => running.includes(node)).length > Math.floor(group.length / 2));
+function countVoters(running: readonly NodeId[], voters: Voters): Omit<Island, 'voters'> {
+  const shares = voters.map((group) => ({
+    has: group.filter((node) => running.includes(node)).length,
+    of: group.length,
+  }));
+  return { up: running.length, shares, majority: shares.every(({ has, of }) => 2 * has > of) };
 }
 
 export function islandsOn({ nodes, carries, up, whole, voters }: Ground): Islands {
@@ -108,9 +114,7 @@ export function islandsOn({ nodes, carries, up, whole, voters }: Ground): Island
   }
   const list = [...groups.values()].flatMap((voting): Island[] => {
     const running = voting.filter(up);
-    return running.length === 0
-      ? []
-      : [{ voters: voting, up: running.length, majority: haveMajority(running, voters) }];
+    return running.length === 0 ? [] : [{ voters: voting, ...countVoters(running, voters) }];
   });
   const place = new Map(nodes.map((node, index) => [node, index]));
   list.sort((a, b) => (place.get(a.voters[0] ?? '') ?? 0) - (place.get(b.voters[0] ?? '') ?? 0));

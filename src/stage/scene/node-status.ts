@@ -1,15 +1,21 @@
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Search, TableColumn } from '../../../workers/core/model/presentation/view.ts';
+import { formatPercent } from '../../base/i18n/format.ts';
 import { plainNames, type DisplayNames } from '../../base/i18n/names.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
+/** A smaller drift, in parts per million, is that of any real clock. */
+const DRIFT_TOLD = 10_000;
+
 /** A node's status in a few words; empty where the node has none. */
-export function statusOf({ paused, processes }: NodeAt, names: DisplayNames): string {
+export function statusOf({ paused, clock, processes }: NodeAt, names: DisplayNames): string {
   if (paused) return translate('stage.node.paused');
   const says = processes.findLast(({ view }) => view.says !== undefined)?.view.says;
-  return says ? translate(runtimeKey(says.key), says.args, names) : '';
+  if (says) return translate(runtimeKey(says.key), says.args, names);
+  if (!clock || Math.abs(clock.drift) < DRIFT_TOLD) return '';
+  return translate('stage.node.clock', { speed: formatPercent(1 + clock.drift / 1_000_000) });
 }
 
 /** A heading of a table or the name of an arrow, in its author's words. */

@@ -279,8 +279,8 @@ export function islandNotes(
   };
   const cracks = splits.list.flatMap(({ crack }) => (crack?.through ? [crack] : []));
   const [crack] = cracks;
-  const [one, other] = counts;
-  if (!crack || cracks.length > 1 || counts.length > 2 || !one || !other) {
+  const [one, other] = [counts[0]!, counts[1]!];
+  if (!crack || cracks.length > 1 || counts.length !== 2 || endsAtKey(crack, pill, key, height)) {
     const below = counts.map((count) => {
       const foot = footOf(count.island, scene);
       return note(count, foot.x, foot.y + 22, 'middle');
@@ -308,6 +308,12 @@ export function islandNotes(
     ),
     note(after, ...beside(1, 'start', x + gap + roomOf(after) < width - (short ? 6 : CORNER))),
   ];
+}
+
+/** Whether a crack that runs sideways has its label so near the key that a note below it would lie on the key. */
+function endsAtKey(crack: SheetCrack, pill: Box | null, key: Size, height: number): boolean {
+  if (!pill || isUpright(crack)) return false;
+  return pill.y > height - key.height - RISE && pill.x < key.width + NOTE_WIDTH / 2;
 }
 
 /** On a low stage all notes are pushed to its foot: where they meet there, they share its width. */

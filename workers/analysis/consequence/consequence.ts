@@ -57,6 +57,12 @@ function subjectLayers({ setup }: Kernel, routing: ReadonlySet<string>): readonl
   return layers.filter((layer, at) => at === 0 || !isCarrier(layer));
 }
 
+/** An algorithm gets routing below it unasked, and may never use a route: its own packets tell what a fault does. */
+function countsPacketsAboveRouting({ setup: { scenario, registry }, folds }: Kernel): boolean {
+  const families = layersOf(scenario).map((layer) => registry.find(({ protocol }) => protocol.name === layer)?.family);
+  return folds.subject.unit === 'packets' && families[0] !== families.at(-1);
+}
+
 /** Runs until all has been quiet for a while, another fault comes, or the time or the events are used up. */
 function* follow(kernel: Kernel, fault: Place, { news, routes }: Observers): Steps<readonly Reading[]> {
   const { world, setup, folds } = kernel;
@@ -132,7 +138,7 @@ export function* findConsequence(tape: Tape, event: number): Steps<Consequence |
     failed: Math.max(0, is.failed - was.failed),
     delay: { before: was.recent.delayP50Ms, after: is.recent.delayP50Ms },
     leader: is.agreement?.on === 'leader' ? { before: findLeader(before), after: findLeader(result) } : null,
-    rerouting,
+    rerouting: countsPacketsAboveRouting(kernel) ? null : rerouting,
     keyEvent: news.weightiest(end.event, subjectLayers(kernel, rerouting ? routes.protocols : new Set())),
     violation: wrong.toSorted((a, b) => a.event - b.event)[0] ?? null,
   };

@@ -7,8 +7,8 @@ import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { NodeMark } from '../../scene/scene.ts';
 import './arrows.css';
 
-/** `kind` counts the names of arrows in a frame, and chooses the style of the line. */
-export type Arrow = { readonly from: NodeId; readonly to: NodeId; readonly kind: number };
+/** `kind` counts the names of arrows in a frame, and chooses the style of the line; a band has no direction. */
+export type Arrow = { readonly from: NodeId; readonly to: NodeId; readonly kind: number | 'band' };
 
 /** The length of an arrow's head, and the farthest that an arrow bows (px). */
 const HEAD = 10;
@@ -16,17 +16,23 @@ const BOW_MAX = 26;
 /** With more arrows for each node, only those of the node that acts or is looked at stand out. */
 const CLEAR_MAX = 2;
 
-export function listArrowNames({ nodes }: Pick<Frame, 'nodes'>): readonly string[] {
-  const all = nodes.flatMap(({ processes }) => processes.flatMap(({ view }) => view.arrows ?? []));
-  return [...new Set(all.map(({ name }) => name))];
+/** The kind of arrow that each name stands for. */
+export function listArrowKinds({ nodes }: Pick<Frame, 'nodes'>): ReadonlyMap<string, Arrow['kind']> {
+  const kinds = new Map<string, Arrow['kind']>();
+  for (const { name, isUndirected } of nodes.flatMap(({ processes }) =>
+    processes.flatMap(({ view }) => view.arrows ?? []),
+  )) {
+    if (!kinds.has(name)) kinds.set(name, isUndirected ? 'band' : kinds.size);
+  }
+  return kinds;
 }
 
 /** A node that is down points at nothing, and no node at itself. */
 export function listArrows(frame: Pick<Frame, 'nodes'>): readonly Arrow[] {
-  const names = listArrowNames(frame);
+  const kinds = listArrowKinds(frame);
   return frame.nodes.flatMap(({ spec: { id: from }, up, processes }) =>
     (up ? processes.flatMap(({ view }) => view.arrows ?? []) : []).flatMap(({ name, to: targets }) =>
-      targets.filter((to) => to !== from).map((to) => ({ from, to, kind: names.indexOf(name) })),
+      targets.filter((to) => to !== from).map((to) => ({ from, to, kind: kinds.get(name)! })),
     ),
   );
 }
@@ -39,6 +45,11 @@ function shapeArrow(from: NodeMark, to: NodeMark, kind: number): { readonly line
   const corner = (turn: number): string =>
     `${(x - HEAD * Math.cos(angle + turn)).toFixed(1)} ${(y - HEAD * Math.sin(angle + turn)).toFixed(1)}`;
   return { line: pathOf(curve), head: `M${x.toFixed(1)} ${y.toFixed(1)}L${corner(0.4)} ${corner(-0.4)}z` };
+}
+
+function shapeBand(from: NodeMark, to: NodeMark): string {
+  const [start, end] = [rimPoint(from.box, to.box, from.round), rimPoint(to.box, from.box, to.round)];
+  return pathOf(bowedCurve(start, end, 0));
 }
 
 /** @param lookedAt the ids of what is selected, pointed at or focused */
@@ -57,6 +68,10 @@ export function mountArrows(svg: SVGSVGElement, lookedAt: () => readonly string[
       for (const { from, to, kind } of arrows) {
         const [start, end] = [scene.node(from), scene.node(to)];
         if (!start || !end) continue;
+        if (kind === 'band') {
+          layer.append('path').attr('class', 'pointer kindband').attr('d', shapeBand(start, end));
+          continue;
+        }
         const { line, head } = shapeArrow(start, end, kind);
         const arrow = layer
           .append('g')

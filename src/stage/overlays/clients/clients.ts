@@ -1,7 +1,7 @@
 /** Clients that exist only as a scenario's workload: a tag on the server to which each writes, with its latest write. */
 import { select } from 'd3-selection';
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
-import type { Nanoseconds } from '../../../../workers/core/model/time.ts';
+import { SECOND, type Nanoseconds } from '../../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import { appearanceOf } from '../../../base/protocols/appearance.ts';
@@ -19,6 +19,8 @@ type Write = { readonly time: Nanoseconds; readonly data: string };
 
 /** A longer write is not quoted (letters). */
 const DATA_MAX = 12;
+/** A write is quoted for this long. After its last one, a client leaves the stage. */
+const QUOTED_FOR = SECOND;
 /** The tag's half height, and the size of the tip that points at the server (px). */
 const HALF_HEIGHT = 9;
 const TIP = 5;
@@ -41,13 +43,17 @@ export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer
   const layer = select(svg).append('g').attr('class', 'clients').attr('aria-hidden', 'true');
   let written = '[]';
   return {
-    draw(scene, { playhead }) {
+    draw(scene, { playhead, nodes }) {
       const { workload } = shared;
       const tags = [...writesIn(workload, () => writesOf(workload))].flatMap(([id, writes]) => {
         const node = scene.node(id);
-        const data = writes.findLast(({ time }) => time <= playhead.time)?.data;
-        if (!node?.inside || data === undefined) return [];
-        const isQuoted = scene.detail === 'full' && data.length <= DATA_MAX;
+        const latest = writes.findLast(({ time }) => time <= playhead.time);
+        // The kernel makes no request of a server that is down.
+        if (!node?.inside || !latest || !nodes.some(({ spec, up }) => spec.id === id && up)) return [];
+        const { time, data } = latest;
+        const isRecent = playhead.time < time + QUOTED_FOR;
+        if (!isRecent && latest === writes.at(-1)) return [];
+        const isQuoted = isRecent && scene.detail === 'full' && data.length <= DATA_MAX;
         const text = isQuoted ? translate('stage.client.writes', { data }) : translate('stage.client');
         return [{ text, x: node.box.x, y: node.box.y - node.disc - TIP - HALF_HEIGHT }];
       });

@@ -65,9 +65,10 @@ export type View = {
   readonly relations?: readonly { readonly link: LinkId; readonly says: TextRef }[];
   /**
    * Arrows to draw from this node to others, such as to its parent. An arrow's label is its `name`, translated by the
-   * key `word.<name>` if that exists.
+   * key `word.<name>` if that exists. An undirected relation, such as the neighbours in an overlay, is drawn as a band
+   * along the link.
    */
-  readonly arrows?: readonly { readonly name: string; readonly to: readonly NodeId[] }[];
+  readonly arrows?: readonly { readonly name: string; readonly to: readonly NodeId[]; readonly isUndirected?: true }[];
   /**
    * A small table drawn beside the node, one value per column. A heading may be empty, and is translated by the key
    * `word.<heading>` if that exists.

@@ -61,8 +61,8 @@ export default defineProtocol<State, Message>({
       zh: '{from} 发出的 {theirs} 早于 {node} 的上一个事件 {own}：没有哪一项更大。',
     },
     concurrent: {
-      en: '{from}’s {theirs} and {node}’s {own} are concurrent: each has a larger entry.',
-      zh: '{from} 的 {theirs} 与 {node} 的 {own} 并发：各有一项比对方大。',
+      en: '{from} sent {theirs} concurrently with {node}’s last event, {own}: each has a larger entry.',
+      zh: '{from} 发出的 {theirs} 与 {node} 的上一个事件 {own} 并发：各有一项比对方大。',
     },
     'a receiver knows all that the sender knew': {
       en: 'A receiver knows all that the sender knew',

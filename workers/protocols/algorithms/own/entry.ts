@@ -38,14 +38,15 @@ function textsIn(language: 'en' | 'zh', program: Program): { readonly [key: stri
   const plain = (words: string): string =>
     words.replace(/[<>{}]/g, (mark) => ({ '<': '＜', '>': '＞', '{': '(' })[mark] ?? ')');
   const titleOf = (key: string): string => plain(texts.get(key)?.[language] ?? key);
+  const sayBroken = (key: string): string => {
+    if (texts.has(`${key}.violated`)) return `${titleOf(`${key}.violated`)}${language === 'en' ? '. ' : '。'}`;
+    return language === 'en' ? `“${titleOf(key)}” does not hold. ` : `“${titleOf(key)}”不成立。`;
+  };
   return Object.fromEntries([
     ...[...invariants, ...eventually, ...sometimes].flatMap((key) => [
       [`invariant.${key}`, titleOf(key)],
       ...(texts.has(`${key}.violated`) ? [[`invariant.${key}.violated`, titleOf(`${key}.violated`)]] : []),
-      [
-        `invariant.${key}.broken`,
-        language === 'en' ? `“${titleOf(key)}” does not hold. {reason}` : `“${titleOf(key)}”不成立。{reason}`,
-      ],
+      [`invariant.${key}.broken`, `${sayBroken(key)}{reason}`],
     ]),
     ...[...texts.keys()].map((key) => [`word.${key}`, titleOf(key)]),
     ...[...roles.keys()].map((key) => [`role.own-${key}`, titleOf(key)]),

@@ -8,7 +8,15 @@ import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { stateOf } from '../../shared/folds/access.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
-import { openSpan, withCrashes, withSpan, type Span, type SpanRow, type SpanRows } from '../../shared/charts/spans.ts';
+import {
+  emptyRow,
+  openSpan,
+  withCrashes,
+  withSpan,
+  type Span,
+  type SpanRow,
+  type SpanRows,
+} from '../../shared/charts/spans.ts';
 import { roleOf } from './panels.ts';
 import { commit } from './protocol.ts';
 
@@ -43,7 +51,8 @@ const begins = new Map<string, Span['kind'] | null>([
 
 function rowOf({ node, spans, marks }: SpanRow, worldView: WorldView): ActivityRow {
   const state = stateOf(commit, worldView, node);
-  return { node, spans, marks, line: null, says: [{ key: state ? `role.${roleOf(state)}` : 'commit.says.down' }] };
+  const says = state ? [{ key: `role.${roleOf(state)}` }] : worldView.isUp(node) ? [] : [{ key: 'commit.says.down' }];
+  return { node, spans, marks, line: null, says };
 }
 
 /** The longest time for which a manager has held its locks since its vote. */
@@ -115,7 +124,10 @@ const phaseChart: ChartFold<SpanRows> = {
     return rows;
   },
   read(value, time, worldView) {
-    const rows = worldView.nodes.flatMap((node) => value.filter((row) => row.node === node));
+    // A node has its row before it is asked, so that the page can draw what is to come.
+    const rows = worldView.nodes
+      .filter((node) => worldView.config(node, 'commit') !== undefined)
+      .map((node) => value.find((row) => row.node === node) ?? emptyRow(node));
     return {
       charts: [],
       warnings: [],

@@ -135,8 +135,8 @@ export const texts = {
   'invariant.commit.informed.violated': 'A manager never learned the decision',
   'invariant.commit.informed.broken': '<n>{node}</n> has voted, but never learns what <n>{other}</n> decided.',
   'metric.commitMessages': 'Messages sent',
-  'metric.decisionMs': 'Time to the decision (ms)',
-  'metric.lastInformedMs': 'Last manager informed (ms)',
+  'metric.decisionMs': 'Decided at (ms)',
+  'metric.lastInformedMs': 'Last manager informed at (ms)',
   'metric.blockedFromMs': 'Blocked from (ms)',
 
   'setting.commit.phases': 'phases',

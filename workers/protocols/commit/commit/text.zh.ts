@@ -111,9 +111,9 @@ export const texts = {
   'invariant.commit.informed.violated': '有参与者始终不知道决定',
   'invariant.commit.informed.broken': '<n>{node}</n> 已经投票，却始终不知道 <n>{other}</n> 的决定。',
   'metric.commitMessages': '发出的消息',
-  'metric.decisionMs': '到作出决定的时间（ms）',
-  'metric.lastInformedMs': '最后一个资源管理器得知结果（ms）',
-  'metric.blockedFromMs': '开始阻塞的时间（ms）',
+  'metric.decisionMs': '作出决定的时刻（ms）',
+  'metric.lastInformedMs': '最后一个资源管理器得知结果的时刻（ms）',
+  'metric.blockedFromMs': '开始阻塞的时刻（ms）',
 
   'setting.commit.phases': '阶段数',
   'setting.commit.work': '资源管理器的工作时间',

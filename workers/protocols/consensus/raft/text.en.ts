@@ -423,7 +423,7 @@ export const texts = {
     '<n>{node}</n> answered a read under its lease from term {term}, although <n>{leader}</n> had been elected in term {newest}.',
 
   'metric.leaderElections': 'Leaders elected',
-  'metric.electionTimeMeanMs': 'Mean time to elect a leader (ms)',
+  'metric.electionTimeMeanMs': 'Mean time from candidate to leader (ms)',
   'metric.entriesCommitted': 'Entries committed',
   'metric.commitsPerSecond': 'Commits per second',
   'metric.voteRequestsSent': 'Vote requests sent',

@@ -342,7 +342,7 @@ export const texts = {
     '<n>{node}</n> 凭任期 {term} 的租约答复了读请求，而 <n>{leader}</n> 已在任期 {newest} 当选。',
 
   'metric.leaderElections': '当选次数',
-  'metric.electionTimeMeanMs': '选出领导者的平均用时（ms）',
+  'metric.electionTimeMeanMs': '从参选到当选的平均用时（ms）',
   'metric.entriesCommitted': '已提交条目',
   'metric.commitsPerSecond': '每秒提交',
   'metric.voteRequestsSent': '发出的投票请求',

@@ -20,16 +20,23 @@ export const backbone = raftScenario({
     en: {
       title: 'Raft: five cities over a routed backbone',
       watch:
-        'Five Raft servers in five cities, connected by a network with Link-State routing. At 14 s the fibre Denver–Kansas City is cut.',
+        'Five Raft servers in five cities, connected by a network with Link-State routing. At 14 s the fibre from Denver (DNVR) to Kansas City (KSCY) is cut.',
       try: 'See which heartbeats are lost before the routers have recomputed their routes. Then set “initial SPF delay” to 1 s: now an election timeout expires.',
     },
     zh: {
       title: 'Raft：跨骨干网的五个城市',
-      watch: '五台 Raft 服务器位于五座城市，由运行链路状态路由的网络相连。14 s 时，Denver–Kansas City 的光纤被切断。',
+      watch:
+        '五台 Raft 服务器位于五座城市，由运行链路状态路由的网络相连。14 s 时，Denver（DNVR）到 Kansas City（KSCY）的光纤被切断。',
       try: '看看路由器重新计算路由之前丢失了哪些心跳。再把“初始 SPF 延迟”设为 1 s：这时会有服务器选举超时。',
     },
   },
-  suggestion: { set: { spfInitial: SECOND }, expect: [noted('raft.pre-election', {}, { from: 2 })] },
+  // Set from the start, the delay would also decide the first election, and the client would write to a follower.
+  suggestion: {
+    label: { en: 'Delay SPF by 1 s', zh: '把 SPF 延迟设为 1 s' },
+    at: 13.9 * SECOND,
+    do: [{ kind: 'configure', process: 'link-state', set: { spfInitial: SECOND } }],
+    expect: [noted('raft.pre-election', {}, { from: 1 })],
+  },
   topology: abileneTopology,
   processes: [{ protocol: 'link-state', nodes: 'all', config: {} }, raftOn(servers, { ...timing, preVote: true })],
   parameters: [...timingParameters, { maximum: 60 * SECOND, sets: [{ protocol: 'link-state', config: 'spfInitial' }] }],

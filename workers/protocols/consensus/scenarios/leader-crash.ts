@@ -14,17 +14,17 @@ export const leaderCrash = raftScenario({
       title: 'Raft: the leader crashes',
       watch:
         'S1 crashes at 2.02 s while it is replicating entries. The others miss its heartbeats and elect a new leader. S1 comes back as a follower.',
-      try: 'Crash S1 a little earlier, at 1.99 s. Which entries survive?',
+      try: 'Crash S1 at 2.005 s instead, with x ← 7 on the wire and on no follower yet. Does that entry survive?',
     },
     zh: {
       title: 'Raft：领导者崩溃',
       watch: 'S1 在 2.02 s 崩溃，当时还有条目正在复制。其他服务器收不到心跳，选出了新的领导者；S1 重启后成为跟随者。',
-      try: '让 S1 早一点崩溃，在 1.99 s。哪些条目能保留下来？',
+      try: '改让 S1 在 2.005 s 崩溃：这时 x ← 7 还在路上，没有一个跟随者收到。这个条目能保留下来吗？',
     },
   },
   suggestion: {
     label: { en: 'Crash S1 earlier', zh: '让 S1 早一点崩溃' },
-    at: 1990 * MILLISECOND,
+    at: 2005 * MILLISECOND,
     without: ['crash-1'],
     do: [{ kind: 'crash', node: 'S1' }],
     expect: ['entriesCommitted < before'],

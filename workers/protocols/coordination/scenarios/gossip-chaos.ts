@@ -45,5 +45,5 @@ export const gossipChaos = gossipScenario({
   parameters: ['probeInterval', 'probeTimeout', 'suspicionMult', 'lifeguard', 'pushPullInterval', 'reconnectInterval'],
   workload: [{ time: SECOND, node: 'm1', request: { kind: 'event', name: 'hello' } }],
   horizon: 100 * SECOND,
-  opening: { time: 0, speed: 0.2 },
+  opening: { time: 0.9 * SECOND, speed: 0.2 },
 });

@@ -11,13 +11,13 @@ export const zookeeperStop = zookeeperScenario({
       title: 'ZooKeeper closeSession: a stop frees the lock at once',
       watch:
         'At 5 s the holder A is stopped. It closes its session, and B has the lock within milliseconds. At 8 s B is killed: its session stays open, so C waits for the session timeout.',
-      try: 'Raise the session timeout to 30 s. The stop is as quick as before, and the crash blocks the lock three times as long.',
+      try: 'Raise the session timeout to 30 s. The stop is as quick as before, and the crash blocks the lock for 28 s instead of 8 s.',
     },
     zh: {
       title: 'ZooKeeper closeSession：正常停止，锁立即释放',
       watch:
         '5 s 时，持锁的 A 正常停止并关闭会话，B 几毫秒后就拿到锁。8 s 时，B 被强行终止，会话没有关闭，C 只能等它超时。',
-      try: '把会话超时调到 30 s。正常停止照样快，崩溃后锁被占住的时间却变成三倍。',
+      try: '把会话超时调到 30 s。正常停止照样快，崩溃后锁被占住的时间却从 8 s 变成 28 s。',
     },
   },
   suggestion: { set: { sessionTimeout: 30 * SECOND }, expect: [noted('zookeeper.expired', { timeout: 30 })] },

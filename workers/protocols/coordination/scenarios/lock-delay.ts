@@ -10,13 +10,13 @@ export const lockDelay = registryScenario({
       title: 'Consul: lock-delay after the holder dies',
       watch:
         'db1 and db2 compete for a lock. At 8 s the holder db1 loses power. Its session ends once gossip declares it dead; the lock-delay then keeps db2 waiting for at least 5 s more.',
-      try: 'When db2 has the lock, restart db1 and cut db2 off. db2 lets go only when its connection has timed out, so for a while both believe that they have the lock.',
+      try: 'At 20 s, when db2 has the lock, restart db1 and cut db2 off. db2 lets go only when its connection has timed out, so from 30 s to 68 s both believe that they have the lock.',
     },
     zh: {
       title: 'Consul：持锁者宕机后的 lock-delay',
       watch:
         'db1 和 db2 争一把锁。8 s 时，持有者 db1 断电。gossip 判定它失效后，会话结束；由于 lock-delay，db2 至少还要再等 5 s。',
-      try: '等 db2 拿到锁后，重启 db1，再切断 db2 的所有链路。db2 要等连接超时才放手，所以有一段时间两者都认为自己持有锁。',
+      try: '20 s 时 db2 已拿到锁，这时重启 db1，再切断 db2 的所有链路。db2 要等连接超时才放手，所以从 30 s 到 68 s，两者都认为自己持有锁。',
     },
   },
   suggestion: {

@@ -41,7 +41,7 @@ const session = zookeeperScenario({
       title: 'ZooKeeper: a session expires',
       watch:
         'A crashes at 5 s while holding the lock. ZooKeeper cannot tell a crashed client from a slow one, so A’s node stays until its session expires. Then B is notified.',
-      try: 'Shorten the session timeout. The lock is free sooner, but a slow network now ends sessions of programs that are alive.',
+      try: 'Shorten the session timeout. The lock is free sooner, but a short network delay would now end the session of a program that is alive.',
     },
     zh: {
       title: 'ZooKeeper：会话过期',
@@ -99,15 +99,18 @@ const asleep = zookeeperScenario({
       title: 'ZooKeeper: a fencing token stops a paused holder',
       watch:
         'A pauses for 14 s while holding the lock. Its session expires and B gets the lock. When A resumes and writes, the storage rejects its outdated fencing token.',
-      try: 'Turn off “storage compares tokens”: A now overwrites B’s data, and the lock cannot prevent it.',
+      try: 'Turn off “fencing”: at 19 s A now overwrites B’s data, and the lock cannot prevent it.',
     },
     zh: {
       title: 'ZooKeeper：fencing token 挡住停顿过的持锁者',
       watch: 'A 持锁停顿了 14 s，会话过期，锁归了 B。A 恢复后继续写入，存储因它的隔离令牌（fencing token）过旧而拒绝。',
-      try: '关掉令牌比较：这时 A 会覆盖 B 写的内容，单靠锁防不住。',
+      try: '关掉“fencing”：到 19 s，A 会覆盖 B 写的内容，单靠锁防不住。',
     },
   },
-  suggestion: { set: { fencing: false }, expect: [noted('zookeeper.fenced', {}, { to: 0 })] },
+  suggestion: {
+    set: { fencing: false },
+    expect: [noted('zookeeper.fenced', {}, { to: 0 }), { kind: 'check', invariant: 'zookeeper.token', violated: true }],
+  },
   clients: ['A', 'B', 'C'],
   storage: 'storage',
   config: { recipe: 'lock', begins },

@@ -76,7 +76,8 @@ function saysOf(row: SpanRow, recipe: Config['recipe'] | undefined): readonly Te
   const kind = openSpan(row)?.kind;
   if (kind === undefined) return [];
   if (row.isDown) return [{ key: 'zookeeper.says.down' }];
-  return [{ key: kind === 'works' && recipe === 'leader' ? 'zookeeper.says.leads' : `zookeeper.activity.${kind}` }];
+  if (kind !== 'works') return [{ key: `zookeeper.activity.${kind}` }];
+  return [{ key: recipe === 'leader' ? 'zookeeper.says.leads' : 'zookeeper.says.has-lock' }];
 }
 
 function sumsOf({ released, expired }: Locks): readonly TextRef[] {

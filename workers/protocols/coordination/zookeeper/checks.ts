@@ -103,7 +103,8 @@ const noOldToken: Invariant = {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'zookeeper.store' || effect.args['form'] !== 'old') continue;
       const { client = null, token = null, newest = null } = effect.args;
-      if (configOf(zookeeper, worldView, node!)!.fencing) broken({ node, client, token, newest });
+      const { fencing } = configOf(zookeeper, worldView, node!)!;
+      broken({ node, client, token, newest }, fencing ? {} : { allowed: true });
     }
     return value;
   },

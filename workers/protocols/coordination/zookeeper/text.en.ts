@@ -2,7 +2,7 @@
 export const texts = {
   'zookeeper.two-believe': 'Two programs believe that they have the lock',
   'zookeeper.activity.waits': 'waits',
-  'zookeeper.activity.works': 'has the lock',
+  'zookeeper.activity.works': 'has the lock or leads',
   'zookeeper.activity.held': 'only believes it',
   'zookeeper.activity.lost': 'crashed or refused',
   'zookeeper.look.sentence': '<n>{node}</n> starts a leader election and votes for itself.',
@@ -150,6 +150,7 @@ export const texts = {
   'zookeeper.says.counts': 'knows {value}',
   'zookeeper.says.newest': 'newest token {newest}',
   'zookeeper.says.down': 'down, session still open',
+  'zookeeper.says.has-lock': 'has the lock',
   'zookeeper.says.leads': 'leads',
   'zookeeper.sum.woken_one': 'The release by <n>{node}</n> woke <b>{count}</b> program: {woken}',
   'zookeeper.sum.woken_other': 'The release by <n>{node}</n> woke <b>{count}</b> programs: {woken}',
@@ -245,6 +246,8 @@ export const texts = {
     '<n>{node}</n> took the lock with sequence number {token}, although {lower} is ahead of it in the queue.',
   'invariant.zookeeper.token': 'The storage accepts no old token',
   'invariant.zookeeper.token.violated': 'The storage accepted an old token',
+  'invariant.zookeeper.token.lost_one': '{count} write with an old token accepted',
+  'invariant.zookeeper.token.lost_other': '{count} writes with an old token accepted',
   'invariant.zookeeper.token.broken':
     '<n>{node}</n> accepted token {token} from <n>{client}</n> after it had seen the newer token {newest}.',
   'invariant.zookeeper.image': 'A program never sees an older tree than before',

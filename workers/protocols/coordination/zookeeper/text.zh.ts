@@ -2,7 +2,7 @@
 export const texts = {
   'zookeeper.two-believe': '两个程序都以为自己持有锁',
   'zookeeper.activity.waits': '等待',
-  'zookeeper.activity.works': '持有锁',
+  'zookeeper.activity.works': '持有锁或当选',
   'zookeeper.activity.held': '只是自以为持有',
   'zookeeper.activity.lost': '崩溃或被拒绝',
   'zookeeper.look.sentence': '<n>{node}</n> 发起选举，先投自己一票。',
@@ -126,6 +126,7 @@ export const texts = {
   'zookeeper.says.counts': '知道的是 {value}',
   'zookeeper.says.newest': '最新令牌 {newest}',
   'zookeeper.says.down': '已崩溃，会话未过期',
+  'zookeeper.says.has-lock': '持有锁',
   'zookeeper.says.leads': '是领导者',
   'zookeeper.sum.woken_other': '<n>{node}</n> 释放锁，唤醒了 <b>{count}</b> 个程序：{woken}',
   'zookeeper.sum.expired':
@@ -217,6 +218,7 @@ export const texts = {
   'invariant.zookeeper.lock.broken': '<n>{node}</n> 以序号 {token} 获得了锁，但序号 {lower} 还排在它前面。',
   'invariant.zookeeper.token': '存储不接受旧令牌',
   'invariant.zookeeper.token.violated': '存储接受了旧令牌',
+  'invariant.zookeeper.token.lost_other': '接受了 {count} 次带旧令牌的写入',
   'invariant.zookeeper.token.broken':
     '<n>{node}</n> 已见过较新的令牌 {newest}，却仍接受了 <n>{client}</n> 的令牌 {token}。',
   'invariant.zookeeper.image': '程序看到的数据不会比之前的旧',

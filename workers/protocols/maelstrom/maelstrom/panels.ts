@@ -2,9 +2,10 @@
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
-import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { lookUp } from '../../../core/util/names.ts';
 import { newest } from '../../../core/util/newest.ts';
-import { entriesOf } from '../workloads/answers.ts';
+import { entriesOf, listOf } from '../workloads/answers.ts';
 import { withLongs } from '../longs.ts';
 import { summaryOf, type Message } from './message.ts';
 import { LOG_LINES_KEPT, type Programs } from './nodes.ts';
@@ -15,11 +16,20 @@ import { maelstromAppearance } from './view.ts';
 const VALUE_LENGTH_MAX = 400;
 const ROWS_MAX = 50;
 
+/** The neighbours that the broadcast workload has suggested to a node. */
+function neighboursOf({ setup }: NodeState): View['arrows'] {
+  const message = setup.find(({ body }) => body['type'] === 'topology');
+  const topology = message?.body['topology'];
+  if (!message || !isObject(topology)) return undefined;
+  return [{ name: 'topology-neighbours', to: listOf(lookUp(topology, message.dest)).map(String), isUndirected: true }];
+}
+
 function project(state: State): View {
   if (state.role === 'service') return { glyph: 'test-service', numbers: { requests: state.requests } };
   if (state.role === 'clients') return { glyph: 'test-clients', numbers: {} };
   const role = state.hasFailed ? 'maelstrom-failed' : state.waiting ? 'maelstrom-paused' : null;
-  return { glyph: 'program', ...(role && { role }), numbers: {} };
+  const arrows = neighboursOf(state);
+  return { glyph: 'program', ...(role && { role }), ...(arrows && { arrows }), numbers: {} };
 }
 
 function textOf(value: Json): string {

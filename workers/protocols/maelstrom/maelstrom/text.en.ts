@@ -81,6 +81,7 @@ export const texts = {
   'maelstrom.column.node': 'node',
   'maelstrom.column.request': 'request',
   'maelstrom.phase.init': 'starting the nodes',
+  'word.topology-neighbours': 'neighbours in the topology',
   'maelstrom.phase.setup': 'setting up',
   'maelstrom.phase.main': 'running',
   'maelstrom.phase.ending': 'awaiting the last answers',

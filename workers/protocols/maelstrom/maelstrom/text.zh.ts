@@ -75,6 +75,7 @@ export const texts = {
   'maelstrom.column.node': '节点',
   'maelstrom.column.request': '请求',
   'maelstrom.phase.init': '正在初始化节点',
+  'word.topology-neighbours': '拓扑中的邻居',
   'maelstrom.phase.setup': '正在准备',
   'maelstrom.phase.main': '运行中',
   'maelstrom.phase.ending': '等待最后的回复',

@@ -103,6 +103,6 @@ export const paxosView: ProtocolView<State, Message, Request> = {
   project,
   panels(state) {
     if (state.role === 'client') return [];
-    return [knowledgePanel(state), ...(state.wish ? [ballotPanel(state)] : [])];
+    return [knowledgePanel(state), ...(state.wish && !state.chosen ? [ballotPanel(state)] : [])];
   },
 };

@@ -221,16 +221,21 @@ export const besideRaft = paxosScenario({
       title: 'Raft vs Multi-Paxos: the same crash',
       watch:
         'Run A uses Raft and run B Multi-Paxos, with the same clients and the same faults. S1 leads in both and crashes at 2 s. Compare how long the clients get no answer, and what the next leader does first.',
-      try: 'Play on past the crash, then read the tab “Compare”: messages, bytes and the time without a leader.',
+      try: 'Play on past the crash, then read the tab “Compare”: packets, data and the time without a leader.',
     },
     zh: {
       title: 'Raft 与 Multi-Paxos：同一次崩溃',
       watch:
         '运行 A 用 Raft，运行 B 用 Multi-Paxos，客户端和故障都相同。两边都由 S1 领导，它在 2 s 时崩溃。比较客户端多久得不到答复，以及下一个领导者首先做什么。',
-      try: '播放到崩溃之后，再看“比较”页：消息数、字节数和没有领导者的时长。',
+      try: '播放到崩溃之后，再看“比较”页：包数、数据量和没有领导者的时长。',
     },
   },
-  suggestion: { at: 3 * SECOND, open: 'charts', expect: ['leaderElections = 2'] },
+  suggestion: {
+    label: { en: 'Compare after the crash', zh: '比较崩溃之后的结果' },
+    at: 3 * SECOND,
+    open: 'charts',
+    expect: ['leaderElections = 2'],
+  },
   topology: {
     nodes: nodesOf([...cluster, ...clients]),
     links: clientMesh(cluster, clients, { latency: 5 * MILLISECOND, jitter: 0 }),

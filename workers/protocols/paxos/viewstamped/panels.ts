@@ -19,7 +19,7 @@ function project(state: State): View {
       badge: '?',
       role,
       says: { key: 'viewstamped.says.recovering', args: { responses: state.responses.length } },
-      numbers,
+      numbers: { op, commit },
     };
   }
   return {

@@ -16,9 +16,13 @@ export type SpanRows = readonly SpanRow[];
 /** So many spans and marks of a node are remembered. */
 const KEPT = 100;
 
+export function emptyRow(node: NodeId): SpanRow {
+  return { node, isDown: false, spans: [], marks: [] };
+}
+
 function changed(rows: SpanRows, node: NodeId, change: (row: SpanRow) => Partial<SpanRow>): SpanRows {
   const at = rows.findIndex((row) => row.node === node);
-  const row = rows[at] ?? { node, isDown: false, spans: [], marks: [] };
+  const row = rows[at] ?? emptyRow(node);
   const after = { ...row, ...change(row) };
   return at < 0 ? [...rows, after] : rows.with(at, after);
 }

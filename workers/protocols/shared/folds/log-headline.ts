@@ -22,7 +22,7 @@ type Cluster = {
 /** The server of the newest term, for as long as it believes that it leads. */
 type Leader = { readonly node: NodeId | null; readonly term: number };
 
-/** `proposer`: the server that has accepted the last proposal. */
+/** `proposer`: the server that has accepted the last proposal; until one has, the first that has refused one. */
 type Memory = { readonly leader: Leader; readonly proposer: NodeId | null };
 
 /** The first election may take this many election timeouts before the cluster counts as stalled. */
@@ -60,7 +60,7 @@ function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }
 /**
  * An entry has failed when another one is applied in its place. A refused one has failed if the cluster has no leader,
  * or if no server has accepted a proposal since the refusing one did: the clients have not found the new leader.
- * @returns the server that has accepted the last proposal
+ * @returns the next `proposer` of `Memory`
  */
 function followEntries(
   cluster: Cluster,
@@ -81,6 +81,8 @@ function followEntries(
     } else if (refuses.includes(key) && isInVain) {
       work.send('refused');
       work.fail('refused');
+    } else if (refuses.includes(key) && event.input.kind === 'request') {
+      proposer ??= event.node;
     } else if (key === words.applies) {
       work.deliver(entryIn(args));
       const next = numberKey(Number(args[words.index]) + 1);
