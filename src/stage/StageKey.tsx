@@ -66,12 +66,10 @@ export function StageKey({
 }: Props): ReactNode {
   const text = useText();
   const seen = useSeen(session);
-  // Two runs have one legend, below the second.
-  const above = useRuns(session).find((run) => run.letter === 'A' && run.session !== session)?.session ?? null;
-  const seenAbove = useSeen(above ?? session, above !== null);
+  const above = useKindsAbove(session);
   const spreads = canSpread && seen.news;
   const told = useStore(session.store, (state) => state.drawer === 'spacetime');
-  const lines = linesOf([...(above ? metKindsOf(above, seenAbove) : []), ...metKindsOf(session, seen)]);
+  const lines = linesOf([...above, ...metKindsOf(session, seen)]);
   const ref = useCallback((key: HTMLDivElement) => watchReach(key, measured), [measured]);
   if (lanes) {
     return <LaneKey ref={ref} lines={laneLinesOf(lines, seen)} {...lanes} />;
@@ -179,6 +177,13 @@ type Seen = {
 };
 
 const nothing: Seen = { kinds: new Map(), empty: new Set(), replies: new Set(), refused: new Set(), news: false };
+
+/** The kinds met in run A, where `session` is run B: two runs have one legend, below the second. */
+function useKindsAbove(session: Session): readonly MetKind[] {
+  const above = useRuns(session).find((run) => run.letter === 'A' && run.session !== session)?.session;
+  const seen = useSeen(above ?? session, above !== undefined);
+  return above ? metKindsOf(above, seen) : [];
+}
 
 /** Follows the chunks: a kind that never occurs, or is hidden, needs no line. */
 function useSeen(session: Session, isWanted = true): Seen {

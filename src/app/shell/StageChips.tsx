@@ -1,5 +1,6 @@
 import { type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import type { Violation } from '../../../workers/core/model/invariant.ts';
 import { violationText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
@@ -77,13 +78,16 @@ function Checks({ session, agreement }: Props): ReactNode {
   const followed = useStore(session.store, (state) => state.followed);
   if (!index || !frame) return null;
   const misrouted = followed?.rerouting && routingBadge(followed.rerouting, followed.action, frame.playhead.event);
-  const broken = [
-    ...new Set(index.violations.filter(({ event }) => event <= frame.playhead.event).map(({ invariant }) => invariant)),
+  const failedIn = (failures: readonly Violation[] = []): readonly string[] => [
+    ...new Set(failures.filter(({ event }) => event <= frame.playhead.event).map(({ invariant }) => invariant)),
   ];
-  const lost = index.losses?.some(({ event }) => event <= frame.playhead.event) ?? false;
+  const [broken, losing] = [failedIn(index.violations), failedIn(index.losses)];
+  const lost = losing.length > 0;
   const agreed = agreement();
   const weak = powerless(frame.nodes, frame.links);
-  const unbroken = index.invariants.filter(({ name, isSometimes }) => !isSometimes && !broken.includes(name));
+  const unbroken = index.invariants.filter(
+    ({ name, isSometimes }) => !isSometimes && ![...broken, ...losing].includes(name),
+  );
   const lapsed = unbroken.filter(({ lapsedAt }) => (lapsedAt ?? Infinity) <= frame.playhead.event).length;
   const open = unbroken.filter(({ since }) => since === null || (since ?? 0) > frame.playhead.time).length;
   const holding = unbroken.length - lapsed - open;

@@ -106,7 +106,7 @@ function findRepair(action: Intervention, { player }: Session): Repair | null {
   if (action.kind === 'partition') return { kind: 'heal', links: action.cuts.map(({ link }) => link) };
   if (action.kind === 'pause') return { kind: 'resume', node: action.node };
   if (action.kind !== 'crash' && action.kind !== 'stop') return null;
-  const isBack = player.frame().nodes.some(({ spec, up }) => up && spec.id === action.node);
+  const isBack = player.frame()?.nodes.some(({ spec, up }) => up && spec.id === action.node);
   return isBack ? null : { kind: 'restart', node: action.node };
 }
 

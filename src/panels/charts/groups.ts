@@ -44,7 +44,9 @@ export function shortNames(names: readonly string[]): readonly string[] {
     second.length - 1,
     first.findIndex((word, at) => word !== second[at]),
   );
-  const own = [first, second].map((words) => words.slice(Math.max(0, common)).join(''));
+  // A bare number names nothing, so it keeps the word before it.
+  const from = /^\d+$/.test(first.slice(common).join('')) ? common - 1 : common;
+  const own = [first, second].map((words) => words.slice(Math.max(0, from)).join(''));
   const cut = own.map((name) => (name.length > NAME_MAX ? `${name.slice(0, NAME_MAX - 1).trimEnd()}…` : name));
   return cut[0] === cut[1] ? own : cut;
 }
@@ -92,9 +94,9 @@ function isOfKind<Kind extends ChartKind>(chart: Chart, kind: Kind): chart is Ch
   return chart.kind === kind;
 }
 
-/** A name after that of its run, where there are two: `Random S4`. */
+/** A name after that of its run, where there are two: `Random S4`. A colon keeps two numbers apart. */
 export function withRun(run: string | null, name: string): string {
-  return run === null ? name : `${run} ${name}`;
+  return run === null ? name : `${run}${/\d$/.test(run) ? ':' : ''} ${name}`;
 }
 
 /** The class of a run's hue, where there are two: the same as in the strip of metrics. */

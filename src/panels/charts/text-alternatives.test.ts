@@ -192,6 +192,10 @@ test.each([
     ['Round-robin', 'Power of two choices'],
     ['Round-robin', 'Power of two…'],
   ],
+  [
+    ['retry budget 20', 'retry budget 1000'],
+    ['budget 20', 'budget 1000'],
+  ],
 ])('in a chart the runs %j are called %j', (names, short) => {
   expect(shortNames(names)).toEqual(short);
 });

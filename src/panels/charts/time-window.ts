@@ -33,7 +33,10 @@ function endOf({ store }: Session): Nanoseconds {
   return index?.ended ? index.time : Infinity;
 }
 
-/** The visible time window. The window changes seldom, while the playhead moves all the time. It stops at the end of the runs on the page, beyond which it would be empty. */
+/**
+ * The visible time window. The window changes seldom, while the playhead moves all the time. It stops at the end of the
+ * runs on the page, beyond which it would be empty.
+ */
 export function useTimeWindow(session: Session, lengthOf: WindowLength): TimeWindow {
   const follow = useCallback((changed: () => void) => session.player.onFrame(changed), [session]);
   const length = lengthOf(session);

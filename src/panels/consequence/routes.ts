@@ -59,9 +59,9 @@ const NAMED_MAX = 3;
 export function routingBadge(rerouting: Rerouting, action: Intervention, event: number): Sentence | null {
   const { neighbours, mendedAt, severed } = rerouting;
   const nodes = neighbours.flatMap(({ node, noticesAt }) => (event < (noticesAt ?? Infinity) ? [node] : []));
-  const isBroken = severed > 0 || event < (mendedAt?.event ?? -1);
-  if (!isBroken) return null;
-  if (nodes.length === 0) return { key: 'consequence.still-broken', args: {} };
+  const isMending = event < (mendedAt?.event ?? -1);
+  if (severed === 0 && !isMending) return null;
+  if (nodes.length === 0) return { key: isMending ? 'consequence.still-broken' : 'consequence.severed-now', args: {} };
   if (nodes.length > NAMED_MAX) return { key: 'consequence.unnoticed.many', args: { count: nodes.length } };
   const fault = 'node' in action ? 'crash' : 'cut';
   return nodes.length === 2

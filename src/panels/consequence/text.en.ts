@@ -58,6 +58,7 @@ export const texts = {
   'consequence.unnoticed.crash': '{nodes} {nodes:has|have} not noticed the crash yet',
   'consequence.unnoticed.crash.both': '{a} and {b} have not noticed the crash yet',
   'consequence.unnoticed.many': '{count} routers have not noticed the failure yet',
+  'consequence.severed-now': 'Some destinations are unreachable',
   'consequence.still-broken': 'Some routes are still broken',
   'consequence.key.route': 'route {from} → {to}',
   'consequence.key.broken': 'no traffic gets here',

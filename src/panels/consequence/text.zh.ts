@@ -57,6 +57,7 @@ export const texts = {
   'consequence.unnoticed.crash': '{nodes} 还没发现邻居崩溃了',
   'consequence.unnoticed.crash.both': '{a} 和 {b} 还没发现邻居崩溃了',
   'consequence.unnoticed.many': '{count} 台路由器还没发现故障',
+  'consequence.severed-now': '有些目的地不可达',
   'consequence.still-broken': '有些路由仍然不通',
   'consequence.key.route': '路由 {from} → {to}',
   'consequence.key.broken': '流量到不了这里',

@@ -19,7 +19,10 @@ function Checks({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const index = useStore(session.store, (state) => state.index);
   // Whoever comes by a red chip looks for what is broken, and a drawer shows few lines.
-  const invariants = index?.invariants.toSorted((a, b) => Number(b.broken) - Number(a.broken)) ?? [];
+  const failures = [...(index?.violations ?? []), ...(index?.losses ?? [])];
+  const failuresOf = ({ name }: Check) => failures.filter(({ invariant }) => invariant === name);
+  const rank = (check: Check): number => (check.broken ? 2 : Math.sign(failuresOf(check).length));
+  const invariants = index?.invariants.toSorted((a, b) => rank(b) - rank(a)) ?? [];
   const models = modelsOf(session.store.getState().info.scenario);
   const rested = index?.marks.some(({ kind }) => kind === 'settled') ?? false;
   return (
@@ -29,13 +32,13 @@ function Checks({ session }: { readonly session: Session }): ReactNode {
       <FindBug />
       <ul className="checks">
         {invariants.map((check) => {
-          const { name, source, broken, within, lapsedAt = null } = check;
+          const { name, source, within, lapsedAt = null } = check;
           const line = invariantLine(name);
-          const violations = index?.violations.filter(({ invariant }) => invariant === name) ?? [];
+          const violations = failuresOf(check);
           const lapsed = lapsedAt !== null;
-          const state = stateOf(check, rested);
+          const state = stateOf(check, rested, violations.length > 0);
           return (
-            <li key={name} className={broken ? 'bad' : undefined}>
+            <li key={name} className={rank(check) > 0 ? 'bad' : undefined}>
               <Icon name={icons[state] ?? 'check'} size={14} />
               <div>
                 <p>
@@ -81,9 +84,17 @@ function Checks({ session }: { readonly session: Session }): ReactNode {
   );
 }
 
-/** @param rested whether the run has come to rest */
-function stateOf({ broken, lapsedAt, undecided, isSometimes, since, atRest }: Check, rested: boolean) {
+/**
+ * @param rested whether the run has come to rest
+ * @param hasFailed whether the check has failed, if only with losses that the settings allow
+ */
+function stateOf(
+  { broken, lapsedAt, undecided, isSometimes, since, atRest }: Check,
+  rested: boolean,
+  hasFailed: boolean,
+) {
   if (broken) return 'broken';
+  if (hasFailed) return 'allowed';
   if (lapsedAt !== undefined) return 'lapsed';
   if (undecided) return undecided;
   if (isSometimes) return since === null ? 'unreached' : 'reached';
@@ -93,6 +104,7 @@ function stateOf({ broken, lapsedAt, undecided, isSometimes, since, atRest }: Ch
 /** All other states have a tick. */
 const icons: { readonly [state in ReturnType<typeof stateOf>]?: IconName } = {
   broken: 'close',
+  allowed: 'warning',
   lapsed: 'pause',
   budget: 'clock',
   early: 'clock',

@@ -39,6 +39,7 @@ export const texts = {
   'drawer.checks.lapsed': 'not checked',
   'drawer.checks.lapsed.why': 'Checked only up to step {step}, where a setting that this check depends on was changed.',
   'drawer.checks.broken': 'broken',
+  'drawer.checks.allowed': 'broken, but not promised',
   'drawer.checks.more': '{count} more',
 
   'drawer.metrics.numbers': 'Up to this step, in virtual time',

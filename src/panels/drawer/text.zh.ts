@@ -39,6 +39,7 @@ export const texts = {
   'drawer.checks.lapsed': '不再检查',
   'drawer.checks.lapsed.why': '只检查到第 {step} 步：这项检查依赖的设置在那一步被修改了。',
   'drawer.checks.broken': '不成立',
+  'drawer.checks.allowed': '不成立，但本无此保证',
   'drawer.checks.more': '还有 {count} 处',
 
   'drawer.metrics.numbers': '截至当前步，按虚拟时间计算',

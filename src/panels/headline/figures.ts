@@ -29,8 +29,16 @@ export type Figure = {
 
 const inMilliseconds = (value: number): string => formatAmount(value * MILLISECOND, 'time');
 
-/** A stall of the headline's own work, and not only of a group below it. */
-const isSilent = ({ state, recent }: HeadlineReading): boolean => state === 'stalled' && recent.done === 0;
+/**
+ * Work waits or fails, and none of the headline's own is done. The window's delays are then only waits and timeouts,
+ * which would read as the delays of answers.
+ */
+const isSilent = ({ state, recent }: HeadlineReading): boolean =>
+  recent.done === 0 && (state === 'stalled' || recent.delayP99Ms !== null);
+
+/** The idle time before a stall is no silence. */
+const silentSince = ({ state, lastDoneAt, since }: HeadlineReading): number =>
+  Math.max(lastDoneAt ?? 0, state === 'stalled' ? (since ?? 0) : 0);
 
 function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
   return {
@@ -45,10 +53,8 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
     shown(reading) {
       const { delayP50Ms, delayP99Ms } = reading.recent;
       if (isSilent(reading) && reading.offered > 0) {
-        const silence = formatAmount(reading.time - Math.max(reading.lastDoneAt ?? 0, reading.since ?? 0), 'time');
-        return [
-          { number: text(unit === 'requests' ? 'headline.no-answer' : 'headline.no-delivery', { silence }), unit: '' },
-        ];
+        const silence = formatAmount(reading.time - silentSince(reading), 'time');
+        return [{ number: text('headline.none-done', { silence }), unit: '' }];
       }
       if (delayP50Ms === null || delayP99Ms === null) return [];
       return [

@@ -3,6 +3,7 @@ import { SECOND } from '../../../workers/core/model/time.ts';
 import { builtinScenarios } from '../../../workers/protocols/registry.ts';
 import { continueRun, run } from '../../../workers/protocols/routing/testing/run.ts';
 import { translate } from '../../base/i18n/text.ts';
+import { figuresOf } from './figures.ts';
 import { verdictOf } from './state.ts';
 
 /** The strip's state at a time, while the run is computed until a later one. */
@@ -39,13 +40,31 @@ test('a moment after an outage is not failing, although too little has been done
 });
 
 test('a run that loses confirmed writes is not healthy', () => {
-  expect(verdictAt('application-two-primaries', 6)).toMatch(/^Up, with errors/);
+  expect(verdictAt('application-two-primaries', 6)).toMatch(/^Up, with errors: a check has failed/);
+});
+
+test('while nothing is done, the waits of overdue work are not shown as delays', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'application-sensor-fleet')!;
+  const { folds, world } = run(scenario, 18 * SECOND).kernel;
+  const reading = folds.headline(world, 18 * SECOND)!;
+  expect(reading).toMatchObject({ state: 'failing', recent: { done: 0 } });
+  const [delay] = figuresOf(folds.subject, true, translate);
+  expect(delay!.shown(reading)).toEqual([{ number: expect.stringMatching(/^none done for 1\.\d+\ss$/u), unit: '' }]);
+});
+
+test('a long backlog at one server of four does not become the median of the last second', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
+  const { folds, world } = run(scenario, 20 * SECOND).kernel;
+  const { delayP50Ms, delayP99Ms } = folds.headline(world)!.recent;
+  expect(delayP50Ms).toBeLessThan(500);
+  expect(delayP99Ms).toBeGreaterThan(5000);
 });
 
 test.each([
   ['broker-poison', 6, /^Idle: 1 failed, no outage$/],
   ['broker-topic-exchange', 7, /^Idle: 36 waiting, no outage$/],
   ['balance-slow-start', 2.5, /^Healthy: \d+ still unanswered · outage from 1 s/],
+  ['balance-slow-start', 4.6, /^Up, with errors: \d+ just failed · outage from 1 s/],
   ['routing-flapping-link', 30, /^Healthy: 4 outages, the last from 25 s/],
   ['commit-three-phase', 2, /outage from 0.052 s to 0.67 s · outcome known at .*abort/],
   ['paxos-gap', 0.27, /^Healthy: outage from 0.065 s to 0.258 s/],

@@ -103,6 +103,15 @@ function stateDetail(report: WorkReport, { unit, window }: HeadlineSubject, text
   return lines.filter(Boolean).join(' · ') || uneventfulLine(report, text);
 }
 
+/** The share of a window's work that may fail in a run that is called healthy. */
+const STRAY_SHARE = 0.05;
+
+/** Timeouts can fail much of a window's work long after the outage in which it was offered. */
+function hasJustFailed({ headline: { state, recent, time }, outages }: WorkReport, window: Nanoseconds): boolean {
+  const isAfterOutage = time - window > (outages.at(-1)?.to ?? Infinity);
+  return state === 'healthy' && isAfterOutage && recent.failed > STRAY_SHARE * (recent.done + recent.failed);
+}
+
 /** What is known of a run besides its report: all outages that are computed, and whether a check has failed by now. */
 export type Hindsight = { readonly outages: readonly RunOutage[]; readonly hasErrors: boolean };
 
@@ -135,7 +144,7 @@ export function verdictOf(
     const since = text('headline.state.since', { state: text('headline.state.begun'), time: shortInstant(begun.from) });
     return { look: 'falling-behind', title: since, detail: text('headline.begun') };
   }
-  return hasErrors
-    ? { look: 'falling-behind', title: text('headline.state.errors'), detail }
-    : { look: state, title, detail };
+  if (!hasErrors && !hasJustFailed(report, subject.window)) return { look: state, title, detail };
+  const why = hasErrors ? `${text('headline.check-failed')} · ${detail}` : detail;
+  return { look: 'falling-behind', title: text('headline.state.errors'), detail: why };
 }

@@ -7,8 +7,7 @@ export const texts = {
   'headline.last': 'last {window}',
   'headline.now': 'now',
   'headline.delay': 'Delay',
-  'headline.no-answer': 'no answer for {silence}',
-  'headline.no-delivery': 'none done for {silence}',
+  'headline.none-done': 'none done for {silence}',
   'headline.delay.so-far': 'so far p50 {p50}, p99 {p99}',
   'headline.delay.plain': 'From {span}: {mean} on average so far.',
   'headline.delay.formula':
@@ -36,6 +35,7 @@ export const texts = {
   'headline.state.ran-out': 'Last work failed',
   'headline.state.begins': 'In progress',
   'headline.state.errors': 'Up, with errors',
+  'headline.check-failed': 'a check has failed',
   'headline.state.since': '{state} since {time}',
   'headline.trouble.failed': '{count} failed',
   'headline.trouble.late': '{count} late',

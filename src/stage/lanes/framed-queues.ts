@@ -219,8 +219,18 @@ function drawRows(
       middle,
       height: Math.max(6, tall - (isClose ? 4 : 10), Math.min(tall - 1, NAME)),
     });
-    if (isWordless) return;
-    if (isRoomy) {
+    if (isWordless) {
+      // An empty queue has room for its caption, which may be all that tells a stopped node from an idle one.
+      const caption = captionOf({ ...queue, name: '' }, right - left - WORD);
+      if (queue.length === 0 && caption !== '0' && tall >= SMALL) {
+        row
+          .append('text')
+          .attr('class', 'qsays')
+          .attr('x', left + WORD / 2)
+          .attr('y', 4)
+          .text(caption);
+      }
+    } else if (isRoomy) {
       drawWordsBeside(row, queue, said[at]!, {
         left: start,
         right: right + PAD - 2,

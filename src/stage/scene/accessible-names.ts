@@ -46,7 +46,7 @@ export class AccessibleNames {
     const distance = this.appearance.search?.distance(id) ?? this.appearance.distanceTo(id);
     const badge =
       node.outline === 'disc' ? undefined : (this.appearance.badgeOf(id) ?? strikingRole(this.appearance.nodeAt(id)));
-    const value = String(distance ?? badge ?? '');
+    const value = joinDistanceAndBadge(distance, badge ?? '');
     const alone = (this.appearance.attention.prefersNames && name) || label;
     const text = node.inside ? (name === undefined || name === label ? '' : name) : alone;
     const isShort = distance === undefined && value.length <= SHORT_BADGE;
@@ -125,4 +125,10 @@ function strikingRole(at: NodeAt | undefined): string | undefined {
 function onFace(id: NodeId, search: SearchView): NodeWords | null {
   const text = search.tag(id);
   return text ? { text, value: '', block: null } : null;
+}
+
+/** A badge that is a word, such as a role, stays beside the distance; a number would read as a second distance. */
+function joinDistanceAndBadge(distance: number | string | undefined, badge: string): string {
+  if (distance === undefined) return badge;
+  return /^\p{L}/u.test(badge) ? `${distance} · ${badge}` : String(distance);
 }

@@ -62,12 +62,13 @@ const stateNames = {
 function stateLine(
   { headline: { state, since, agreement, offered }, outages }: WorkReport,
   unit: HeadlineUnit,
+  hasErrors: boolean,
 ): string {
   if (unit === 'packets') return "No user traffic is measured: the figures count the protocol's own packets.";
   const past =
     outages.length === 0 ? 'no outage' : `${outages.length} ${outages.length === 1 ? 'outage' : 'outages'} before`;
   const said = isWell(state)
-    ? `${stateNames[state]} at the end, ${past}.`
+    ? `${hasErrors ? 'Up, with errors,' : stateNames[state]} at the end, ${past}.`
     : `${stateNames[state]} since ${seconds(since ?? 0)}.`;
   if (!agreement) return offered === 0 ? 'No work was offered.' : said;
   const at = seconds(agreement.since);
@@ -126,14 +127,18 @@ function expectationLine({ text, value, met }: JudgedExpectation, groups: readon
   return `${met ? 'Met' : 'Missed'}: ${text} (${value === null ? missing : rounded(value)}).`;
 }
 
-function answerLines({ violations, unknown, expectations, halted, time }: Summary, story: RunStory): readonly string[] {
+function answerLines(summary: Summary, story: RunStory): readonly string[] {
+  const { violations, losses, unknown, expectations, halted, time } = summary;
   const { report, unit, bottleneck } = story;
   const { headline, groups, outages } = report;
   return [
     ...(violations.length > 0 ? [`Violated: ${violationsText(violations)}.`] : []),
     ...explanations(violations, story.registry),
+    ...(losses.length > 0 ? [`Broken, but not promised with these settings: ${violationsText(losses)}.`] : []),
     ...(unknown.length > 0 ? [`Not judged: ${unknown.map(({ invariant }) => invariant).join(', ')}.`] : []),
-    halted ? `Halted by an error at ${seconds(time)}: the figures are of the run until then.` : stateLine(report, unit),
+    halted
+      ? `Halted by an error at ${seconds(time)}: the figures are of the run until then.`
+      : stateLine(report, unit, violations.length + losses.length > 0),
     ...(headline.offered > 0 ? [`${unit[0]!.toUpperCase()}${unit.slice(1)}: ${workLine(headline)}`] : []),
     ...(groups.length > 1 ? groups.map((group) => `${group.name}: ${group.state}. ${workLine(group)}`) : []),
     ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, story)),

@@ -491,10 +491,13 @@ export class Folds {
     return this.report(world, time)?.headline ?? null;
   }
 
-  /** Reads all charts at the current simulation time. */
-  chartReading(world: World, worldView: WorldView): ChartReading {
+  /**
+   * Reads all charts.
+   * @param time not before the last event, and not after the next
+   */
+  chartReading(world: World, worldView: WorldView, time = world.time): ChartReading {
     const readings = this.charts.map((chart, index) =>
-      chart.read(this.#recorded(world, this.metrics.length + index), world.time, worldView),
+      chart.read(this.#recorded(world, this.metrics.length + index), time, worldView),
     );
     return {
       charts: readings.flatMap(({ charts }) => charts),

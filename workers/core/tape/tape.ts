@@ -148,8 +148,10 @@ export class Tape {
   advance(until: Nanoseconds = Infinity): TapeEvent | null {
     const { world, rest, folds } = this.#head;
     const next = this.nextTime;
-    if (next !== null && next <= until) {
-      this.#headlines.addBefore(world.event, next, (time) => folds.headline(world, time));
+    // After the last event, the figures still change until the sliding window is empty.
+    const due = next ?? world.time + 2 * folds.subject.window;
+    if (next === null ? !this.#head.halt : next <= until) {
+      this.#headlines.addBefore(world.event, due, (time) => folds.headline(world, time));
     }
     const event = this.#head.step(until);
     if (this.#head.rest && this.#head.rest !== rest) {

@@ -22,7 +22,7 @@ export const texts = {
   'routing.converged.rest': 'from then until the last route changed',
   'routing.unchanged': 'No route has changed yet',
   'routing.converged.spent': '<v>sent</v> <b>{messages}</b> messages, <b>{bytes}</b> bytes',
-  'routing.converged.messages': 'messages, not counting Hellos',
+  'routing.converged.messages': 'messages to converge, without Hellos',
   'routing.converged.bytes': 'bytes of these messages',
   'routing.lane.messages': 'messages',
   'routing.lane.routes': 'new routes',

@@ -22,7 +22,7 @@ export const texts = {
   'routing.converged.rest': '此后到最后一条路由变化',
   'routing.unchanged': '还没有路由变化',
   'routing.converged.spent': '<v>开销</v> <b>{messages}</b> 条消息，共 <b>{bytes}</b> 字节',
-  'routing.converged.messages': '消息，不含 Hello',
+  'routing.converged.messages': '收敛所用的消息，不含 Hello',
   'routing.converged.bytes': '这些消息的字节数',
   'routing.lane.messages': '消息',
   'routing.lane.routes': '新路由',

@@ -336,3 +336,16 @@ describe('every request is accounted for', () => {
     expect(run(parts, { bugs: ['failure-unreported'] }).violations).toEqual(['service.conservation']);
   });
 });
+
+test('the utilisation of a crashed part is drawn up to its last report, and charts are read between events', () => {
+  const events = [[2.5, { kind: 'crash', node: 'api' }]] as const;
+  const system = systemOf({ users: users({ calls: ['api'], requests: 80 }), api: fixed(10) }, { events });
+  const { folds, world, worldView } = runOf(system, [], 'all').kernel;
+  const later = world.time + 5 * SECOND;
+  const lineOf = (id: string) =>
+    folds
+      .chartReading(world, worldView, later)
+      .charts.flatMap((chart) => (chart.id === id && chart.kind === 'lines' ? chart.lines : []))[0]!;
+  expect(lineOf('utilisation').until).toBe(2 * SECOND);
+  expect(lineOf('outcomes').until).toBe(later - (later % SECOND));
+});

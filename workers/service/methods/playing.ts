@@ -91,14 +91,15 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
       // A run that is shown beside a longer run has a playhead that keeps moving after the run's last event. The
       // sliding-window metrics must then still be evaluated at the playhead's time.
       const hasEnded = kernel.nextTime === null && !kernel.halt;
-      const work = folds.report(world, hasEnded ? Math.max(readAt, playhead ?? 0) : readAt)!;
+      const time = hasEnded ? Math.max(world.time, playhead ?? 0) : readAt;
+      const work = folds.report(world, Math.max(readAt, time))!;
       const system = folds.system(world, 'recent', work);
-      const charts = folds.chartReading(world, worldView);
+      const charts = folds.chartReading(world, worldView, time);
       return {
         branch,
         event,
-        time: world.time,
-        metrics: folds.metricValues(world, readAt),
+        time,
+        metrics: folds.metricValues(world, work.headline.time),
         drops: world.drops,
         work,
         system,

@@ -56,7 +56,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
   const x =
     periods.length > 0 ? periodScale(periods, [left, right]) : timeScale(group.now, group.horizon, [left, right]);
   const [from, until] = x.domain() as [number, number];
-  const now = Math.min(group.now, until);
+  const endOf = (line: ChartLine): number => Math.min(group.now, until, line.until ?? Infinity);
   const drawn = whole.map((each) => ({ ...each, line: within(each.line, from, until) }));
   const y = scaleOf(
     drawn.map(({ line }) => line),
@@ -92,7 +92,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
         <path
           key={`${letter ?? ''} ${line.name}`}
           className={`${letter === 'A' ? 'ca' : 'cb'} ${isHeavy ? 'main' : ''} ${hueOf(line, letter)}`}
-          d={pathUntil(now, line, x, y)}
+          d={pathUntil(endOf(line), line, x, y)}
         />
       ))}
       {drawn.map(({ letter, line, isHeavy }) => {
@@ -105,7 +105,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
         <text
           key={`${each.letter ?? ''} ${each.line.name}`}
           className={`endname ${each.isHeavy ? '' : 'faint'} ${hueOf(each.line, each.letter)}`}
-          x={x(now) + 5}
+          x={x(endOf(each.line)) + 5}
           y={places[index]}
         >
           {each.label === 'run' ? runOf(each).run : nameOf(each)}

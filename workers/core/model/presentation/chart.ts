@@ -14,6 +14,8 @@ export type ChartLine = {
   readonly name: string;
   readonly title?: TextRef;
   readonly points: readonly (readonly [time: Nanoseconds, value: number])[];
+  /** The time up to which the last value is known. Default: the time of the reading. */
+  readonly until?: Nanoseconds;
 };
 
 /**

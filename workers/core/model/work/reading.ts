@@ -112,9 +112,9 @@ function readGroup(
   };
   const start = windowStart(time, window);
   const before = tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? tally;
-  // A past outage may have left requests stuck for ever, and their waits must not inflate the recent delays. So count
-  // only the requests that became overdue during the ongoing outage or, if there is none, in the sliding window.
-  const lasting = outages.at(-1)?.to === null ? outages.at(-1)!.from : start;
+  // A backlog of many seconds would outnumber the window's answers and become their median. So count only the requests
+  // that became overdue in the sliding window or, while none is answered, during the ongoing outage.
+  const lasting = outages.at(-1)?.to === null && tally.done === before.done ? outages.at(-1)!.from : start;
   const recent = { ...totalsBetween(before, tally), waits: waitsFrom(lasting), overdue: waitsFrom(start).length };
   const whole = { ...totalsBetween(noTotals, tally), waits: waitsFrom(0) };
   return { name, whole, recent, state, since: stateSince, limit, outages, tally, open };

@@ -41,6 +41,12 @@ test('the rarest piece first: when the only seed leaves, nothing is missing; in 
   expect(ran(lastCopy, { selection: 'in-order' }).kernel.world.losses.map(({ args }) => args['piece'])).toContain(11);
 });
 
+test('a piece that is on its way when its last owner leaves is not lost', () => {
+  const done = ran(lastCopy, { selection: 'in-order' });
+  const missing = Array.from(piecesOf(done)[0]!).flatMap((digit, piece) => (digit === '0' ? [piece] : []));
+  expect(done.kernel.world.losses.map(({ args }) => args['piece'])).toEqual(missing);
+});
+
 describe('a damaged piece', () => {
   test('has another hash, is thrown away, and comes from somebody else', () => {
     expect(hashOf(3, 16_384, true)).not.toBe(hashOf(3, 16_384, false));

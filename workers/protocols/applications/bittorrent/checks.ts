@@ -6,7 +6,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { counter, notesOf } from '../../shared/folds/notes.ts';
 import { bittorrent } from './protocol.ts';
-import type { State } from './state.ts';
+import type { Message, State } from './state.ts';
 import { has } from './swarm.ts';
 
 /** The peers that are up. */
@@ -45,13 +45,16 @@ const choked = ofNotes(
   ({ choked: isChoked }) => isChoked === true,
 );
 
-/** The pieces that no running peer has. */
+/** The pieces that no running peer has, and that are not on their way to one. */
 function lostPieces(worldView: WorldView): readonly number[] {
   const peers = peersIn(worldView);
   const [first] = peers;
   if (!first || peers.every(({ state }) => !state.pieces.includes('0'))) return [];
+  const sent = worldView.messages(bittorrent.name) as readonly Message[];
   return Array.from(first.state.pieces, (_digit, piece) => piece).filter(
-    (piece) => !peers.some(({ state }) => has(state.pieces, piece)),
+    (piece) =>
+      !peers.some(({ state }) => has(state.pieces, piece)) &&
+      !sent.some((message) => message.kind === 'Piece' && message.piece === piece),
   );
 }
 
@@ -60,7 +63,8 @@ const available: Invariant<readonly number[]> = {
   source:
     'Legout and others, Rarest First and Choke Algorithms Are Enough (2006), section 2: a torrent is alive while each piece has a copy',
   sense: 'always',
-  on: ['intervention', 'start'],
+  // A piece on its way may still be dropped, so the periodic review of each peer looks again.
+  on: ['intervention', 'start', 'timer'],
   initial: [],
   step(value, _event, worldView, broken) {
     const lost = lostPieces(worldView);

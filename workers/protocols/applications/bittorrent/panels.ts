@@ -8,12 +8,12 @@ import { bittorrentAppearance } from './view.ts';
 /** Pieces that the stage shows of each peer. */
 const CELLS = 32;
 
-/** A piece that a peer has is dark, one that it has asked for dashed; a damaged one has a cross for its number. */
+/** A piece that a peer has is dark, one that it has asked for dashed; a damaged one is light, with a cross. */
 function cellsOf({ pieces, damaged, links }: State): readonly QueueCell[] {
   const isAsked = (piece: number): boolean => links.some(({ asked }) => asked.includes(piece));
   return Array.from(pieces.slice(0, CELLS), (_digit, piece) => ({
     text: damaged.includes(piece) ? '×' : String(piece),
-    state: has(pieces, piece) ? 'works' : isAsked(piece) ? 'held' : 'over',
+    state: damaged.includes(piece) ? 'waits' : has(pieces, piece) ? 'works' : isAsked(piece) ? 'held' : 'over',
   }));
 }
 

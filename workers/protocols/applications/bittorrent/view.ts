@@ -24,6 +24,7 @@ export const bittorrentAppearance: ProtocolAppearance<Message> = {
   versionsIn: () => [],
   seenThrough: true,
   remembers: true,
+  requestText: (request) => `damage ${(request as Request).piece}`,
   asks: [
     {
       id: 'damage-piece',

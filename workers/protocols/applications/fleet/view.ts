@@ -18,6 +18,7 @@ export const fleetAppearance: ProtocolAppearance<Message> = {
   },
   called: (message) => (message.kind === 'Batch' && message.urgent ? 'Alarm' : message.kind),
   marks: (message) => (message.kind === 'Batch' && message.alarms.length > 0 ? { entries: message.alarms.length } : {}),
+  opensAtCharts: true,
   versionsIn: () => [],
   notes: {
     'fleet.send': { weight: 54, slots: batch },

@@ -40,7 +40,7 @@ export const replication: Protocol<Config, State, Message, Timer, Request> = {
       );
     }
     if (servers.includes(self.id)) return startServer(self, disk as Extract<Disk, { log: unknown }> | undefined);
-    self.setTimer('write', writing, true);
+    self.setTimer('write', self.config.warmUp + writing, true);
     return {
       role: 'client',
       written: 0,

@@ -80,7 +80,7 @@ function forwardingOf(state: State): Panel {
 
 /** A neighbour's state as routers print it, with its role on a shared segment: `Full/DR`. */
 function phaseOf({ phase, node, shared }: Neighbour): string {
-  if (!shared) return phase;
+  if (!shared || phase === 'Down') return phase;
   return `${phase}/${shared.designated === node ? 'DR' : shared.backup === node ? 'BDR' : 'DROther'}`;
 }
 

@@ -50,13 +50,13 @@ function waysPanel({ choices, neighbours }: State): Panel {
   };
 }
 
-/** The way to the network that is followed: `1 3 0`; a long one by its length. */
+/** The way to the network that is followed: `1→3→0`; a long one, or one of long names, by its length. */
 function badgeOf({ id, destination, choices }: State): string | null {
   if (destination === '' || destination === id) return null;
   const choice = tableGet(choices, destination);
   if (!choice) return '—';
-  const way = choice.path.join(' ');
-  return way.length <= 12 ? way : String(choice.cost);
+  const way = choice.path.join('→');
+  return way.length <= 9 ? way : String(choice.cost);
 }
 
 /** Both ends of a link say the same, so the words stay while one end is down. */

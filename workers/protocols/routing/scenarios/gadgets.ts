@@ -56,13 +56,13 @@ export const goodGadget = gadget(
     en: {
       title: 'BGP: three policies converge',
       watch:
-        'Networks 1 and 2 prefer to reach 0 through a neighbour; 3 uses its direct link. After a few updates, each has the best route that the others’ choices allow.',
-      try: 'Cut the link 0–3 once the routes have converged: which networks have to choose a new route?',
+        'Networks 1 and 2 prefer to reach 0 through a neighbour; 3 accepts only its direct link. After a few updates, each has the best route that the others’ choices allow.',
+      try: 'Cut the link 0–3 once the routes have converged: which networks choose a new route, and which is left without one?',
     },
     zh: {
       title: 'BGP：三条策略最终收敛',
-      watch: '网络 1 和 2 优先经邻居到达 0，3 则直连。几轮更新之后，每个网络都选定了现有条件下最优的路由。',
-      try: '等路由收敛后，切断链路 0–3：哪些网络需要重新选择路由？',
+      watch: '网络 1 和 2 优先经邻居到达 0，3 只接受直连。几轮更新之后，每个网络都选定了现有条件下最优的路由。',
+      try: '等路由收敛后，切断链路 0–3：哪些网络改选了路由？哪个网络无路可走？',
     },
   },
   triangle,

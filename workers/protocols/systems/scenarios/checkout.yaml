@@ -6,9 +6,9 @@ title:
 watch:
   en: >-
     A request goes through the balancer to api, which asks the cache; a miss goes on to the database. Each order is
-    then published to Kafka, where billing consumes it. Every part shows how busy it is, and Metrics follows one
-    request through all of them.
-  zh: 请求经负载均衡器到达 api，api 查缓存，未命中再查数据库。随后订单发布到 Kafka，由 billing 消费。每个组件都显示自己的利用率，“指标”里还能看到一个请求走完全程的瀑布图。
+    then published to Kafka (orders), where billing consumes it. Metrics shows how busy each part is and, further down,
+    follows one request through all of them.
+  zh: 请求经负载均衡器到达 api，api 查缓存，未命中再查数据库。随后订单发布到 Kafka（orders），由 billing 消费。“指标”里有各组件的利用率，往下还能看到一个请求走完全程的瀑布图。
 try:
   en: >-
     Double the rate of the users. Which part fills up first?

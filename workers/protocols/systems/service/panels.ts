@@ -2,7 +2,7 @@
 import { countHeldConnections, countWaitingForPools } from './pools.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Field, Panel } from '../../../core/model/presentation/panel.ts';
-import type { Queue, View } from '../../../core/model/presentation/view.ts';
+import type { Queue, TextRef, View } from '../../../core/model/presentation/view.ts';
 import { balancerPanels, balancerView } from '../../balancing/balance/panels.ts';
 import { utilisationOf } from './load/utilisation.ts';
 import type { Cache, InstanceState, Message, State } from './state.ts';
@@ -10,17 +10,21 @@ import { serviceAppearance } from './view.ts';
 
 const CELLS_MAX = 32;
 
+/** The caption counts what the cells show at this moment. Means over time are in the charts and the inspector. */
+function captionOf(state: InstanceState): TextRef {
+  const { role, phase, waiting, busy, workers, held, cache } = state;
+  if (phase !== 'ready') return { key: `service.says.${phase}` };
+  if (waiting.size > 0) return { key: 'service.says.waiting', args: { busy: busy.size, waiting: waiting.size } };
+  if (role === 'cache') return { key: 'service.says.hits', args: { hits: hitPercent(cache) } };
+  if (held.size > 0) return { key: 'service.says.held', args: { held: countHeldConnections(state) } };
+  return { key: 'service.says.busy', args: { busy: busy.size, workers } };
+}
+
 /** The workers at the right, and those who wait for them at their left. */
 function queueOf(state: InstanceState): Queue {
-  const { role, waiting, busy, workers } = state;
+  const { waiting, busy, workers } = state;
   const working = Math.min(CELLS_MAX, busy.size);
   const count = Math.min(CELLS_MAX, working + waiting.size);
-  const args = {
-    // The stage shows the last whole second, and the inspector the last minute.
-    percent: Math.round(100 * (state.load.seconds.at(-1) ?? utilisationOf(state.load))),
-    hits: hitPercent(state.cache),
-    waiting: waiting.size,
-  };
   return {
     name: '',
     cells: Array.from({ length: count }, (_cell, at) => ({
@@ -29,10 +33,7 @@ function queueOf(state: InstanceState): Queue {
     })),
     length: busy.size + waiting.size,
     room: Math.min(CELLS_MAX, workers),
-    says: {
-      key: `service.says.${state.phase !== 'ready' ? state.phase : waiting.size > 0 ? 'waiting' : role === 'cache' ? 'hits' : 'busy'}`,
-      args,
-    },
+    says: captionOf(state),
   };
 }
 

@@ -76,13 +76,15 @@ export const rateCharts: ChartFold<Table<Series>> = {
   initial: emptyTable(),
   step: followed,
   read(all, time) {
+    const second = Math.floor(time / SECOND);
     const linesOf = (...measures: readonly Measure[]): readonly ChartLine[] =>
       tableValues(all)
         .filter(({ measure }) => measures.includes(measure))
         .map((series) => ({
           name: series.part || series.measure,
           title: { key: titles[series.measure], args: { part: series.part } },
-          points: curvesUntil(series, Math.floor(time / SECOND))[0]?.points ?? [],
+          points: curvesUntil(series, second)[0]?.points ?? [],
+          until: Math.min(second, series.measure === 'delay' ? series.second + 1 : second) * SECOND,
         }));
     const charts: readonly Chart[] = [
       {

@@ -134,7 +134,10 @@ function partCandidates(part: Part, load: PartLoad | undefined, period: Period, 
     return harm > 0.5 ? [...found, { ...named(name, 'waiting'), count, harm: harm / 2 }] : found;
   }
   const waited = sumWaits(part, period);
-  const isQueueing = waited > countInPeriod(period, nodes, 'worked') && waited >= WAIT_SHARE_MIN * allTime;
+  // Within one window, chance alone makes short queues at a part with capacity to spare.
+  const isChance =
+    period.query.period === 'recent' && load.utilisationMax < BUSY && isWell(period.query.report.headline.state);
+  const isQueueing = !isChance && waited > countInPeriod(period, nodes, 'worked') && waited >= WAIT_SHARE_MIN * allTime;
   const hasBacklog = part.config.consumes && load.waiting > Math.max(10, 2 * load.workers);
   const harm = Math.max(isQueueing ? waited / allTime : 0, hasBacklog ? load.waiting / (load.waiting + load.done) : 0);
   return harm > 0 ? [...found, { ...describeQueue(load), harm }] : found;

@@ -25,6 +25,13 @@ function curvesOf({ second, count, busy, waiting, curves }: Reports): readonly C
   ]);
 }
 
+/** A part that was down has neither worked nor held a queue since its last report. */
+function curvesBefore(reports: Reports, second: number): readonly Curve[] {
+  const curves = curvesOf(reports);
+  const next = reports.second + 1;
+  return second > next ? curvesOf({ ...reports, second: next, busy: 0, waiting: 0, curves }) : curves;
+}
+
 function reported(parts: Table<Reports>, event: TapeEvent): Table<Reports> {
   const { part, percent, waiting } = notesOf(event, 'service.load')[0]!;
   const [name, second] = [String(part), Math.max(1, Math.floor(event.time / SECOND))];
@@ -32,7 +39,7 @@ function reported(parts: Table<Reports>, event: TapeEvent): Table<Reports> {
   const now =
     before?.second === second
       ? before
-      : { name, second, count: 0, busy: 0, waiting: 0, curves: before ? curvesOf(before) : [] };
+      : { name, second, count: 0, busy: 0, waiting: 0, curves: before ? curvesBefore(before, second) : [] };
   return tableSet(parts, name, {
     ...now,
     count: now.count + 1,
@@ -47,18 +54,18 @@ export const loadCharts: ChartFold<Table<Reports>> = {
   initial: emptyTable(),
   step: reported,
   read(reports, _time, worldView) {
-    const [busiest, ...others] = busiestInstances(worldView).map(({ part, utilisation, waiting }) => ({
-      part,
+    const [busiest, ...others] = busiestInstances(worldView).map(({ node, utilisation }) => ({
+      part: node,
       percent: Math.round(100 * utilisation),
-      waiting,
     }));
     if (!busiest) return { charts: [], warnings: [] };
-    const all = tableValues(reports).map((part) => ({ name: part.name, curves: curvesOf(part) }));
-    const linesOf = (index: number) =>
-      all.map(({ name, curves }) => ({
+    const all = tableValues(reports).map((part) => ({ ...part, curves: curvesOf(part) }));
+    const linesOf = (index: number, heldSeconds: number) =>
+      all.map(({ name, second, curves }) => ({
         name,
         title: { key: 'service.line.part', args: { part: name } },
         points: curves[index]!.points,
+        until: (second + heldSeconds) * SECOND,
       }));
     const findings = [
       { key: 'service.finding.busiest', args: busiest },
@@ -70,10 +77,10 @@ export const loadCharts: ChartFold<Table<Reports>> = {
         id: 'utilisation',
         title: { key: 'service.chart.utilisation' },
         unit: 'part',
-        lines: linesOf(0),
+        lines: linesOf(0, 0),
         findings,
       },
-      { kind: 'lines', id: 'queues', title: { key: 'service.chart.queues' }, unit: 'count', lines: linesOf(1) },
+      { kind: 'lines', id: 'queues', title: { key: 'service.chart.queues' }, unit: 'count', lines: linesOf(1, 1) },
     ];
     return { charts, warnings: [] };
   },

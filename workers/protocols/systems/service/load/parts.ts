@@ -31,18 +31,14 @@ export function workingInstances(worldView: WorldView, nodes = worldView.nodes):
   });
 }
 
-/** For each part that is up, the utilisation of its busiest instance in the last 60 s and its queue; the busiest first. */
-export function busiestInstances(
-  worldView: WorldView,
-): readonly { part: string; utilisation: number; waiting: number }[] {
-  const all = workingInstances(worldView);
-  return [...new Set(all.map(({ part }) => part))]
-    .map((part) => {
-      const own = all.filter((state) => state.part === part);
-      const utilisation = Math.max(...own.map(({ load }) => utilisationOf(load)));
-      return { part, utilisation, waiting: own.reduce((sum, { waiting }) => sum + waiting.size, 0) };
-    })
+/** For each part that is up, its busiest instance with its utilisation in the last 60 s; the busiest first. */
+export function busiestInstances(worldView: WorldView): readonly { node: NodeId; utilisation: number }[] {
+  const all = worldView.nodes
+    .flatMap((node) =>
+      workingInstances(worldView, [node]).map(({ part, load }) => ({ node, part, utilisation: utilisationOf(load) })),
+    )
     .sort((a, b) => b.utilisation - a.utilisation);
+  return all.filter((instance) => all.find(({ part }) => part === instance.part) === instance);
 }
 
 /** The name of a node's part; of anything else, its own name. */
