@@ -112,8 +112,8 @@ export type HuntOptions = Options & {
   /** Whether to shrink the failure in `recording` to fewer faults and events. Default: false. */
   readonly shrink?: boolean;
   /**
-   * The budget per seed for extra runs with faults aimed at particular protocol steps, in thousands of events. Default:
-   * 10.
+   * The budget per seed for extra runs with faults aimed at particular protocol steps, in thousands of events. One seed
+   * in five has ten times as much. Default: 10.
    */
   readonly effort?: number;
 };

@@ -10,7 +10,7 @@ import { GuidedSearch, type Goal } from './guided-search.ts';
 import { Judge, together, type Failure } from './judge.ts';
 import { StepShapes } from './steps.ts';
 
-/** The search may spend this many times the events of a seed. */
+/** The search may spend this many times the events of an ordinary seed. */
 const BUDGET_FACTOR = 20;
 /** A failure with no more faults is short enough. */
 const FAULTS_FEW = 2;

@@ -7,7 +7,7 @@ import raft from '../../dev/bench/classic/raft.ts';
 import { prepareScenario } from '../../library/scenario.ts';
 import type { Runnable } from '../../library/types.ts';
 import { GuidedSearch } from './guided-search.ts';
-import { huntSeed, type Hunt } from './hunt.ts';
+import { hasLongSearch, huntSeed, type Hunt } from './hunt.ts';
 import { together } from './judge.ts';
 import { runOn, type Trial } from './outcome.ts';
 
@@ -52,5 +52,20 @@ describe('a guided search', async () => {
       const { invariant, event, time } = kernel.world.violations[0]!;
       expect(trial.outcome).toMatchObject({ result: 'violation', invariant, event, time });
     }
+  });
+});
+
+describe('a long search', () => {
+  test.each([1, 2, 4, 5, 10])('is the lot of about one seed in five, in each of %i shards', (shards) => {
+    for (let first = 1; first <= shards; first++) {
+      const long = Array.from({ length: 100 }, (_seed, at) => first + at * shards).filter(hasLongSearch);
+      expect(Math.abs(long.length - 20)).toBeLessThanOrEqual(3);
+    }
+  });
+
+  test('finds the loss of a committed entry in Figure 8 of the Raft paper', async () => {
+    const { outcome } = huntSeed({ ...(await huntFor(['figure-8'])), effort: 10 }, 10);
+    expect(outcome).toMatchObject({ result: 'violation', invariant: 'committed entries agree' });
+    expect(outcome.events).toBeGreaterThan(15_000);
   });
 });

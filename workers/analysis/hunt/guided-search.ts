@@ -92,10 +92,12 @@ export class GuidedSearch {
     this.#stormEvents = STORM_EVENTS + 3 * usualEvents;
   }
 
-  /** The first run has no faults. The others spend `budget` events; without a goal, at most half of it without a new feature. */
-  *runs(budget: number): Generator<Trial, undefined> {
+  /**
+   * The first run has no faults. The others spend at most `budget` events.
+   * @param patience the search ends after this many events without a new feature
+   */
+  *runs(budget: number, patience = budget): Generator<Trial, undefined> {
     yield this.#runWithoutFaults();
-    const patience = this.goal ? budget : budget / 2;
     for (let [run, spent, lastNew] = [0, 0, 0]; spent < Math.min(budget, lastNew + patience); run++) {
       const [events, known, { goal }] = [this.events, this.#corpus.size, this];
       const number = FIRST_NUMBER + run * NUMBERS_A_RUN;

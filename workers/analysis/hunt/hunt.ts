@@ -12,6 +12,18 @@ import { hasFailed, outcomeOf, runOn, type Trial } from './outcome.ts';
 export type { Hunt };
 
 /**
+ * One seed in five has ten times the budget. A bug that needs many faults in a row, such as Raft's Figure 8, is found far
+ * sooner by one long search than by ten short ones; the short ones keep a hunt of few seeds quick.
+ */
+const LONG_SEARCH = { share: 0.2, factor: 10 };
+const GOLDEN_RATIO = 1.618033988749895;
+
+/** Multiples of the golden ratio spread the long searches evenly over shards, which take every n-th seed. */
+export function hasLongSearch(seed: number): boolean {
+  return (seed * GOLDEN_RATIO) % 1 < LONG_SEARCH.share;
+}
+
+/**
  * Tries one seed: a run with faults at random times, and then a guided search for as long as it reaches new states.
  * Which states are new is judged within the seed, so no seed depends on another.
  * @returns the first run that fails; or else the first without a verdict, or the one with random faults
@@ -23,7 +35,8 @@ export function huntSeed(hunt: Hunt, seed: number): Trial {
   const search = new GuidedSearch(hunt, seed, first.outcome.events);
   const reached = new Set(first.outcome.reached);
   let worst = first;
-  for (const trial of search.runs(budget)) {
+  const factor = hasLongSearch(seed) ? LONG_SEARCH.factor : 1;
+  for (const trial of search.runs(factor * budget, budget / 2)) {
     for (const name of trial.outcome.reached ?? []) reached.add(name);
     const isFailure = hasFailed(trial.outcome);
     if (isFailure || (trial.outcome.result === 'unknown' && worst.outcome.result === 'fine')) worst = trial;

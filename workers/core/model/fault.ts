@@ -78,6 +78,6 @@ export type MistakeKind =
 
 /**
  * The default for `hunt --effort`. After the run with random faults, the bug search makes extra runs with faults aimed
- * at particular steps of the protocol. This is the budget for those runs, in thousands of events per seed.
+ * at particular steps of the protocol. This is the budget for those runs, in thousands of events for most seeds.
  */
 export const EFFORT_USUAL = 10;
