@@ -227,6 +227,26 @@ describe('origination', () => {
     expect(violations(done)).toEqual([]);
   });
 
+  test('of two instances with one sequence number, the one with the higher checksum is newer (RFC 2328 13.1)', () => {
+    // A restarts while it is cut off from B and C, and uses its sequence numbers again for other links.
+    const links = [
+      ['A', 'B'],
+      ['B', 'C'],
+      ['A', 'E'],
+      ['A', 'F'],
+    ] as const;
+    const done = run(network(links), 130 * SECOND, [
+      at(10 * SECOND, { kind: 'cut', link: 'A-F' }),
+      at(20 * SECOND, { kind: 'crash', node: 'A' }),
+      at(20.001 * SECOND, { kind: 'cut', link: 'A-B' }),
+      at(20.5 * SECOND, { kind: 'restore', link: 'A-F' }),
+      at(21 * SECOND, { kind: 'restart', node: 'A' }),
+      at(100 * SECOND, { kind: 'restore', link: 'A-B' }),
+    ]);
+    expect(notes(done, 'link-state.learn-checksum')).not.toEqual([]);
+    expect(notes(done, 'link-state.learn-old')).toEqual([]);
+  });
+
   test('after the last sequence number an LSA is flushed and starts anew (RFC 2328 12.1.6)', () => {
     const scenario = ringOf(3);
     const first = run(scenario, 11 * SECOND);

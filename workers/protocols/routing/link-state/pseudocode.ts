@@ -69,6 +69,7 @@ export const pseudocode: Pseudocode = {
             'link-state.learn-summary',
             'link-state.learn-designated',
             'link-state.learn-refresh',
+            'link-state.learn-checksum',
             'link-state.learn-old',
             'link-state.learn-flushed',
           ],

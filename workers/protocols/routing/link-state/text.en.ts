@@ -161,6 +161,9 @@ export const texts = {
   'link-state.learn-refresh.sentence':
     '<n>{node}</n> received a refreshed LSA of <n>{origin}</n> from <n>{from}</n>. The links of <n>{origin}</n> are unchanged.',
   'link-state.learn-refresh.why': '<v>sequence</v>= <b>{sequence}</b> > <b>{was}</b>, but the links are the same',
+  'link-state.learn-checksum.sentence':
+    '<n>{node}</n> accepted an LSA of <n>{origin}</n> from <n>{from}</n> with the same sequence number as its own copy.',
+  'link-state.learn-checksum.why': '<v>sequence</v>= <b>{sequence}</b> in both; the higher checksum counts as newer',
   'link-state.learn-old.sentence':
     '<n>{node}</n> accepted an LSA of <n>{origin}</n> from <n>{from}</n>, although it is not newer than its own copy.',
   'link-state.learn-old.why': '<v>sequence</v>= <b>{sequence}</b> ≤ <b>{was}</b>; the rule that forbids this is off',

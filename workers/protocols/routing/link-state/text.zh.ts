@@ -133,6 +133,9 @@ export const texts = {
   'link-state.learn-refresh.sentence':
     '<n>{node}</n> 从 <n>{from}</n> 收到 <n>{origin}</n> 刷新后的 LSA，<n>{origin}</n> 的链路没有变化。',
   'link-state.learn-refresh.why': '<v>序列号</v>= <b>{sequence}</b> > <b>{was}</b>，但链路没有变',
+  'link-state.learn-checksum.sentence':
+    '<n>{node}</n> 接受了 <n>{from}</n> 发来的 <n>{origin}</n> 的 LSA，其序列号与本地副本相同。',
+  'link-state.learn-checksum.why': '<v>序列号</v>都是 <b>{sequence}</b>；校验和较大的算作较新',
   'link-state.learn-old.sentence':
     '<n>{node}</n> 接受了 <n>{from}</n> 发来的 <n>{origin}</n> 的 LSA，尽管它并不比本地副本新。',
   'link-state.learn-old.why': '<v>序列号</v>= <b>{sequence}</b> ≤ <b>{was}</b>；禁止这样做的规则已关闭',

@@ -266,8 +266,11 @@ function noteLearnt(
     interfaces: floodWidth(state, neighbour.link),
     count: newer.length,
   };
-  // The installed instance is not newer than the one that it replaces. That happens only if a bug switch is on.
+  // Of two equal sequence numbers, as after a restart, the higher checksum is newer. Anything else needs a bug switch.
   if (before && newer[0]!.age < MAX_AGE && first.sequence <= before.sequence) {
+    if (first.sequence === before.sequence && first.checksum > before.checksum) {
+      return self.note('link-state.learn-checksum', args);
+    }
     return self.note('link-state.learn-old', { ...args, was: sequenceText(before.sequence) });
   }
   if (newer.length > 1) return self.note('link-state.learn-many', { ...args, known: state.database.size });

@@ -139,6 +139,10 @@ export const linkStateAppearance: ProtocolAppearance<Message> = {
       weight: 30,
       slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was'],
     },
+    'link-state.learn-checksum': {
+      weight: 40,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count'],
+    },
     'link-state.learn-old': {
       weight: 40,
       slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was'],

@@ -5,10 +5,7 @@ import { findConflicts } from '../../../shared/scenarios/conflicts.ts';
 import { areaBetween } from '../areas.ts';
 import { haveSameTimers, linkStateSettings } from '../settings.ts';
 
-/**
- * Warns of the first link that OSPF does not use because its two ends share no area. Either end may be a segment's
- * switch.
- */
+/** Warns of the first link that OSPF does not use because its two ends share no area. */
 function linksInNoArea(scenario: Scenario): ProtocolWarning[] {
   const configs = configsOf(scenario, 'link-state', linkStateSettings);
   const unused = scenario.topology.links.filter(
