@@ -22,8 +22,8 @@ export type ClientOperation = {
   readonly invokedEvent: number;
   readonly returnedEvent: number | null;
   /**
-   * The index, in the history's `orders`, of the longest valid linearization that contains this operation; null if the
-   * check ignores the operation (it failed, or is an unanswered read).
+   * An index into the history's `orders`: the longest valid linearization that contains this operation. Null for an
+   * operation that the check ignores: one that failed, or a read without an answer.
    */
   readonly order: number | null;
 };

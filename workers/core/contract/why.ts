@@ -32,7 +32,7 @@ export type Course = {
   readonly queueing: Nanoseconds;
   readonly transmission: Nanoseconds;
   readonly propagation: Nanoseconds;
-  /** The rest of the latency: time for which interventions held packets, and time taken to detect link failures. */
+  /** The part of the latency that is neither a wait for a timer nor a network delay. */
   readonly rest: Nanoseconds;
   /** The last change to a forwarding table during the operation, and the protocol that made the change. */
   readonly rerouted: { readonly process: string; readonly time: Nanoseconds } | null;

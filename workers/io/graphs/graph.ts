@@ -40,7 +40,7 @@ export type Graph = {
   readonly costs: readonly string[];
   /** Directed edges without one that leads back. */
   readonly oneWay: number;
-  /** What holds unless somebody chooses otherwise: the entries of a matrix are costs, and have a direction. */
+  /** The format's defaults for the options `--cost` (the link attribute that is the cost) and `--directed`. */
   readonly stated?: { readonly cost?: string; readonly directed?: boolean };
   readonly notes: readonly Note[];
 };

@@ -70,7 +70,7 @@ export type Tally = Totals & {
   readonly pending: Table<Units>;
   readonly backlog: Backlog;
   /**
-   * The number of requests or messages that were completed, or handed over to another group's statistics. `servedAt` is
+   * How often a request or message was completed, or handed over to another group's statistics. `servedAt` is
    * when that last happened, and `pauseMax` is the longest interval between two such events.
    */
   readonly served: number;
