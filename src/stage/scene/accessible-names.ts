@@ -44,12 +44,14 @@ export class AccessibleNames {
   private plain(node: NodeMark, detail: Detail): NodeWords | null {
     const { id, label, name } = node.spec;
     const distance = this.appearance.search?.distance(id) ?? this.appearance.distanceTo(id);
-    const badge =
-      node.outline === 'disc' ? undefined : (this.appearance.badgeOf(id) ?? strikingRole(this.appearance.nodeAt(id)));
+    const role = strikingRole(this.appearance.nodeAt(id));
+    // A small disc has no room for its log, so its role is all that tells it from the others.
+    const isDisc = node.outline === 'disc';
+    const badge = isDisc ? role : (this.appearance.badgeOf(id) ?? role);
     const value = joinDistanceAndBadge(distance, badge ?? '');
     const alone = (this.appearance.attention.prefersNames && name) || label;
     const text = node.inside ? (name === undefined || name === label ? '' : name) : alone;
-    const isShort = distance === undefined && value.length <= SHORT_BADGE;
+    const isShort = distance === undefined && (isDisc || value.length <= SHORT_BADGE);
     // Beside a label, the 0 of the root would read as a part of it.
     const shown = detail === 'compact' && !isShort && (distance === 0 || !this.appearance.isLookedAt(id)) ? '' : value;
     return text || shown ? { text, value: shown, block: null } : null;

@@ -51,9 +51,9 @@ const meanings: { readonly [setting: string]: string } = {
   clients: 'how many clients there are',
   backoff:
     'longest pause of a proposer after its first refusal; it doubles with each further one (0: it tries again at once)',
-  timeout: 'how long a proposer waits for a majority before it tries a higher ballot (0: for ever)',
+  timeout: 'how long a node waits for an answer before it gives up or tries again (0, where allowed: for ever)',
   distinguished: 'the only node that proposes',
-  protocol: 'which protocol keeps the logs of the servers the same',
+  protocol: 'which protocol the nodes run',
   version: 'of HTTP: 1.1 with several connections, or 2 with one',
   connections: 'how many connections a browser opens with HTTP/1.1',
   fileBytes: 'lengths of the files that the page names',

@@ -41,8 +41,12 @@ test('the rarest piece first: when the only seed leaves, nothing is missing; in 
   expect(ran(lastCopy, { selection: 'in-order' }).kernel.world.losses.map(({ args }) => args['piece'])).toContain(11);
 });
 
-test('a piece that is on its way when its last owner leaves is not lost', () => {
-  const done = ran(lastCopy, { selection: 'in-order' });
+test.each([
+  ['in-order', 620],
+  ['rarest-first', 450],
+])('a piece that is on its way when its last owner leaves is not lost (%s, at %i ms)', (selection, at) => {
+  const interventions = lastCopy.interventions.map((each) => ({ ...each, at: { ...each.at, time: at * MILLISECOND } }));
+  const done = ran({ ...lastCopy, interventions }, { selection });
   const missing = Array.from(piecesOf(done)[0]!).flatMap((digit, piece) => (digit === '0' ? [piece] : []));
   expect(done.kernel.world.losses.map(({ args }) => args['piece'])).toEqual(missing);
 });

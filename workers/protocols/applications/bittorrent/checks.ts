@@ -3,6 +3,8 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { Segment } from '../../messaging/public.ts';
 import { stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { counter, notesOf } from '../../shared/folds/notes.ts';
 import { bittorrent } from './protocol.ts';
@@ -50,11 +52,15 @@ function lostPieces(worldView: WorldView): readonly number[] {
   const peers = peersIn(worldView);
   const [first] = peers;
   if (!first || peers.every(({ state }) => !state.pieces.includes('0'))) return [];
-  const sent = worldView.messages(bittorrent.name) as readonly Message[];
+  // The segments of a peer that has crashed still arrive, although its send buffer is gone.
+  const inSegments = (worldView.messages('tcp') as readonly Segment[]).flatMap(({ carries = [] }) =>
+    carries.flatMap(({ parcel }) => parcel?.message ?? []),
+  );
+  const sent: readonly Json[] = [...worldView.messages(bittorrent.name), ...inSegments];
   return Array.from(first.state.pieces, (_digit, piece) => piece).filter(
     (piece) =>
       !peers.some(({ state }) => has(state.pieces, piece)) &&
-      !sent.some((message) => message.kind === 'Piece' && message.piece === piece),
+      !(sent as readonly Message[]).some((message) => message.kind === 'Piece' && message.piece === piece),
   );
 }
 

@@ -60,11 +60,11 @@ export const texts = {
   'invariant.multi-primary.kept.lost_one': '{count} saved item lost',
   'invariant.multi-primary.kept.lost_other': '{count} saved items lost',
   'invariant.multi-primary.removed': 'A removed item stays removed',
-  'invariant.multi-primary.removed.violated': 'A removed item is back',
+  'invariant.multi-primary.removed.violated': 'A removed item came back',
   'invariant.multi-primary.removed.broken':
     'Item {item} is back: <n>{client}</n> was told that it was removed, but the cart written on <n>{by}</n> still has it.',
-  'invariant.multi-primary.removed.lost_one': '{count} removed item is back',
-  'invariant.multi-primary.removed.lost_other': '{count} removed items are back',
+  'invariant.multi-primary.removed.lost_one': '{count} removed item came back',
+  'invariant.multi-primary.removed.lost_other': '{count} removed items came back',
   'invariant.multi-primary.same-state': 'Databases that know the same changes have the same cart',
   'invariant.multi-primary.same-state.violated': 'The same changes gave different carts',
   'invariant.multi-primary.same-state.broken':

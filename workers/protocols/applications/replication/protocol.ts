@@ -22,7 +22,7 @@ import type { Config, Disk, Message, MonitorState, Process, Request, ServerState
 /** Database replication by a log: a primary, its replicas, their clients, and who watches over them. */
 export const replication: Protocol<Config, State, Message, Timer, Request> = {
   name: 'replication',
-  behaviour: 1,
+  behaviour: 2,
   header: TCP_HEADERS,
   settling: ({ keepalive }) => 2 * keepalive,
   size: jsonSize,
@@ -89,7 +89,9 @@ function startServer(self: Process, disk: Extract<Disk, { log: unknown }> | unde
     fallen: false,
     delegated: [],
   };
-  return keepAlive(self, state);
+  if (self.config.warmUp === 0) return keepAlive(self, state);
+  self.setTimer('keepalive', self.config.warmUp, true);
+  return state;
 }
 
 function receiveAtServer(self: Process, state: ServerState, from: string, message: Message): ServerState {

@@ -27,7 +27,7 @@ export const replicationSettings = {
   /** Time from one write of a client to its next, and how long it waits for an answer. */
   writing: { type: 'duration', default: 200 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
   patience: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY },
-  /** How much longer a client waits before its first write, so that the layers below can start. */
+  /** How long clients and servers wait before they first send, so that the layers below can start. */
   warmUp: { type: 'duration', default: 0, maximum: DAY },
   /** A write that takes longer is late; 0: none is. */
   deadline: { type: 'duration', default: 0, maximum: DAY },

@@ -75,7 +75,7 @@ export const whoMerges = multiPrimaryScenario({
       title: 'Multi-primary: removed items come back',
       watch:
         'A cut separates two primaries. In A they keep both versions of the cart and a client takes their union, so removed items come back. In B the cart is a set that merges item by item, so removals hold.',
-      try: 'When “removed items are back” appears in A, click it to see which database missed the removal.',
+      try: 'When “removed items came back” appears in A, click it to see which database missed the removal.',
     },
     zh: {
       title: '多主复制：删掉的商品又回来了',

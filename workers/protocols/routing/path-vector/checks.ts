@@ -2,6 +2,7 @@ import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { joinNames, splitNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { convergenceTime } from '../convergence.ts';
@@ -82,24 +83,32 @@ function commonConfig(worldView: WorldView): Config | undefined {
   return first === undefined ? undefined : configOf(pathVector, worldView, first);
 }
 
-/** Nobody carries traffic between two networks that both do not pay for it. */
-const noValleys: Invariant = {
+function valleyAt(worldView: WorldView, config: Config, node: NodeId): NoteArgs | null {
+  const state = stateOf(pathVector, worldView, node);
+  let through: string | null = null;
+  if (state) tableForEach(state.choices, ({ path }) => void (through ??= valleyIn(config, path)));
+  return through === null ? null : { node, through };
+}
+
+/** Nobody carries traffic between two networks that both do not pay for it. The value: whether a leak has shown. */
+const noValleys: Invariant<boolean> = {
   name: 'path-vector.no-valleys',
   source: 'Gao & Rexford, Stable Internet Routing Without Global Coordination (2001)',
   sense: 'always',
-  on: [],
-  initial: null,
-  step: (value) => value,
+  on: ['receive'],
+  initial: false,
+  step(hasShown, { node }, worldView, broken) {
+    const config = commonConfig(worldView);
+    if (hasShown || node === null || !config?.leaks.length || config.providers.length === 0) return hasShown;
+    const valley = valleyAt(worldView, config, node);
+    // A leak that the settings ask for is no fault of the protocol.
+    if (valley) broken(valley, { allowed: true });
+    return valley !== null;
+  },
   settled(worldView) {
     const config = commonConfig(worldView);
     if (!config || config.providers.length === 0 || config.leaks.length > 0) return null;
-    for (const node of worldView.nodes) {
-      const state = stateOf(pathVector, worldView, node);
-      let found: string | null = null;
-      if (state) tableForEach(state.choices, ({ path }) => void (found ??= valleyIn(config, path)));
-      if (found !== null) return { node, through: found };
-    }
-    return null;
+    return worldView.nodes.map((node) => valleyAt(worldView, config, node)).find(Boolean) ?? null;
   },
 };
 

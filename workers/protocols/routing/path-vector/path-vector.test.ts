@@ -157,7 +157,11 @@ describe('Gao & Rexford: customers, peers, providers', () => {
       ...routeLeak,
       processes: routeLeak.processes.map((process) => ({ ...process, config: { ...process.config, leaks: ['Shop'] } })),
     };
-    expect(wayOf(run(leaking, routeLeak.horizon), 'West', 'Museum')).toBe('West Shop East Museum');
+    const result = run(leaking, routeLeak.horizon);
+    expect([wayOf(result, 'West', 'Museum'), violations(result)]).toEqual(['West Shop East Museum', []]);
+    expect(result.kernel.world.losses).toMatchObject([
+      { invariant: 'path-vector.no-valleys', args: { through: 'Shop' } },
+    ]);
   });
 
   test('who tells everybody everything is caught', () => {

@@ -62,6 +62,8 @@ export const texts = {
     '<n>{node}</n> has switched {times} times to the route {path}: the routes oscillate.',
   'invariant.path-vector.no-valleys': 'Routes are valley-free: no unpaid transit',
   'invariant.path-vector.no-valleys.violated': 'A route has a valley: unpaid transit',
+  'invariant.path-vector.no-valleys.lost_one': 'A route has leaked',
+  'invariant.path-vector.no-valleys.lost_other': 'Routes have leaked',
   'invariant.path-vector.no-valleys.broken':
     'On a route of <n>{node}</n>, <n>{through}</n> carries traffic between two networks, neither of which is its customer.',
   'invariant.path-vector.routes-exist': 'Every route exists in the network',

@@ -6,8 +6,8 @@ title:
 watch:
   en: >-
     All requests want the same key. When it expires, every request misses until the first query is back, and each
-    miss sends a query of its own. The database is idle most of the time, and overloaded every few seconds.
-  zh: 所有请求都读同一个键。键一过期，在第一次查询返回之前，每个请求都未命中，各自去查数据库。数据库大部分时间闲着，却每隔几秒就被压垮一次。
+    miss sends a query of its own. The database is overloaded for two seconds, then idle until the next expiry.
+  zh: 所有请求都读同一个键。键一过期，在第一次查询返回之前，每个请求都未命中，各自去查数据库。数据库先过载约两秒，然后一直闲到键再次过期。
 try:
   en: >-
     Turn on cache.coalescing. How many queries does one expiry cause now?

@@ -10,8 +10,9 @@ watch:
   zh: 客户端、web 和 api 每次调用都最多尝试四次。2 s 到 5 s 之间数据库的查询全部失败，于是一个请求最多变成 4 × 4 × 4 = 64 次查询，偏偏是在数据库最扛不住的时候。
 try:
   en: >-
-    Set api.breaker to 5, and compare the calls per second to db, further down in Metrics.
-  zh: 把 api.breaker 设为 5，再到“指标”下方比较 db 每秒收到的调用数。
+    Set api.breaker to 5, and compare the calls per second to db, further down in Metrics. The price: the open
+    breaker rejects calls for 5 s, even once db is back.
+  zh: 把 api.breaker 设为 5，再到“指标”下方比较 db 每秒收到的调用数。代价是：熔断后的 5 s 内，即使 db 已恢复，调用仍被拒绝。
 suggestion:
   set: { api.breaker: 5 }
   expect: [callsSent < 0.7 * before]

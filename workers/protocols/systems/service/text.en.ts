@@ -163,7 +163,7 @@ export const texts = {
   'service.line.done': 'done',
   'service.line.failed': 'failed',
   'service.line.part': '{part}',
-  'service.finding.busiest': 'The busiest part is <b>{part}</b>: {percent}% busy in the last 60 s.',
+  'service.finding.busiest': 'The busiest running part is <b>{part}</b>: {percent}% busy in the last 60 s.',
   'service.finding.part': '{part}: {percent}% busy',
   'service.bottleneck.part.down': '<b>{part}</b> is down',
   'service.bottleneck.part.unreachable': '<b>{part}</b> cannot be reached',

@@ -151,7 +151,7 @@ export const texts = {
   'service.line.done': '完成',
   'service.line.failed': '失败',
   'service.line.part': '{part}',
-  'service.finding.busiest': '最忙的组件是 <b>{part}</b>：最近 60 s 利用率 {percent}%。',
+  'service.finding.busiest': '运行中的组件里最忙的是 <b>{part}</b>：最近 60 s 利用率 {percent}%。',
   'service.finding.part': '{part}：利用率 {percent}%',
   'service.bottleneck.part.down': '<b>{part}</b> 已宕机',
   'service.bottleneck.part.unreachable': '<b>{part}</b> 无法访问',
