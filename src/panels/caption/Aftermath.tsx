@@ -1,4 +1,4 @@
-import { Fragment, useEffect, useState, type ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import type { Wait } from '../../../workers/core/model/consequence.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { Text } from '../../base/i18n/Text.tsx';
@@ -9,7 +9,7 @@ import { isDrawn } from '../../run/state/branches.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
-import { followSlowly } from '../../run/state/useFrame.ts';
+import { usePlayheadTime } from '../../run/state/useFrame.ts';
 import { CaptionText } from './CaptionText.tsx';
 import { describe, describeNext } from './describe.ts';
 import { sceneOf } from './scene.ts';
@@ -77,8 +77,7 @@ export function AftermathText({
 
 function Countdown({ session, wait: { until } }: { readonly session: Session; readonly wait: Wait }): ReactNode {
   const { player, store } = session;
-  const [time, setTime] = useState(player.playhead.time);
-  useEffect(() => followSlowly(session, () => setTime(session.player.playhead.time)), [session]);
+  const time = usePlayheadTime(session);
   const { followed, index } = store.getState();
   const chunk = player.chunk();
   const mark = index?.marks.find(({ kind, event }) => kind === 'intervention' && event === followed?.fault.event);

@@ -5,10 +5,11 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { labelChange } from '../settings/labels.ts';
 import type { Session } from '../../run/state/types.ts';
-import { differingSettings, differingParameters } from '../../run/settings/compared.ts';
+import { differingSettings, differingParameters, parameterValues } from '../../run/settings/compared.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { shortly } from '../settings/run-name.ts';
 import { currentValues, ownActions, useRunName } from '../settings/RunLabel.tsx';
+import { useOriginal } from '../settings/useOriginal.ts';
 
 type Props = { readonly session: Session; readonly other: Session };
 
@@ -59,7 +60,12 @@ function DifferingParameters({ session, other }: Props): ReactNode {
   const name = useRunName(session);
   const { scenario } = session.store.getState().info;
   const own = currentValues(session);
-  return differingParameters(scenario, [own, currentValues(other)]).map((parameter) => {
+  const original = parameterValues(useOriginal(scenario));
+  const differing = differingParameters(scenario, [own, currentValues(other)]);
+  // Between two protocols, a setting that was changed for one of them may mean nothing to the other.
+  const areUnlike = differing.some(({ exchanges }) => exchanges);
+  return differing.map((parameter) => {
+    if (areUnlike && JSON.stringify(own[parameter.name]) === JSON.stringify(original[parameter.name])) return null;
     const label = labelChange(scenario, parameter, own[parameter.name] ?? null);
     const [setting, value] = [shortly(label.setting), shortly(label.value)];
     const isInName = [value, `${setting} ${value}`, `${setting}=${value}`].some(

@@ -55,12 +55,14 @@ export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode 
   const isOfLock = report?.headline.agreement?.on === 'lock';
   const lines = [...actions, ...(report?.outages ?? []).flatMap((outage) => outageLines(outage, isOfLock, text))];
   const { player } = session;
+  // The report learns of an outage later than the strip and the rail do.
+  const isUneventful = report?.outages.length === 0 && !run.outages.some(({ from }) => from < report.headline.time);
   return (
     <section className="happened">
       <h2>
         <RunLabel session={session} /> {text('headline.story')}
       </h2>
-      {report?.outages.length === 0 ? <p className="muted">{text('headline.story.none')}</p> : null}
+      {isUneventful ? <p className="muted">{text('headline.story.none')}</p> : null}
       <ol className="moments">
         {lines
           .toSorted((a, b) => a.time - b.time)

@@ -76,29 +76,39 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
   };
 }
 
-function throughput({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
+/**
+ * The seconds over which the whole run's throughput is taken. A reading ends them at the last event whenever no work is
+ * open, which between two messages would leave out the pause.
+ */
+function secondsSoFar({ state, recent, done, time, throughputPerS }: HeadlineReading): number {
+  return state === 'idle' && recent.done === 0 && throughputPerS ? done / throughputPerS : time / SECOND;
+}
+
+function throughput({ unit, window }: HeadlineSubject, period: string, text: Translate): Figure {
   const perSecond = text(`headline.${unit}.rate`);
   const rate = (value: number): string => formatNumber(value, 3);
+  const rateSoFar = (reading: HeadlineReading): string => rate(reading.done / secondsSoFar(reading) || 0);
   return {
     id: 'throughput',
     name: text('headline.throughput'),
     period,
     series: [{ name: '', value: ({ recent, offered }) => recent.throughputPerS ?? (offered > 0 ? 0 : null) }],
     format: (value) => formatAmount(value, 'rate'),
-    shown({ recent, offered, state }) {
+    shown({ recent, offered, state, time }) {
       if (offered === 0) return [];
-      const isShort = !isWell(state) && recent.offered > recent.done;
+      // In the first instants, a single message would make an enormous rate.
+      const isShort = !isWell(state) && recent.offered > recent.done && time >= window / 10;
       const after = isShort ? text('headline.of-offered', { rate: rate(recent.offeredPerS) }) : perSecond;
       return [{ number: rate(recent.throughputPerS ?? 0), unit: after }];
     },
-    soFar: ({ throughputPerS }) =>
-      throughputPerS === null ? '' : text('headline.throughput.so-far', { rate: rate(throughputPerS) }),
+    soFar: (reading) =>
+      reading.throughputPerS === null ? '' : text('headline.throughput.so-far', { rate: rateSoFar(reading) }),
     isAlarming: (reading) => isSilent(reading) && reading.offered > 0,
-    formula: ({ done, time, throughputPerS }) =>
+    formula: (reading) =>
       text('headline.throughput.formula', {
-        done: formatCount(done),
-        seconds: formatNumber(throughputPerS ? done / throughputPerS : time / SECOND, 4),
-        rate: `${rate(throughputPerS ?? 0)} ${perSecond}`,
+        done: formatCount(reading.done),
+        seconds: formatNumber(secondsSoFar(reading), 4),
+        rate: `${rateSoFar(reading)} ${perSecond}`,
       }),
   };
 }

@@ -52,6 +52,13 @@ test('while nothing is done, the waits of overdue work are not shown as delays',
   expect(delay!.shown(reading)).toEqual([{ number: expect.stringMatching(/^none done for 1\.\d+\ss$/u), unit: '' }]);
 });
 
+test('the throughput so far counts the pause since the last message', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'message-receipt')!;
+  const { folds, world } = run(scenario, 0.4 * SECOND).kernel;
+  const [, throughput] = figuresOf(folds.subject, true, translate);
+  expect(throughput!.soFar(folds.headline(world, 0.4 * SECOND)!)).toBe('so far 2.5/s');
+});
+
 test('a long backlog at one server of four does not become the median of the last second', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
   const { folds, world } = run(scenario, 20 * SECOND).kernel;

@@ -28,9 +28,10 @@ function hasRunOut({ headline, groups }: WorkReport): boolean {
 
 /** A protocol's own packets say nothing about its health: routers that count to infinity deliver them all. */
 function stateTitle(report: WorkReport, { unit }: HeadlineSubject, text: Translate): string {
-  const { state, since, pending, done, agreement } = report.headline;
+  const { state, since, pending, overdue, done, agreement } = report.headline;
   if (unit === 'packets') return text('headline.no-users');
   if (isWell(state) && state !== 'healthy' && pending > 0 && done === 0) return text('headline.state.begins');
+  if (state === 'idle' && overdue > 0) return text('headline.state.unfinished');
   if (isWell(state) || since === null) return text(`headline.state.${state}`);
   // Without work nothing fails or stalls, and nothing proves a recovery.
   if (agreement?.value !== null && hasRunOut(report)) return text('headline.state.ran-out');

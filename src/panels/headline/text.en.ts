@@ -33,6 +33,7 @@ export const texts = {
   'headline.begun': 'an outage has begun',
   'headline.state.ended': 'Recovering',
   'headline.state.ran-out': 'Last work failed',
+  'headline.state.unfinished': 'Not finished',
   'headline.state.begins': 'In progress',
   'headline.state.errors': 'Up, with errors',
   'headline.check-failed': 'a check has failed',

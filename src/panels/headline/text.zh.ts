@@ -31,6 +31,7 @@ export const texts = {
   'headline.begun': '故障已经开始',
   'headline.state.ended': '正在恢复',
   'headline.state.ran-out': '最后的工作失败了',
+  'headline.state.unfinished': '尚未完成',
   'headline.state.begins': '进行中',
   'headline.state.errors': '可用，但出了错',
   'headline.check-failed': '有检查未通过',

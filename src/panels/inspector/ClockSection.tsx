@@ -4,24 +4,17 @@ import { actionsOnNode } from '../../run/actions/actions.ts';
 import { formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import type { Frame, NodeAt, Session } from '../../run/state/types.ts';
+import type { NodeAt, Session } from '../../run/state/types.ts';
+import { usePlayheadTime } from '../../run/state/useFrame.ts';
 import { ActionButtons } from '../shared/InspectorHeader.tsx';
 import { clockQuantities } from './quantities.ts';
 import { QuantityField } from './QuantityField.tsx';
 import { Section } from '../../base/ui/Section.tsx';
 
 /** A node's own clock: what it shows, how it is off, and what can be done to it. */
-export function ClockSection({
-  session,
-  frame,
-  node,
-}: {
-  readonly session: Session;
-  readonly frame: Frame;
-  readonly node: NodeAt;
-}): ReactNode {
+export function ClockSection({ session, node }: { readonly session: Session; readonly node: NodeAt }): ReactNode {
   const text = useText();
-  const { time } = frame.playhead;
+  const time = usePlayheadTime(session);
   const clock = node.clock ?? trueClock;
   const whose = sessionNames(session).long(node.spec.id);
   const values: ClockError = { offset: clockOffset(clock, time), drift: clock.drift };

@@ -96,7 +96,7 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
           <PanelView key={id} session={session} panel={panel} />
         ))}
       <Links session={session} frame={frame} node={node} />
-      <ClockSection session={session} frame={frame} node={node} />
+      <ClockSection session={session} node={node} />
     </>
   );
 }

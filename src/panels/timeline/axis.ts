@@ -30,13 +30,14 @@ const STORY_ROOM = 1.4;
  * A time soon after the last weighty note, intervention or violation of a run. Infinity while that is not known, and
  * where the story is over before the scenario opens: such a run waits for what a user does.
  */
-export function endOfStory(index: TapeIndex | null, opening: Nanoseconds): Nanoseconds {
+export function endOfStory(index: TapeIndex | null, opening: Nanoseconds, horizon: Nanoseconds): Nanoseconds {
   if (!index || index.computing) return Infinity;
   const marks = index.marks.filter(({ kind }) => kind === 'intervention' || kind === 'violation');
   const recoveries = (index.outages ?? []).map(({ from, to }) => ({ time: to ?? from }));
   const last = [...marks, ...recoveries, ...(index.losses ?? [])].reduce(
     (most, { time }) => Math.max(most, time),
-    index.storyEnd ?? 0,
+    // The connections below a protocol write notes on each of its heartbeats, for ever.
+    Math.min(index.storyEnd ?? 0, horizon),
   );
   return last > opening ? Math.ceil(last * STORY_ROOM) : Infinity;
 }

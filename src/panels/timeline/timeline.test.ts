@@ -173,9 +173,10 @@ test('every text is written in both languages, with the same slots', () => {
 test('the rail ends soon after the last note or mark, unless the story is over before the scenario opens', () => {
   const computed: TapeIndex = { ...index, computing: false, storyEnd: 1_000, marks: [] };
   const mark = { event: 9, time: 2_000, id: 'mark' };
-  expect(endOfStory(computed, 500)).toBe(1_400);
-  expect(endOfStory({ ...computed, marks: [{ ...mark, kind: 'violation' }] }, 500)).toBe(2_800);
-  expect(endOfStory({ ...computed, marks: [{ ...mark, kind: 'settled' }] }, 500)).toBe(1_400);
-  expect(endOfStory(computed, 1_000)).toBe(Infinity);
-  expect(endOfStory({ ...computed, computing: true }, 500)).toBe(Infinity);
+  expect(endOfStory(computed, 500, 5_000)).toBe(1_400);
+  expect(endOfStory({ ...computed, marks: [{ ...mark, kind: 'violation' }] }, 500, 5_000)).toBe(2_800);
+  expect(endOfStory({ ...computed, marks: [{ ...mark, kind: 'settled' }] }, 500, 5_000)).toBe(1_400);
+  expect(endOfStory({ ...computed, storyEnd: 400_000 }, 500, 5_000)).toBe(7_000);
+  expect(endOfStory(computed, 1_000, 5_000)).toBe(Infinity);
+  expect(endOfStory({ ...computed, computing: true }, 500, 5_000)).toBe(Infinity);
 });

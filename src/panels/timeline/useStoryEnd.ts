@@ -7,7 +7,7 @@ import { endOfStory } from './axis.ts';
 
 /** A user who has changed the run writes the story, and may need all of the time. */
 function endOf({ index, info, branches }: SessionState): Nanoseconds {
-  return branches.length > 1 ? Infinity : endOfStory(index, info.scenario.opening.time);
+  return branches.length > 1 ? Infinity : endOfStory(index, info.scenario.opening.time, info.scenario.horizon);
 }
 
 /** Where the rail ends at first: soon after the story of each run. Infinity once the playhead has gone further. */

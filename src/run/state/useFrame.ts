@@ -1,4 +1,5 @@
 import { startTransition, useEffect, useState } from 'react';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Frame, Session } from './types.ts';
 
 /** The minimum interval between React renders during playback (ms). Only the network view is drawn in every frame. */
@@ -46,6 +47,13 @@ export function useFrame(session: Session, interval = INTERVAL): Frame | null {
     };
   }, [session, interval]);
   return frame;
+}
+
+/** The time under the playhead. Unlike a frame, it is also updated between two events. */
+export function usePlayheadTime(session: Session): Nanoseconds {
+  const [time, setTime] = useState(session.player.playhead.time);
+  useEffect(() => followSlowly(session, () => setTime(session.player.playhead.time)), [session]);
+  return time;
 }
 
 /**
