@@ -5,7 +5,7 @@ import { tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { offsetKey } from './broker/offsets.ts';
-import { brokerAt, committedOffset, lagsIn } from './checks.ts';
+import { brokerAt, committedOffset, lagsIn, leaderAmong } from './checks.ts';
 import { isInternal } from './topics.ts';
 import type { Partition } from './state.ts';
 
@@ -19,8 +19,7 @@ function offsetsOf(worldView: WorldView): Chart {
   const names = new Set(brokers.flatMap(({ replicas }) => tableKeys(replicas)).filter((name) => !isInternal(name)));
   const leading = [...names].map((name) => {
     const holders = brokers.filter(({ replicas }) => tableGet(replicas, name));
-    const holder =
-      holders.find(({ id, metadata }) => tableGet(metadata.partitions, name)?.leader === id) ?? holders[0]!;
+    const holder = leaderAmong(holders, name) ?? holders[0]!;
     return { name, log: tableGet(holder.replicas, name)!.log };
   });
   const logs = leading.map(({ name, log: { start, end } }) => ({

@@ -279,8 +279,15 @@ export const consumerLag: Metric = {
   read: (_value, worldView) => lagsIn(worldView)?.reduce((sum, { lag }) => sum + lag, 0) ?? null,
 };
 
+/** A broker that has missed its replacement still takes itself for the leader, so the newest metadata decides. */
+export function leaderAmong(brokers: readonly BrokerState[], partition: string): BrokerState | undefined {
+  const known = ({ metadata }: BrokerState) => tableGet(metadata.partitions, partition);
+  const claiming = brokers.filter((broker) => known(broker)?.leader === broker.id);
+  return claiming.toSorted((a, b) => known(a)!.version - known(b)!.version).at(-1);
+}
+
 function lagOf(brokers: readonly BrokerState[], group: string, partition: string): number {
-  const leading = brokers.findLast(({ metadata, id }) => tableGet(metadata.partitions, partition)?.leader === id);
+  const leading = leaderAmong(brokers, partition);
   const committed = committedOffset(brokers, group, partition) ?? 0;
   // While the leader is down, the lag stays what its followers know.
   const replicas = (leading ? [leading] : brokers).flatMap((broker) => tableGet(broker.replicas, partition) ?? []);

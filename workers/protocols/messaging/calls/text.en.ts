@@ -67,7 +67,7 @@ export const texts = {
     '<n>{node}</n> passed on a timeout of {timeout} ms, though {elapsed} of its {was} ms had elapsed.',
   'metric.callsOk': 'Calls answered',
   'metric.callsFailed': 'Calls given up',
-  'metric.handlersInVain': 'Wasted handlers',
+  'metric.handlersInVain': 'Ignored cancellations',
   'rule.elapsed-not-deducted': 'The elapsed time is deducted before a deadline is passed on',
   'rule.late-reply-taken': 'An answer after the end of a call is ignored',
   'setting.calls.deadline': 'deadline of the client',

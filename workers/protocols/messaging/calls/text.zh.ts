@@ -61,7 +61,7 @@ export const texts = {
     '<n>{node}</n> 原有的 {was} ms 已用去 {elapsed} ms，传给下游的超时时间却是 {timeout} ms。',
   'metric.callsOk': '得到答复的调用',
   'metric.callsFailed': '放弃的调用',
-  'metric.handlersInVain': '白做的处理',
+  'metric.handlersInVain': '被忽略的取消',
   'rule.elapsed-not-deducted': '向下传递的截止时间要扣除已过去的时间',
   'rule.late-reply-taken': '调用结束后到达的答复不再理会',
   'setting.calls.deadline': '客户端的截止时间',

@@ -7,11 +7,14 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { run } from '../../routing/testing/run.ts';
+import { chunks } from '../scenarios/web/chunks.ts';
 import { eavesdropper } from '../scenarios/web/eavesdropper.ts';
+import { goAway } from '../scenarios/web/go-away.ts';
 import { overUdp } from '../scenarios/web/over-udp.ts';
 import { pageLoad } from '../scenarios/web/page-load.ts';
 import { phases as withLookup } from '../scenarios/web/phases.ts';
 import { post } from '../scenarios/web/post.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { waterfall } from './waterfall.ts';
 
 function rowsOf(scenario: Scenario, set: JsonObject = {}): readonly ActivityRow[] {
@@ -56,6 +59,18 @@ test('a request on an open connection does not wait for one', () => {
   const [, first, second] = rowsOf(pageLoad);
   expect(phases(first!)[0]).toEqual(['pauses', 51]);
   expect(phases(second!)[0]).toEqual(['TCP', 51]);
+});
+
+test('a file that the first server answers does not wait for the connection to the second', () => {
+  const connects = rowsOf(goAway).map(({ spans }) => spans.some(({ text }) => text === 'TCP'));
+  expect(connects).toEqual([true, false, false, false, true, true, true]);
+});
+
+test('the bar of a response that breaks off ends with its last bytes', () => {
+  const cut = happens('cut', 250 * MILLISECOND, { kind: 'cut', link: 'C-S' });
+  const { spans } = rowsOf({ ...chunks, interventions: [cut] })[0]!;
+  expect(spans.findLast(({ kind }) => kind === 'works')!.until).toBeCloseTo(262 * MILLISECOND, -7);
+  expect(spans.at(-1)).toMatchObject({ kind: 'pauses', until: null });
 });
 
 test('behind a lost segment wait the bytes of one file over HTTP/1.1, and of nearly all over HTTP/2', () => {

@@ -19,6 +19,7 @@ import { http } from './protocol.ts';
 /** `stops`: after so many bytes its server had to stop. `at`: when something could be read last. */
 type Row = {
   readonly path: string;
+  readonly server?: string;
   readonly connection: number;
   readonly spans: readonly Span[];
   readonly read: number;
@@ -57,11 +58,11 @@ function ended({ spans, at }: Row, time: Nanoseconds): readonly Span[] {
 }
 
 /** The rows of a connection whose requests wait for it. */
-function onConnection(value: Value, connection: number, change: (row: Row) => Row): Value {
+function onConnection(value: Value, server: string, connection: number, change: (row: Row) => Row): Value {
   return {
     ...value,
     rows: value.rows.map((row) =>
-      row.connection === connection && row.took === null && row.read === 0 ? change(row) : row,
+      row.server === server && row.connection === connection && row.took === null && row.read === 0 ? change(row) : row,
     ),
   };
 }
@@ -93,7 +94,7 @@ function connecting(value: Value, event: TapeEvent, key: string, { connection = 
   const secure = value.opening.some((each) => each.connection === connection && each.secure);
   const others = value.opening.filter((each) => each.connection !== connection);
   const opening = [...others, { port: syn.message.ports[0], connection, secure }];
-  return onConnection({ ...value, opening }, connection, (row) => turned(row, 'waits', time, 'TCP'));
+  return onConnection({ ...value, opening }, syn.to, connection, (row) => turned(row, 'waits', time, 'TCP'));
 }
 
 /** Takes in a note of TCP, TLS or QUIC at the browser. */
@@ -106,13 +107,13 @@ function below(value: Value, event: TapeEvent, key: string, time: Nanoseconds): 
     return { ...value, rows: value.rows.map((row) => (paths.includes(row.path) ? turned(row, 'held', time) : row)) };
   }
   if (isEventOf(tls, event) && event.input.kind === 'receive') {
-    return onConnection(value, event.input.message.connection, (row) => turned(row, 'pauses', time));
+    return onConnection(value, event.input.from, event.input.message.connection, (row) => turned(row, 'pauses', time));
   }
   if (!isEventOf(tcp, event) || event.input.kind !== 'receive') return value;
   const [, ownPort] = event.input.message.ports;
   const open = value.opening.find(({ port }) => port === ownPort);
   if (!open) return value;
-  return onConnection(value, open.connection, (row) =>
+  return onConnection(value, event.input.from, open.connection, (row) =>
     open.secure ? turned(row, 'waits', time, 'TLS') : turned(row, 'pauses', time),
   );
 }
@@ -123,7 +124,14 @@ function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
       return turned(row, 'waits', time, 'DNS');
     case 'http.get':
       return turned(
-        { ...row, connection: Number(args['connection']) - 1, read: 0, stops: null, failed: false },
+        {
+          ...row,
+          server: String(args['server']),
+          connection: Number(args['connection']) - 1,
+          read: 0,
+          stops: null,
+          failed: false,
+        },
         'pauses',
         time,
       );
@@ -220,7 +228,10 @@ export const waterfall: ChartFold<Value> = {
     const activity = pathsOf(worldView).map((path): ActivityRow => {
       const row = rows.find((one) => one.path === path);
       if (!row) return { node: path, name: path, spans: [], marks: [], line: null, says: [] };
-      return { node: path, name: path, spans: row.spans, marks: [], line: null, says: saysOf(row, now) };
+      // Nothing has come since the last bytes, and perhaps nothing will.
+      const isReading = row.spans.at(-1)?.kind === 'works' && row.spans.at(-1)?.until === null;
+      const { spans } = isReading ? turned(row, 'pauses', now) : row;
+      return { node: path, name: path, spans, marks: [], line: null, says: saysOf(row, now) };
     });
     return { charts: [], warnings: [], activity };
   },

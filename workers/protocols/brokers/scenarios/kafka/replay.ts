@@ -30,7 +30,8 @@ export const replay = kafkaScenario({
   config: {
     'num.partitions': 1,
     publishRate: 10,
-    handling: [20 * MILLISECOND, 5 * MILLISECOND],
+    // With a slower audit, new orders wait behind the replay so long that it counts as an outage.
+    handling: [20 * MILLISECOND, MILLISECOND],
     'group.initial.rebalance.delay.ms': 100,
     'auto.commit.interval.ms': 1000,
   },
