@@ -69,7 +69,8 @@ export function StageKey({
   const above = useKindsAbove(session);
   const spreads = canSpread && seen.news;
   const told = useStore(session.store, (state) => state.drawer === 'spacetime');
-  const lines = linesOf([...above, ...metKindsOf(session, seen)]);
+  // A folded legend shows its first lines, so the kinds of this run come before those of the other.
+  const lines = linesOf([...metKindsOf(session, seen), ...above]);
   const ref = useCallback((key: HTMLDivElement) => watchReach(key, measured), [measured]);
   if (lanes) {
     return <LaneKey ref={ref} lines={laneLinesOf(lines, seen)} {...lanes} />;
@@ -95,6 +96,7 @@ export function StageKey({
         </span>
       ) : null}
       {hasArrows ? <ArrowKey session={session} /> : null}
+      {hears ? <GossipKey session={session} /> : null}
       {lines
         // In a cluster, requests and replies come in pairs: one line explains all that is hollow.
         .filter(({ glyph }) => !cluster || !glyph.hollow)
@@ -128,7 +130,6 @@ export function StageKey({
           </span>
         </>
       ) : null}
-      {hears ? <GossipKey session={session} /> : null}
     </FoldedLegend>
   );
 }

@@ -32,6 +32,8 @@ export type MountedStage = {
   redraw(): void;
   /** Shows beforehand which links something would cut. */
   preview(links: readonly LinkId[]): void;
+  /** Tells how far the run's name and the chips reach from the upper left corner: words keep clear of them. */
+  headed(size: Size): void;
   /** Tells how far the key reaches from the lower left corner: words keep clear of it. */
   keyed(size: Size): void;
   /** Where everything is drawn. */
@@ -116,6 +118,10 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     agreement: () => picture.news.agreement(),
     preview(list) {
       picture.preview = new Set(list);
+      redraw();
+    },
+    headed(size) {
+      picture.head = size;
       redraw();
     },
     keyed(size) {

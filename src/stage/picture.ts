@@ -17,7 +17,7 @@ import { labelsAll } from './layout/detail.ts';
 import { describer, type StageDescription } from './scene/description.ts';
 import type { Focus } from './input/focus.ts';
 import type { Point, Size } from './layout/geometry.ts';
-import { cornerOf, coveredBy, type Layers } from './paint/layers.ts';
+import { cornerOf, coveredBy, coveredByHead, type Layers } from './paint/layers.ts';
 import { LazyLayer } from './paint/lazy-layer.ts';
 import type { ClientTags } from './overlays/clients/clients.ts';
 import { labelPlacer, type Labels } from './paint/label-placer.ts';
@@ -64,6 +64,8 @@ export class StagePicture {
   splits = unsplit;
   /** How far the key reaches from the lower left corner. */
   key: Size = { width: 0, height: 0 };
+  /** How far the run's name and the chips reach from the upper left corner. */
+  head: Size = { width: 0, height: 0 };
   private readonly parts: PictureParts;
   private readonly quorums;
   private readonly dragLayers;
@@ -286,7 +288,12 @@ export class StagePicture {
     const isApart = appearance.apart || this.wasApart;
     this.wasApart = appearance.apart;
     this.splits = splits;
-    const covered = [...coveredBy(size, scene.detail), cornerOf(this.key, size), ...(lanes?.covered(scene) ?? [])];
+    const covered = [
+      ...coveredBy(size, scene.detail),
+      ...coveredByHead(this.head),
+      cornerOf(this.key, size),
+      ...(lanes?.covered(scene) ?? []),
+    ];
     const pills = cuts?.pillsOf(frame, state, scene, splits, size, covered) ?? [];
     this.clientTags.workload = state.info.scenario.workload;
     this.clients.draw(scene, frame);

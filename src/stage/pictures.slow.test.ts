@@ -6,6 +6,7 @@ import type { Scenario } from '../../workers/core/model/scenario.ts';
 import { setupOf } from '../../workers/dev/testing/small.ts';
 import { builtinScenarios, registry } from '../../workers/protocols/registry.ts';
 import { loadProtocols } from '../base/i18n/text.ts';
+import { kindsIn } from '../base/protocols/appearance.ts';
 import type { Frame } from '../run/state/types.ts';
 import { Arrangement } from './arrangement.ts';
 import { distance, overlap, type Box, type Size } from './layout/geometry.ts';
@@ -158,6 +159,14 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
   test('a node that has the room of a frame is drawn as one', () => {
     const diamonds = pictures.flatMap(({ scene }) => scene.nodes.filter(({ outline }) => outline === 'diamond'));
     expect(diamonds.filter(({ round }) => !round).map(({ spec }) => spec.id)).toEqual([]);
+  });
+
+  test('a node in a column has that column before it starts', () => {
+    const planned = kindsIn(scenario);
+    const unplanned = pictures[0]!.scene.nodes.filter(
+      ({ kind, spec }) => kind.column !== undefined && !planned.has(spec.id),
+    );
+    expect(unplanned.map(({ spec }) => spec.id)).toEqual([]);
   });
 
   test('each region is an area of its own', () => {

@@ -57,6 +57,16 @@ type Props = {
   readonly children?: ReactNode;
 };
 
+/** Reports how far the chips reach into the drawing, until the returned function is called. */
+function watchHead(head: HTMLElement, drawing: HTMLElement, measured: (size: Size) => void): () => void {
+  const observer = new ResizeObserver(() => {
+    const [{ right, bottom }, { left, top }] = [head.getBoundingClientRect(), drawing.getBoundingClientRect()];
+    measured({ width: right - left, height: bottom - top });
+  });
+  observer.observe(head);
+  return () => observer.disconnect();
+}
+
 /** The network of a run, and the few controls over it. The drawing itself is made outside React. */
 export function Stage({
   session,
@@ -65,6 +75,7 @@ export function Stage({
 }: Props): ReactNode {
   const language = useLanguage();
   const element = useRef<HTMLDivElement>(null);
+  const head = useRef<HTMLDivElement>(null);
   const stage = useRef<MountedStage | null>(null);
   const [opened, setOpened] = useState<OpenMenu | null>(null);
   const [description, setDescription] = useState(unknown);
@@ -92,6 +103,7 @@ export function Stage({
   }, [session]);
   useEffect(() => (stage.current ? mountInput(stage.current) : undefined), [session, mountInput]);
   useEffect(() => stage.current?.keyed(key), [session, key]);
+  useEffect(() => watchHead(head.current!, element.current!, (size) => stage.current?.headed(size)), [session]);
   useEffect(() => {
     if (language) stage.current?.redraw();
   }, [language]);
@@ -112,7 +124,7 @@ export function Stage({
       {showsRoute ? <StageRoute session={session} stage={element} /> : null}
       {asks ? <StageWay session={session} stage={element} /> : null}
       <div className="stagetop">
-        <div className="stagestate">
+        <div ref={head} className="stagestate">
           {children}
           <StageChips session={session} agreement={() => stage.current?.agreement() ?? null} />
           <BrokenRoutes session={session} stage={element} />

@@ -116,10 +116,11 @@ export function kindsIn({
   return new Map(
     processes.flatMap(({ protocol, nodes, config }) => {
       const kinds = Object.values(views.get(protocol)?.nodes ?? {});
-      const lists = (setting: string | undefined, node: NodeId): boolean => {
-        const list = setting === undefined ? undefined : config[setting];
-        return Array.isArray(list) ? list.includes(node) : list === node;
-      };
+      const lists = (setting: NodeKind['setting'], node: NodeId): boolean =>
+        [setting ?? []].flat().some((name) => {
+          const list = config[name];
+          return Array.isArray(list) ? list.includes(node) : list === node;
+        });
       return (nodes === 'all' ? topology.nodes.map(({ id }) => id) : nodes).flatMap((node) => {
         const kind =
           kinds.find(({ setting }) => lists(setting, node)) ?? kinds.find(({ setting }) => setting === undefined);

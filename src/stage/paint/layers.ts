@@ -63,6 +63,14 @@ export function cornerOf(key: Size, { height }: Size): Box {
   return { x: key.width / 2, y: height - key.height / 2, halfWidth: key.width / 2, halfHeight: key.height / 2 };
 }
 
+/** A stage's name and chips take one row of this height (px), unless they wrap. */
+const HEAD_ROW = 50;
+
+/** The upper left corner of a stage, if its name and chips take more than the one row that `coveredBy` knows. */
+export function coveredByHead({ width, height }: Size): readonly Box[] {
+  return height > HEAD_ROW ? [{ x: width / 2, y: height / 2, halfWidth: width / 2, halfHeight: height / 2 }] : [];
+}
+
 /** Where chips and tools lie over the stage: words keep clear of them. */
 export function coveredBy({ width, height }: Size, detail: Detail): readonly Box[] {
   // Each of two runs above each other has its name before its chips, which then fill the row.

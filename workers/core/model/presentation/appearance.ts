@@ -46,10 +46,10 @@ export type NodeKind = {
   /** Nodes of this kind are end hosts, and forward no packets. */
   readonly end?: true;
   /**
-   * The name of the protocol setting that lists the nodes of this kind. Nodes that appear in no such list get the
+   * The protocol setting, or the settings, that list the nodes of this kind. Nodes that appear in no such list get the
    * protocol's default kind, which is the kind without a `setting`.
    */
-  readonly setting?: string;
+  readonly setting?: string | readonly string[];
 };
 
 /**

@@ -260,6 +260,14 @@ test('an outage lasts while its late requests drain, although new ones are in ti
   });
 });
 
+test('an outage of one instant lasts until the next answer, even to an older request', () => {
+  const requests: Request[] = [
+    { at: 0, end: 8 * MILLISECOND },
+    { at: MILLISECOND, end: 5 * MILLISECOND, how: 'fail' },
+  ];
+  expect(read(requests, 5 * SECOND).outages).toMatchObject([{ from: 5 * MILLISECOND, to: 8 * MILLISECOND }]);
+});
+
 test('of a cut and a repair at one instant, the cut is the cause of an outage', () => {
   const cut = { id: 'cut', time: SECOND, isRepair: false };
   const repair = { id: 'repair', time: SECOND, isRepair: true };

@@ -131,6 +131,8 @@ export function countBad(trouble: TroubleDraft, since: Nanoseconds, units: numbe
 }
 
 export function countDone(trouble: TroubleDraft, since: Nanoseconds, now: Nanoseconds, isInTime: boolean): void {
+  // A crash can fail requests in one instant. Such an outage lasts until the next answer, even to an older request.
+  if (trouble.unanswered > 0 && trouble.badUntil === trouble.from) trouble.badUntil = now;
   trouble.unanswered = 0;
   if (trouble.doneSinceFailure !== null) trouble.doneSinceFailure++;
   if (!isInTime || since < trouble.badSince) return;

@@ -16,7 +16,7 @@ export const gossipDefinition = defineEntry({
   requests: gossipRequests,
   invariants: gossipInvariants,
   metrics: gossipMetrics,
-  charts: [rumourCharts, accusationChart],
+  charts: [accusationChart, rumourCharts],
   keyMetric: 'declaredDead',
   bugs: gossipBugs,
   limit: { nodes: 2_000 },

@@ -31,5 +31,5 @@ export const rumours = gossipScenario({
   ],
   workload: [{ time: 1100 * MILLISECOND, node: 'm1', request: { kind: 'event', name: 'deploy' } }],
   horizon: 20 * SECOND,
-  opening: { time: 1080 * MILLISECOND, speed: 0.1 },
+  opening: { time: 1150 * MILLISECOND, speed: 0.1 },
 });

@@ -35,7 +35,7 @@ export const zookeeperAppearance: ProtocolAppearance<Message, Request> = {
   nodes: {
     storage: { name: 'zookeeper.node.storage', outline: 'frame', column: 0, setting: 'storage' },
     client: { name: 'zookeeper.node.client', outline: 'circle', column: 1, end: true, setting: 'clients' },
-    server: { name: 'zookeeper.node.server', outline: 'frame', column: 2, setting: 'servers' },
+    server: { name: 'zookeeper.node.server', outline: 'frame', column: 2, setting: ['servers', 'observers'] },
   },
   glyphs: {
     create: asked('square', 'blue'),

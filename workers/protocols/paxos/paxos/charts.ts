@@ -28,10 +28,10 @@ type Stairs = {
   readonly majorities: readonly Majority[];
   /**
    * Arguments for the chart's captions. `refused` describes the first Accept refused in the highest ballot that had a
-   * refusal, and `chosen` the chosen value.
+   * refusal, and `chosen` each value that was chosen: two, if the run is unsafe.
    */
   readonly refused: NoteArgs | null;
-  readonly chosen: NoteArgs | null;
+  readonly chosen: readonly NoteArgs[];
 };
 
 const nothing: Stairs = {
@@ -44,7 +44,7 @@ const nothing: Stairs = {
   until: 0,
   majorities: [],
   refused: null,
-  chosen: null,
+  chosen: [],
 };
 
 /** The maximum number of ballots in the chart. When it is exceeded, the older half is dropped. */
@@ -116,6 +116,10 @@ const refuse: Step = (stairs, said, time) => {
   };
 };
 
+const learn: Step = ({ chosen }, args) => ({
+  chosen: chosen.some(({ value }) => value === args['value']) ? chosen : [...chosen, args],
+});
+
 const steps = new Map<string, Step>([
   ['paxos.prepare', recordBallotStart],
   ['paxos.prepare-again', recordBallotStart],
@@ -125,7 +129,7 @@ const steps = new Map<string, Step>([
   ['paxos.adopt', gather],
   ['paxos.accept', accept],
   ['paxos.accept-refused', refuse],
-  ['paxos.chosen', ({ chosen }, args) => ({ chosen: chosen ?? args })],
+  ['paxos.chosen', learn],
 ]);
 
 /** The chart's caption on whether the run's last two majorities intersect, which is what makes Paxos safe. */
@@ -141,7 +145,7 @@ function overlapOf([one, other]: readonly Majority[]): readonly TextRef[] {
  * that.
  */
 function outcomeOf({ ballots, majority, tallies: [tally], refused, chosen }: Stairs): readonly TextRef[] {
-  if (chosen) return [{ key: 'paxos.chart.chosen', args: chosen }];
+  if (chosen.length > 0) return chosen.map((args) => ({ key: 'paxos.chart.chosen', args }));
   const most = tally && { ballot: tally.ballot, value: tally.value, accepts: tally.by.length };
   if (most && most.accepts >= majority) return [{ key: 'paxos.chart.unlearned', args: most }];
   return [

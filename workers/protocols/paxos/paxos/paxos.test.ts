@@ -50,11 +50,16 @@ describe('section 2.2', () => {
     expect(stateOf(done, 'S2').accepted!.wish.value).toBe('tea');
   });
 
-  test('an acceptor that loses its disk lets another value be chosen, and the checks say so', () => {
+  test('an acceptor that loses its disk lets another value be chosen, and the checks and the chart say so', () => {
     const interventions = forgetful.interventions.map((action) =>
       action.id === 'crash' ? happens('crash', action.at.time, { kind: 'crash', node: 'S4', disk: 'lost' }) : action,
     );
-    expect(violations(toEnd({ ...forgetful, interventions })).join()).toContain('paxos.chosen-stays');
+    const done = toEnd({ ...forgetful, interventions });
+    expect(violations(done).join()).toContain('paxos.chosen-stays');
+    const { folds, world, worldView } = done.kernel;
+    expect(folds.chartReading(world, worldView).charts).toMatchObject([
+      { findings: [{ args: { value: 'tea' } }, { args: { value: 'coffee' } }, { key: 'paxos.chart.overlap' }] },
+    ]);
   });
 });
 
