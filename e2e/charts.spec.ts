@@ -50,7 +50,7 @@ test(
 
     const [share, capacity] = await row(await tableOf(charts, 'Share of requests'), 'S4');
     expect([share, capacity]).toEqual(['25%', '14%']);
-    await expect((await tableOf(charts, 'Waiting at each server')).getByRole('row')).toHaveCount(9);
+    await expect((await tableOf(charts, 'Waiting at each server (peaks)')).getByRole('row')).toHaveCount(9);
   },
 );
 

@@ -5,7 +5,7 @@ export const texts = {
   'charts.median': 'median',
   'charts.failed': 'failed',
   'charts.table': 'Table: {title}',
-  'charts.capacity': 'capacity',
+  'charts.capacity': 'share of capacity',
   'charts.more-in-table': '{count} more in the table',
   'charts.others': 'Other charts',
   'charts.waterfall': 'Request {request}, through all parts',

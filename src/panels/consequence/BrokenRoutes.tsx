@@ -19,7 +19,9 @@ export function BrokenRoutes({
   const rerouting = useStore(session.store, ({ followed }) => followed?.rerouting);
   // The route of a scenario's own traffic is drawn all the time, and only its broken part is added here.
   const hasOwnRoute = useStore(session.store, ({ info }) => info.route);
-  const story = hasOwnRoute && !rerouting?.carriesTraffic ? null : rerouting?.example;
+  // Where the width of a link is its load, a route drawn over it would read as traffic.
+  const showsLoads = useStore(session.store, ({ info }) => info.loads);
+  const story = showsLoads || (hasOwnRoute && !rerouting?.carriesTraffic) ? null : rerouting?.example;
   const frame = useFrame(session);
   const ofStory = story && frame ? [...routeLooks(story, frame.playhead.event, frame)] : [];
   const looks = new Map(ofStory.filter(([, look]) => !hasOwnRoute || look === 'broken'));

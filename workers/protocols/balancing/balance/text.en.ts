@@ -230,7 +230,7 @@ export const texts = {
   'metric.utilisation': 'Utilisation of the servers',
   'metric.fairnessOfRequests': 'Fairness (Jain’s index of requests per server)',
   'metric.keysMoved': 'Keys that moved to another server',
-  'balance.chart.waiting': 'Waiting at each server',
+  'balance.chart.waiting': 'Waiting at each server (peaks)',
   'balance.chart.latency': 'Latency of answers since the start',
   'balance.chart.shares': 'Share of requests',
   'balance.chart.latency-lately': 'Latency, last {seconds} s',

@@ -212,7 +212,7 @@ export const texts = {
   'metric.utilisation': '服务器的利用率',
   'metric.fairnessOfRequests': '公平性（各服务器请求数的 Jain 指数）',
   'metric.keysMoved': '换了服务器的键',
-  'balance.chart.waiting': '各服务器上的等待数',
+  'balance.chart.waiting': '各服务器上的等待数（峰值）',
   'balance.chart.latency': '自开始以来各响应的时延',
   'balance.chart.shares': '请求的份额',
   'balance.chart.latency-lately': '最近 {seconds} s 的时延',
