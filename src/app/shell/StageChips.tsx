@@ -1,7 +1,7 @@
 import { type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
-import { violationText } from '../../run/checks/violations.ts';
+import { invariantText, violationText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -89,8 +89,8 @@ function Checks({ session, agreement }: Props): ReactNode {
     ({ name, isSometimes }) => !isSometimes && ![...broken, ...losing].includes(name),
   );
   const lapsed = unbroken.filter(({ lapsedAt }) => (lapsedAt ?? Infinity) <= frame.playhead.event).length;
-  const open = unbroken.filter(({ since }) => since === null || (since ?? 0) > frame.playhead.time).length;
-  const holding = unbroken.length - lapsed - open;
+  const open = unbroken.filter(({ since }) => since === null || (since ?? 0) > frame.playhead.time);
+  const holding = unbroken.length - lapsed - open.length;
   const openChecks = (): void => session.store.setState({ drawer: 'checks' });
   return (
     <>
@@ -118,7 +118,7 @@ function Checks({ session, agreement }: Props): ReactNode {
           {lapsed > 0 ? <em>{text('stage.chip.lapsed', { count: lapsed })}</em> : null}
         </button>
       ) : null}
-      <Undecided count={open} open={openChecks} />
+      <Undecided names={open.map(({ name }) => name)} open={openChecks} />
       {weak.slice(0, 1).map((leader) => (
         <Powerless key={leader} session={session} frame={frame} leader={leader} />
       ))}
@@ -133,13 +133,18 @@ function Checks({ session, agreement }: Props): ReactNode {
   );
 }
 
-/** Checks that have no verdict yet get no tick. */
-function Undecided({ count, open }: { readonly count: number; readonly open: () => void }): ReactNode {
+/** Checks that have no verdict yet get no tick. A single one is named, since a run may end without meeting it. */
+function Undecided({ names, open }: { readonly names: readonly string[]; readonly open: () => void }): ReactNode {
   const text = useText();
+  const count = names.length;
   return count === 0 ? null : (
     <button type="button" className="chip" onClick={open}>
       <Icon name="clock" size={13} />
-      <span>{text('stage.chip.open', { count })}</span>
+      <span>
+        {count === 1
+          ? text('stage.chip.open.named', { name: invariantText(names[0]!, text) })
+          : text('stage.chip.open', { count })}
+      </span>
     </button>
   );
 }

@@ -178,6 +178,11 @@ function TreePanel({ panel }: Props<'tree'>): ReactNode {
   );
 }
 
+/** A list without spaces wraps after a comma. Wrapped anywhere, 21 would read as 2 and 1. */
+function breakable(value: string): ReactNode {
+  return value.split(/(?<=,)/).flatMap((part, at) => (at === 0 ? part : [<wbr key={at} />, part]));
+}
+
 function FieldsPanel({ panel }: Props<'fields'>): ReactNode {
   const text = useText();
   const label = useLabel();
@@ -198,7 +203,7 @@ function FieldsPanel({ panel }: Props<'fields'>): ReactNode {
                 <s>{changedFrom}</s> →{' '}
               </>
             )}
-            {nodes ? listText(nodes, names, said(value)) : said(value)}
+            {nodes ? listText(nodes, names, said(value)) : breakable(said(value))}
           </dd>
         </div>
       ))}

@@ -62,7 +62,7 @@ export default defineProtocol<State, Message>({
     tail: { en: 'Tail', zh: '链尾' },
     successor: { en: 'successor', zh: '后继' },
     confirmed: { en: 'confirmed', zh: '已确认' },
-    applied: { en: 'applied', zh: '已写入' },
+    applied: { en: 'last write', zh: '最近的写入' },
     confirms: {
       en: '{node} is the tail: every server has write {number}, so it is confirmed.',
       zh: '{node} 是链尾：所有服务器都有了写入 {number}，可以确认。',
@@ -80,8 +80,8 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Chain replication: in at the head, confirmed by the tail', zh: '链式复制：链头写入，链尾确认' },
     watch: {
-      en: 'A write passes down the chain, so whatever the tail has, all servers have. s2 crashes at 500 ms; s1 then sends to s3, and the client repeats the write that was in flight.',
-      zh: '写入沿着链逐台传递，所以链尾有的数据，每台服务器都有。s2 在 500 ms 时崩溃，s1 改发给 s3，客户端重发途中丢失的那次写入。',
+      en: 'A write passes down the chain, so whatever the tail has, all servers have. s2 crashes at 500 ms, and from then on s1 sends to s3.',
+      zh: '写入沿着链逐台传递，所以链尾有的数据，每台服务器都有。s2 在 500 ms 时崩溃，此后 s1 改发给 s3。',
     },
     try: {
       en: 'Restart s2. Why must a real chain copy its data to a server before that joins?',

@@ -5,9 +5,24 @@ export type Change = { readonly field: string; readonly was: string; readonly no
 
 const TEXT_MAX = 80;
 
+/** How much of their common beginning two long texts show before their first difference. */
+const CONTEXT = 20;
+
+function wholeTextOf(value: Json): string {
+  return typeof value === 'string' ? value : JSON.stringify(value);
+}
+
 export function textOf(value: Json): string {
-  const text = typeof value === 'string' ? value : JSON.stringify(value);
+  const text = wholeTextOf(value);
   return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text;
+}
+
+/** Two long values that begin alike are cut at the front, or both would read the same. */
+function differenceOf(was: string, now: string): Omit<Change, 'field'> {
+  let same = 0;
+  while (same < was.length && was[same] === now[same]) same++;
+  const shown = (text: string): string => textOf(same < TEXT_MAX ? text : `…${text.slice(same - CONTEXT)}`);
+  return { was: shown(was), now: shown(now) };
 }
 
 /** A state that is no object is one field. */
@@ -21,7 +36,7 @@ export function changesOf(before: Json, after: Json): readonly Change[] {
     const old = isObject(before) ? (Object.hasOwn(before, field) ? before[field]! : undefined) : before;
     // The sandbox gives back copies of what has stayed the same.
     if (old === value || (typeof value === 'object' && JSON.stringify(old) === JSON.stringify(value))) continue;
-    changes.push({ field, was: old === undefined ? '–' : textOf(old), now: textOf(value) });
+    changes.push({ field, ...differenceOf(old === undefined ? '–' : wholeTextOf(old), wholeTextOf(value)) });
   }
   return changes;
 }

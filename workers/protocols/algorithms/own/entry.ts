@@ -25,7 +25,7 @@ function statePanel(state: Json): Panel {
       const change = changes.find(({ field }) => field === name);
       return {
         name: { key: 'own.label', args: { text: name } },
-        value: textOf(value),
+        value: change?.now ?? textOf(value),
         ...(change && { changedFrom: change.was }),
       };
     });

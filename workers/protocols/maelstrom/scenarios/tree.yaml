@@ -13,6 +13,8 @@ try:
 suggestion:
   set: { maelstrom.topology: grid }
   expect: [messagesPerOperation > 1.5 * before]
+# The nodes have been told their neighbours by then.
+opening: { time: 1ms, speed: 0.2 }
 run:
   maelstrom:
     { workload: broadcast, example: flood, nodeCount: 9, timeLimit: 10s, rate: 5, latency: 100ms, topology: tree4 }
