@@ -81,7 +81,7 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
  * open, which between two messages would leave out the pause.
  */
 function secondsSoFar({ state, recent, done, time, throughputPerS }: HeadlineReading): number {
-  return state === 'idle' && recent.done === 0 && throughputPerS ? done / throughputPerS : time / SECOND;
+  return state !== 'healthy' && recent.done === 0 && throughputPerS ? done / throughputPerS : time / SECOND;
 }
 
 function throughput({ unit, window }: HeadlineSubject, period: string, text: Translate): Figure {

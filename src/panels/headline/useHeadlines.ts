@@ -43,6 +43,16 @@ function useIndex(session: Session | undefined): TapeIndex | null {
   return useSyncExternalStore(subscribe, () => session?.store.getState().index ?? null);
 }
 
+/** Readings end with the run's events. Without one more, a curve would slope down to the playhead over all the quiet. */
+function withQuietEnd(
+  history: readonly HeadlineReading[],
+  now: HeadlineReading | null,
+  window: Nanoseconds,
+): readonly HeadlineReading[] {
+  const time = (history.at(-1)?.time ?? Infinity) + window;
+  return now && now.time > time && now.recent.done === 0 ? [...history, { ...now, time }] : history;
+}
+
 export function useHeadlines(session: Session): Headlines {
   const text = useText();
   const subject = useStore(session.store, ({ info }) => info.subject);
@@ -56,8 +66,13 @@ export function useHeadlines(session: Session): Headlines {
     const { event = -1, work: report = null, windows = [], expectations = [] } = measures[at] ?? {};
     const { headlines = [], outages = [], violations = [], losses = [] } = indexes[at] ?? {};
     const hasErrors = [...violations, ...losses].some((each) => each.event <= event);
-    const history = headlines.filter(({ time }) => time <= latest);
-    return { ...run, event, report, now: report?.headline ?? null, windows, expectations, history, outages, hasErrors };
+    const now = report?.headline ?? null;
+    const history = withQuietEnd(
+      headlines.filter(({ time }) => time <= latest),
+      now,
+      subject?.window ?? Infinity,
+    );
+    return { ...run, event, report, now, windows, expectations, history, outages, hasErrors };
   });
   const hasWork = runs.some(({ now }) => now && now.offered > 0);
   const end = Math.max(1, ...runs.flatMap(({ now, history }) => [now?.time ?? 0, history.at(-1)?.time ?? 0]));

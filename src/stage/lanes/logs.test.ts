@@ -10,7 +10,7 @@ test('offsets that have no record any more are drawn as one gap', () => {
 
 function brokerWith(...names: readonly string[]): NodeAt {
   const queues = names.map((name) => ({ name, isLog: true, cells: [], length: 0 }));
-  return { processes: [{ view: { queues } }] } as unknown as NodeAt;
+  return { up: true, processes: [{ view: { queues } }] } as unknown as NodeAt;
 }
 
 test('first partitions of two topics differ in hue, also where a broker has only one of them', () => {
@@ -19,4 +19,10 @@ test('first partitions of two topics differ in hue, also where a broker has only
     ['clicks-0', 'k-teal'],
     ['payments-0', 'k-orange'],
   ]);
+});
+
+test('a log keeps its hue while the only node of another log is down', () => {
+  const before = logHuesIn([brokerWith('payments-0'), brokerWith('clicks-0')]);
+  const after = logHuesIn([brokerWith('payments-0'), { ...brokerWith(), up: false }], before);
+  expect(after.get('payments-0')).toBe('k-orange');
 });

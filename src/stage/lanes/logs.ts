@@ -39,10 +39,14 @@ export function committedIn(nodes: readonly NodeAt[]): ReadonlyMap<string, numbe
   return lowest;
 }
 
-/** A log has the same hue on all nodes, whichever other logs a node has. */
-export function logHuesIn(nodes: readonly NodeAt[]): ReadonlyMap<string, string> {
+/**
+ * A log has the same hue on all nodes, whichever other logs a node has.
+ * @param before the hues so far: they stay while a log may be missing because its only node is down
+ */
+export function logHuesIn(nodes: readonly NodeAt[], before?: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const queues = nodes.flatMap(({ processes }) => processes.flatMap(({ view }) => view.queues ?? []));
-  return huesOf([...new Set(queues.flatMap(({ name, isLog }) => (isLog ? [name] : [])))].toSorted());
+  const names = [...new Set(queues.flatMap(({ name, isLog }) => (isLog ? [name] : [])))].toSorted();
+  return before && nodes.some(({ up }) => !up) && names.every((name) => before.has(name)) ? before : huesOf(names);
 }
 
 /** The records, and a cell for each run of offsets between them that has no record. */

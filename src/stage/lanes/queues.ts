@@ -21,11 +21,12 @@ type Drawn = { readonly queues: readonly Queue[]; readonly content: string; read
 export function mountQueues(svg: SVGSVGElement): QueueLayer {
   const layer = select(svg).append('g').attr('class', 'queues').attr('aria-hidden', 'true');
   const drawn = new WeakMap<SVGGElement, Drawn>();
+  let hues: ReadonlyMap<string, string> = new Map();
   return {
     draw(scene, { nodes }, width) {
       const states = new Map(nodes.map((node) => [node.spec.id, node]));
       const committed = committedIn(nodes);
-      const hues = logHuesIn(nodes);
+      hues = logHuesIn(nodes, hues);
       layer
         .selectAll<SVGGElement, NodeMark>('g.of')
         .data(

@@ -10,8 +10,8 @@ const CELLS_MAX = 32;
 const QUEUES_MAX = 8;
 const ROWS_MAX = 40;
 
-/** The next message is at the right. */
-function rowOf({ peer, queue, isOpen }: Pipe): Queue {
+/** The next message is at the right. The stage shows no status of a node with queues, so a row says who is awaited. */
+function rowOf({ peer, queue, isOpen }: Pipe, state: State): Queue {
   const first = tableFirstValues(queue, CELLS_MAX);
   const cells = first.map(({ number }): QueueCell => ({ text: String(number), state: 'waits' }));
   return {
@@ -21,6 +21,7 @@ function rowOf({ peer, queue, isOpen }: Pipe): Queue {
     ...((!isOpen || queue.size > 0) && {
       says: { key: isOpen ? 'zeromq.says.queued' : 'zeromq.says.unconnected', args: { peer, count: queue.size } },
     }),
+    ...(state.awaits?.from === peer && queue.size === 0 && saysOf(state)),
   };
 }
 
@@ -77,7 +78,7 @@ export const zeromqView: ProtocolView<State, Message> = {
         .map(({ number }, at) => ({ text: String(number), state: at === 0 ? 'works' : 'waits' })),
       length: line.length,
     };
-    const queues = role === 'producer' ? pipes.slice(0, QUEUES_MAX).map(rowOf) : [places];
+    const queues = role === 'producer' ? pipes.slice(0, QUEUES_MAX).map((pipe) => rowOf(pipe, state)) : [places];
     return {
       glyph: role,
       badge: state.socket,

@@ -41,6 +41,7 @@ export const httpView: ProtocolView<State, Message> = {
         glyph: 'disc',
         numbers: { answers: length },
         ...(length > 0 && { role: state.role, says: { key: 'http.says.answers', args: { ready, of: length } } }),
+        ...(state.last !== null && { role: state.role, says: { key: 'http.says.leaves' } }),
       };
     }
     const done = state.files.filter(({ doneAt }) => doneAt !== null).length;
