@@ -4,7 +4,6 @@ import type { Invariant, WorldView, Metric } from '../../../core/model/invariant
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Json } from '../../../core/util/json.ts';
-import type { Segment } from '../../messaging/public.ts';
 import { stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { counter, notesOf } from '../../shared/folds/notes.ts';
 import { bittorrent } from './protocol.ts';
@@ -46,6 +45,9 @@ const choked = ofNotes(
   'bittorrent.give',
   ({ choked: isChoked }) => isChoked === true,
 );
+
+/** The part of a TCP segment that holds the messages of the layer above. */
+type Segment = { readonly carries?: readonly { readonly parcel?: { readonly message: Json } }[] };
 
 /** The pieces that no running peer has, and that are not on their way to one. */
 function lostPieces(worldView: WorldView): readonly number[] {
