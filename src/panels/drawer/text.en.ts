@@ -49,11 +49,11 @@ export const texts = {
   'drawer.metrics.no-drops': 'None.',
 
   'drop.loss': 'random loss on a link',
-  'drop.cut': 'at a cut',
+  'drop.cut': 'lost at a cut',
   'drop.queue': 'queue full',
   'drop.no-route': 'no route',
   'drop.ttl': 'TTL expired',
-  'drop.receiver-down': 'receiver down',
+  'drop.receiver-down': 'lost at a node that is down',
   'drop.sender-down': 'sender down',
   'drop.no-process': 'no process to receive it',
   'drop.removed': 'link or node removed',

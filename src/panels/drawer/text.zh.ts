@@ -49,11 +49,11 @@ export const texts = {
   'drawer.metrics.no-drops': '没有。',
 
   'drop.loss': '链路随机丢包',
-  'drop.cut': '链路被切断',
+  'drop.cut': '因链路切断而丢失',
   'drop.queue': '队列已满',
   'drop.no-route': '没有路由',
   'drop.ttl': 'TTL 用完',
-  'drop.receiver-down': '接收者停机',
+  'drop.receiver-down': '因接收者停机而丢失',
   'drop.sender-down': '发送者停机',
   'drop.no-process': '没有接收它的进程',
   'drop.removed': '链路或节点被移除',

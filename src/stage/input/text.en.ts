@@ -16,7 +16,7 @@ export const texts = {
   'stage.menu.fit': 'Show everything',
   'stage.chip.hold_one': '{count} invariant holds',
   'stage.chip.hold_other': '{count} invariants hold',
-  'stage.chip.open.named': 'Not yet true: “{name}”',
+  'stage.chip.open.named': 'Still open: “{name}”',
   'stage.chip.open': '{count} checks: not yet',
   'stage.chip.lapsed': '({count} not checked)',
   'stage.chip.more': 'and {count} more',

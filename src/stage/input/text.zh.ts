@@ -16,7 +16,7 @@ export const texts = {
   'stage.menu.fit': '显示整个网络',
   'stage.chip.hold_one': '{count} 条不变式成立',
   'stage.chip.hold_other': '{count} 条不变式成立',
-  'stage.chip.open.named': '尚未成立：{name}',
+  'stage.chip.open.named': '尚待确认：{name}',
   'stage.chip.open': '{count} 项检查尚未成立',
   'stage.chip.lapsed': '（{count} 条不再检查）',
   'stage.chip.more': '另有 {count} 条',
