@@ -57,7 +57,7 @@ test('a cut before the first event waits for the routes, and ends with the loss 
   const fault = await now(page);
   await expect(page.locator('main')).toHaveAttribute('data-time', String(30e9));
   await expect(page.getByText('a and b have not noticed the cut yet')).toBeVisible();
-  await expect(page.getByText(/routers have the latest update/)).toBeHidden();
+  await expect(page.getByText(/routers are in sync/)).toBeHidden();
   await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'broken');
 
   await button(page, 'Play').click();

@@ -4,7 +4,7 @@ import { builtinScenarios } from '../../../workers/protocols/registry.ts';
 import { continueRun, run } from '../../../workers/protocols/routing/testing/run.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { figuresOf } from './figures.ts';
-import { verdictOf } from './state.ts';
+import { spanOf, verdictOf } from './state.ts';
 
 /** The strip's state at a time, while the run is computed until a later one. */
 function verdictAt(id: string, seconds: number, computed = seconds): string {
@@ -73,9 +73,15 @@ test.each([
   ['balance-slow-start', 2.5, /^Healthy: \d+ still unanswered · outage from 1 s/],
   ['balance-slow-start', 4.6, /^Up, with errors: \d+ just failed · outage from 1 s/],
   ['routing-flapping-link', 30, /^Healthy: 4 outages, the last from 25 s/],
+  ['application-layers', 5, /^Healthy: no outage so far$/],
   ['commit-three-phase', 2, /outage from 0.052 s to 0.67 s · outcome known at .*abort/],
   ['paxos-gap', 0.27, /^Healthy: outage from 0.065 s to 0.258 s/],
   ['raft-lease', 8, /^Last work failed: 1 failed · no work is offered now$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {
   expect(verdictAt(id, seconds)).toMatch(verdict);
+});
+
+test('the ends of a short outage get the digits that tell them apart', () => {
+  expect(spanOf(11 * SECOND, 11.04 * SECOND)).toEqual({ from: '11 s', to: '11.04 s' });
+  expect(spanOf(11 * SECOND, 35.24 * SECOND)).toEqual({ from: '11 s', to: '35.2 s' });
 });

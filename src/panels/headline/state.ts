@@ -19,6 +19,15 @@ export function shortInstant(time: Nanoseconds): string {
   return `${formatNumber(time / SECOND, time < 100 * SECOND ? 3 : 6)} s`;
 }
 
+/** The ends of an outage, with as many digits as it takes to tell them apart. */
+export function spanOf(from: Nanoseconds, to: Nanoseconds): { readonly from: string; readonly to: string } {
+  const write = (time: Nanoseconds, digits: number): string => `${formatNumber(time / SECOND, digits)} s`;
+  const digits = shortInstant(from) === shortInstant(to) && [4, 5, 6].find((n) => write(from, n) !== write(to, n));
+  return digits
+    ? { from: write(from, digits), to: write(to, digits) }
+    : { from: shortInstant(from), to: shortInstant(to) };
+}
+
 /** Whether no work is open, and none was offered or has ended in the window. */
 function hasRunOut({ headline, groups }: WorkReport): boolean {
   return [headline, ...groups].every(
@@ -76,7 +85,7 @@ function pastLines(
   const counted = (key: 'strays' | 'left' | 'failed-since', count: number): string | false =>
     count > 0 && text(`headline.${key}`, { count: formatCount(count) });
   if (!last) return [counted('strays', failed), counted('left', overdue)];
-  const span = { from: shortInstant(last.from), to: shortInstant(last.to ?? 0), count: outages.length };
+  const span = { ...spanOf(last.from, last.to ?? 0), count: outages.length };
   return [
     counted('left', overdue) || (time - window > (last.to ?? 0) && counted('failed-since', recent.failed)),
     text(outages.length > 1 ? 'headline.recovered.often' : 'headline.recovered', span),
@@ -137,7 +146,7 @@ export function verdictOf(
   const lasting = report.outages.find(({ to }) => to === null);
   const ended = lasting && !begun && outages.findLast(({ to }) => to !== null && lasting.from < to && to <= time);
   if (ended && state !== 'stalled') {
-    const span = { from: shortInstant(ended.from), to: shortInstant(ended.to!) };
+    const span = spanOf(ended.from, ended.to!);
     return { look: 'falling-behind', title: text('headline.state.ended'), detail: text('headline.recovered', span) };
   }
   if (!isWell(state)) return { look: state, title, detail };

@@ -22,7 +22,7 @@ export const texts = {
   'stage.chip.more': 'and {count} more',
   'stage.chip.powerless': '{node} leads but reaches no majority',
   'stage.chip.since': 'since {time}',
-  'stage.chip.agree': '{agree} of {of} routers have the latest update',
+  'stage.chip.agree': '{agree} of {of} routers are in sync',
   'stage.key': 'Legend',
   'stage.key.more': 'more symbols',
   'stage.key.fewer': 'fewer symbols',

@@ -22,7 +22,7 @@ export const texts = {
   'stage.chip.more': '另有 {count} 条',
   'stage.chip.powerless': '{node} 是领导者，但联系不上多数派',
   'stage.chip.since': '自 {time} 起',
-  'stage.chip.agree': '{of} 台路由器中有 {agree} 台收到了最新更新',
+  'stage.chip.agree': '{of} 台路由器中有 {agree} 台已同步',
   'stage.key': '图例',
   'stage.key.more': '展开图例',
   'stage.key.fewer': '收起图例',
