@@ -15,7 +15,6 @@ const failing: { readonly [id: string]: readonly string[] } = {
 /** The scenarios with an outage that no intervention precedes: from a load, a setting or a program's own act. */
 const failsByItself = new Set([
   'application-damaged-pieces',
-  'application-layers',
   'balance-health-flapping',
   'balance-unequal',
   'broker-expiry',
