@@ -95,8 +95,9 @@ describe('the page', () => {
   );
   /** Names of families, protocols and what these declare. */
   const names = [...families.map(({ id }) => id), ...registry.flatMap(namesOf)].filter(
-    // These are also the choice of the operating system's theme, an arrow between parts, and an effect of the kernel.
-    (name) => !outlines.includes(name) && !['system', 'calls', 'paused'].includes(name),
+    // These are also the choice of the operating system's theme, an arrow between parts, an effect of the kernel, and a
+    // state of any run's work.
+    (name) => !outlines.includes(name) && !['system', 'calls', 'paused', 'idle'].includes(name),
   );
   /** Whatever is asked for by such a name: compared with it, or looked up under it. */
   const asked = /(?:[!=]==? |case |includes\(|numbers\[|metrics\[|get\()(['"`])([\w-]+)\1/g;

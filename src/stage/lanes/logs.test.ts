@@ -10,7 +10,7 @@ test('offsets that have no record any more are drawn as one gap', () => {
 
 function brokerWith(...names: readonly string[]): NodeAt {
   const queues = names.map((name) => ({ name, isLog: true, cells: [], length: 0 }));
-  return { up: true, processes: [{ view: { queues } }] } as unknown as NodeAt;
+  return { up: true, processes: [{ view: { queues } }] } as never;
 }
 
 test('first partitions of two topics differ in hue, also where a broker has only one of them', () => {

@@ -22,7 +22,6 @@ const failsByItself = new Set([
   'broker-rabbitmq-memory-alarm',
   'broker-rabbitmq-pipeline',
   'broker-rabbitmq-vhosts',
-  'broker-replay',
   'broker-slow-joiner',
   'broker-slow-subscriber',
   'broker-unroutable',

@@ -90,7 +90,14 @@ test('RabbitMQ is given the same work as Kafka, and only its first broker has th
 });
 
 test('what MQTT loses below another protocol is counted, and not warned of', () => {
-  const layers = builtinScenarios.find(({ id }) => id === 'application-layers')!;
+  const { processes, ...rest } = builtinScenarios.find(({ id }) => id === 'application-layers')!;
+  // Without a warm-up, the first writes are published before the database has subscribed.
+  const layers = {
+    ...rest,
+    processes: processes.map((each) =>
+      each.protocol === 'replication' ? { ...each, config: { ...each.config, warmUp: 0 } } : each,
+    ),
+  };
   expect(metric(run(layers, 2 * SECOND), 'messagesLost')).toBeGreaterThan(0);
   expect(readingOf(layers, 2).warnings).toEqual([]);
 });
