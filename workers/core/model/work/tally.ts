@@ -255,11 +255,12 @@ export class TallyDraft {
 
   /**
    * Moves unfinished messages out of this group's counts, because other groups track them from now on. For this group's
-   * health they count as served.
+   * health they count as served. Overdue ones leave its outage's count too, or the merged outage would have them twice.
    */
   passOn(units: Units): void {
     this.withdraw(units);
     this.#serve(units);
+    if (units.bad) this.#correctOutage(units.bad, 0, -units.count);
   }
 
   /** Removes unfinished requests or messages from the counts, as if they had never been submitted. */
@@ -295,7 +296,7 @@ export class TallyDraft {
    */
   revive({ since, bad }: Units, count: number, isDone: boolean): void {
     this.#countFailed(since, -count);
-    this.#correctOutage(bad!, -count, count);
+    this.#correctOutage(bad!, -count, isDone ? count : 0);
     if (isDone) this.#countDone(since);
     else this.#countOffered(since, -count);
   }
