@@ -1,6 +1,6 @@
 /** What has become of all messages: a record that metrics and charts fold from the tape. */
 import type { Effect, NoteArgs, TapeEvent, Input } from '../../../core/model/event.ts';
-import type { Fold } from '../../../core/model/invariant.ts';
+import type { Fold, WorldView } from '../../../core/model/invariant.ts';
 import { appended } from '../../../core/util/list.ts';
 import {
   emptyTable,
@@ -13,11 +13,11 @@ import {
 } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { isEventOf } from '../../shared/folds/access.ts';
+import { isEventOf, stateOf } from '../../shared/folds/access.ts';
 import { sharedStep } from '../../shared/folds/shared-step.ts';
 import { messageKey, type MessageId } from '../../shared/streams/message-id.ts';
 import { patterns } from './protocol.ts';
-import type { Data, Message } from './state.ts';
+import type { Copy, Data, Message } from './state.ts';
 
 /** A message that not everybody has, or of which copies are on their way. */
 type Open = {
@@ -239,4 +239,14 @@ export function onTheWay({ open }: Tally): number {
     (sum, { packets, got, receivers }) => sum + (packets > 0 ? receivers - got.length : 0),
     0,
   );
+}
+
+/** How many receivers lack a message of which no packet is left, while a sender still waits for its acknowledgement. */
+export function awaitingRetry({ open }: Tally, worldView: WorldView): number {
+  const copies = worldView.nodes.flatMap((node) =>
+    tableValues(stateOf(patterns, worldView, node)?.underway ?? emptyTable<Copy>()),
+  );
+  return [...new Set(copies.map(({ data }) => messageKey(originalOf(data))))]
+    .flatMap((key) => tableGet(open, key) ?? [])
+    .reduce((sum, { packets, got, receivers }) => sum + (packets === 0 ? Math.max(0, receivers - got.length) : 0), 0);
 }

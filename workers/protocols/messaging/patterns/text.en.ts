@@ -61,6 +61,7 @@ export const texts = {
     '<v>network delay</v> = queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
   'patterns.sum.throughput': '<v>throughput</v> {bytes} B ÷ {time} ms = <b>{rate} kB/s</b>',
   'patterns.sum.reliability': '<v>reliability</v> {delivered} ÷ {sent} = <b>{part} %</b>',
+  'patterns.sum.retrying': '<v>delivered so far</v> {delivered} ÷ {sent} = <b>{part} %</b>, {waiting} awaiting a retry',
   'patterns.sum.copies':
     '<v>cost</v> {copies} {copies:copy|copies} ÷ {wanted} {wanted:delivery|deliveries} due = <b>{each}</b>',
   'patterns.sum.json': '<v>JSON</v> {bytes} B, <b>{time} ms</b>',

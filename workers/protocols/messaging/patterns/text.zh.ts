@@ -53,6 +53,7 @@ export const texts = {
     '<v>网络时延</v> = 排队 {queueing} + 发送 {transmission} + 传播 {propagation} = <b>{delay} ms</b>',
   'patterns.sum.throughput': '<v>吞吐量</v> {bytes} B ÷ {time} ms = <b>{rate} kB/s</b>',
   'patterns.sum.reliability': '<v>可靠性</v> {delivered} ÷ {sent} = <b>{part} %</b>',
+  'patterns.sum.retrying': '<v>目前送达</v> {delivered} ÷ {sent} = <b>{part} %</b>，{waiting} 份等待重发',
   'patterns.sum.copies': '<v>代价</v> {copies} 份副本 ÷ 应送达 {wanted} 次 = <b>{each}</b>',
   'patterns.sum.json': '<v>JSON</v> {bytes} 字节，<b>{time} ms</b>',
   'patterns.sum.cbor': '<v>CBOR</v> {bytes} 字节，<b>{time} ms</b>',

@@ -57,7 +57,7 @@ test('the parts of the delay add up to it, and the sums are those of the tape', 
   expect(sums.map(({ args }) => args)).toEqual([
     { queueing: 0.5, transmission: 2, propagation: 20, delay: 22.5 },
     { bytes: 2500, time: 24, rate: 104.17 },
-    { delivered: 2, sent: 2, part: 100 },
+    { delivered: 2, sent: 2, waiting: 0, part: 100 },
   ]);
 });
 

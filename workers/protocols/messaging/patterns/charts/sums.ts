@@ -8,7 +8,7 @@ import { readingOf, type Encoding } from '../encoding.ts';
 import { patterns } from '../protocol.ts';
 import { HEADERS, SMALLEST } from '../size.ts';
 import type { Config } from '../state.ts';
-import { onTheWay, tallied, type Tally } from '../tally.ts';
+import { awaitingRetry, onTheWay, tallied, type Tally } from '../tally.ts';
 
 const round = (number: number): number => Math.round(number * 100) / 100;
 
@@ -54,11 +54,15 @@ function encodingSums(worldView: WorldView): readonly TextRef[] {
 function measuredSums(seen: Tally, time: Nanoseconds, worldView: WorldView): readonly TextRef[] {
   const { bytes, delivered, copies, wanted } = seen;
   const sent = wanted - onTheWay(seen);
+  const waiting = commonConfig(worldView)?.delivery === 'at-most-once' ? 0 : awaitingRetry(seen, worldView);
   const throughput = { bytes, time: round(time / MILLISECOND), rate: round((bytes * MILLISECOND) / time) };
   const sums = [
     delaySum(seen),
     { key: 'patterns.sum.throughput', args: throughput },
-    { key: 'patterns.sum.reliability', args: { delivered, sent, part: round((100 * delivered) / sent) } },
+    {
+      key: waiting > 0 ? 'patterns.sum.retrying' : 'patterns.sum.reliability',
+      args: { delivered, sent, waiting, part: round((100 * delivered) / sent) },
+    },
   ];
   if (commonConfig(worldView)?.pattern !== 'broadcast') return sums;
   // Ways to broadcast differ in the number of copies that they cost.
