@@ -60,6 +60,7 @@ export const texts = {
   'stage.island.short': '{has}/{of}',
   'stage.island.short-majority': '{has}/{of}, a majority',
   'stage.log.committed': 'committed {offset}',
+  'stage.log.stale': '{name} stale leader',
   'stage.log.gap': 'gap',
   'stage.log.lag': 'lag {lag}',
 };

@@ -60,6 +60,7 @@ export const texts = {
   'stage.island.short': '{has}/{of}',
   'stage.island.short-majority': '{has}/{of}，多数派',
   'stage.log.committed': '已提交 {offset}',
+  'stage.log.stale': '{name} 旧领导者',
   'stage.log.gap': '空洞',
   'stage.log.lag': '积压 {lag}',
 };

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Queue } from '../../../workers/core/model/presentation/view.ts';
 import type { NodeAt } from '../../run/state/types.ts';
-import { logHuesIn, withGaps } from './logs.ts';
+import { logHuesIn, withGaps, withStaleMark } from './logs.ts';
 
 test('offsets that have no record any more are drawn as one gap', () => {
   const cells = withGaps([3, 4, 6, 10].map((offset) => ({ text: 'key', state: 'waits', offset })));
@@ -9,7 +10,10 @@ test('offsets that have no record any more are drawn as one gap', () => {
 });
 
 function brokerWith(...names: readonly string[]): NodeAt {
-  const queues = names.map((name) => ({ name, isLog: true, cells: [], length: 0 }));
+  return nodeWith(names.map((name) => ({ name, isLog: true, cells: [], length: 0 })));
+}
+
+function nodeWith(queues: readonly Queue[]): NodeAt {
   return { up: true, processes: [{ view: { queues } }] } as never;
 }
 
@@ -25,4 +29,10 @@ test('a log keeps its hue while the only node of another log is down', () => {
   const before = logHuesIn([brokerWith('payments-0'), brokerWith('clicks-0')]);
   const after = logHuesIn([brokerWith('payments-0'), { ...brokerWith(), up: false }], before);
   expect(after.get('payments-0')).toBe('k-orange');
+});
+
+test('of two leaders of a log, the one with the earlier epoch is stale', () => {
+  const logs = [0, 1].map((epoch) => ({ name: 'P0', look: 'solid' as const, epoch, cells: [], length: 0 }));
+  const nodes = logs.map((log) => nodeWith([log]));
+  expect(logs.map((log) => withStaleMark(log, nodes).isStale)).toEqual([true, undefined]);
 });

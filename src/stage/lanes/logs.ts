@@ -39,6 +39,16 @@ export function committedIn(nodes: readonly NodeAt[]): ReadonlyMap<string, numbe
   return lowest;
 }
 
+/** A replica of a log. `isStale`: it takes itself for the leader, and has been replaced. */
+type Log = Queue & { readonly isStale?: true };
+
+export function withStaleMark(log: Queue, nodes: readonly NodeAt[]): Log {
+  const isNewer = ({ name, epoch = 0 }: Queue): boolean => name === log.name && epoch > (log.epoch ?? 0);
+  const isStale =
+    log.look === 'solid' && nodes.some(({ processes }) => processes.some(({ view }) => view.queues?.some(isNewer)));
+  return isStale ? { ...log, isStale } : log;
+}
+
 /**
  * A log has the same hue on all nodes, whichever other logs a node has.
  * @param before the hues so far: they stay while a log may be missing because its only node is down
@@ -61,13 +71,13 @@ export function withGaps(cells: readonly QueueCell[]): readonly LogCell[] {
 
 export function drawLogs(
   group: Group,
-  logs: readonly Queue[],
+  logs: readonly Log[],
   { box: { halfWidth, halfHeight }, spec }: NodeMark,
   committed: ReadonlyMap<string, number>,
   hues: ReadonlyMap<string, string>,
 ): void {
-  const groupOf = ({ name, look }: Queue): Group =>
-    group.append('g').attr('class', `log ${look} ${hues.get(name) ?? 'k-blue'}`);
+  const groupOf = ({ name, look, isStale }: Log): Group =>
+    group.append('g').attr('class', `log ${isStale ? 'stale' : look} ${hues.get(name) ?? 'k-blue'}`);
   const isRoomy = 2 * halfWidth >= ROOMY;
   const [left, right] = [PAD - halfWidth, halfWidth - PAD];
   const afterLabel = left + textWidth(spec.label, LETTERS + 2, true) + PAD;
@@ -90,7 +100,8 @@ export function drawLogs(
   if (pitch < GAP + 1) return;
   led.forEach((log, at) => {
     const row = { left: isRoomy ? chips.right + PAD : left, right, middle: top + (at + 0.5) * pitch, height: pitch };
-    drawLed(groupOf(log), log, row, isRoomy, committed.get(log.name));
+    // Committed offsets refer to the new leader's records.
+    drawLed(groupOf(log), log, row, isRoomy, log.isStale ? undefined : committed.get(log.name));
   });
 }
 
@@ -131,7 +142,7 @@ function drawChips(logs: readonly Queue[], groupOf: (log: Queue) => Group, first
  */
 function drawLed(
   group: Group,
-  { name, says, cells: records, length, readable = length }: Queue,
+  { name, says, cells: records, length, readable = length, isStale }: Log,
   row: Row,
   isRoomy: boolean,
   committed: number | undefined,
@@ -141,7 +152,8 @@ function drawLed(
   const [above, below] = [hasOffsets ? LINE : 0, row.height >= WITH_LAG ? LINE : 0];
   const height = Math.min(CELL_MAX, row.height - GAP - above - below);
   const middle = row.middle + (above - below) / 2;
-  const title = isRoomy && says ? `${name} ${translate(runtimeKey(says.key), says.args ?? {})}` : name;
+  const usual = isRoomy && says ? `${name} ${translate(runtimeKey(says.key), says.args ?? {})}` : name;
+  const title = isStale ? translate('stage.log.stale', { name }) : usual;
   const start = row.left + textWidth(title, LETTERS, true) + PAD;
   drawLabel(group.append('g').attr('class', 'tag'), title, { left: row.left, right: start, middle, height });
   const width = Math.max(CHIP, ...cells.map(({ text }) => textWidth(text, LETTERS) + (isRoomy ? 16 : 8)));

@@ -5,7 +5,7 @@ import { currentLanguage } from '../../base/i18n/text.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import type { Box } from '../layout/geometry.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
-import { committedIn, logHuesIn, drawLogs } from './logs.ts';
+import { committedIn, logHuesIn, drawLogs, withStaleMark } from './logs.ts';
 import { drawFramedQueues, widestLabelInColumn } from './framed-queues.ts';
 import { drawQueuesBeside, measureRoomBeside } from './queue-places.ts';
 import './sources.css';
@@ -36,7 +36,10 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
         .join((enter) => enter.append('g').attr('class', 'of'))
         .each(function drawNode(mark) {
           const queues = queuesOf(states, mark.spec.id);
-          const logs = queues.map(({ name, isLog }) => (isLog ? [committed.get(name), hues.get(name)] : []));
+          const marked = queues.map((queue) => withStaleMark(queue, nodes));
+          const logs = marked.map(({ name, isLog, isStale }) =>
+            isLog ? [committed.get(name), hues.get(name), isStale] : [],
+          );
           const rest = `${width} ${currentLanguage()} ${logs.join()}`;
           const last = drawn.get(this);
           const content = last?.queues === queues ? last.content : JSON.stringify(queues);
@@ -48,7 +51,7 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
             .selectChildren()
             .remove();
           if (mark.outline === 'frame' && queues.some(({ isLog }) => isLog)) {
-            drawLogs(group, queues, mark, committed, hues);
+            drawLogs(group, marked, mark, committed, hues);
           } else if (mark.outline === 'frame') {
             drawFramedQueues(
               group,

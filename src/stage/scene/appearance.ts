@@ -218,6 +218,16 @@ export class Appearance {
     return '';
   }
 
+  /** Whether a client's connection runs over the link; undefined if neither end is a client with one connection. */
+  isConnection({ ends }: LinkSpec): boolean | undefined {
+    for (const end of ends) {
+      for (const { view } of this.nodeAt(end)?.processes ?? []) {
+        if (view.connectedTo !== undefined) return view.connectedTo !== null && ends.includes(view.connectedTo);
+      }
+    }
+    return undefined;
+  }
+
   badgeOf(id: NodeId): string | undefined {
     return this.nodeAt(id)?.processes.findLast(({ view }) => view.badge !== undefined)?.view.badge;
   }

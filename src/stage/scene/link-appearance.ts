@@ -33,7 +33,7 @@ type LinkFacts = {
   readonly lit: boolean;
   readonly preview: boolean;
   readonly tree: boolean;
-  /** It leads to a client. */
+  /** It leads to a client, or its client does not use it. */
   readonly faint: boolean;
   readonly folded: boolean;
   readonly lane: LaneRole | null;
@@ -103,6 +103,10 @@ export class LinkAppearances {
       ends,
     } = link;
     const { appearance } = this;
+    // Only a link straight to a server says anything of a connection: one to a router may carry it.
+    const isConnection = ends.some(({ outline }) => outline === 'frame')
+      ? appearance.isConnection(link.spec)
+      : undefined;
     return {
       state: appearance.linkAt(id)?.state,
       ...appearance.attentionTo('link', id),
@@ -111,9 +115,10 @@ export class LinkAppearances {
       search: appearance.search?.classOfLink(id) ?? '',
       // What clients say and hear is not what holds a cluster together.
       faint:
-        ends.some(({ kind }) => kind.end) &&
-        (appearance.attention.lanes?.hasBand || ends.some(({ outline }) => outline === 'disc')),
-      folded: link.curve.around === true,
+        isConnection === false ||
+        (ends.some(({ kind }) => kind.end) &&
+          (appearance.attention.lanes?.hasBand || ends.some(({ outline }) => outline === 'disc'))),
+      folded: link.curve.around === true && !isConnection,
       relation: appearance.relationOn(link.spec),
       lane: appearance.attention.lanes?.roleOf(link) ?? null,
       language: currentLanguage(),

@@ -41,6 +41,8 @@ export type View = {
   readonly choice?: LaneChoice;
   /** A short status text drawn below the node's role, such as the number of votes still needed. */
   readonly says?: TextRef;
+  /** The one server to which a client is connected; null: none. Its link stands out among the client's links. */
+  readonly connectedTo?: NodeId | null;
   /** The cluster's voting members, as far as this process knows. */
   readonly voters?: readonly NodeId[];
   /** During joint consensus: the old voting members, whose majority is needed too. */
@@ -166,6 +168,8 @@ export type Queue = {
    * their keys; on a follower `cells` is empty.
    */
   readonly isLog?: true;
+  /** For a log: the leader epoch that this replica knows. A leader is stale if another replica knows a later one. */
+  readonly epoch?: number;
   /**
    * For a log: the offset up to which consumers may read, and against which their lag is measured. Default: `length`.
    */

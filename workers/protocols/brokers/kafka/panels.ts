@@ -74,6 +74,7 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
       name,
       cells,
       isLog: true,
+      epoch: partition.epoch,
       length: replica.log.end,
       readable: replica.highWatermark,
       look: looks[how],

@@ -202,15 +202,22 @@ export const rabbitmqView: ProtocolView<State, Message> = {
     }
     const { part, line, number, handled, link, unconfirmed } = state;
     const blocked = link.isBlocked && link.connection !== 0 && { says: { key: 'rabbitmq.says.blocked' } };
+    const connectedTo = link.connection === 0 ? null : link.broker;
     if (part === 'producer') {
       return {
         glyph: part,
+        connectedTo,
         ...(link.connection === 0 && { says: { key: 'rabbitmq.says.apart' } }),
         ...blocked,
         numbers: { published: number, unconfirmed: unconfirmed.size },
       };
     }
-    return { glyph: part, queues: [{ ...placesOf(state), ...blocked }], numbers: { delivered: line.length, handled } };
+    return {
+      glyph: part,
+      connectedTo,
+      queues: [{ ...placesOf(state), ...blocked }],
+      numbers: { delivered: line.length, handled },
+    };
   },
   ring: (state) => (state.role === 'client' && state.begun > 0 ? 'handled' : null),
   panels: (state) =>
