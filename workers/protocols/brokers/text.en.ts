@@ -4,6 +4,8 @@ export const texts = {
   'broker.publish.why': '<v>body</v>= <b>{bytes}</b> bytes',
   'broker.publish.sentence_subscribers':
     '<n>{node}</n> publishes message <b>{number}</b> to its subscribers, if it has any.',
+  'broker.publish.sentence_waiting':
+    '<n>{node}</n> is not connected: message <b>{number}</b> waits there until it can be sent.',
   'broker.publish.sentence_keyed':
     '<n>{node}</n> sends message <b>{number}</b> with the key <b>{key}</b> to <n>{to}</n>.',
   'broker.publish.sentence_hashed':
@@ -131,7 +133,7 @@ export const texts = {
   'metric.messagesRefused': 'Messages refused or given up',
   'metric.messagesSuperseded': 'Superseded by compaction',
   'metric.messagesUnderWay': 'Messages in flight',
-  'metric.messagesStored': 'Messages stored',
+  'metric.messagesStored': 'Stored, not yet handled',
   'metric.messagesOffline': 'Stored only on nodes that are down',
   'invariant.broker.accounted': 'Every message is accounted for: no message vanishes without a cause',
   'invariant.broker.accounted.violated': 'A message vanished',

@@ -3,6 +3,7 @@ export const texts = {
   'broker.publish.sentence': '<n>{node}</n> 把消息 <b>{number}</b> 发给 <n>{to}</n>。',
   'broker.publish.why': '<v>消息体</v>= <b>{bytes}</b> 字节',
   'broker.publish.sentence_subscribers': '<n>{node}</n> 发布消息 <b>{number}</b>，只有已订阅的一方会收到。',
+  'broker.publish.sentence_waiting': '<n>{node}</n> 尚未连上 broker，消息 <b>{number}</b> 先留在本地等待发送。',
   'broker.publish.sentence_keyed': '<n>{node}</n> 把键为 <b>{key}</b> 的消息 <b>{number}</b> 发给 <n>{to}</n>。',
   'broker.publish.sentence_hashed':
     '<n>{node}</n> 把消息 <b>{number}</b> 发往 <b>{to}</b>：键为 <b>{key}</b> 的消息都进这个分区。',
@@ -115,7 +116,7 @@ export const texts = {
   'metric.messagesRefused': '被拒绝或放弃的消息',
   'metric.messagesSuperseded': '压缩时被新值取代的消息',
   'metric.messagesUnderWay': '在途的消息',
-  'metric.messagesStored': '已存储的消息',
+  'metric.messagesStored': '已存储、未处理',
   'metric.messagesOffline': '只存在于宕机节点上的消息',
   'invariant.broker.accounted': '每条消息都有下落，不会无故消失',
   'invariant.broker.accounted.violated': '有消息无故消失',

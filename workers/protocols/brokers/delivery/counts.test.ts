@@ -26,11 +26,17 @@ function twoSubscribers(protocol: 'mqtt' | 'zeromq', config: JsonObject = {}): S
 const loseDisk = (node: string): Intervention => ({ kind: 'crash', node, disk: 'lost' });
 const restart = (node: string): Intervention => ({ kind: 'restart', node });
 
-test.each(['mqtt', 'zeromq'] as const)('%s: a subscriber that is down or late loses what it misses', (protocol) => {
+test.each(['mqtt', 'zeromq'] as const)('%s: a subscriber that is down loses what it misses', (protocol) => {
   const down = runFor(twoSubscribers(protocol), 5, [2, { kind: 'crash', node: 'c' }]);
   expect(counts(down, 'Handled', 'Lost')).toEqual([30, 10]);
+});
+
+test.each([
+  ['mqtt', 'is owed nothing from before it connects', 0],
+  ['zeromq', 'is a slow joiner, and loses what it misses', 5],
+] as const)('%s: a late subscriber %s', (protocol, _what, lost) => {
   const late = runFor(twoSubscribers(protocol, { connectFrom: [0, 1500 * MILLISECOND] }), 5);
-  expect(counts(late, 'Handled', 'Lost')).toEqual([35, 5]);
+  expect(counts(late, 'Handled', 'Lost')).toEqual([35, lost]);
 });
 
 test.each([

@@ -12,7 +12,7 @@ import { notesOf } from '../../shared/folds/notes.ts';
 import { HANDLING_FAILED, SERVICE } from '../../shared/layers/application.ts';
 import { workloadSettings } from '../workload.ts';
 import { accountsOf, mayRemove, type Holdings } from './accounts.ts';
-import { copyKey, isHandled, nameIn, noLedger, record, recorded, type Ledger } from './ledger.ts';
+import { copyKey, isHandled, nameIn, noLedger, record, recorded, refusals, type Ledger } from './ledger.ts';
 import { messageKey, publishedAtOf, type UnhandledMessage } from './unhandled.ts';
 
 type Memory = {
@@ -24,18 +24,36 @@ type Memory = {
 };
 
 /** Enters the copies that a message has gained, and those that have ended without being handled. */
-function enterCopies(work: AccountDraft, dead: Memory['dead'], was?: UnhandledMessage, is?: UnhandledMessage): void {
+function enterCopies(
+  work: AccountDraft,
+  dead: Memory['dead'],
+  retried: readonly string[],
+  was?: UnhandledMessage,
+  is?: UnhandledMessage,
+): void {
   const { origin, number, readers, publishedAt } = (is ?? was)!;
   const isUnrouted = (message?: UnhandledMessage): boolean =>
     message?.copies.some(({ group }) => group === '') ?? false;
   if (isUnrouted(was) && !isUnrouted(is)) work.passOn(copyKey({ origin, number, group: '' }));
   for (const { group, end } of is?.copies ?? []) {
     const key = copyKey({ origin, number, group });
+    if (retried.includes(key)) continue;
     const isNew = !was?.copies.some((copy) => copy.group === group) && !tableGet(dead, messageKey({ origin, number }));
     if (isNew) work.send(key, group === '' ? readers : 1, group, publishedAt ?? undefined);
     if (end === 'superseded') work.passOn(key);
     else if (end !== null) work.lose(key);
   }
+}
+
+/** A refused message that its program will replace was an attempt, and no failure of the work. */
+function withdrawRetried(work: AccountDraft, holdings: Holdings, { event, worldView }: Observed): readonly string[] {
+  const keys = notesOf(event, 'broker.lose')
+    .filter(
+      ({ form, origin }) => refusals.get(String(form)) === 'refused' && holdings.retries?.(String(origin), worldView),
+    )
+    .map((args) => copyKey(nameIn(args)));
+  for (const key of keys) work.withdraw(key);
+  return keys;
 }
 
 function failDeadLetters(work: AccountDraft, { event }: Observed, before: Memory['dead']): Memory['dead'] {
@@ -102,9 +120,10 @@ export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
       const ledger = record(memory.ledger, observed.event);
       const dead = failDeadLetters(work, observed, memory.dead);
       const failing = enterHandlings(work, observed, memory);
+      const retried = withdrawRetried(work, holdings, observed);
       if (ledger.unhandled !== memory.ledger.unhandled) {
         tableDifferences(memory.ledger.unhandled, ledger.unhandled, (_key, was, is) =>
-          enterCopies(work, dead, was, is),
+          enterCopies(work, dead, retried, was, is),
         );
       }
       if (mayRemove(holdings, observed.event) || notesOf(observed.event, 'broker.skip').length > 0) {

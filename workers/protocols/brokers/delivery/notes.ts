@@ -29,7 +29,7 @@ const reasons = {
  * each group gets a copy.
  *
  * - `publish`: a program sends it; `sure`: again, until it is confirmed. `confirm`: that program knows that the broker
- *   has it.
+ *   has it. With the form `waiting`, the program keeps it until there is a connection.
  * - `send`: a message that had to wait leaves in the packet just sent, and nobody will confirm it.
  * - `repeat`: it sends it once more, because nobody has confirmed it; the broker may take that for another message.
  * - `store`: a broker keeps a copy for a group; `lasting`: also over a crash.
@@ -48,7 +48,7 @@ export const deliveryNotes: { readonly [key: string]: NoteKind } = {
     weight: 50,
     slots: ['node', 'number', 'to', 'bytes', 'sure'],
     about: ['node', 'number'],
-    forms: { keyed: ['key'], hashed: ['key', 'hash', 'partitions', 'index'], subscribers: [] },
+    forms: { keyed: ['key'], hashed: ['key', 'hash', 'partitions', 'index'], subscribers: [], waiting: [] },
   },
   'broker.send': { weight: 44, slots: ['node', 'number', 'to'], about: ['node', 'number'] },
   'broker.repeat': { weight: 56, slots: ['node', 'number', 'to'], about: ['node', 'number'] },

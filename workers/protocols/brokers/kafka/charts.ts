@@ -71,25 +71,39 @@ export const underReplicated = warningOf(
   ({ isr, replicas }) => isr.length < replicas.length,
 );
 
+/** `until`: since when the lag has been unknown. */
+type Lags = { readonly curves: readonly Curve[]; readonly until: Nanoseconds | null };
+
 /** With the present lags. A line bears its group's name only where several groups read the partition. */
-function withLags(curves: readonly Curve[], worldView: WorldView, time: Nanoseconds): readonly Curve[] {
-  const lags = lagsIn(worldView) ?? [];
-  return lags.reduce((all, { group, partition, lag }) => {
+function withLags(before: Lags, worldView: WorldView, time: Nanoseconds): Lags {
+  const lags = lagsIn(worldView);
+  if (!lags) return { curves: before.curves, until: before.until ?? time };
+  const curves = lags.reduce((all, { group, partition, lag }) => {
     const isShared = lags.some((other) => other.partition === partition && other.group !== group);
     const name = isShared ? offsetKey(group, partition) : partition;
     const last = all.find((curve) => curve.name === name)?.points.at(-1)?.[1] ?? 0;
     return lag === last ? all : withPoint(all, name, [time, lag]);
-  }, curves);
+  }, before.curves);
+  return { curves, until: null };
 }
 
 /** The parts of `consumerLag` over time. No note says that a high watermark has moved, so these stand in for it. */
-export const kafkaLag: ChartFold<readonly Curve[]> = {
+export const kafkaLag: ChartFold<Lags> = {
   name: 'kafka.lag-over-time',
-  on: ['kafka.append', 'broker.confirm', 'broker.deliver', 'broker.settle', 'kafka.lead', 'kafka.retention'],
-  initial: [],
-  step: (curves, { time }, worldView) => withLags(curves, worldView, time),
-  read(curves, time, worldView) {
-    const lines = withLags(curves, worldView, time);
+  on: [
+    'kafka.append',
+    'broker.confirm',
+    'broker.deliver',
+    'broker.settle',
+    'kafka.lead',
+    'kafka.retention',
+    'intervention',
+  ],
+  initial: { curves: [], until: null },
+  step: (lags, { time }, worldView) => withLags(lags, worldView, time),
+  read(lags, time, worldView) {
+    const { curves, until } = withLags(lags, worldView, time);
+    const lines = until === null ? curves : curves.map((curve) => ({ ...curve, until }));
     return {
       charts: [
         offsetsOf(worldView),

@@ -46,9 +46,12 @@ export function publishAt(
   const topic = topicFor(pattern, id);
   const content = { topic, origin: id, number: published, bytes, ...says };
   const readers = readersOf(self, topic).length;
-  self.note('broker.publish', { node: id, number: published, to: config.broker, bytes, sure: qos > 0, readers });
+  const isApart = state.phase !== 'connected';
+  const isDropped = isApart && qos === 0 && !config.queueQoSZero;
+  const args = { node: id, number: published, to: config.broker, bytes, sure: qos > 0, readers };
+  self.note('broker.publish', isApart && !isDropped ? { ...args, form: 'waiting' } : args);
   const next: ClientState = { ...state, published };
-  if (state.phase !== 'connected' && qos === 0 && !config.queueQoSZero) {
+  if (isDropped) {
     self.note('broker.lose', { node: id, origin: id, number: published, group: '', form: 'unconnected' });
     return next;
   }

@@ -14,11 +14,15 @@ export function filterOf({ id, config }: Pick<Process, 'id' | 'config'>): string
   return pattern === undefined ? null : topicFor(pattern, id);
 }
 
-/** The groups of those of `nodes` that subscribe to the topic by their settings, whether or not they are connected. */
+/**
+ * The groups of those of `nodes` that subscribe to the topic by their settings, whether or not they are connected.
+ * A consumer is owed nothing from before its `connectFrom`.
+ */
 export function readersOf(self: Process, topic: string, nodes = self.peers): readonly string[] {
   const groups = nodes.flatMap((id) => {
     const config = self.peerConfig?.(id);
-    const subscription = config && subscriptionOf(filterOf({ id, config }) ?? '', 0);
+    if (!config || self.now < (entryOf(config.connectFrom, config, id) ?? 0)) return [];
+    const subscription = subscriptionOf(filterOf({ id, config }) ?? '', 0);
     return subscription && isMatch(subscription.filter, topic) ? [subscription.group || id] : [];
   });
   return [...new Set(groups)];

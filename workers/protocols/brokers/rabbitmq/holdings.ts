@@ -3,12 +3,13 @@ import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { tableValues } from '../../../core/util/table.ts';
-import { stateOf } from '../../shared/folds/access.ts';
+import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { commandsOnDisk } from '../../shared/layers/replicated-log.ts';
 import type { Holding, Holdings } from '../delivery/accounts.ts';
 import { queueOnDisk } from './broker/broker.ts';
 import { isEntry } from './broker/cluster.ts';
 import { LOG } from './broker/quorum-queues.ts';
+import { acknowledgesAfterConfirm } from './clients/consumer.ts';
 import type { QueueRules } from './definitions/definitions.ts';
 import { rabbitmq } from './protocol.ts';
 import type {
@@ -107,6 +108,10 @@ export const rabbitmqHoldings: Holdings<State, BrokerDisk | ClientDisk, Message>
       : [],
   inMessage: inFrame,
   elsewhere: inLog,
+  retries(origin, worldView) {
+    const config = configOf(rabbitmq, worldView, origin);
+    return config !== undefined && config.consumers.includes(origin) && acknowledgesAfterConfirm(config);
+  },
   // What was under way without a confirm ends with its connection, or with an entry that was never committed.
   // A consumer that gives a message up may have had the last copy, after a power failure of the broker.
   removals: ['tcp.reset', 'tcp.give-up', 'raft.truncate', 'rabbitmq.node-down', 'broker.forget', 'broker.reject'],

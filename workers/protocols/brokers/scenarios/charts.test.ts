@@ -11,6 +11,7 @@ import { deadLeader } from './kafka/dead-leader.ts';
 import { exactlyOnce } from './kafka/exactly-once.ts';
 import { replay } from './kafka/replay.ts';
 import { topics } from './kafka/topics.ts';
+import { unclean } from './kafka/unclean.ts';
 import { sameJob } from './same-job.ts';
 import { session } from './mqtt/session.ts';
 import { unroutable } from './rabbitmq/unroutable.ts';
@@ -52,6 +53,14 @@ test('the lines of lag add up to the total lag, also after a commit that no brok
     .chartReading(done.kernel.world, done.kernel.worldView)
     .charts.flatMap((chart) => (chart.kind === 'lines' && chart.id === 'lag' ? chart.lines : []));
   expect(lines.reduce((sum, { points }) => sum + points.at(-1)![1], 0)).toBe(metric(done, 'consumerLag'));
+});
+
+test('the lines of lag end where the lag becomes unknown', () => {
+  const ends = (seconds: number) =>
+    readingOf(unclean, seconds).charts.flatMap((chart) =>
+      chart.kind === 'lines' && chart.id === 'lag' ? chart.lines.map(({ until }) => until) : [],
+    );
+  expect([ends(15), ends(22)]).toEqual([[undefined], [16.5 * SECOND]]);
 });
 
 test('a partition whose leader is down is warned of', () => {

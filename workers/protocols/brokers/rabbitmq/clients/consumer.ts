@@ -73,8 +73,7 @@ export function finishWork(self: Process, state: ClientState, at = 0): ClientSta
   // A delivery can only be acknowledged over the channel that brought it.
   const isOwed = connection === state.link.connection && !self.config['no-ack'];
   const sequel = isPoison ? null : sequelOf(self.config, self.id, done);
-  const awaitsConfirm =
-    isOwed && sequel !== null && self.config.confirms && self.config.acknowledge === 'after-confirm';
+  const awaitsConfirm = isOwed && sequel !== null && acknowledgesAfterConfirm(self.config);
   if (sequel) {
     const draft = { ...sequel, persistent: inTurn(self.config.persistent, state.number + 1) ?? true };
     after = publish(self, after, draft, {
@@ -86,4 +85,9 @@ export function finishWork(self: Process, state: ClientState, at = 0): ClientSta
     ? ({ kind: 'Nack', tag, multiple: false, requeue } as const)
     : ({ kind: 'Ack', tag, multiple: false } as const);
   return beginWork(self, isOwed && !awaitsConfirm ? say(self, after, said) : after);
+}
+
+/** Such a consumer requeues a delivery when the broker refuses what it has published for it. */
+export function acknowledgesAfterConfirm(config: Process['config']): boolean {
+  return config.confirms && config.acknowledge === 'after-confirm' && !config['no-ack'];
 }

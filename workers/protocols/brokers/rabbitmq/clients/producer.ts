@@ -28,7 +28,7 @@ export function publish(
     bytes,
     sure: confirms,
     readers: queuesMeantFor(self, state.link.broker, content),
-    ...keyed(draft.key),
+    ...(isOpen(state) ? keyed(draft.key) : { form: 'waiting' }),
   });
   self.persist({ number, produced: state.produced } satisfies ClientDisk);
   const unsent = [...state.unsent, { content, at: self.now, again: false, ...how }];

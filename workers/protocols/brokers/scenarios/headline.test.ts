@@ -1,0 +1,27 @@
+// What the headline and the captions make of messages that wait, or that are refused and published again.
+import { expect, test } from 'vitest';
+import { SECOND } from '../../../core/model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { registry } from '../../registry.ts';
+import { notes, run } from '../../routing/testing/run.ts';
+import { mqttShutdown } from './mqtt/shutdown.ts';
+import { pipeline } from './rabbitmq/pipeline.ts';
+import { brokerRestart } from './rabbitmq/restart.ts';
+
+test('a message that was overdue at its producer, and still is in the broker, is unanswered and not late too', () => {
+  const { kernel } = run(mqttShutdown, 11.8 * SECOND);
+  expect(kernel.folds.report(kernel.world)!.outages).toMatchObject([{ late: 0 }]);
+});
+
+test.each([
+  ['after-publish', 1],
+  ['after-confirm', 0],
+])('a nack is an outage only if nobody tries again: %s has %i', (acknowledge, outages) => {
+  const { kernel } = run(applySettings(pipeline, { set: { acknowledge } }, registry), pipeline.horizon);
+  expect(kernel.folds.report(kernel.world)!.outages).toHaveLength(outages);
+});
+
+test('a producer without a connection is not said to send', () => {
+  const published = notes(run(brokerRestart, 2 * SECOND), 'broker.publish');
+  expect([published[9], published.at(-1)].map((note) => note!.args['form'])).toEqual(['keyed', 'waiting']);
+});
