@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { builtinScenarios } from '../../../workers/protocols/registry.ts';
 import { continueRun, run } from '../../../workers/protocols/routing/testing/run.ts';
+import { happens } from '../../../workers/protocols/shared/scenarios/builder.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { figuresOf } from './figures.ts';
 import { spanOf, verdictOf } from './state.ts';
@@ -37,6 +38,23 @@ test('a moment before the crash is not in trouble, although the only transaction
 test('a moment after an outage is not failing, although too little has been done since to prove it', () => {
   expect(verdictAt('coordination-old-leader', 13.3, 16)).toBe('Recovering: outage from 6.04 s to 13.2 s');
   expect(verdictAt('raft-lease', 8, 9)).not.toMatch(/^Recovering/);
+});
+
+test('programs that queue for a held lock have not finished their work', () => {
+  expect(verdictAt('coordination-lock', 5.5)).toBe('Healthy: no outage so far');
+  expect(verdictAt('coordination-zookeeper-stop', 4.5)).toBe('Healthy: no outage so far');
+});
+
+test('nodes that have decided differently await no outcome', () => {
+  const split = builtinScenarios.find(({ id }) => id === 'commit-split')!;
+  const cuts = ['TM-R3', 'R1-R3', 'R2-R3'].map((link) => ({ link }));
+  const interventions = [happens('cut', 0.057 * SECOND, { kind: 'partition', cuts })];
+  const detailAt = (time: number): string => {
+    const { folds, world } = run({ ...split, interventions }, time).kernel;
+    return verdictOf(folds.report(world, time)!, { outages: [], hasErrors: false }, folds.subject, translate).detail;
+  };
+  expect(detailAt(0.1 * SECOND)).toMatch(/^outcome awaited/);
+  expect(detailAt(SECOND)).toBe('no agreed outcome');
 });
 
 test('a run that loses confirmed writes is not healthy', () => {

@@ -1,5 +1,10 @@
 /** A run's state in words: whether users suffer, since when, and whether it is over. */
-import type { HeadlineSubject, RunOutage, WorkReport } from '../../../workers/core/model/headline.ts';
+import {
+  hasEndedWithoutOutcome,
+  type HeadlineSubject,
+  type RunOutage,
+  type WorkReport,
+} from '../../../workers/core/model/headline.ts';
 import { SECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import { isWell, type WorkState } from '../../../workers/core/model/work/state.ts';
 import { formatCount, formatNumber } from '../../base/i18n/format.ts';
@@ -47,10 +52,12 @@ function stateTitle(report: WorkReport, { unit }: HeadlineSubject, text: Transla
   return text('headline.state.since', { state: text(`headline.state.${state}`), time: shortInstant(since) });
 }
 
-function agreementLine({ headline: { agreement } }: WorkReport, text: Translate): string | null {
+function agreementLine({ headline }: WorkReport, text: Translate): string | null {
+  const { agreement } = headline;
   if (!agreement) return null;
   const { on, value, since } = agreement;
   if (on === 'lock') return value === null ? text('headline.lock.none') : null;
+  if (hasEndedWithoutOutcome(headline)) return text('headline.decision.failed');
   return text(`headline.${on}.${value === null ? 'none' : 'some'}`, { value: value ?? '', time: shortInstant(since) });
 }
 

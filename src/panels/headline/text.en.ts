@@ -61,6 +61,7 @@ export const texts = {
   'headline.leader.none': 'no leader with a majority since {time}',
   'headline.decision.some': 'outcome known at {time}: {value}',
   'headline.decision.none': 'outcome awaited since {time}',
+  'headline.decision.failed': 'no agreed outcome',
   'headline.lock.none': 'waiting for a crashed or paused client',
   'headline.story': 'What happened',
   'headline.story.none': 'No outage so far.',

@@ -59,6 +59,7 @@ export const texts = {
   'headline.leader.none': '自 {time} 起没有得到多数支持的领导者',
   'headline.decision.some': '{time} 得知结果：{value}',
   'headline.decision.none': '自 {time} 起等待结果',
+  'headline.decision.failed': '没有一致的结果',
   'headline.lock.none': '在等一个崩溃或停顿的客户端',
   'headline.story': '事件经过',
   'headline.story.none': '至今没有故障。',

@@ -2,7 +2,13 @@
 import type { summaryOf } from '../../analysis/run-to-end.ts';
 import { explainViolation } from '../../analysis/verdicts.ts';
 import type { JudgedExpectation } from '../../core/model/expectation.ts';
-import type { HeadlineUnit, RunOutage, WorkReport, WorkSummary } from '../../core/model/headline.ts';
+import {
+  hasEndedWithoutOutcome,
+  type HeadlineUnit,
+  type RunOutage,
+  type WorkReport,
+  type WorkSummary,
+} from '../../core/model/headline.ts';
 import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
 import { firstViolations, type Violation } from '../../core/model/invariant.ts';
 import type { Bottleneck, PartLoad } from '../../core/model/presentation/system.ts';
@@ -59,11 +65,8 @@ const stateNames = {
   idle: 'Idle',
 };
 
-function stateLine(
-  { headline: { state, since, agreement, offered }, outages }: WorkReport,
-  unit: HeadlineUnit,
-  hasErrors: boolean,
-): string {
+function stateLine({ headline, outages }: WorkReport, unit: HeadlineUnit, hasErrors: boolean): string {
+  const { state, since, agreement, offered } = headline;
   if (unit === 'packets') return "No user traffic is measured: the figures count the protocol's own packets.";
   const past =
     outages.length === 0 ? 'no outage' : `${outages.length} ${outages.length === 1 ? 'outage' : 'outages'} before`;
@@ -73,6 +76,7 @@ function stateLine(
   if (!agreement) return offered === 0 ? 'No work was offered.' : said;
   const at = seconds(agreement.since);
   if (agreement.on === 'lock') return agreement.value === null ? `${said} No running client holds the lock.` : said;
+  if (hasEndedWithoutOutcome(headline)) return `${said} No agreed outcome.`;
   if (agreement.on === 'decision') {
     return `${said} ${agreement.value === null ? `Outcome awaited since ${at}` : `Outcome known at ${at}: ${agreement.value}`}.`;
   }

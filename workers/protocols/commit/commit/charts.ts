@@ -109,13 +109,18 @@ function blockingTrack(rows: SpanRows, now: Nanoseconds): readonly Track[] {
 const phaseChart: ChartFold<SpanRows> = {
   name: 'commit.phases',
   activity: true,
-  on: [...begins.keys(), 'intervention'],
+  on: [...begins.keys(), 'start', 'intervention'],
   initial: [],
-  step(value, event) {
+  step(value, event, worldView) {
     let rows = withCrashes(value, event);
     // Work ends with a crash, but a vote stays on the disk, and the locks with it.
     for (const row of rows) {
       if (row.isDown && openSpan(row)?.kind === 'works') rows = withSpan(rows, row.node, event.time, null);
+    }
+    // Where nobody is told to begin, a node is undecided from its start on, without a note.
+    const { node, input } = event;
+    if (input.kind === 'start' && node !== null && stateOf(commit, worldView, node)?.phase === 'working') {
+      rows = withSpan(rows, node, event.time, 'works');
     }
     for (const { key, args } of notesIn(event)) {
       const kind = begins.get(key);

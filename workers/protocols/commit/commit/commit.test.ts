@@ -83,6 +83,14 @@ test('on one clock, a manager holds its locks from its vote until it learns the 
   expect(tracks[0]!.finding).toEqual({ key: 'commit.track.blocked', args: { blocked: 2010 - 360 } });
 });
 
+test('nodes that begin by themselves are shown as undecided from their start', () => {
+  const { folds, world, worldView } = toEnd(count).kernel;
+  const { activity = [] } = folds.chartReading(world, worldView);
+  expect(activity.map(({ spans }) => spans[0])).toMatchObject(
+    Array.from({ length: 4 }, () => ({ kind: 'works', from: 0 })),
+  );
+});
+
 test('three phases in a split network: the task can be done, and the check says that it is', () => {
   const links = ['TM-R3', 'R1-R3', 'R2-R3'];
   const done = toEnd({

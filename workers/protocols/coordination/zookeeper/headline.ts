@@ -14,7 +14,7 @@ function followLock(work: AccountDraft, worldView: WorldView): void {
   });
   const isHeld = steps.includes('holds') || steps.includes('releases');
   if (!isHeld && steps.includes('waits')) work.agree('lock', null, HANDOVER_MAX);
-  else if (work.agreement && (isHeld || !steps.includes('looks'))) work.agree('lock', 'passed on');
+  else if (isHeld || (work.agreement && !steps.includes('looks'))) work.agree('lock', 'passed on');
 }
 
 /**
