@@ -83,7 +83,7 @@ export function StageKey({
   return (
     <FoldedLegend ref={ref} className={cluster ? 'mapkey column' : 'mapkey'} role="note" aria-label={text('stage.key')}>
       {root === null ? null : (
-        <span>
+        <span className="treekey">
           <i className="kt" />
           {text('stage.key.tree', { root: sessionNames(session).node(root) })}
         </span>
