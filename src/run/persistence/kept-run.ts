@@ -235,8 +235,8 @@ function resume(session: OpenSession): boolean {
 }
 
 /**
- * The unsaved editor text that a new session takes over: a draft stored by an earlier release, or the draft of the
- * previous run if the same code was restarted (with the same or other settings).
+ * The unsaved editor text that a new session takes over: a draft stored by an earlier version of Netsplit, or the
+ * draft of the previous run if the same code was restarted (with the same or other settings).
  */
 function inheritedDraft({ source, store }: OpenSession, hash: string): Omit<Draft, 'branch'> | undefined {
   const code = algorithmCode(store.getState().info.scenario);

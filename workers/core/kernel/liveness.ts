@@ -11,7 +11,10 @@ import type { World } from './world.ts';
 
 /** The minimum deadline for a liveness property that states no deadline of its own. */
 const WITHIN_MIN = 5 * SECOND;
-/** In a run that never becomes quiescent, a liveness property is fulfilled once it has stayed true for this long. */
+/**
+ * In a run that never becomes quiescent, a liveness property is fulfilled once it has stayed true for this long without
+ * a fault, or for a quarter of the horizon if that is less.
+ */
 const STAYS = 2 * SECOND;
 
 /** Whether every node runs, every link carries packets, and no packet is held. */

@@ -14,9 +14,9 @@ export function resetElectionTimer(self: Process): Nanoseconds {
 }
 
 /**
- * Whether the server has heard from a leader within the minimum election timeout. If so, it grants no vote (Ongaro's
- * dissertation, 4.2.3). Leader leases rely on this rule (6.4.1), so it applies even if the server has since learnt of a
- * newer term.
+ * Whether the server has heard from a leader within the minimum election timeout. With Pre-Vote, CheckQuorum or leases,
+ * such a server refuses to vote (`defendsLeader`; Ongaro's dissertation, 4.2.3). Leases rely on this rule (6.4.1), so
+ * it applies even if the server has since learnt of a newer term.
  */
 export function hasJustHeard(self: Process, { leaderHeardAt }: State): boolean {
   return leaderHeardAt !== null && self.monotonic - leaderHeardAt < self.config.electionTimeoutMin;

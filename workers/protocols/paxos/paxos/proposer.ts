@@ -14,7 +14,7 @@ function sendToOthers(self: Process, nodes: readonly NodeId[], message: Message)
   for (const node of nodes) if (node !== self.id) self.send(node, message);
 }
 
-/** Starts proposing a value, unless the proposer already has one or knows the outcome. */
+/** Starts proposing a value, unless the server already has one. A server that is no proposer forwards it to one. */
 export function proposeValue(self: Process, state: ServerState, wish: ProposedValue): ServerState {
   const [proposer] = activeProposersOf(self);
   if (proposer !== undefined && !activeProposersOf(self).includes(self.id)) {

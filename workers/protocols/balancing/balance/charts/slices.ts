@@ -4,7 +4,7 @@
  */
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 
-/** The finished slices from time 0 on, and the current one. */
+/** A chart's data for each interval of `step`: the finished intervals from time 0 on, and the current one. */
 export type Slices<Slice> = { readonly step: Nanoseconds; readonly past: readonly Slice[]; readonly current: Slice };
 
 export function slicesOf<Slice>(current: Slice): Slices<Slice> {
