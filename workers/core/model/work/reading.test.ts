@@ -44,6 +44,14 @@ test('the trailing window holds the last second, and the whole run holds everyth
   });
 });
 
+test('a window that begins and ends with a request counts only one of the two', () => {
+  const offeredAt = (atMs: number): number => {
+    const steps = Array.from({ length: atMs / 200 + 1 }, (_, at) => request(200 * at)).flat();
+    return readAfter(steps.slice(0, -1), atMs).recent.offered;
+  };
+  expect([0, 800, 1000, 2200].map(offeredAt)).toEqual([1, 5, 5, 5]);
+});
+
 test('three failures in a row are a stall, and two are not', () => {
   const failing = (count: number): Step[] => [100, 200, 300].slice(0, count).flatMap((at) => request(at, 'fail'));
   expect([2, 3].map((count) => readAfter([...request(0), ...failing(count)], 400).state)).toEqual([

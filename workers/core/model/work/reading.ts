@@ -111,7 +111,7 @@ function readGroup(
     return waits;
   };
   const start = windowStart(time, window);
-  const before = tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? tally;
+  const before = time < window ? noTotals : (tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? tally);
   // A backlog of many seconds would outnumber the window's answers and become their median. So count only the requests
   // that became overdue in the sliding window or, while none is answered, during the ongoing outage.
   const lasting = outages.at(-1)?.to === null && tally.done === before.done ? outages.at(-1)!.from : start;

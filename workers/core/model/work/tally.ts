@@ -339,7 +339,8 @@ export class TallyDraft {
 
   #beginSlot(): void {
     const { slots, offered, done, failed, delays } = this.tally;
-    const slot = Math.floor((this.#moment.now * SLOTS) / this.#moment.window);
+    // A slot holds its last instant and not its first: a window with both ends would count periodic work once too often.
+    const slot = Math.ceil((this.#moment.now * SLOTS) / this.#moment.window) - 1;
     if (slots.at(-1)?.slot === slot) return;
     this.tally.slots = [...slots.filter((each) => each.slot >= slot - SLOTS), { slot, offered, done, failed, delays }];
   }
