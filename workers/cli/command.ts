@@ -239,7 +239,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--shard <i/n>', 'try only the i-th of n equal shares of the seeds')
     .option(
       '--effort <n>',
-      `thousands of events that a seed may spend on faults aimed at its steps, and one seed in five ten times as many (default: ${EFFORT_USUAL}); 0: only faults at random times`,
+      `thousands of events that a seed may spend on faults aimed at its steps, and one seed in five 10 or 50 times as many (default: ${EFFORT_USUAL}); 0: only faults at random times`,
     )
     .option('--merge <files...>', 'no hunt: put the results (--json) of shards together')
     .option('--out <file>', 'write the recording of the first failure')

@@ -203,8 +203,8 @@ function observed(scenario: Scenario, original: Scenario): Json[] {
 /** Joined names have backslashes where plain ones need none. */
 const unescaped = (value: unknown): unknown => (typeof value === 'string' ? value.replaceAll('\\', '') : value);
 
-/** The state of an algorithm in code is shown as JSON, whose cut may fall inside a name. */
-const isShortenedState = (value: unknown): boolean => typeof value === 'string' && /[[{]".*…/s.test(value);
+/** The state of an algorithm in code is shown as JSON, whose cut, at its end or its front, may fall inside a name. */
+const isShortenedState = (value: unknown): boolean => typeof value === 'string' && /[[{]".*…|….*".*[\]}]/s.test(value);
 
 /** Fails where two values differ first. The texts of the second are read through `translate`. */
 function expectSame(found: unknown, expected: unknown, translate: (text: string) => string, path = ''): void {

@@ -76,3 +76,25 @@ test('the story of a wrong read has the step in which the algorithm took the las
   expect(story.at(-1)).toMatch(/^linearizability: /);
   expect(story.filter((line) => /^n1 handles .*writes 1\d → 1\d/.test(line))).not.toEqual([]);
 });
+
+test('a story has the step since which a node waits without a timer', async () => {
+  const givesUp = defineProtocol<{ readonly ticks: number }, 'Stop'>({
+    name: 'gives-up',
+    scenario: { nodes: 2 },
+    start(self) {
+      self.setTimer('tick', '10ms');
+      return { ticks: 0 };
+    },
+    receive(self, state) {
+      self.clearTimer('tick');
+      return state;
+    },
+    expire(self, { ticks }) {
+      if (self.id === 'n1' && ticks === 3) self.send('n2', 'Stop');
+      self.setTimer('tick', '10ms');
+      return { ticks: ticks + 1 };
+    },
+    invariants: { 'both keep pace': ({ n1, n2 }) => (n1?.ticks ?? 0) < (n2?.ticks ?? 0) + 50 },
+  });
+  expect(await storyOf(givesUp)).toContain('n2 receives Stop from n1; has no timer running now');
+});

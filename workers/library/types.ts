@@ -113,7 +113,7 @@ export type HuntOptions = Options & {
   readonly shrink?: boolean;
   /**
    * The budget per seed for extra runs with faults aimed at particular protocol steps, in thousands of events. One seed
-   * in five has ten times as much. Default: 10.
+   * in five has 10 or 50 times as much. Default: 10.
    */
   readonly effort?: number;
 };

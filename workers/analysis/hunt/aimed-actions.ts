@@ -91,6 +91,25 @@ function halve({ sends, length, fraction }: Aim): FaultAction[] {
   );
 }
 
+/**
+ * The node loses its peers, and keeps whoever has just spoken to it, such as a client. Mostly it takes the largest
+ * minority along, which goes on acknowledging what cannot be committed.
+ */
+function cutReceivers({ node, sends, links, length, fraction }: Aim): FaultAction[] {
+  const used = new Set(sends.map(({ flight }) => flight!.link));
+  const peers = [...new Set(sends.map(({ to }) => to))];
+  const ranked = peers.map((peer, at) => ({ peer, rank: fraction(at + 1) })).sort((a, b) => a.rank - b.rank);
+  const along = fraction(0) < 0.75 ? Math.max(0, (peers.length >> 1) - 1) : 0;
+  const minority = new Set([node, ...ranked.slice(0, along).map(({ peer }) => peer)]);
+  const isBetween = ({ ends }: LinkSpec): boolean =>
+    ends.some((end) => minority.has(end)) && ends.some((end) => !minority.has(end) && peers.includes(end));
+  const cut = along === 0 ? [...used] : links.filter(isBetween).map(({ id }) => id);
+  return cutting(
+    cut.map((link) => ({ link })),
+    length,
+  );
+}
+
 type Action = {
   readonly kinds: readonly FaultKind[];
   readonly weight: number;
@@ -127,16 +146,7 @@ export const actions = {
     weight: 1,
     act: (aim) => lasting(isolation(aim.node, aim.links), aim.length, until('arrive', aim)),
   },
-  // The node loses its peers, and keeps whoever has just spoken to it, such as a client.
-  cutReceivers: {
-    kinds: ['partition'],
-    weight: 2,
-    act: ({ sends, length }) =>
-      cutting(
-        [...new Set(sends.map(({ flight }) => flight!.link))].map((link) => ({ link })),
-        length,
-      ),
-  },
+  cutReceivers: { kinds: ['partition'], weight: 2, act: cutReceivers },
   cutOne: {
     kinds: ['cut'],
     weight: 3,

@@ -11,6 +11,13 @@ import { processOf, type Shape } from './steps.ts';
 /** Larger networks and states are compared only in part. */
 const PEERS_MAX = 6;
 const FIELDS_MAX = 40;
+/** With more peers, nearly every combination of their states is new, and would hide the features that matter. */
+const COMBINED_PEERS_MAX = 2;
+
+const TRANSITION = '@';
+
+/** Whether a feature is a change of a state's summary, such as from candidate to leader. A protocol has few of these. */
+export const isTransition = (feature: string): boolean => feature.startsWith(TRANSITION);
 
 /** A text with digits is a value or a node's id. */
 const isWord = (value: Json | undefined): value is string | boolean =>
@@ -52,12 +59,23 @@ function wordsOf(fields: readonly string[], state: JsonObject): string {
   return words;
 }
 
-/** A state's words, and how the last record of each list compares with it: whether a log ends in the present term. */
+/** The fields that keep a number for each node, of which one points past `length`: a `matchIndex` beyond the log's end. */
+function fieldsPointingPast(fields: readonly string[], state: JsonObject, length: number): string {
+  let names = '';
+  for (const field of fields) {
+    const byNode = state[field];
+    if (isObject(byNode) && Object.values(byNode).some((at) => typeof at === 'number' && at > length)) names += field;
+  }
+  return names;
+}
+
+/** A state's words, and how each list of records compares with the rest: whether a log ends in the present term. */
 function summaryOf(fields: readonly string[], state: JsonObject): string {
   let summary = wordsOf(fields, state);
   for (const field of fields) {
-    const value = state[field];
-    if (Array.isArray(value)) summary += compareNumbers(value.at(-1), state);
+    const list = state[field];
+    if (!Array.isArray(list) || typeof list[0] !== 'object') continue;
+    summary += compareNumbers(list.at(-1), state) + fieldsPointingPast(fields, state, list.length);
   }
   return summary;
 }
@@ -87,11 +105,14 @@ export class FeatureReader {
     const message = event.input.kind === 'receive' && isObject(event.input.message) ? event.input.message : {};
     const [summary, changes] = [summaryOf(fields, state), compareFields(fields, state, before)];
     const step = `${shape.name} ${summary} ${compareFields(fields, message, before)} ${changes}`;
-    if (!/[<>!]/.test(changes) && summary === summaryOf(fields, before)) return [step];
+    const summaryBefore = summaryOf(fields, before);
+    if (!/[<>!]/.test(changes) && summary === summaryBefore) return [step];
+    const transition = summary === summaryBefore ? [] : [`${TRANSITION}${summaryBefore} ${summary}`];
     const pairs = this.#peerStates(process).map(
       (other) => `${summary} ${wordsOf(fields, other)} ${compareFields(fields, state, other)}`,
     );
-    return [step, ...pairs, pairs.toSorted().join()];
+    const combined = pairs.length > COMBINED_PEERS_MAX ? [] : [pairs.toSorted().join()];
+    return [step, ...transition, ...pairs, ...combined];
   }
 
   /** The same, without the features that this run has had before. */

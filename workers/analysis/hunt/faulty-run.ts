@@ -11,6 +11,7 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { AimedFault, Rule } from './aimed-faults.ts';
 import { calmAfter, horizonWithCalm, type Fault, type FaultAction, type Step } from './faults.ts';
+import { lateCopies, type SendingStep } from './late-copies.ts';
 
 /** What is hunted in: the scenario with its settings and bug switches, and the kinds of fault that may be on. */
 export type Hunt = {
@@ -30,8 +31,12 @@ export type Checkpoint = {
   readonly interventions: readonly AddressedIntervention[];
   readonly pending: readonly Pending[];
   readonly done: ReadonlyMap<number, readonly AddressedIntervention[]>;
-  readonly rules: readonly Rule[];
+  readonly rules: readonly (Rule | null)[];
+  readonly lastSending: SendingStep | null;
 };
+
+/** Late copies need the run's sends, and its replay. Beyond this many events, these cost too much memory and time. */
+export const REPLAYED_MAX = 5000;
 
 export class FaultyRun {
   readonly kernel: Kernel;
@@ -41,8 +46,8 @@ export class FaultyRun {
   readonly calm: Nanoseconds;
   /** Nodes that no fault touches, and neither their packets. */
   readonly spared: ReadonlySet<NodeId>;
-  /** The rule of each aimed fault so far. */
-  readonly rules: Rule[];
+  /** The rule of each aimed fault so far; null for late copies. */
+  readonly rules: (Rule | null)[];
   /** The kernel reads its next intervention from this list, so interventions can be added while it runs. */
   readonly #interventions: AddressedIntervention[];
   /** In the order of their times. */
@@ -50,14 +55,21 @@ export class FaultyRun {
   /** Steps that are due, but still wait for a suitable event. */
   #waiting: Pending[] = [];
   readonly #done: Map<number, readonly AddressedIntervention[]>;
+  #lastSending: SendingStep | null;
 
-  constructor({ scenario, registry }: Hunt, seed: number, from?: Checkpoint) {
+  /** @param from without a world, the run begins anew with the checkpoint's faults */
+  constructor(
+    { scenario, registry }: Hunt,
+    seed: number,
+    from?: Omit<Checkpoint, 'world'> & { readonly world?: World },
+  ) {
+    this.#lastSending = from?.lastSending ?? null;
     this.#interventions = (from ?? scenario).interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
     this.#pending = [...(from?.pending ?? [])];
     this.#done = new Map(from?.done);
     this.rules = [...(from?.rules ?? [])];
     const setup = { scenario, seed, registry, interventions: this.#interventions, folds: foldsToHunt(scenario) };
-    this.kernel = new Kernel(setup, from && copyWorld(from.world));
+    this.kernel = new Kernel(setup, from?.world && copyWorld(from.world));
     const scope = protocolsOf(scenario, registry)
       .find((entry) => entry.faultScope)
       ?.faultScope?.(scenario);
@@ -65,6 +77,28 @@ export class FaultyRun {
     const exposedNodes = new Set(this.exposed.topology.nodes.map(({ id }) => id));
     this.spared = new Set(scenario.topology.nodes.map(({ id }) => id).filter((id) => !exposedNodes.has(id)));
     this.calm = calmAfter(this.exposed.horizon);
+  }
+
+  /**
+   * The run of a checkpoint, in which copies of old messages are about to reach `node`. It is played again from its start.
+   * @param age how old the messages are at least, as a fraction of the run so far
+   */
+  static withLateCopies(
+    hunt: Hunt,
+    seed: number,
+    { world, ...from }: Checkpoint,
+    node: NodeId,
+    age: number,
+  ): FaultyRun {
+    const run = new FaultyRun(hunt, seed, from);
+    const links = new Set(run.exposed.topology.links.map(({ id }) => id));
+    for (const copy of lateCopies(world, from.lastSending, node, world.time * (1 - age), links)) {
+      run.#place({ do: copy.do }, from.rules.length, copy);
+    }
+    run.rules.push(null);
+    const replayed = run.kernel.world;
+    while ((replayed.time < world.time || replayed.done < world.done) && run.kernel.step(world.time));
+    return run;
   }
 
   /** The interventions of each fault, including its repair. */
@@ -79,7 +113,9 @@ export class FaultyRun {
 
   /** The rule of each aimed fault, by the id of the fault's first intervention. */
   get aimedBy(): ReadonlyMap<string, Rule> {
-    return new Map([...this.#done].map(([fault, [first]]) => [first!.id, this.rules[fault]!]));
+    return new Map(
+      [...this.#done].flatMap(([fault, [first]]) => (this.rules[fault] ? [[first!.id, this.rules[fault]]] : [])),
+    );
   }
 
   checkpoint(): Checkpoint {
@@ -89,6 +125,7 @@ export class FaultyRun {
       pending: [...this.#pending],
       done: new Map(this.#done),
       rules: [...this.rules],
+      lastSending: this.#lastSending,
     };
   }
 
@@ -119,6 +156,9 @@ export class FaultyRun {
       const next = this.#pending[0];
       const event = kernel.step((next ? next.step.time : this.calm) - 1);
       if (kernel.halt || kernel.world.violations.length > 0) return null;
+      if (event && event.event < REPLAYED_MAX && event.effects.some(({ kind }) => kind === 'send')) {
+        this.#lastSending = { event, done: kernel.world.done, before: this.#lastSending };
+      }
       if (event) this.#askAll(event);
       if (event || !next) return event;
       this.#ask(this.#pending.shift()!);

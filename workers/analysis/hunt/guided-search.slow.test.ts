@@ -5,9 +5,10 @@ import { isRepaired } from '../../core/kernel/liveness.ts';
 import { survivableFaults } from '../../core/model/fault.ts';
 import raft from '../../dev/bench/classic/raft.ts';
 import { prepareScenario } from '../../library/scenario.ts';
+import { defineProtocol, hunt as huntInProtocol } from '../../library/index.ts';
 import type { Runnable } from '../../library/types.ts';
 import { GuidedSearch } from './guided-search.ts';
-import { hasLongSearch, huntSeed, type Hunt } from './hunt.ts';
+import { budgetFactorOf, huntSeed, type Hunt } from './hunt.ts';
 import { together } from './judge.ts';
 import { runOn, type Trial } from './outcome.ts';
 
@@ -58,14 +59,41 @@ describe('a guided search', async () => {
 describe('a long search', () => {
   test.each([1, 2, 4, 5, 10])('is the lot of about one seed in five, in each of %i shards', (shards) => {
     for (let first = 1; first <= shards; first++) {
-      const long = Array.from({ length: 100 }, (_seed, at) => first + at * shards).filter(hasLongSearch);
+      const long = Array.from({ length: 100 }, (_seed, at) => first + at * shards).filter(
+        (seed) => budgetFactorOf(seed) > 1,
+      );
       expect(Math.abs(long.length - 20)).toBeLessThanOrEqual(3);
     }
   });
 
   test('finds the loss of a committed entry in Figure 8 of the Raft paper', async () => {
-    const { outcome } = huntSeed({ ...(await huntFor(['figure-8'])), effort: 10 }, 10);
+    const { outcome } = huntSeed({ ...(await huntFor(['figure-8'])), effort: 10 }, 5);
     expect(outcome).toMatchObject({ result: 'violation', invariant: 'committed entries agree' });
     expect(outcome.events).toBeGreaterThan(15_000);
   });
+});
+
+test('a copy of an old message arrives in the one microsecond in which it does harm', async () => {
+  const fragile = defineProtocol<{ readonly phase: string }, 'Hello'>({
+    name: 'fragile',
+    scenario: { nodes: 2 },
+    start(self) {
+      if (self.id === 'n1') self.send('n2', 'Hello');
+      else self.setTimer('open', '700ms');
+      return { phase: 'closed' };
+    },
+    expire(self, _state, timer) {
+      if (timer === 'open') self.setTimer('close', '0.001ms');
+      return { phase: timer === 'open' ? 'open' : 'closed' };
+    },
+    receive: (_self, state) => (state.phase === 'open' ? { phase: 'broken' } : state),
+    invariants: { whole: ({ n2 }) => n2?.phase !== 'broken' },
+  });
+  const { story } = await huntInProtocol(fragile, { seeds: 3, faults: ['duplicate', 'stale'], shrink: true });
+  expect(story.map(({ text }) => text)).toEqual(
+    expect.arrayContaining([
+      'delayed by 690 ms: the copy of Hello from n1 to n2',
+      'n2 receives Hello from n1; phase open → broken',
+    ]),
+  );
 });

@@ -6,9 +6,9 @@
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { Aimer, drawRules, NUMBERS_A_RUN, type Rule } from './aimed-faults.ts';
 import { Corpus, type Entry, type ReachedStep, type Start } from './corpus.ts';
-import { FeatureReader } from './coverage.ts';
+import { FeatureReader, isTransition } from './coverage.ts';
 import { Dice } from './faults.ts';
-import { FaultyRun, type Hunt } from './faulty-run.ts';
+import { FaultyRun, REPLAYED_MAX, type Hunt } from './faulty-run.ts';
 import { outcomeOf, runOn, type Trial } from './outcome.ts';
 import { StepShapes } from './steps.ts';
 
@@ -24,7 +24,16 @@ export type Goal = {
 /** The numbers that key the search's draws lie beyond those of random faults. */
 const FIRST_NUMBER = 1000;
 /** What a draw is for; apart from the draws of `drawRules`. */
-const Slot = { start: 100, repairs: 101, atStart: 102, faults: 103, repair: 1000 } as const;
+const Slot = {
+  start: 100,
+  repairs: 101,
+  atStart: 102,
+  faults: 103,
+  copies: 104,
+  age: 105,
+  transitions: 106,
+  repair: 1000,
+} as const;
 
 /** Setting a run up costs about as much as this many events. */
 const EVENTS_MIN = 30;
@@ -35,6 +44,10 @@ const WATCHED_EVENTS = 100;
 const WATCHED_PART = 1 / 32;
 /** The share of all events for runs that go on to a verdict on liveness and expectations. */
 const FINISHING_SHARE = 0.2;
+/** The share of runs that begin with the arrival of old messages. */
+const LATE_COPIES_SHARE = 0.2;
+/** The share of runs that go on from a transition. Among a thousand other features, a rare one would be tried once. */
+const TRANSITIONS_SHARE = 0.6;
 /** After this many runs without a new feature, a run has `DENSITY` times as many faults. */
 const STALLED_RUNS = 3;
 const DENSITY = 4;
@@ -50,6 +63,8 @@ function weighNovelty({ start, reached, uses }: Entry): number {
   const cost = (reached + 2 * uses) * Math.max(FAULTS_FREE, start.checkpoint.rules.length);
   return DEPTH_WEIGHTS[Math.min(start.depth, DEPTH_WEIGHTS.length - 1)]! / (cost * cost);
 }
+
+const weighTransition = (entry: Entry): number => (isTransition(entry.feature) ? weighNovelty(entry) : 0);
 
 /** Prefers checkpoints that are near the goal after few faults. */
 function weighNearness({ feature, start, uses }: Entry, { faultsMax, nearness }: Goal): number {
@@ -99,16 +114,23 @@ export class GuidedSearch {
   *runs(budget: number, patience = budget): Generator<Trial, undefined> {
     yield this.#runWithoutFaults();
     for (let [run, spent, lastNew] = [0, 0, 0]; spent < Math.min(budget, lastNew + patience); run++) {
-      const [events, known, { goal }] = [this.events, this.#corpus.size, this];
+      const [events, known] = [this.events, this.#corpus.size];
       const number = FIRST_NUMBER + run * NUMBERS_A_RUN;
-      const weigh = goal ? (entry: Entry) => weighNearness(entry, goal) : weighNovelty;
-      const start = this.#corpus.pick(new Dice(this.#seed, number).fraction(Slot.start), weigh);
+      const start = this.#pickStart(new Dice(this.#seed, number));
       if (!start) return;
       yield this.#runFrom(start, number);
       spent += Math.max(EVENTS_MIN, this.events - events);
       if (this.#corpus.size > known) [lastNew, this.#stalledRuns] = [spent, 0];
       else this.#stalledRuns++;
     }
+  }
+
+  #pickStart(dice: Dice): Start | undefined {
+    const [{ goal }, fraction] = [this, dice.fraction(Slot.start)];
+    if (goal) return this.#corpus.pick(fraction, (entry) => weighNearness(entry, goal));
+    const isOfTransitions = dice.fraction(Slot.transitions) < TRANSITIONS_SHARE;
+    const transition = isOfTransitions ? this.#corpus.pick(fraction, weighTransition) : undefined;
+    return transition ?? this.#corpus.pick(fraction, weighNovelty);
   }
 
   #runWithoutFaults(): Trial {
@@ -122,7 +144,7 @@ export class GuidedSearch {
 
   /** @param number keys the run's draws */
   #runFrom(start: Start, number: number): Trial {
-    const run = new FaultyRun(this.#hunt, this.#seed, start.checkpoint);
+    const run = this.#resume(start, new Dice(this.#seed, number));
     const { world } = run.kernel;
     const isStorm = (): boolean => world.event - start.event.event > this.#stormEvents;
     this.#addFaults(run, start, number, isStorm);
@@ -131,6 +153,17 @@ export class GuidedSearch {
     this.events += world.event - start.checkpoint.world.event;
     const outcome = outcomeOf(run.kernel, isStorm() ? 'storm' : isFinished ? 'finished' : 'cut');
     return { outcome, faults: run.faults, aimedBy: run.aimedBy };
+  }
+
+  #resume({ checkpoint, event }: Start, dice: Dice): FaultyRun {
+    const { faults } = this.#hunt;
+    const mayCopy = faults.includes('duplicate') && faults.includes('stale') && event.event < REPLAYED_MAX;
+    const hasRoom = checkpoint.rules.length < (this.goal?.faultsMax ?? Infinity);
+    if (!mayCopy || !hasRoom || dice.fraction(Slot.copies) >= LATE_COPIES_SHARE) {
+      return new FaultyRun(this.#hunt, this.#seed, checkpoint);
+    }
+    this.events += checkpoint.world.event;
+    return FaultyRun.withLateCopies(this.#hunt, this.#seed, checkpoint, event.node!, dice.fraction(Slot.age));
   }
 
   /** @returns a function that aims the run's faults at a step, and tells whether one has begun there */

@@ -12,15 +12,18 @@ import { hasFailed, outcomeOf, runOn, type Trial } from './outcome.ts';
 export type { Hunt };
 
 /**
- * One seed in five has ten times the budget. A bug that needs many faults in a row, such as Raft's Figure 8, is found far
- * sooner by one long search than by ten short ones; the short ones keep a hunt of few seeds quick.
+ * The shares of the seeds that have a multiple of the budget. A bug that needs many faults in a row, such as Raft's
+ * Figure 8, is found far sooner by one long search than by ten short ones; the short ones keep a hunt of few seeds quick.
  */
-const LONG_SEARCH = { share: 0.2, factor: 10 };
+const LONG_SEARCHES = [
+  { share: 0.03, factor: 50 },
+  { share: 0.2, factor: 10 },
+];
 const GOLDEN_RATIO = 1.618033988749895;
 
 /** Multiples of the golden ratio spread the long searches evenly over shards, which take every n-th seed. */
-export function hasLongSearch(seed: number): boolean {
-  return (seed * GOLDEN_RATIO) % 1 < LONG_SEARCH.share;
+export function budgetFactorOf(seed: number): number {
+  return LONG_SEARCHES.find(({ share }) => (seed * GOLDEN_RATIO) % 1 < share)?.factor ?? 1;
 }
 
 /**
@@ -35,8 +38,7 @@ export function huntSeed(hunt: Hunt, seed: number): Trial {
   const search = new GuidedSearch(hunt, seed, first.outcome.events);
   const reached = new Set(first.outcome.reached);
   let worst = first;
-  const factor = hasLongSearch(seed) ? LONG_SEARCH.factor : 1;
-  for (const trial of search.runs(factor * budget, budget / 2)) {
+  for (const trial of search.runs(budgetFactorOf(seed) * budget, budget / 2)) {
     for (const name of trial.outcome.reached ?? []) reached.add(name);
     const isFailure = hasFailed(trial.outcome);
     if (isFailure || (trial.outcome.result === 'unknown' && worst.outcome.result === 'fine')) worst = trial;

@@ -1,7 +1,7 @@
 /** Puts the steps and faults of a failure's story into words. */
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
-import type { PacketId } from '../../core/model/packet.ts';
+import { originalPacketId, type PacketId } from '../../core/model/packet.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
@@ -20,6 +20,9 @@ export type ReplayedEvent = TapeEvent & {
   readonly before: Json | undefined;
   /** The step's own feature (`coverage.ts`); null for what is no step, or a step of the clients' protocol. */
   readonly feature: string | null;
+  /** Whether a timer of the process was running before the step, and is after it. */
+  readonly hadTimer: boolean;
+  readonly hasTimer: boolean;
 };
 
 /** Gives a phrase of the story in one language, with its slots filled. */
@@ -116,7 +119,8 @@ function inputText(event: ReplayedEvent, say: Say): string {
   }
 }
 
-export const isSame = (a: Json | undefined, b: Json | undefined): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
+export const isSame = (a: Json | undefined, b: Json | undefined): boolean =>
+  a === b || JSON.stringify(a) === JSON.stringify(b);
 
 type Change = { readonly field: string; readonly was: Json; readonly now: Json };
 
@@ -176,6 +180,7 @@ export function stepText(event: ReplayedEvent, say: Say): string {
     ...(event.becomes ? [say('story.becomes', { role: event.becomes })] : []),
     ...changesText(event, say),
     ...(event.effects.some(({ kind }) => kind === 'persist') ? [say('story.writes')] : []),
+    ...(event.hadTimer && !event.hasTimer && event.input.kind !== 'timer' ? [say('story.no-timer')] : []),
     ...sentText(event, say),
     ...repliesText(event, say).slice(0, 2),
   ].join(say('story.and'));
@@ -190,8 +195,10 @@ export const isPacketFault = (action: Intervention | null): action is PacketFaul
 
 function packetText(id: PacketId, events: readonly TapeEvent[], say: Say): string {
   for (const event of events) {
-    const sent = sendsOf(event).find(({ packet }) => packet === id);
-    if (sent) return say('story.packet', { message: messageText(sent.message), from: event.node, to: sent.to });
+    const sent = sendsOf(event).find(({ packet }) => packet === id || packet === originalPacketId(id));
+    if (!sent) continue;
+    const args = { message: messageText(sent.message), from: event.node, to: sent.to };
+    return say(sent.packet === id ? 'story.packet' : 'story.copy', args);
   }
   return say('story.unknown-packet', { id });
 }

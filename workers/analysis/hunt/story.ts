@@ -10,7 +10,7 @@ import type { Registry } from '../../core/model/protocol.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import { explainViolation } from '../verdicts.ts';
 import { FeatureReader } from './coverage.ts';
-import { roleAfter, StepShapes } from './steps.ts';
+import { processOf, roleAfter, StepShapes } from './steps.ts';
 import {
   answerIn,
   countsText,
@@ -69,7 +69,9 @@ function earlierChanges(step: ReplayedEvent, steps: readonly ReplayedEvent[]): r
 function changesElsewhere(step: ReplayedEvent, steps: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
   const { state } = step;
   const numbers = changedPlainFields(step).filter((field) => isObject(state) && typeof state[field] === 'number');
-  const others = steps.filter(({ node, process, input }) => node !== step.node && process === step.process && input.kind !== 'start');
+  const others = steps.filter(
+    ({ node, process, input }) => node !== step.node && process === step.process && input.kind !== 'start',
+  );
   return numbers.flatMap((field) =>
     others
       .filter((other) => changesField(other, field))
@@ -86,7 +88,12 @@ function reportsBefore(step: ReplayedEvent, events: readonly ReplayedEvent[]): r
     event <= step.event && node === step.node && process === step.process;
   const receipts = events.filter((other) => isOwn(other) && other.input.kind === 'receive');
   const maps = Object.entries(isObject(step.state) ? step.state : {}).filter(([, value]) => isMapOfNumbers(value));
-  return maps.flatMap(([field]) => causesOf(receipts.findLast((other) => changesField(other, field)), events).slice(0, 2));
+  return maps.flatMap(([field]) =>
+    causesOf(
+      receipts.findLast((other) => changesField(other, field)),
+      events,
+    ).slice(0, 2),
+  );
 }
 
 /** The steps in which the algorithm takes a client's write to a key, the last first. */
@@ -95,6 +102,17 @@ function writesTaken(key: Json | undefined, steps: readonly ReplayedEvent[]): re
     const request = step.input.kind === 'told' && isObject(step.input.data) ? step.input.data : {};
     return key !== undefined && request['key'] === key && request['op'] !== 'get' && changesState(step);
   });
+}
+
+/** The steps since which a node has had no timer, the last first. Such a node waits for ever unless it is spoken to. */
+function lastTimersLost(steps: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
+  const changes = steps.filter(({ hadTimer, hasTimer }) => hadTimer !== hasTimer);
+  return changes
+    .filter(
+      (step) =>
+        !step.hasTimer && step.input.kind !== 'timer' && changes.find(({ node }) => node === step.node) === step,
+    )
+    .slice(0, 3);
 }
 
 /** A step, and the steps that have caused it, back to a timer. */
@@ -152,9 +170,13 @@ function rankSteps(
   const changing = unusual.filter(changesState);
   const allChanges = steps.filter((step) => step.before !== undefined && changesState(step));
   const elsewhere = key === undefined && causes[0] ? changesElsewhere(causes[0], steps).slice(0, 4) : [];
+  const operations = operationsOn(key, events).slice(0, 4);
   const ranked = [
     causes,
-    operationsOn(key, events).slice(0, 4),
+    operations,
+    // The steps that have given these answers.
+    operations.slice(0, 3).flatMap((operation) => causesOf(operation, events).slice(1, 2)),
+    lastTimersLost(steps),
     writesTaken(key, steps).slice(0, 2),
     elsewhere,
     hit.slice(0, 4),
@@ -176,7 +198,10 @@ function rankSteps(
 function replayEvents(kernel: Kernel, isOver: (world: World) => boolean): readonly ReplayedEvent[] {
   const { world } = kernel;
   const events: ReplayedEvent[] = [];
-  const last = new Map<string, { readonly role: string; readonly state: Json | undefined }>();
+  const last = new Map<
+    string,
+    { readonly role: string; readonly state: Json | undefined; readonly hasTimer: boolean }
+  >();
   const [reader, shapes] = [new FeatureReader(world), new StepShapes()];
   kernel.detail = { views: false, states: true };
   for (let event; !isOver(world) && (event = kernel.step());) {
@@ -184,8 +209,10 @@ function replayEvents(kernel: Kernel, isOver: (world: World) => boolean): readon
     const [role, known] = [isStep ? roleAfter(world, event) : '', last.get(whose)];
     const isNew = role !== '' && role !== known?.role && event.input.kind !== 'start';
     const [feature = null] = isStep ? reader.read(event, shapes.add(world, event)) : [];
-    events.push({ ...event, becomes: isNew ? role.replace(/^own-/, '') : null, before: known?.state, feature });
-    last.set(whose, { role, state: event.state });
+    const [hadTimer, hasTimer] = [known?.hasTimer ?? false, isStep && processOf(world, event).timers.size > 0];
+    const becomes = isNew ? role.replace(/^own-/, '') : null;
+    events.push({ ...event, becomes, before: known?.state, feature, hadTimer, hasTimer });
+    last.set(whose, { role, state: event.state, hasTimer });
   }
   // Liveness, and what holds at rest, are judged after the last event.
   kernel.step(-1);

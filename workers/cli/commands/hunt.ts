@@ -153,6 +153,9 @@ async function hunted(name: string, options: HuntOptions, catalog: Catalog, cont
   };
 }
 
+const NOTHING_FOUND =
+  '\nNo check failed in these runs. Other seeds, more nodes or a higher --effort may still find a bug.\n';
+
 function resultTable(result: HuntResult, isShrunk: boolean): string {
   const { seeds, shards, shardCount, violations, unknown, halted, recording } = result;
   const invariants = [...new Set(violations.map(({ invariant }) => invariant))];
@@ -187,12 +190,13 @@ function resultTable(result: HuntResult, isShrunk: boolean): string {
       ? [
           [
             'recording',
-            `seed ${recording.seed}: ${recording.interventions.length} interventions, ${recording.events} events`,
+            `seed ${recording.seed}: ${recording.interventions.length} ${recording.interventions.length === 1 ? 'intervention' : 'interventions'}, ${recording.events} events`,
           ] as const,
         ]
       : []),
   ];
-  return table(['scenario', result.scenario], rows) + storyText(result, isShrunk);
+  const isAllFine = result.tried > 0 && result.fine === result.tried;
+  return table(['scenario', result.scenario], rows) + (isAllFine ? NOTHING_FOUND : storyText(result, isShrunk));
 }
 
 function unknownText([first, ...others]: HuntResult['unknown']): string {

@@ -242,12 +242,18 @@ export function trafficOf({ carried }: LinkRecord): readonly [Traffic, Traffic] 
 }
 
 /** The `number`-th duplicate of a packet: a new id, the same content. A duplicate can be duplicated again. */
-export function duplicatePacket({ nodeIndices }: World, packet: Packet, number: number): Packet {
-  // A duplicate's id is normally the original's plus a number: `a.1` becomes `a.1.1`. But if a node is named `a.1`,
-  // that id belongs to that node's first packet, so the duplicate gets `a.1.0.1`.
-  let stem = packet.id;
+export function duplicatePacket(world: World, packet: Packet, number: number): Packet {
+  return { ...packet, id: duplicateId(world, packet.id, number), copy: Math.imul(packet.copy, 31) + number };
+}
+
+/**
+ * A duplicate's id is normally the original's plus a number: `a.1` becomes `a.1.1`. But if a node is named `a.1`, that
+ * id belongs to that node's first packet, so the duplicate gets `a.1.0.1`.
+ */
+export function duplicateId({ nodeIndices }: World, original: string, number: number): string {
+  let stem = original;
   while (nodeIndices.has(stem)) stem += '.0';
-  return { ...packet, id: `${stem}.${number}`, copy: Math.imul(packet.copy, 31) + number };
+  return `${stem}.${number}`;
 }
 
 /** Schedules one packet's flight over a link, and decides at random whether and where the packet is lost. */

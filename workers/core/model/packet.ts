@@ -10,7 +10,7 @@ export type PacketId = string;
 
 /**
  * The id of the packet that a duplicate was made from: `a.1` for `a.1.2`. Also removes any `.0` parts, which
- * `duplicatePacket` inserts to avoid a clash with the packet ids of a node named `a.1`.
+ * `duplicateId` inserts to avoid a clash with the packet ids of a node named `a.1`.
  */
 export function originalPacketId(copy: PacketId): PacketId {
   return copy.replace(/(\.0)*\.\d+$/, '');
