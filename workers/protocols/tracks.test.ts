@@ -127,6 +127,18 @@ describe('a cut on the Abilene backbone', () => {
   });
 });
 
+test('an LSA that was held back from an earlier change does not count as the detection of a cut', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'routing-lost-hello')!;
+  const slower: AddressedIntervention = {
+    id: 'slower',
+    at: { time: 0, done: 0, order: 0 },
+    do: { kind: 'configure', process: 'link-state', set: { deadInterval: 20 * SECOND } },
+  };
+  const { figure } = told(scenario.id, 53 * SECOND, [slower, ...scenario.interventions]);
+  expect(figure('convergence', 'link-state.converged.notice')).toBeGreaterThan(10 * SECOND);
+  expect(figure('convergence', 'link-state.converged.tell')).toBeLessThan(SECOND);
+});
+
 test.each([
   ['routing-loop-of-three', 'distance-vector'],
   ['routing-policies-agree', 'path-vector'],

@@ -4,8 +4,8 @@
  */
 import type { ChartFold, Track } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
-import { emptyTable, tableRemove, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
-import type { Nanoseconds } from '../../../core/model/time.ts';
+import { emptyTable, tableRemove, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isEventOf } from '../../shared/folds/access.ts';
 import { convergenceTrack, nothingSpent, withChange, withMessage, type Spent } from '../convergence-track.ts';
@@ -57,7 +57,12 @@ function withNote(seen: Seen, node: NodeId, key: string, time: Nanoseconds): See
     return tableGet(seen.due, node) === undefined ? { ...seen, due: tableSet(seen.due, node, time) } : seen;
   }
   if (COMPUTED.test(key)) return { ...seen, due: tableRemove(seen.due, node) };
-  return seen.announcedAt === null && ANNOUNCED.test(key) ? { ...seen, announcedAt: time } : seen;
+  return ANNOUNCED.test(key) && isFreshNews(seen, time) ? { ...seen, announcedAt: time } : seen;
+}
+
+/** Whether an announcement is the first, or comes when all routers have long dealt with the one before. */
+function isFreshNews({ announcedAt, due }: Seen, time: Nanoseconds): boolean {
+  return announcedAt === null || (time - announcedAt >= SECOND && tableValues(due).every((since) => since === time));
 }
 
 /** Records a router's route change. `due` is when the router learnt of the cause. */
