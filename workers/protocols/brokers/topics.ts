@@ -3,7 +3,7 @@ import type { Topic } from '../../core/model/presentation/topic.ts';
 export const topics: readonly Topic[] = [
   {
     name: { en: 'Kafka', zh: 'Kafka' },
-    aliases: 'Apache Kafka, partition, event streaming, commit log, offset, 卡夫卡, 分区, 位移, 偏移量',
+    aliases: 'Apache Kafka, partition, event streaming, commit log, offset, 卡夫卡, 分区, 偏移量, 偏移量',
     scenarios: ['broker-partitions'],
     protocol: 'kafka',
     listed: true,

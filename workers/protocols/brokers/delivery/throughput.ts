@@ -8,15 +8,15 @@ import { lineChart } from '../../shared/charts/readings.ts';
 /** `counts`: by node, in the second that ends at `until`. */
 type Rates = { readonly until: Nanoseconds; readonly counts: Table<number>; readonly curves: readonly Curve[] };
 
-/** A second's count is drawn from its end on, when it is known. */
+/** Each second that has ended by `time` gets a point at its start. */
 function upTo(rates: Rates, time: Nanoseconds): Rates {
   const { until, counts } = rates;
   if (time < until) return rates;
   const nodes = tableKeys(counts);
   let { curves } = rates;
   for (const node of nodes) {
-    curves = withPoint(curves, node, [until, tableGet(counts, node)!]);
-    if (time >= until + SECOND) curves = withPoint(curves, node, [until + SECOND, 0]);
+    curves = withPoint(curves, node, [until - SECOND, tableGet(counts, node)!]);
+    if (time >= until + SECOND) curves = withPoint(curves, node, [until, 0]);
   }
   const zeros = nodes.map(() => 0);
   return { until: time - (time % SECOND) + SECOND, counts: tableFrom(nodes, zeros), curves };
@@ -32,8 +32,12 @@ function rateOf(note: string, id: string): ChartFold<Rates> {
       const more = effects.filter((effect) => effect.kind === 'note' && effect.key === note).length;
       return { ...rates, counts: tableSet(rates.counts, node!, (tableGet(rates.counts, node!) ?? 0) + more) };
     },
-    read: (value, time) =>
-      lineChart({ id, title: { key: `broker.chart.${id}` }, unit: 'count', lines: upTo(value, time).curves }),
+    read(value, time) {
+      const { curves, until } = upTo(value, time);
+      // The count of the present second is not known yet.
+      const lines = curves.map((curve) => ({ ...curve, until: until - SECOND }));
+      return lineChart({ id, title: { key: `broker.chart.${id}` }, unit: 'count', lines });
+    },
   };
 }
 

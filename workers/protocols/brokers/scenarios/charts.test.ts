@@ -35,6 +35,14 @@ test('a consumer that keeps up handles the 10 messages a second that are publish
   expect(Math.abs(lastOf('handled', 'billing')! - 10)).toBeLessThanOrEqual(2);
 });
 
+test('a second’s count is drawn over that second, and the line ends with the last whole one', () => {
+  const lines = readingOf(sameJob, 8.5).charts.flatMap((chart) =>
+    chart.kind === 'lines' && chart.id === 'handled' ? chart.lines : [],
+  );
+  expect(lines).not.toEqual([]);
+  for (const { points, until } of lines) expect([points.at(-1)![0], until]).toEqual([7 * SECOND, 8 * SECOND]);
+});
+
 function readingOf(scenario: Scenario, seconds: number, set: JsonObject = {}) {
   const done = run(applySettings(scenario, { set }, registry), seconds * SECOND);
   return { ...done.kernel.folds.chartReading(done.kernel.world, done.kernel.worldView), violations: violations(done) };

@@ -54,8 +54,8 @@ export const allOrNothing: CourseLesson = {
     },
     {
       says: {
-        en: 'Only the coordinator can end the wait. TM is restarted now, and looks for a decision on its disk.',
-        zh: '能结束等待的只有协调者。现在重启 TM，它会到磁盘上查找自己作过的决定。',
+        en: 'Only the coordinator can end the wait. Next, TM is restarted, and will look for a decision on its disk.',
+        zh: '能结束等待的只有协调者。接下来重启 TM，它会到磁盘上查找自己作过的决定。',
       },
       do: [{ kind: 'restart', node: 'TM' }],
     },

@@ -13,7 +13,7 @@ export const deadConsumer = kafkaScenario({
       try: 'Predict which of c1’s orders are handled twice, and whether any is lost. Then commit every 500 ms: fewer are repeated.',
     },
     zh: {
-      title: 'Kafka：消费者提交位移前崩溃',
+      title: 'Kafka：消费者提交偏移量前崩溃',
       watch:
         'c1 崩溃。自上次提交以来，它处理了五份订单，另外还拉取了九份。这些订单 broker 都留着，但 broker 只知道已提交的偏移量。c1 连续 10 s 没有心跳，会话到期；c2 在下一次心跳时得知要再均衡，随后从这个偏移量继续读取。',
       try: '先猜一猜：c1 的哪些订单会处理两次，有没有丢失的。再改为每 500 ms 提交一次：重复的变少了。',

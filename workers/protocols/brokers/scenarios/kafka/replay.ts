@@ -12,7 +12,7 @@ export const replay = kafkaScenario({
       try: 'Let audit read once more, from the beginning. Reading deletes nothing: only retention or compaction does.',
     },
     zh: {
-      title: 'Kafka：从某个位移重新消费',
+      title: 'Kafka：从某个偏移量重新消费',
       watch:
         '订单一到，c1 就读取。8 s 时，属于另一个消费者组的 audit 回到偏移量 20，从那里把所有订单再读一遍。broker 给它同样的消息、同样的顺序，c1 不受影响。',
       try: '让 audit 从头再读一遍。读取不会删除任何东西：只有保留期限和压缩才会。',
