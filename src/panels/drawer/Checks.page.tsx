@@ -8,9 +8,11 @@ import { Text } from '../../base/i18n/Text.tsx';
 import { modelsOf } from '../../base/protocols/appearance.ts';
 import { Icon, type IconName } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
+import { useFrame } from '../../run/state/useFrame.ts';
 import { Page } from '../shared/Page.tsx';
 import { OpenMenuContext } from '../../base/ui/open-menu.ts';
 import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
+import { stateOf, type CheckState } from './check-state.ts';
 
 /**
  * What must hold in this run, where that is written, and whether it has held so far. A click goes to where it did not.
@@ -18,6 +20,7 @@ import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 function Checks({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const index = useStore(session.store, (state) => state.index);
+  const event = useFrame(session)?.playhead.event ?? -1;
   // Whoever comes by a red chip looks for what is broken, and a drawer shows few lines.
   const failures = [...(index?.violations ?? []), ...(index?.losses ?? [])];
   const failuresOf = ({ name }: Check) => failures.filter(({ invariant }) => invariant === name);
@@ -36,9 +39,9 @@ function Checks({ session }: { readonly session: Session }): ReactNode {
           const line = invariantLine(name);
           const violations = failuresOf(check);
           const lapsed = lapsedAt !== null;
-          const state = stateOf(check, rested, violations.length > 0);
+          const state = stateOf(check, rested, violations, event);
           return (
-            <li key={name} className={rank(check) > 0 ? 'bad' : undefined}>
+            <li key={name} className={state === 'broken' || state === 'allowed' ? 'bad' : undefined}>
               <Icon name={icons[state] ?? 'check'} size={14} />
               <div>
                 <p>
@@ -75,7 +78,9 @@ function Checks({ session }: { readonly session: Session }): ReactNode {
                   </p>
                 ) : null}
               </div>
-              <span className="state">{text(`drawer.checks.${state}`)}</span>
+              <span className="state">
+                {text(`drawer.checks.${state}`, { time: formatInstant(violations[0]?.time ?? 0) })}
+              </span>
             </li>
           );
         })}
@@ -84,27 +89,11 @@ function Checks({ session }: { readonly session: Session }): ReactNode {
   );
 }
 
-/**
- * @param rested whether the run has come to rest
- * @param hasFailed whether the check has failed, if only with losses that the settings allow
- */
-function stateOf(
-  { broken, lapsedAt, undecided, isSometimes, since, atRest }: Check,
-  rested: boolean,
-  hasFailed: boolean,
-) {
-  if (broken) return 'broken';
-  if (hasFailed) return 'allowed';
-  if (lapsedAt !== undefined) return 'lapsed';
-  if (undecided) return undecided;
-  if (isSometimes) return since === null ? 'unreached' : 'reached';
-  return !atRest ? 'holds' : rested ? 'holds-at-rest' : 'at-rest';
-}
-
 /** All other states have a tick. */
-const icons: { readonly [state in ReturnType<typeof stateOf>]?: IconName } = {
+const icons: { readonly [state in CheckState]?: IconName } = {
   broken: 'close',
   allowed: 'warning',
+  later: 'clock',
   lapsed: 'pause',
   budget: 'clock',
   early: 'clock',

@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { stateOf } from './check-state.ts';
+
+test.each([
+  [true, 'broken'],
+  [false, 'allowed'],
+])('a check has failed only from the event that shows it (promised: %s)', (broken, state) => {
+  const check = { name: 'in-time', source: '', atRest: false, broken };
+  const stateAt = (playhead: number) => stateOf(check, false, [{ event: 20 }], playhead);
+  expect([stateAt(19), stateAt(20)]).toEqual(['later', state]);
+});

@@ -1,0 +1,23 @@
+import type { Check } from '../../../workers/service/contract.ts';
+
+export type CheckState = ReturnType<typeof stateOf>;
+
+/**
+ * How a check stands. Like the chips on the stage, it counts a failure only once the playhead has reached it.
+ * @param rested whether the run has come to rest
+ * @param failures the check's violations, and the losses that the settings allow, in all that is computed of the run
+ * @param playhead the event under the playhead
+ */
+export function stateOf(
+  { broken, lapsedAt, undecided, isSometimes, since, atRest }: Check,
+  rested: boolean,
+  failures: readonly { readonly event: number }[],
+  playhead: number,
+) {
+  if (failures.some(({ event }) => event <= playhead)) return broken ? 'broken' : 'allowed';
+  if (failures.length > 0) return 'later';
+  if (lapsedAt !== undefined) return 'lapsed';
+  if (undecided) return undecided;
+  if (isSometimes) return since === null ? 'unreached' : 'reached';
+  return !atRest ? 'holds' : rested ? 'holds-at-rest' : 'at-rest';
+}
