@@ -76,18 +76,11 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
   };
 }
 
-/**
- * The seconds over which the whole run's throughput is taken. A reading ends them at the last event whenever no work is
- * open, which between two messages would leave out the pause.
- */
-function secondsSoFar({ state, recent, done, time, throughputPerS }: HeadlineReading): number {
-  return state !== 'healthy' && recent.done === 0 && throughputPerS ? done / throughputPerS : time / SECOND;
-}
-
 function throughput({ unit, window }: HeadlineSubject, period: string, text: Translate): Figure {
   const perSecond = text(`headline.${unit}.rate`);
   const rate = (value: number): string => formatNumber(value, 3);
-  const rateSoFar = (reading: HeadlineReading): string => rate(reading.done / secondsSoFar(reading) || 0);
+  // A reading's own throughput ends at the last event whenever no work is open, which would leave out the pause since.
+  const rateSoFar = ({ done, time }: HeadlineReading): string => rate((done * SECOND) / time || 0);
   return {
     id: 'throughput',
     name: text('headline.throughput'),
@@ -107,7 +100,7 @@ function throughput({ unit, window }: HeadlineSubject, period: string, text: Tra
     formula: (reading) =>
       text('headline.throughput.formula', {
         done: formatCount(reading.done),
-        seconds: formatNumber(secondsSoFar(reading), 4),
+        seconds: formatNumber(reading.time / SECOND, 4),
         rate: `${rateSoFar(reading)} ${perSecond}`,
       }),
   };

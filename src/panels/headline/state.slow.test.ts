@@ -27,8 +27,8 @@ test('routers without probes are neither healthy nor idle, and those with probes
   expect(verdictAt('routing-abilene', 20)).toBe('Healthy: no outage so far');
 });
 
-test('a moment within an outage is not healthy, although nothing is overdue yet', () => {
-  expect(verdictAt('broker-consumer-protocol', 19.3, 24)).toMatch(/^In trouble since 1.67 s/);
+test('a moment within an outage in which nothing is overdue yet is told as hindsight', () => {
+  expect(verdictAt('broker-consumer-protocol', 19.3, 24)).toBe('Trouble ahead: in hindsight, an outage from 1.67 s');
 });
 
 test('a moment before the crash is not in trouble, although the only transaction will hang', () => {
@@ -75,6 +75,14 @@ test('the throughput so far counts the pause since the last message', () => {
   const { folds, world } = run(scenario, 0.4 * SECOND).kernel;
   const [, throughput] = figuresOf(folds.subject, true, translate);
   expect(throughput!.soFar(folds.headline(world, 0.4 * SECOND)!)).toBe('so far 2.5/s');
+});
+
+test('the throughput so far keeps falling after the last event', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'paxos-round')!;
+  const { folds, world } = run(scenario, 4 * SECOND).kernel;
+  const [, throughput] = figuresOf(folds.subject, true, translate);
+  const soFar = [2, 4].map((seconds) => throughput!.soFar(folds.headline(world, seconds * SECOND)!));
+  expect(soFar).toEqual(['so far 0.5/s', 'so far 0.25/s']);
 });
 
 test('a long backlog at one server of four does not become the median of the last second', () => {

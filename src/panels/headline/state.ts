@@ -158,8 +158,9 @@ export function verdictOf(
   }
   if (!isWell(state)) return { look: state, title, detail };
   if (begun) {
-    const since = text('headline.state.since', { state: text('headline.state.begun'), time: shortInstant(begun.from) });
-    return { look: 'falling-behind', title: since, detail: text('headline.begun') };
+    // Nothing has failed yet, and an intervention may still avert it.
+    const foreseen = text('headline.begun', { time: shortInstant(begun.from) });
+    return { look: 'falling-behind', title: text('headline.state.begun'), detail: foreseen };
   }
   if (!hasErrors && !hasJustFailed(report, subject.window)) return { look: state, title, detail };
   const why = hasErrors ? `${text('headline.check-failed')} · ${detail}` : detail;

@@ -87,11 +87,10 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
       if (!kernel) return null;
       const { world, folds, worldView } = kernel;
       tape.leave(world);
-      const readAt = kernel.readingTime(playhead);
-      // A run that is shown beside a longer run has a playhead that keeps moving after the run's last event. The
-      // sliding-window metrics must then still be evaluated at the playhead's time.
+      // The playhead moves on after a run's last event. Only a reading without a playhead looks ahead to the horizon.
       const hasEnded = kernel.nextTime === null && !kernel.halt;
-      const time = hasEnded ? Math.max(world.time, playhead ?? 0) : readAt;
+      const time = hasEnded ? Math.max(world.time, playhead ?? 0) : kernel.readingTime(playhead);
+      const readAt = Math.min(kernel.readingTime(playhead), playhead === undefined ? Infinity : time);
       const work = folds.report(world, Math.max(readAt, time))!;
       const system = folds.system(world, 'recent', work);
       const charts = folds.chartReading(world, worldView, time);
