@@ -38,7 +38,7 @@ export const texts = {
   'drawer.checks.holds': 'holds',
   'drawer.checks.lapsed': 'not checked',
   'drawer.checks.lapsed.why': 'Checked only up to step {step}, where a setting that this check depends on was changed.',
-  'drawer.checks.later': 'holds until {time}',
+  'drawer.checks.later': 'fails later, at {time}',
   'drawer.checks.broken': 'broken',
   'drawer.checks.allowed': 'broken, but not promised',
   'drawer.checks.more': '{count} more',

@@ -38,7 +38,7 @@ export const texts = {
   'drawer.checks.holds': '成立',
   'drawer.checks.lapsed': '不再检查',
   'drawer.checks.lapsed.why': '只检查到第 {step} 步：这项检查依赖的设置在那一步被修改了。',
-  'drawer.checks.later': '{time} 之前成立',
+  'drawer.checks.later': '稍后在 {time} 判定为不成立',
   'drawer.checks.broken': '不成立',
   'drawer.checks.allowed': '不成立，但本无此保证',
   'drawer.checks.more': '还有 {count} 处',
