@@ -54,11 +54,11 @@ export const loadCharts: ChartFold<Table<Reports>> = {
   initial: emptyTable(),
   step: reported,
   read(reports, _time, worldView) {
-    const [busiest, ...others] = busiestInstances(worldView).map(({ node, utilisation }) => ({
+    const running = busiestInstances(worldView).map(({ node, utilisation }) => ({
       part: node,
       percent: Math.round(100 * utilisation),
     }));
-    if (!busiest) return { charts: [], warnings: [] };
+    if (running.length === 0 && reports.size === 0) return { charts: [], warnings: [] };
     const all = tableValues(reports).map((part) => ({ ...part, curves: curvesOf(part) }));
     const linesOf = (index: number, heldSeconds: number) =>
       all.map(({ name, second, curves }) => ({
@@ -67,10 +67,9 @@ export const loadCharts: ChartFold<Table<Reports>> = {
         points: curves[index]!.points,
         until: (second + heldSeconds) * SECOND,
       }));
-    const findings = [
-      { key: 'service.finding.busiest', args: busiest },
-      ...others.slice(0, 4).map((args) => ({ key: 'service.finding.part', args })),
-    ];
+    const findings = running
+      .slice(0, 5)
+      .map((args, at) => ({ key: at === 0 ? 'service.finding.busiest' : 'service.finding.part', args }));
     const charts: readonly Chart[] = [
       {
         kind: 'lines',
