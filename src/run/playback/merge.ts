@@ -1,6 +1,6 @@
 /** Merges the event sequences ("tapes") of side-by-side runs into one, ordered by time and then by run. Pure. */
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import type { Road } from './travel.ts';
+import type { LoadedEvents } from './travel.ts';
 
 /** A position in several runs at once: for each run, the number of the last event played (−1: none). */
 export type MergedPosition = readonly number[];
@@ -10,22 +10,22 @@ export type MergedPosition = readonly number[];
  * tie), and that event's time. Null if no next event is loaded.
  */
 export function nextAfter(
-  roads: readonly Road[],
+  runs: readonly LoadedEvents[],
   place: MergedPosition,
 ): { readonly tape: number; readonly time: Nanoseconds } | null {
   let next: { tape: number; time: Nanoseconds } | null = null;
-  for (const [tape, road] of roads.entries()) {
-    const time = road.timeAfter(place[tape] ?? -1);
+  for (const [tape, loaded] of runs.entries()) {
+    const time = loaded.timeAfter(place[tape] ?? -1);
     if (time !== null && (next === null || time < next.time)) next = { tape, time };
   }
   return next;
 }
 
 /** The time of the latest event that any run has played at `place` (0 at the start); null if an event is not loaded. */
-export function timeOfPlace(roads: readonly Road[], place: MergedPosition): Nanoseconds | null {
+export function timeOfPlace(runs: readonly LoadedEvents[], place: MergedPosition): Nanoseconds | null {
   let last = 0;
-  for (const [tape, road] of roads.entries()) {
-    const time = road.timeOf(place[tape] ?? -1);
+  for (const [tape, loaded] of runs.entries()) {
+    const time = loaded.timeOf(place[tape] ?? -1);
     if (time === null) return null;
     last = Math.max(last, time);
   }
@@ -33,8 +33,8 @@ export function timeOfPlace(roads: readonly Road[], place: MergedPosition): Nano
 }
 
 /** The events of several runs, lazily merged by time. Step 0 is the position `from`; each step adds one event. */
-export class MergedRoad implements Road {
-  private readonly roads: readonly Road[];
+export class MergedEvents implements LoadedEvents {
+  private readonly runs: readonly LoadedEvents[];
   private readonly from: MergedPosition;
   /**
    * The state of merging the runs' events by time: the last merged event of each run (`place`), and for each merged
@@ -44,11 +44,11 @@ export class MergedRoad implements Road {
   private readonly passed: { readonly tape: number; readonly event: number }[] = [];
   private readonly times: (Nanoseconds | null)[];
 
-  constructor(roads: readonly Road[], from: MergedPosition) {
-    this.roads = roads;
+  constructor(runs: readonly LoadedEvents[], from: MergedPosition) {
+    this.runs = runs;
     this.from = from;
     this.place = [...from];
-    this.times = [timeOfPlace(roads, from)];
+    this.times = [timeOfPlace(runs, from)];
   }
 
   timeOf(step: number): Nanoseconds | null {
@@ -59,12 +59,12 @@ export class MergedRoad implements Road {
   timeAfter(step: number): Nanoseconds | null {
     return step < this.passed.length
       ? (this.times[step + 1] ?? null)
-      : (nextAfter(this.roads, this.place)?.time ?? null);
+      : (nextAfter(this.runs, this.place)?.time ?? null);
   }
 
   stopsAt(step: number): boolean {
     const passed = this.passed[step - 1];
-    return passed !== undefined && (this.roads[passed.tape]?.stopsAt(passed.event) ?? false);
+    return passed !== undefined && (this.runs[passed.tape]?.stopsAt(passed.event) ?? false);
   }
 
   placeAt(step: number): MergedPosition {
@@ -78,10 +78,10 @@ export class MergedRoad implements Road {
    * @returns false if that event is not loaded
    */
   private look(): boolean {
-    const next = nextAfter(this.roads, this.place);
+    const next = nextAfter(this.runs, this.place);
     if (!next) return false;
     const event = (this.place[next.tape] ?? -1) + 1;
-    if (typeof this.roads[next.tape]?.timeOf(event) !== 'number') return false;
+    if (typeof this.runs[next.tape]?.timeOf(event) !== 'number') return false;
     this.place[next.tape] = event;
     this.passed.push({ tape: next.tape, event });
     this.times.push(next.time);

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import type { RunInfo } from '../../../workers/service/contract.ts';
 import { ringScenario } from '../../../workers/dev/testing/ring.ts';
-import { MergedRoad } from './merge.ts';
+import { MergedEvents } from './merge.ts';
 import { TapePlayer } from './player.ts';
 import { ChunkCache } from '../frames/chunk-cache.ts';
 import { FakeClock } from '../testing/fake-clock.ts';
 import { FakeChunkCache, settle } from '../testing/fake-simulator.ts';
 import { drawsFrom, makeTape, type Tape } from '../testing/tapes.ts';
-import type { Road } from './travel.ts';
+import type { LoadedEvents } from './travel.ts';
 import type { Playhead, SessionState } from '../state/types.ts';
 
 type Track = { readonly player: TapePlayer; readonly fake: FakeChunkCache; readonly tape: Tape };
@@ -95,17 +95,17 @@ function passed(tape: Tape, other: Tape, event: number, lead: 0 | 1): number {
 describe('two runs on one clock', () => {
   test.each(seeds)('pass their events in the order of (time, run) (tapes %i, %i)', async (seedA, seedB) => {
     const tapes = [makeTape(3, 130, drawsFrom(seedA)), makeTape(4, 110, drawsFrom(seedB))] as const;
-    const roads = tapes.map(({ events }): Road => {
+    const runs = tapes.map(({ events }): LoadedEvents => {
       const timeOf = (event: number): number | null => (event < 0 ? 0 : (events[event]?.time ?? null));
       return { timeOf, timeAfter: (event) => timeOf(event + 1), stopsAt: () => false };
     });
-    const road = new MergedRoad(roads, [-1, -1]);
+    const loaded = new MergedEvents(runs, [-1, -1]);
     const place = [-1, -1];
     for (const [at, [time, run, event]] of merged(...tapes).entries()) {
       place[run] = event;
-      expect([road.timeAfter(at), road.timeOf(at + 1), road.placeAt(at + 1)]).toEqual([time, time, place]);
+      expect([loaded.timeAfter(at), loaded.timeOf(at + 1), loaded.placeAt(at + 1)]).toEqual([time, time, place]);
     }
-    expect(road.timeOf(241)).toBeNull();
+    expect(loaded.timeOf(241)).toBeNull();
   });
 
   test.each(seeds)(

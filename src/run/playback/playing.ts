@@ -1,5 +1,5 @@
 /** Advances the playheads of all shown runs by one animation frame during playback. */
-import { MergedRoad, nextAfter, type MergedPosition } from './merge.ts';
+import { MergedEvents, nextAfter, type MergedPosition } from './merge.ts';
 import { travelAtPace, type Pace } from './pace.ts';
 import type { Screen } from './screen.ts';
 import type { Playhead } from '../state/types.ts';
@@ -33,12 +33,12 @@ export function advancePlayback(runs: readonly Screen[], played: Played, now: nu
   const chosen = { speed, still, elapsed };
   const step = isAuto && first.auto ? first.auto.pace(runs, played, chosen) : chosen;
   if (!step) return null;
-  const road = new MergedRoad(
-    runs.map((run) => run.road()),
+  const loaded = new MergedEvents(
+    runs.map((run) => run.loaded()),
     runs.map((run) => run.playhead.event),
   );
-  const { playhead, halt } = travelAtPace(road, { event: 0, time: first.playhead.time }, played, step);
-  const place = road.placeAt(playhead.event);
+  const { playhead, halt } = travelAtPace(loaded, { event: 0, time: first.playhead.time }, played, step);
+  const place = loaded.placeAt(playhead.event);
   const playheads = place.map((event) => ({ event, time: playhead.time }));
   if (halt === null) return { playheads, halt };
   return { playheads, halt: halt === 'edge' && waits(runs, place) ? 'starved' : 'stopped' };
@@ -50,7 +50,7 @@ export function advancePlayback(runs: readonly Screen[], played: Played, now: nu
  */
 function waits(runs: readonly Screen[], place: MergedPosition): boolean {
   const next = nextAfter(
-    runs.map((run) => run.road()),
+    runs.map((run) => run.loaded()),
     place,
   );
   const run = next && runs[next.tape];

@@ -5,7 +5,7 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { frameAt } from '../frames/frame.ts';
 import type { ChunkCache } from '../frames/chunk-cache.ts';
 import type { AutoSpeed } from './auto-speed.ts';
-import type { Road } from './travel.ts';
+import type { LoadedEvents } from './travel.ts';
 import type { Frame, Playhead, SessionState } from '../state/types.ts';
 
 export type ScreenOptions = {
@@ -126,7 +126,7 @@ export class Screen {
   }
 
   /** A view of a branch's loaded events for the playback code: their times, and at which ones to pause. */
-  road(branch = this.branch ?? 0): Road {
+  loaded(branch = this.branch ?? 0): LoadedEvents {
     const { chunks } = this;
     return {
       timeOf: (event) => chunks.timeOf(branch, event),

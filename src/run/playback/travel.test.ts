@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { partOfWay, travelEvents, travelTime, type Road } from './travel.ts';
+import { fractionToNextEvent, travelEvents, travelTime, type LoadedEvents } from './travel.ts';
 
 /** A tape of events at these times, all loaded, and nothing after them. */
-function roadOf(times: readonly number[], stops: readonly number[] = []): Road {
+function roadOf(times: readonly number[], stops: readonly number[] = []): LoadedEvents {
   return {
     timeOf: (event) => (event === -1 ? 0 : (times[event] ?? null)),
     timeAfter: (event) => times[event + 1] ?? null,
@@ -11,16 +11,16 @@ function roadOf(times: readonly number[], stops: readonly number[] = []): Road {
   };
 }
 
-const road = roadOf([10, 20, 20, 20, 50]);
+const loaded = roadOf([10, 20, 20, 20, 50]);
 
 describe('travelling by time', () => {
   test('stands between two events, or after the last of one instant', () => {
-    expect(travelTime(road, { event: 0, time: 10 }, 5.5)).toEqual({
+    expect(travelTime(loaded, { event: 0, time: 10 }, 5.5)).toEqual({
       playhead: { event: 0, time: 15 },
       rest: 0.5,
       halt: null,
     });
-    expect(travelTime(road, { event: 0, time: 10 }, 10)).toEqual({
+    expect(travelTime(loaded, { event: 0, time: 10 }, 10)).toEqual({
       playhead: { event: 3, time: 20 },
       rest: 0,
       halt: null,
@@ -28,7 +28,7 @@ describe('travelling by time', () => {
   });
 
   test('halts at the edge of what is loaded, and on an event at which one stops', () => {
-    expect(travelTime(road, { event: 3, time: 20 }, 100)).toEqual({
+    expect(travelTime(loaded, { event: 3, time: 20 }, 100)).toEqual({
       playhead: { event: 4, time: 50 },
       rest: 0,
       halt: 'edge',
@@ -66,12 +66,12 @@ describe('travelling by time', () => {
 
 describe('travelling by events', () => {
   test('gives those of one instant as much as others, and shows the way between two', () => {
-    expect(travelEvents(road, { event: 0, time: 10 }, 2)).toEqual({
+    expect(travelEvents(loaded, { event: 0, time: 10 }, 2)).toEqual({
       playhead: { event: 2, time: 20 },
       rest: 0,
       halt: null,
     });
-    expect(travelEvents(road, { event: 3, time: 20 }, 0.5)).toEqual({
+    expect(travelEvents(loaded, { event: 3, time: 20 }, 0.5)).toEqual({
       playhead: { event: 3, time: 35 },
       rest: 0.5,
       halt: null,
@@ -79,7 +79,7 @@ describe('travelling by events', () => {
   });
 
   test('halts at the edge of what is loaded, and on an event at which one stops', () => {
-    expect(travelEvents(road, { event: 3, time: 20 }, 7)).toEqual({
+    expect(travelEvents(loaded, { event: 3, time: 20 }, 7)).toEqual({
       playhead: { event: 4, time: 50 },
       rest: 0,
       halt: 'edge',
@@ -93,7 +93,7 @@ describe('travelling by events', () => {
 
   test('goes on from where it is on its way', () => {
     const playhead = { event: 3, time: 35 };
-    expect(partOfWay(road, playhead)).toBe(0.5);
-    expect(travelEvents(road, playhead, partOfWay(road, playhead)).playhead).toEqual(playhead);
+    expect(fractionToNextEvent(loaded, playhead)).toBe(0.5);
+    expect(travelEvents(loaded, playhead, fractionToNextEvent(loaded, playhead)).playhead).toEqual(playhead);
   });
 });

@@ -3,7 +3,7 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Playhead } from '../state/types.ts';
 
 /** What playback needs to know about the loaded events of a branch. */
-export interface Road {
+export interface LoadedEvents {
   /** The time of an event (0 for event −1, the start); null if the event is not loaded or does not exist. */
   timeOf(event: number): Nanoseconds | null;
   /** The time of the event after this one; null if that event is not loaded or does not exist. */
@@ -24,45 +24,45 @@ export type Travelled = {
 };
 
 /** Advances the playhead by `duration` of simulated time (ns, possibly fractional). */
-export function travelTime(road: Road, from: Playhead, duration: number): Travelled {
+export function travelTime(loaded: LoadedEvents, from: Playhead, duration: number): Travelled {
   const exact = from.time + duration;
   const time = Math.floor(exact);
   for (let { event } = from; ; event++) {
-    const until = road.timeAfter(event);
+    const until = loaded.timeAfter(event);
     if (until !== null && time < until) return { playhead: { event, time }, rest: exact - time, halt: null };
-    const next = road.timeOf(event + 1);
+    const next = loaded.timeOf(event + 1);
     if (next === null) {
-      const here = Math.max(from.time, road.timeOf(event) ?? 0);
+      const here = Math.max(from.time, loaded.timeOf(event) ?? 0);
       return { playhead: { event, time: until ?? here }, rest: 0, halt: 'edge' };
     }
-    if (road.stopsAt(event + 1)) return { playhead: { event: event + 1, time: next }, rest: 0, halt: 'stop' };
+    if (loaded.stopsAt(event + 1)) return { playhead: { event: event + 1, time: next }, rest: 0, halt: 'stop' };
   }
 }
 
 /** Advances the playhead by a number of events. A fraction puts it part of the way to the next event. */
-export function travelEvents(road: Road, from: Playhead, events: number): Travelled {
+export function travelEvents(loaded: LoadedEvents, from: Playhead, events: number): Travelled {
   let { event } = from;
   let rest = events;
   for (; rest >= 1; rest--) {
-    const next = road.timeOf(event + 1);
+    const next = loaded.timeOf(event + 1);
     if (next === null) {
       return {
-        playhead: event === from.event ? from : { event, time: road.timeOf(event) ?? from.time },
+        playhead: event === from.event ? from : { event, time: loaded.timeOf(event) ?? from.time },
         rest: 0,
         halt: 'edge',
       };
     }
     event++;
-    if (road.stopsAt(event)) return { playhead: { event, time: next }, rest: 0, halt: 'stop' };
+    if (loaded.stopsAt(event)) return { playhead: { event, time: next }, rest: 0, halt: 'stop' };
   }
-  const start = road.timeOf(event) ?? from.time;
-  const until = road.timeAfter(event) ?? start;
+  const start = loaded.timeOf(event) ?? from.time;
+  const until = loaded.timeAfter(event) ?? start;
   return { playhead: { event, time: Math.round(start + (until - start) * rest) }, rest, halt: null };
 }
 
 /** How far the playhead is between its event and the next event, as a fraction (0 to 1) of the time between them. */
-export function partOfWay(road: Road, { event, time }: Playhead): number {
-  const start = road.timeOf(event) ?? time;
-  const gap = (road.timeAfter(event) ?? start) - start;
+export function fractionToNextEvent(loaded: LoadedEvents, { event, time }: Playhead): number {
+  const start = loaded.timeOf(event) ?? time;
+  const gap = (loaded.timeAfter(event) ?? start) - start;
   return gap === 0 ? 0 : Math.min(0.999, (time - start) / gap);
 }

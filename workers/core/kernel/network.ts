@@ -52,7 +52,7 @@ function purposeOf(purpose: number, direction: number, hops: number, copy: numbe
  * The delay is a separate object for speed. When a field outgrows V8's small integers, V8 changes the hidden class of
  * all objects with that field, and may then keep migrating every packet between two classes.
  */
-export type Way = Pick<Transit, 'ttl' | 'hops' | 'copies' | 'delay'>;
+export type PacketProgress = Pick<Transit, 'ttl' | 'hops' | 'copies' | 'delay'>;
 
 /** Time to put the packet on the wire. */
 function transmissionTime(bytes: number, bandwidth: number): Nanoseconds {
@@ -154,7 +154,7 @@ export function transmitPacket(
   world: World,
   key: DrawWords,
   packet: Packet,
-  way: Way,
+  progress: PacketProgress,
   exit: Exit,
   effects: Effect[],
 ): boolean {
@@ -168,11 +168,11 @@ export function transmitPacket(
   const draws =
     parameters.jitter > 0 || parameters.loss > 0 || parameters.duplication > 0 || (parameters.reordering ?? 0) > 0;
   const packetKey = draws ? packetKeyOf(world, key, link, packet) : null;
-  const jitter = packetKey ? drawJitter(key, packetKey, parameters, side, way.hops, packet.copy) : 0;
+  const jitter = packetKey ? drawJitter(key, packetKey, parameters, side, progress.hops, packet.copy) : 0;
   const transmitEnd = start + transmissionTime(packet.bytes, parameters.bandwidth);
   const inTurn = Math.max(transmitEnd + parameters.latency + jitter, link.lastArrive[side]);
-  const own = drawOwnLatency(world, key, link, packet, side, way.hops);
-  const lateness = packetKey ? drawLateness(key, packetKey, parameters, side, way.hops, packet.copy) : 0;
+  const own = drawOwnLatency(world, key, link, packet, side, progress.hops);
+  const lateness = packetKey ? drawLateness(key, packetKey, parameters, side, progress.hops, packet.copy) : 0;
   const arrive = own === null ? inTurn + lateness : transmitEnd + own + jitter;
   link.busyUntil[side] = transmitEnd;
   link.lastArrive[side] = inTurn;
@@ -196,11 +196,12 @@ export function transmitPacket(
     message: packet.message,
     flight,
   });
-  const twice = packetKey !== null && packet.copy === 0 && isDuplicated(key, packetKey, parameters, side, way.hops);
-  depart(world, key, packet, twice ? { ...way, copies: way.copies + 1 } : way, exit, flight, packetKey);
+  const twice =
+    packetKey !== null && packet.copy === 0 && isDuplicated(key, packetKey, parameters, side, progress.hops);
+  depart(world, key, packet, twice ? { ...progress, copies: progress.copies + 1 } : progress, exit, flight, packetKey);
   if (twice) {
-    const copy = duplicatePacket(world, packet, way.copies + 1);
-    depart(world, key, copy, { ...way, copies: 0 }, exit, flight, packetKey);
+    const copy = duplicatePacket(world, packet, progress.copies + 1);
+    depart(world, key, copy, { ...progress, copies: 0 }, exit, flight, packetKey);
     effects.push({
       kind: 'flight',
       packet: copy.id,
@@ -261,7 +262,7 @@ function depart(
   world: World,
   key: DrawWords,
   packet: Packet,
-  { ttl, hops, copies, delay }: Way,
+  { ttl, hops, copies, delay }: PacketProgress,
   { direction, via }: Exit,
   flight: Flight,
   packetKey: PacketKey | null,

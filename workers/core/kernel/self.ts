@@ -32,7 +32,7 @@ import {
   scheduleDrop,
   transmitPacket,
   linksOfFlow,
-  type Way,
+  type PacketProgress,
 } from './network.ts';
 import { forgetTimer, setTimer } from './timers.ts';
 import {
@@ -59,7 +59,7 @@ import {
  */
 export class ProcessSelf implements Self<Json, Json, string> {
   /** The initial routing state of a new packet: full TTL, no hops, no delay. */
-  readonly #newWay: Way;
+  readonly #noProgress: PacketProgress;
   readonly #key: DrawWords;
   readonly #bugs: ReadonlySet<string>;
   #world: World;
@@ -80,7 +80,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
   #membership = -1;
 
   constructor(setup: Setup, key: DrawWords, world: World) {
-    this.#newWay = { ttl: setup.scenario.ttl, hops: 0, copies: 0, delay: atOnce };
+    this.#noProgress = { ttl: setup.scenario.ttl, hops: 0, copies: 0, delay: atOnce };
     this.isUnwatched = setup.folds === 'invariants';
     this.#key = key;
     this.#world = world;
@@ -327,7 +327,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
 
   #depart(packet: Packet, to: NodeId, exit: Exit | null): void {
     const world = this.#world;
-    if (exit && transmitPacket(world, this.#key, packet, this.#newWay, exit, this.#effects)) return;
+    if (exit && transmitPacket(world, this.#key, packet, this.#noProgress, exit, this.#effects)) return;
     const full = exit && exit.direction >> 1;
     scheduleDrop(world, packet, full === null ? 'no-route' : 'queue', packet.source, world.event, full);
     const out = full === null ? null : world.links[full]!.spec.id;

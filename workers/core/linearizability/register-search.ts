@@ -53,10 +53,10 @@ const BITS_PER_WORD = 30;
  * A partial linearization (a "path" of the search): the operations ordered so far, as a linked list from the last back
  * to the first.
  */
-type Way = {
+type Path = {
   /** The index of the last operation in this partial order; −1 if the order is empty. */
   readonly operation: number;
-  readonly before: Way | null;
+  readonly before: Path | null;
   /** The register's value after the operations ordered so far, as an index into the list of distinct values. */
   readonly value: number;
   /** How many of the operations ordered so far have a response. */
@@ -66,19 +66,19 @@ type Way = {
    */
   readonly first: number;
   /** The longest valid order found so far that extends this partial order; null if no extension has been found. */
-  longest: Way | null;
+  longest: Path | null;
 };
 
 /**
- * A stack frame of the depth-first search: the order of operations so far (`way`), the shorter order to backtrack to
+ * A stack frame of the depth-first search: the order of operations so far (`path`), the shorter order to backtrack to
  * (`from`), and the candidates for the next operation.
  */
-type Branch = { readonly way: Way; readonly from: Way | null; readonly candidates: readonly number[]; next: number };
+type Branch = { readonly path: Path; readonly from: Path | null; readonly candidates: readonly number[]; next: number };
 
 /** A depth-first search over orders of operations, which remembers the states that were already tried. */
 export class Search {
   steps = 0;
-  longest: Way;
+  longest: Path;
   readonly #operations: readonly Operation[];
   /** The indices of the answered operations, in the order of their invocations. */
   readonly #answered: readonly number[];
@@ -106,8 +106,8 @@ export class Search {
   /** The unanswered operations that take effect in the order that is being tried. */
   #used: number[] = [];
   readonly #ends: { readonly value: number; readonly used: readonly number[] }[] = [];
-  readonly #longestWith: (Way | undefined)[] = [];
-  readonly #linearizations = new Map<Way, Linearization>();
+  readonly #longestWith: (Path | undefined)[] = [];
+  readonly #linearizations = new Map<Path, Linearization>();
 
   /**
    * @param asked the values (as `comparisonKey` strings) that some get read or some compare-and-set expected
@@ -136,7 +136,7 @@ export class Search {
     return this.#values.push(value) - 1;
   }
 
-  #start(value: Json): Way {
+  #start(value: Json): Path {
     return { operation: -1, before: null, value: this.#number(value), answered: 0, first: 0, longest: null };
   }
 
@@ -162,15 +162,15 @@ export class Search {
     return this.#ends.map(({ value, used }) => ({ value: this.#values[value]!, used }));
   }
 
-  longestWith(operation: number): Way {
+  longestWith(operation: number): Path {
     return this.#longestWith[operation] ?? this.longest;
   }
 
-  linearization(end: Way): Linearization {
+  linearization(end: Path): Linearization {
     const known = this.#linearizations.get(end);
     if (known) return known;
     const order: number[] = [];
-    for (let at: Way | null = end; at; at = at.before) if (at.operation >= 0) order.push(at.operation);
+    for (let at: Path | null = end; at; at = at.before) if (at.operation >= 0) order.push(at.operation);
     const placed = new Set(order);
     let blocked: number | null = null;
     for (const operation of this.#answered) {
@@ -188,11 +188,11 @@ export class Search {
   }
 
   /** Depth-first search with an explicit stack, because a history can be longer than the call stack is deep. */
-  #explore(start: Way, stepsMax: number, all: boolean): Verdict {
+  #explore(start: Path, stepsMax: number, all: boolean): Verdict {
     const endsBefore = this.#ends.length;
     const stack: Branch[] = [];
-    const visit = (next: Way, from: Way | null): void => {
-      stack.push({ way: next, from, candidates: this.#candidates(next), next: 0 });
+    const visit = (next: Path, from: Path | null): void => {
+      stack.push({ path: next, from, candidates: this.#candidates(next), next: 0 });
       if (next.first === this.#answered.length) this.#ends.push({ value: next.value, used: [...this.#used] });
     };
     if (this.#isNew(start)) visit(start, null);
@@ -204,12 +204,12 @@ export class Search {
         this.#leave(branch);
         continue;
       }
-      const value = this.#apply(operation, branch.way.value);
+      const value = this.#apply(operation, branch.path.value);
       if (++this.steps > stepsMax) break;
       if (value < 0) continue;
-      const next = this.#enter(operation, value, branch.way);
-      if (this.#isNew(next)) visit(next, branch.way);
-      else this.#retreat(next, branch.way);
+      const next = this.#enter(operation, value, branch.path);
+      if (this.#isNew(next)) visit(next, branch.path);
+      else this.#retreat(next, branch.path);
     }
     const gaveUp = this.steps > stepsMax;
     for (let branch = stack.pop(); branch; branch = stack.pop()) this.#leave(branch);
@@ -228,21 +228,21 @@ export class Search {
    * Appends an operation to the order. If the operation is a put, all eligible puts whose values nobody read are
    * inserted just before it: it overwrites their values, so their position is always valid there.
    */
-  #enter(operation: number, value: number, before: Way): Way {
-    let way = before;
+  #enter(operation: number, value: number, before: Path): Path {
+    let path = before;
     if (this.#operations[operation]!.op === 'put') {
       for (
-        let covered = this.#nextUnasked(way, operation);
+        let covered = this.#nextUnasked(path, operation);
         covered !== null;
-        covered = this.#nextUnasked(way, operation)
+        covered = this.#nextUnasked(path, operation)
       ) {
-        way = this.#place(covered, this.#value[covered]!, way);
+        path = this.#place(covered, this.#value[covered]!, path);
       }
     }
-    return this.#place(operation, value, way);
+    return this.#place(operation, value, path);
   }
 
-  #nextUnasked({ first }: Way, but: number): number | null {
+  #nextUnasked({ first }: Path, but: number): number | null {
     let bound = Infinity;
     for (let at = first; at < this.#answered.length; at++) {
       const operation = this.#answered[at]!;
@@ -254,7 +254,7 @@ export class Search {
     return null;
   }
 
-  #place(operation: number, value: number, before: Way): Way {
+  #place(operation: number, value: number, before: Path): Path {
     this.#placed[operation] = 1;
     const isAnswered = this.#operations[operation]!.returned !== null;
     if (!isAnswered) this.#used.push(operation);
@@ -264,19 +264,19 @@ export class Search {
   }
 
   /** Backtracks from the order `left` to its prefix `from`, and marks the removed operations as not yet ordered. */
-  #retreat(left: Way, from: Way | null): void {
-    for (let at: Way | null = left; at && at !== from; at = at.before) this.#unplace(at);
+  #retreat(left: Path, from: Path | null): void {
+    for (let at: Path | null = left; at && at !== from; at = at.before) this.#unplace(at);
   }
 
-  #unplace({ operation }: Way): void {
+  #unplace({ operation }: Path): void {
     if (operation < 0) return;
     this.#placed[operation] = 0;
     if (this.#operations[operation]!.returned === null) this.#used.pop();
   }
 
   /** Backtracks from a stack frame whose candidates have all been tried, and records the longest valid orders found. */
-  #leave({ way, from }: Branch): void {
-    for (let at: Way | null = way; at && at !== from; at = at.before) {
+  #leave({ path, from }: Branch): void {
+    for (let at: Path | null = path; at && at !== from; at = at.before) {
       const { operation, before } = at;
       const longest = at.longest ?? at;
       if (longest.answered > this.longest.answered) this.longest = longest;
@@ -292,7 +292,7 @@ export class Search {
    * The operations that may be ordered next. An operation is eligible if it is not ordered yet, and no other unordered
    * operation returned before it was invoked.
    */
-  #candidates({ value, first }: Way): readonly number[] {
+  #candidates({ value, first }: Path): readonly number[] {
     const candidates: number[] = [];
     let unasked: number | null = null;
     let bound = Infinity;
@@ -325,7 +325,7 @@ export class Search {
    * Memoisation: false if the search has already reached this state using a subset of the current unanswered
    * operations. Otherwise records the state and returns true.
    */
-  #isNew({ value, first }: Way): boolean {
+  #isNew({ value, first }: Path): boolean {
     let key = `${value}.${first}`;
     let bits = 0;
     let count = 0;

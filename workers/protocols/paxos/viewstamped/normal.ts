@@ -80,7 +80,7 @@ export function onPrepareOk(
  * The primary's heartbeat, which sends the commit number to all backups. If operations from before the previous
  * heartbeat are still uncommitted, a backup that lacks them gets the newest Prepare again, and so notices its gap.
  */
-export function remind(self: Process, state: State): State {
+export function sendHeartbeat(self: Process, state: State): State {
   const { view, op, commit, reminded } = state;
   self.setTimer('heartbeat', self.config.heartbeatInterval, op === commit);
   const entry = placeAt(state.log, op);

@@ -16,8 +16,8 @@ import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { majorityOf, waitForLeader } from '../servers.ts';
 import { onDoViewChange, onStartView, onStartViewChange, suspect } from './view-change.ts';
 import { primaryOf, type Process } from './common.ts';
-import { onCommit, onPrepare, onPrepareOk, propose, remind } from './normal.ts';
-import { ask, onRecovery, onRecoveryResponse, recover } from './recovery.ts';
+import { onCommit, onPrepare, onPrepareOk, propose, sendHeartbeat } from './normal.ts';
+import { sendRecovery, onRecovery, onRecoveryResponse, recover } from './recovery.ts';
 import type { Config, Message, Request, State, Timer } from './state.ts';
 import { onGetState, onNewState } from './transfer.ts';
 
@@ -55,7 +55,7 @@ function start(self: Process, reason: 'boot' | 'restart'): State {
     majority: majorityOf(self),
     form: 'first',
   });
-  return remind(self, { ...fresh, role: 'primary' });
+  return sendHeartbeat(self, { ...fresh, role: 'primary' });
 }
 
 function request(self: Process, state: State, asked: Request): State {
@@ -99,7 +99,7 @@ export const viewstamped: Protocol<Config, State, Message, Timer, Request> = {
   receive,
   expire(self, state, timer) {
     if (timer === 'election') return suspect(self, state);
-    return state.role === 'recovering' ? ask(self, state, true) : remind(self, state);
+    return state.role === 'recovering' ? sendRecovery(self, state, true) : sendHeartbeat(self, state);
   },
   request,
   told: (self, state, layer, data) => (layer === 'config' ? state : request(self, state, data as Request)),

@@ -14,11 +14,11 @@ import { follow } from './transfer.ts';
 export function recover(self: Process, fresh: State): State {
   const nonce = Math.max(1, self.monotonic);
   self.note('viewstamped.recover', { node: self.id, majority: majorityOf(self), replicas: self.peers.length });
-  return ask(self, { ...fresh, role: 'recovering', lives: [{ node: self.id, since: nonce }] }, false);
+  return sendRecovery(self, { ...fresh, role: 'recovering', lives: [{ node: self.id, since: nonce }] }, false);
 }
 
 /** Sends Recovery to all other replicas, and sets the timer that repeats it until recovery is complete. */
-export function ask(self: Process, state: State, again: boolean): State {
+export function sendRecovery(self: Process, state: State, again: boolean): State {
   self.setTimer('heartbeat', self.config.heartbeatInterval, true);
   sendToOthers(self, { kind: 'Recovery', nonce: incarnationOf(state.lives, self.id) }, again);
   return state;

@@ -7,7 +7,7 @@ import { placesFrom } from '../log.ts';
 import { majorityOf, sendToOthers, waitForLeader, withNode } from '../servers.ts';
 import { continued, execute, leave, primaryOf, type Process } from './common.ts';
 import { newestIncarnations, ofTheLiving } from './crash-vectors.ts';
-import { remind, settle } from './normal.ts';
+import { sendHeartbeat, settle } from './normal.ts';
 import type { Message, Received, State } from './state.ts';
 import { follow } from './transfer.ts';
 
@@ -108,7 +108,7 @@ function gather(self: Process, state: State, received: Received<'DoViewChange'>)
     self.note('viewstamped.log', { node: self.id, from: received.from, view: state.view, logs: logs.length, majority });
   }
   const after = { ...state, logs };
-  return logs.length >= majority && logs.some(({ from }) => from === self.id) ? begin(self, after) : after;
+  return logs.length >= majority && logs.some(({ from }) => from === self.id) ? startView(self, after) : after;
 }
 
 /** Whether the first log is more recent than the second: it is from a later view, or from the same view and longer. */
@@ -125,7 +125,7 @@ function isNewer(
  * Starts the new view as its primary, with the most recent of a majority's logs. That log is guaranteed to contain
  * every committed operation.
  */
-function begin(self: Process, state: State): State {
+function startView(self: Process, state: State): State {
   const { view, logs } = state;
   const best = logs.reduce((found, other) => (isNewer(self, other, found) ? other : found));
   const { log, lastNormal } = best.message;
@@ -149,7 +149,7 @@ function begin(self: Process, state: State): State {
     role: 'primary',
     lastNormal: view,
   };
-  return remind(self, settle(self, execute(self, primary, commit)));
+  return sendHeartbeat(self, settle(self, execute(self, primary, commit)));
 }
 
 export function onStartView(
