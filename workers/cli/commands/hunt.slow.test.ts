@@ -17,7 +17,7 @@ describe('the table', () => {
   test('of seeds that are fine, exit status 0', async () => {
     const { status, out, error } = await say(['hunt', ...quickRing, '--seeds', '1..5', '--faults', 'cut,loss']);
     expect([status, error]).toEqual([0, '']);
-    expect(out.replace(/[\d.]+\n$/, '#\n')).toBe(
+    expect(out.replace(/[\d.]+\n\n/, '#\n\n')).toBe(
       [
         'scenario        routing-ring',
         'seeds           1..5',
@@ -28,6 +28,8 @@ describe('the table', () => {
         'unknown         0',
         'halted          0',
         'seeds a second  #',
+        '',
+        'No check failed in these runs. Other seeds, more nodes or a higher --effort may still find a bug.',
         '',
       ].join('\n'),
     );
@@ -46,7 +48,7 @@ describe('the table', () => {
           /^link-state\.only-newer-installed  3, first seed 3 at event \d+ \(\d+\.\d+ s\): node R4, /,
         ),
         expect.stringMatching(/^[\d.]+ s  violated  link-state\.only-newer-installed/),
-        expect.stringMatching(/^recording  seed 3: 1 interventions, \d+ events$/),
+        expect.stringMatching(/^recording  seed 3: 1 intervention, \d+ events$/),
       ]),
     );
   });
