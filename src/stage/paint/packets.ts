@@ -2,7 +2,8 @@ import type { Frame, TornPacket } from '../../run/state/types.ts';
 import { TORN_FOR } from '../../run/frames/flights.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { glyphOf, marksOf } from '../../base/protocols/appearance.ts';
-import { isHeld, isWaiting, positionAt, type PacketId } from '../../../workers/core/model/packet.ts';
+import { isHeld, isWaiting, type PacketId } from '../../../workers/core/model/packet.ts';
+import { positionBeforeCut } from './position-before-cut.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
 import { drawBar, drawBatch, keyOf, type PacketBatch } from './batches.ts';
@@ -222,6 +223,7 @@ function drawGlyphs(
   const batches = new Map<string, PacketBatch>();
   const heldAt: Point[] = [];
   const shiftOf = shifter(scene);
+  const cuts = frame.links.filter(({ state }) => state.cut.some((at) => at !== null));
   for (const flight of frame.flights) {
     const link = scene.link(flight.flight.link);
     if (!link) continue;
@@ -230,7 +232,7 @@ function drawGlyphs(
     const marks = marksOf(flight.message, flight.process);
     const copy = isCopy(flight.packet);
     const redundant = isRedundant(carriedOf(flight.process, flight.message), viewOf(to, flight.process));
-    const [come, waiting] = [positionAt(flight.flight, time), isWaiting(flight.flight, time)];
+    const [come, waiting] = [positionBeforeCut(flight.flight, time, cuts), isWaiting(flight.flight, time)];
     const head = onCurve(link, from, come.head, radius);
     const onLink = placeOn(link, from, head);
     const reversed = link.spec.ends[0] !== from;
