@@ -7,7 +7,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { untilChanged } from '../delivery/delivery.ts';
 import { read, type Log, type Batch } from './log.ts';
-import { offsetKey } from './broker/offsets.ts';
+import { offsetKey, replicatedOffset } from './broker/offsets.ts';
 import { partitionsIn } from './metadata.ts';
 import { subscriptionOf, topicOf, topicSetting } from './topics.ts';
 import type { Message } from './messages.ts';
@@ -228,7 +228,7 @@ export const kafkaInvariants: readonly Invariant[] = [
 export function committedOffset(brokers: readonly BrokerState[], group: string, partition: string): number | null {
   const coordinators = brokers.filter(({ groups }) => tableGet(groups, group));
   const known = (coordinators.length > 0 ? coordinators : brokers).flatMap(
-    ({ offsets }) => tableGet(offsets, offsetKey(group, partition))?.offset ?? [],
+    (broker) => replicatedOffset(broker, offsetKey(group, partition)) ?? [],
   );
   return known.length === 0 ? null : Math.max(...known);
 }

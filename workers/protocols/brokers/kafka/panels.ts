@@ -3,7 +3,7 @@ import { tableForEach, tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
-import { offsetKey } from './broker/offsets.ts';
+import { offsetKey, replicatedOffset } from './broker/offsets.ts';
 import { registrationOf } from './metadata.ts';
 import { isInternal, topicOf } from './topics.ts';
 import type { Message } from './messages.ts';
@@ -88,12 +88,13 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
 }
 
 /** What the groups that this broker coordinates have committed. */
-function committedAt({ groups, offsets, metadata }: BrokerState): NonNullable<View['committed']> {
+function committedAt(broker: BrokerState): NonNullable<View['committed']> {
+  const { groups, metadata } = broker;
   const partitions = tableKeys(metadata.partitions);
   const isWhole = hasSeveralTopics(partitions);
   return tableKeys(groups).flatMap((group) =>
     partitions.flatMap((partition) => {
-      const offset = tableGet(offsets, offsetKey(group, partition))?.offset;
+      const offset = replicatedOffset(broker, offsetKey(group, partition));
       return offset === undefined ? [] : [{ log: isWhole ? partition : shortName(partition), offset }];
     }),
   );

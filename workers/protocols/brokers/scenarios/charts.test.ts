@@ -71,6 +71,12 @@ test('the lines of lag end where the lag becomes unknown', () => {
   expect([ends(15), ends(22)]).toEqual([[undefined], [16.5 * SECOND]]);
 });
 
+test('a commit that only a cut-off coordinator has does not lower the lag', () => {
+  const lagAt = (seconds: number) => metric(run(deadLeader, seconds * SECOND), 'consumerLag');
+  expect(lagAt(4.2)).toBeGreaterThan(0);
+  expect(lagAt(4.9)).toBe(lagAt(4.2));
+});
+
 test('a partition whose leader is down is warned of', () => {
   expect(readingOf(deadLeader, 6).warnings).toContainEqual({ key: 'kafka.warning.leaderless', args: { count: 1 } });
 });

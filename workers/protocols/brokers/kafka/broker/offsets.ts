@@ -3,7 +3,7 @@ import { tableForEach, tableGet, tableKeys, tableSet } from '../../../../core/ut
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { allBatches, read, type Batch } from '../log.ts';
-import { coordinatorPartition } from '../topics.ts';
+import { coordinatorPartition, isOf, OFFSETS } from '../topics.ts';
 import { coordinates, groupOf, isWritable, noGroup, refusal, watchSessions } from './coordinator.ts';
 import { appendTo, wrote } from './producing.ts';
 import { isCommitted, ownBatch } from '../records.ts';
@@ -15,6 +15,25 @@ type Of<Kind extends RequestBody['kind']> = Extract<RequestBody, { kind: Kind }>
 /** The key of a group's committed offset in a partition. */
 export function offsetKey(group: string, partition: string): string {
   return `${group} ${partition}`;
+}
+
+/**
+ * The offset that a broker has under `key`, without a commit that still waits for the in-sync replicas: that one is not
+ * answered yet, and is lost if the broker is cut off.
+ */
+export function replicatedOffset({ offsets, replicas }: BrokerState, key: string): number | undefined {
+  const hasKey = (batch: Batch): boolean => batch.entries.some((entry) => entry.key === key);
+  const waiting = tableKeys(replicas)
+    .filter((partition) => isOf(OFFSETS, partition))
+    .map((partition) => tableGet(replicas, partition)!)
+    .find(({ log, highWatermark }) =>
+      read(log, highWatermark, log.end, Infinity).some((batch) => !batch.transactional && hasKey(batch)),
+    );
+  if (!waiting) return tableGet(offsets, key)?.offset;
+  const isReplicated = (batch: Batch): boolean => batch.base < waiting.highWatermark && hasKey(batch);
+  const batch = waiting.log.chunks.findLast((chunk) => chunk.findLast(isReplicated))?.findLast(isReplicated);
+  const data = batch?.entries.findLast((entry) => entry.key === key)?.data;
+  return isCommitted(data) ? data.offset : undefined;
 }
 
 /**
