@@ -96,7 +96,7 @@ test('a long backlog at one server of four does not become the median of the las
 test.each([
   ['broker-poison', 6, /^Idle: 1 failed, no outage$/],
   ['broker-topic-exchange', 7, /^Idle: 36 waiting, no outage$/],
-  ['balance-slow-start', 2.5, /^Healthy: \d+ still unanswered · outage from 1 s/],
+  ['balance-slow-start', 2.5, /^Healthy: \d+ still overdue · outage from 1 s/],
   ['balance-slow-start', 4.6, /^Up, with errors: \d+ just failed · outage from 1 s/],
   ['routing-flapping-link', 30, /^Healthy: 4 outages, the last from 25 s/],
   ['application-layers', 5, /^Healthy: no outage so far$/],

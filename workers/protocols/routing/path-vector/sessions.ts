@@ -156,17 +156,19 @@ export function keepaliveExpired(self: Process, state: State): State {
   const { keepaliveInterval } = self.config;
   let after = state;
   let late = false;
+  let neighbours = 0;
   for (const neighbour of state.neighbours) {
     if (!neighbour.up) continue;
     if (isOverdue(self, neighbour)) after = endSilentSession(self, after, neighbour);
     else if (neighbour.open) {
       late ||= isLate(self, neighbour);
+      neighbours++;
       self.send(neighbour.node, { kind: 'Keepalive', number: neighbour.sent }, neighbour.link, true);
     } else {
       self.send(neighbour.node, { kind: 'Open', heard: false }, neighbour.link, true);
     }
   }
-  self.note('path-vector.keepalive', { node: self.id, neighbours: state.neighbours.length });
+  self.note('path-vector.keepalive', { node: self.id, neighbours });
   self.setTimer('keepalive', keepaliveInterval, !late);
   return watchSilence(self, after);
 }

@@ -10,7 +10,7 @@ export const texts = {
   'path-vector.open.sentence':
     '<n>{node}</n> received an Open message from <n>{neighbour}</n>: their session starts, and they exchange routes.',
   'path-vector.keepalive.sentence': '<n>{node}</n> sends its neighbours a Keepalive, so that their sessions stay up.',
-  'path-vector.keepalive.why': '<v>neighbours</v>= <b>{neighbours}</b>',
+  'path-vector.keepalive.why': '<v>open sessions</v>= <b>{neighbours}</b>',
   'path-vector.kept.sentence': '<n>{node}</n> received an update from <n>{from}</n>. Its best routes do not change.',
   'path-vector.kept.why': '<v>destinations announced</v>= <b>{offers}</b>',
   'path-vector.resent.sentence': 'TCP on <n>{node}</n> sends the lost {message} to <n>{neighbour}</n> again.',

@@ -8,7 +8,7 @@ export const texts = {
   'path-vector.start.why': '<v>邻居</v>= <b>{neighbours}</b>',
   'path-vector.open.sentence': '<n>{node}</n> 收到 <n>{neighbour}</n> 的 Open 消息，双方建立会话并交换路由。',
   'path-vector.keepalive.sentence': '<n>{node}</n> 向邻居发送 Keepalive，保持会话。',
-  'path-vector.keepalive.why': '<v>邻居</v>= <b>{neighbours}</b>',
+  'path-vector.keepalive.why': '<v>已建立的会话</v>= <b>{neighbours}</b>',
   'path-vector.kept.sentence': '<n>{node}</n> 收到 <n>{from}</n> 的更新，最优路由不变。',
   'path-vector.kept.why': '<v>涉及的目的地</v>= <b>{offers}</b>',
   'path-vector.resent.sentence': '<n>{node}</n> 的 TCP 向 <n>{neighbour}</n> 重传丢失的 {message}。',
