@@ -36,10 +36,6 @@ const inMilliseconds = (value: number): string => formatAmount(value * MILLISECO
 const isSilent = ({ state, recent }: HeadlineReading): boolean =>
   recent.done === 0 && (state === 'stalled' || recent.delayP99Ms !== null);
 
-/** The idle time before a stall is no silence. */
-const silentSince = ({ state, lastDoneAt, since }: HeadlineReading): number =>
-  Math.max(lastDoneAt ?? 0, state === 'stalled' ? (since ?? 0) : 0);
-
 function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
   return {
     id: 'delay',
@@ -53,8 +49,11 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
     shown(reading) {
       const { delayP50Ms, delayP99Ms } = reading.recent;
       if (isSilent(reading) && reading.offered > 0) {
-        const silence = formatAmount(reading.time - silentSince(reading), 'time');
-        return [{ number: text('headline.none-done', { silence }), unit: '' }];
+        const { time, lastDoneAt } = reading;
+        const silence = formatAmount(time - (lastDoneAt ?? 0), 'time');
+        return [
+          { number: text(lastDoneAt === null ? 'headline.never-done' : 'headline.none-done', { silence }), unit: '' },
+        ];
       }
       if (delayP50Ms === null || delayP99Ms === null) return [];
       return [
@@ -159,13 +158,21 @@ function metricFigure(id: string, metric: string, text: Translate): Figure {
   };
 }
 
-/** @param hasWork whether any work has been offered up to the playhead */
-export function figuresOf(subject: HeadlineSubject, hasWork: boolean, text: Translate): readonly Figure[] {
-  const { keyMetric, idleMetrics, window } = subject;
-  const period = text('headline.last', { window: formatDuration(window) });
+/** @param readings of each run, at the playhead */
+export function figuresOf(
+  subject: HeadlineSubject,
+  readings: readonly HeadlineReading[],
+  text: Translate,
+): readonly Figure[] {
+  const { unit, keyMetric, idleMetrics, window } = subject;
+  // The window's start moves in steps of a tenth, and never lies before the run's.
+  const isEarly = readings.every(({ time }) => time < window);
+  const period = isEarly ? text('headline.from-start') : text('headline.last', { window: formatDuration(window) });
+  const hasWaits = unit !== 'packets' && readings.some(({ failed, overdue }) => failed + overdue > 0);
+  const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
   const main =
-    hasWork || idleMetrics.length === 0
-      ? [delay, throughput, reliability].map((figure) => figure(subject, period, text))
+    readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
+      ? [delay(subject, delayPeriod, text), throughput(subject, period, text), reliability(subject, period, text)]
       : idleMetrics.map((metric) => metricFigure(metric, metric, text));
   return keyMetric === null ? main : [...main, metricFigure('key', keyMetric, text)];
 }

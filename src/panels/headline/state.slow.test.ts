@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../workers/core/model/time.ts';
-import { builtinScenarios } from '../../../workers/protocols/registry.ts';
+import { applySettings } from '../../../workers/io/scenarios/settings.ts';
+import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
 import { continueRun, run } from '../../../workers/protocols/routing/testing/run.ts';
 import { happens } from '../../../workers/protocols/shared/scenarios/builder.ts';
 import { translate } from '../../base/i18n/text.ts';
@@ -66,21 +67,21 @@ test('while nothing is done, the waits of overdue work are not shown as delays',
   const { folds, world } = run(scenario, 18 * SECOND).kernel;
   const reading = folds.headline(world, 18 * SECOND)!;
   expect(reading).toMatchObject({ state: 'failing', recent: { done: 0 } });
-  const [delay] = figuresOf(folds.subject, true, translate);
+  const [delay] = figuresOf(folds.subject, [], translate);
   expect(delay!.shown(reading)).toEqual([{ number: expect.stringMatching(/^none done for 1\.\d+\ss$/u), unit: '' }]);
 });
 
 test('the throughput so far counts the pause since the last message', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'message-receipt')!;
   const { folds, world } = run(scenario, 0.4 * SECOND).kernel;
-  const [, throughput] = figuresOf(folds.subject, true, translate);
+  const [, throughput] = figuresOf(folds.subject, [], translate);
   expect(throughput!.soFar(folds.headline(world, 0.4 * SECOND)!)).toBe('so far 2.5/s');
 });
 
 test('the throughput so far keeps falling after the last event', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'paxos-round')!;
   const { folds, world } = run(scenario, 4 * SECOND).kernel;
-  const [, throughput] = figuresOf(folds.subject, true, translate);
+  const [, throughput] = figuresOf(folds.subject, [], translate);
   const soFar = [2, 4].map((seconds) => throughput!.soFar(folds.headline(world, seconds * SECOND)!));
   expect(soFar).toEqual(['so far 0.5/s', 'so far 0.25/s']);
 });
@@ -96,15 +97,33 @@ test('a long backlog at one server of four does not become the median of the las
 test.each([
   ['broker-poison', 6, /^Idle: 1 failed, no outage$/],
   ['broker-topic-exchange', 7, /^Idle: 36 waiting, no outage$/],
-  ['balance-slow-start', 2.5, /^Healthy: \d+ still overdue · outage from 1 s/],
+  ['balance-slow-start', 2.5, /^Just recovered: \d+ still overdue · outage from 1 s/],
   ['balance-slow-start', 4.6, /^Up, with errors: \d+ just failed · outage from 1 s/],
   ['routing-flapping-link', 30, /^Healthy: 4 outages, the last from 25 s/],
   ['application-layers', 5, /^Healthy: no outage so far$/],
-  ['commit-three-phase', 2, /outage from 0.052 s to 0.67 s · outcome known at .*abort/],
-  ['paxos-gap', 0.27, /^Healthy: outage from 0.065 s to 0.258 s/],
+  ['commit-three-phase', 2, /^Last work failed: outage from 0.052 s to 0.67 s · outcome known at .*abort/],
+  ['paxos-gap', 0.27, /^Just recovered: outage from 0.065 s to 0.258 s/],
+  ['application-sensor-fleet', 13, /^In trouble since 10.1 s: port: 1 overdue/],
   ['raft-lease', 8, /^Last work failed: 1 failed · no work is offered now$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {
   expect(verdictAt(id, seconds)).toMatch(verdict);
+});
+
+test('a run in which one of two requests has failed is not healthy', () => {
+  const post = builtinScenarios.find(({ id }) => id === 'message-post')!;
+  const { folds, world } = run(applySettings(post, { set: post.opening.beside! }, registry), 0.5 * SECOND).kernel;
+  const report = folds.report(world, 0.5 * SECOND)!;
+  expect(verdictOf(report, { outages: [], hasErrors: false }, folds.subject, translate).title).toBe('Up, with errors');
+});
+
+test('the delay names its period, and says when it holds the waits of unfinished work', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
+  const periodAt = (time: number): string => {
+    const { folds, world } = run(scenario, time).kernel;
+    return figuresOf(folds.subject, [folds.headline(world, time)!], translate)[0]!.period.replaceAll(/\s/gu, ' ');
+  };
+  expect(periodAt(0.2 * SECOND)).toBe('since the start');
+  expect(periodAt(20 * SECOND)).toBe('last ~1 s, incl. overdue and timeouts');
 });
 
 test('the ends of a short outage get the digits that tell them apart', () => {

@@ -42,14 +42,16 @@ function hasRunOut({ headline, groups }: WorkReport): boolean {
 
 /** A protocol's own packets say nothing about its health: routers that count to infinity deliver them all. */
 function stateTitle(report: WorkReport, { unit }: HeadlineSubject, text: Translate): string {
-  const { state, since, pending, overdue, done, agreement } = report.headline;
+  const { state, since, pending, overdue, done, agreement, recent } = report.headline;
   if (unit === 'packets') return text('headline.no-users');
   if (isWell(state) && state !== 'healthy' && pending > 0 && done === 0) return text('headline.state.begins');
   if (state === 'idle' && overdue > 0) return text('headline.state.unfinished');
   if (isWell(state) || since === null) return text(`headline.state.${state}`);
   // Without work nothing fails or stalls, and nothing proves a recovery.
   if (agreement?.value !== null && hasRunOut(report)) return text('headline.state.ran-out');
-  return text('headline.state.since', { state: text(`headline.state.${state}`), time: shortInstant(since) });
+  // An outage outlasts its failures until enough work is in time again, or while one group hangs.
+  const name = state === 'failing' && recent.failed === 0 ? 'trouble' : state;
+  return text('headline.state.since', { state: text(`headline.state.${name}`), time: shortInstant(since) });
 }
 
 function agreementLine({ headline }: WorkReport, text: Translate): string | null {
@@ -120,13 +122,19 @@ function stateDetail(report: WorkReport, { unit, window }: HeadlineSubject, text
   return lines.filter(Boolean).join(' · ') || uneventfulLine(report, text);
 }
 
-/** The share of a window's work that may fail in a run that is called healthy. */
-const STRAY_SHARE = 0.05;
+/** The least reliability beside which a run is called healthy. */
+const HEALTHY_RELIABILITY = 0.95;
 
-/** Timeouts can fail much of a window's work long after the outage in which it was offered. */
-function hasJustFailed({ headline: { state, recent, time }, outages }: WorkReport, window: Nanoseconds): boolean {
-  const isAfterOutage = time - window > (outages.at(-1)?.to ?? Infinity);
-  return state === 'healthy' && isAfterOutage && recent.failed > STRAY_SHARE * (recent.done + recent.failed);
+/** The name of a run without a lasting outage whose figures would contradict "Healthy"; null where they agree. */
+function qualifiedState({ headline, outages }: WorkReport, window: Nanoseconds) {
+  const { state, recent, time, done, failed, pending, overdue, reliability } = headline;
+  if (state !== 'healthy') return null;
+  // An abort ends its outage, though nothing has succeeded.
+  if (failed > 0 && done + pending + overdue === 0) return 'ran-out';
+  const last = outages.at(-1);
+  if (Math.min(recent.reliability ?? 1, last ? 1 : (reliability ?? 1)) >= HEALTHY_RELIABILITY) return null;
+  // Timeouts can fail much of a window's work long after the outage in which it was offered.
+  return last && time - window <= (last.to ?? time) ? 'recovered' : 'errors';
 }
 
 /** What is known of a run besides its report: all outages that are computed, and whether a check has failed by now. */
@@ -146,7 +154,7 @@ export function verdictOf(
   subject: HeadlineSubject,
   text: Translate,
 ): Verdict {
-  const { state, time } = report.headline;
+  const { state, time, recent } = report.headline;
   const [title, detail] = [stateTitle(report, subject, text), stateDetail(report, subject, text)];
   if (subject.unit === 'packets') return { look: 'idle', title, detail };
   const begun = outages.find(({ from, to }) => from < time && time < (to ?? Infinity));
@@ -158,11 +166,13 @@ export function verdictOf(
   }
   if (!isWell(state)) return { look: state, title, detail };
   if (begun) {
-    // Nothing has failed yet, and an intervention may still avert it.
+    // Too little has failed yet, and an intervention may still avert the outage.
+    const name = recent.failed + recent.overdue > 0 ? 'trouble' : 'begun';
     const foreseen = text('headline.begun', { time: shortInstant(begun.from) });
-    return { look: 'falling-behind', title: text('headline.state.begun'), detail: foreseen };
+    return { look: 'falling-behind', title: text(`headline.state.${name}`), detail: foreseen };
   }
-  if (!hasErrors && !hasJustFailed(report, subject.window)) return { look: state, title, detail };
+  const name = hasErrors ? 'errors' : qualifiedState(report, subject.window);
+  if (!name) return { look: state, title, detail };
   const why = hasErrors ? `${text('headline.check-failed')} · ${detail}` : detail;
-  return { look: 'falling-behind', title: text('headline.state.errors'), detail: why };
+  return { look: name === 'recovered' ? state : 'falling-behind', title: text(`headline.state.${name}`), detail: why };
 }

@@ -74,7 +74,7 @@ export function useHeadlines(session: Session): Headlines {
     );
     return { ...run, event, report, now, windows, expectations, history, outages, hasErrors };
   });
-  const hasWork = runs.some(({ now }) => now && now.offered > 0);
+  const readings = runs.flatMap(({ now }) => now ?? []);
   const end = Math.max(1, ...runs.flatMap(({ now, history }) => [now?.time ?? 0, history.at(-1)?.time ?? 0]));
-  return { subject, figures: subject ? figuresOf(subject, hasWork, text) : [], runs, end };
+  return { subject, figures: subject ? figuresOf(subject, readings, text) : [], runs, end };
 }

@@ -22,7 +22,7 @@ export const texts = {
   'metric.timeouts': 'Timeouts',
   'metric.windowsHalved': 'Window reductions',
   'metric.bytesReceivedInOrder': 'Bytes received in order',
-  'metric.throughputMbps': 'Data delivered (Mb/s)',
+  'metric.throughputMbps': 'Goodput, first to last byte (Mb/s)',
   'setting.link.latency': 'latency of a link',
   'setting.link.jitter': 'jitter of a link',
   'setting.link.bandwidth': 'bandwidth of a link (bit/s)',

@@ -21,7 +21,7 @@ export const texts = {
   'metric.timeouts': '超时次数',
   'metric.windowsHalved': '窗口缩减次数',
   'metric.bytesReceivedInOrder': '按序收到的字节',
-  'metric.throughputMbps': '有效吞吐量（Mb/s）',
+  'metric.throughputMbps': '首末字节间的有效吞吐量（Mb/s）',
   'setting.link.latency': '链路时延',
   'setting.link.jitter': '链路抖动',
   'setting.link.bandwidth': '链路带宽（bit/s）',

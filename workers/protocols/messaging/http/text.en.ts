@@ -3,16 +3,17 @@ export const texts = {
   'http.look-up.sentence': '<n>{node}</n> wants a page from <b>{name}</b>, and first has to look up its IP address.',
   'http.unresolved.sentence':
     '<n>{node}</n> cannot load the page: the DNS lookup of <b>{name}</b> did not return the server’s address.',
-  'http.get.sentence': '<n>{node}</n> sends <n>{server}</n> a request for <b>{path}</b>.',
+  'http.get.sentence': '<n>{node}</n> requests <b>{path}</b> from <n>{server}</n>.',
   'http.get.why': '<v>connection</v>= <b>{connection}</b>',
   'http.get.sentence_post': '<n>{node}</n> posts an order to <n>{server}</n>: <b>{length}</b> bytes of {type}.',
   'http.get.why_post':
     '<v>Content-Length</v>= <b>{length}</b>: so <n>{server}</n> knows where the body ends; connection {connection}',
   'http.answer.sentence': '<n>{node}</n> begins to answer the request for <b>{path}</b>.',
   'http.answer.why': '<v>length</v>= <b>{of}</b> {of:byte|bytes}; connection <b>{connection}</b>',
-  'http.answer.sentence_created': '<n>{node}</n> has stored the order and answers <b>201 Created</b>.',
+  'http.answer.sentence_created': '<n>{node}</n> has stored the order, and its answer will be <b>201 Created</b>.',
   'http.answer.why_created': '<v>Location</v>= <b>{location}</b>: the address of the new order',
-  'http.answer.sentence_refused': '<n>{node}</n> cannot take this order and answers <b>{status} {phrase}</b>.',
+  'http.answer.sentence_refused':
+    '<n>{node}</n> cannot take this order, and its answer will be <b>{status} {phrase}</b>.',
   'http.answer.why_refused':
     '<v>400</v>not valid JSON; <v>415</v>wrong content type; <v>422</v>no sku, or qty is not a positive integer',
   'http.read.sentence': '<n>{node}</n> can read more of the response for <b>{path}</b>.',

@@ -9,9 +9,9 @@ export const texts = {
     '<v>Content-Length</v>= <b>{length}</b>：<n>{server}</n> 据此知道正文在哪里结束；连接 {connection}',
   'http.answer.sentence': '<n>{node}</n> 开始响应对 <b>{path}</b> 的请求。',
   'http.answer.why': '<v>长度</v>= <b>{of}</b> 字节；连接 <b>{connection}</b>',
-  'http.answer.sentence_created': '<n>{node}</n> 已保存订单，返回 <b>201 Created</b>。',
+  'http.answer.sentence_created': '<n>{node}</n> 已保存订单，将返回 <b>201 Created</b>。',
   'http.answer.why_created': '<v>Location</v>= <b>{location}</b>：以后可以在这个地址查询新订单',
-  'http.answer.sentence_refused': '<n>{node}</n> 无法接受这份订单，返回 <b>{status} {phrase}</b>。',
+  'http.answer.sentence_refused': '<n>{node}</n> 无法接受这份订单，将返回 <b>{status} {phrase}</b>。',
   'http.answer.why_refused':
     '<v>400</v> 不是 JSON；<v>415</v> Content-Type 不对；<v>422</v> 是 JSON，但缺少 sku，或 qty 不是正整数',
   'http.read.sentence': '<n>{node}</n> 又读到 <b>{path}</b> 的一部分响应。',

@@ -58,18 +58,20 @@ export const texts = {
   'patterns.says.holds': 'holds back {messages}',
   'patterns.sum.waiting': '<v>wait at the receiver</v> = {sum} ms ÷ {begun} messages = <b>{mean} ms</b>',
   'patterns.sum.delay':
-    '<v>network delay</v> = queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
+    '<v>mean network delay</v> = queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
+  'patterns.sum.delay_retries':
+    '<v>mean network delay</v> = queueing and retries {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
   'patterns.sum.throughput': '<v>throughput</v> {bytes} B ÷ {time} ms = <b>{rate} kB/s</b>',
   'patterns.sum.reliability': '<v>reliability</v> {delivered} ÷ {sent} = <b>{part} %</b>',
   'patterns.sum.retrying': '<v>delivered so far</v> {delivered} ÷ {sent} = <b>{part} %</b>, {waiting} awaiting a retry',
   'patterns.sum.copies':
     '<v>cost</v> {copies} {copies:copy|copies} ÷ {wanted} {wanted:delivery|deliveries} due = <b>{each}</b>',
-  'patterns.sum.json': '<v>JSON</v> {bytes} B, <b>{time} ms</b>',
+  'patterns.sum.json': 'first message as <v>JSON</v> {bytes} B, <b>{time} ms</b>',
   'patterns.sum.cbor': '<v>CBOR</v> {bytes} B, <b>{time} ms</b>',
   'patterns.sum.messagepack': '<v>MessagePack</v> {bytes} B, <b>{time} ms</b>',
   'patterns.sum.protobuf': '<v>Protobuf</v> {bytes} B, <b>{time} ms</b>',
   'patterns.activity.sent': '{messages} sent',
-  'patterns.activity.every': 'one every {time} ms',
+  'patterns.activity.every': 'mean gap {time} ms',
   'patterns.activity.waiting': '{messages} waiting',
   'patterns.activity.missing': '{messages} lost',
   'patterns.node.publisher': 'publisher',

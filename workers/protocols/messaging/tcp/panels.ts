@@ -40,7 +40,10 @@ function connectionPanel(connection: Connection): Panel {
       { name: 'tcp.field.phase', value: stateName(connection) },
       { name: 'tcp.field.window', value: String(windowOf(congestion)) },
       { name: 'tcp.field.threshold', value: congestion.threshold === null ? '∞' : String(congestion.threshold) },
-      { name: 'tcp.field.room', value: String(Math.max(0, sending.edge - sending.una)) },
+      {
+        name: 'tcp.field.room',
+        value: connection.phase === 'syn-sent' ? '–' : String(Math.max(0, sending.edge - Math.max(1, sending.una))),
+      },
       { name: 'tcp.field.flying', value: String(flyingOf(connection)) },
       { name: 'tcp.field.acknowledged', value: String(Math.max(0, Math.min(sending.una, sending.written) - 1)) },
       { name: 'tcp.field.waiting', value: String(Math.max(0, sending.written - sending.next)) },

@@ -75,7 +75,8 @@ export const texts = {
     '<v>window</v><b>{was}</b> → <b>{window}</b> {window:segment|segments}: at or above the threshold of <b>{threshold}</b>, it follows CUBIC’s curve',
   'tcp.duplicate.sentence': '<n>{node}</n> gets a duplicate ACK: <n>{peer}</n> is still waiting for byte {ack}.',
   'tcp.duplicate.why_ignored': 'Slow start has begun again after a loss, so further duplicates change nothing',
-  'tcp.duplicate.why': '<v>duplicates</v>= <b>{duplicates}</b>; at <b>{needed}</b>, byte {ack} counts as lost',
+  'tcp.duplicate.why':
+    '<v>duplicates that count</v>= <b>{duplicates}</b>; at <b>{needed}</b>, byte {ack} counts as lost',
   'tcp.fast-retransmit.sentence':
     'After duplicate ACKs, <n>{node}</n> resends the segment at byte {seq} without waiting for its timer (fast retransmit).',
   'tcp.fast-retransmit.why':

@@ -60,7 +60,7 @@ export const texts = {
     '<v>窗口</v><b>{was}</b> → <b>{window}</b> 段：达到 <b>{threshold}</b> 之后，按 CUBIC 的曲线增长',
   'tcp.duplicate.sentence': '<n>{node}</n> 收到重复确认：<n>{peer}</n> 仍在等待第 {ack} 字节。',
   'tcp.duplicate.why_ignored': '丢包后已重新进入慢启动，后续的重复确认不再起作用',
-  'tcp.duplicate.why': '<v>重复确认</v>= <b>{duplicates}</b>；达到 <b>{needed}</b> 个，{ack} 就算丢失',
+  'tcp.duplicate.why': '<v>有效的重复确认</v>= <b>{duplicates}</b>；达到 <b>{needed}</b> 个，{ack} 就算丢失',
   'tcp.fast-retransmit.sentence': '<n>{node}</n> 收到多个重复确认，不等超时就快速重传序号为 {seq} 的报文段。',
   'tcp.fast-retransmit.why':
     '<v>重复确认</v><b>{duplicates}</b> ≥ {needed}，{seq} 算作丢失；<v>窗口</v><b>{before}</b> / 2 = <b>{threshold}</b> 段；<v>字节</v>{threshold} × {segment} = <b>{bytes}</b>',

@@ -2,13 +2,14 @@
 export const texts = {
   'distance-vector.on-graphs':
     'Every router advertises its distances to its neighbours, and adds the link cost to the distances it receives.',
-  'distance-vector.update.sentence': '<n>{node}</n> sent its whole table to all its neighbours: a periodic update.',
-  'distance-vector.update.why': '<v>entries</v>= <b>{entries}</b>; neighbours: <b>{neighbours}</b>',
+  'distance-vector.update.sentence':
+    'A periodic update of <n>{node}</n> is due: each neighbour on a working link is sent its table.',
+  'distance-vector.update.why': '<v>table entries</v>= <b>{entries}</b>; working links: <b>{neighbours}</b>',
   'distance-vector.triggered.sentence':
-    '<n>{node}</n> sent its neighbours what changed in its table: a triggered update.',
-  'distance-vector.triggered.why': '<v>changed</v>= <b>{entries}</b>; neighbours: <b>{neighbours}</b>',
-  'distance-vector.asked.sentence': '<n>{node}</n> sent its whole table to <n>{from}</n>, which had asked for it.',
-  'distance-vector.asked.why': '<v>entries</v>= <b>{entries}</b>',
+    'The table of <n>{node}</n> has changed, so a triggered update is due on each working link.',
+  'distance-vector.triggered.why': '<v>changed</v>= <b>{entries}</b>; working links: <b>{neighbours}</b>',
+  'distance-vector.asked.sentence': '<n>{node}</n> sent its table to <n>{from}</n>, which had asked for it.',
+  'distance-vector.asked.why': '<v>table entries</v>= <b>{entries}</b>',
   'distance-vector.same.sentence':
     '<n>{node}</n> received the distance vector of <n>{from}</n>. Its own table does not change.',
   'distance-vector.same.why': '<v>entries</v>= <b>{entries}</b>',

@@ -1,11 +1,11 @@
 /** 对距离向量路由每一步的说明。 */
 export const texts = {
   'distance-vector.on-graphs': '每台路由器向邻居通告自己的距离向量，并在收到的距离上加上链路代价。',
-  'distance-vector.update.sentence': '<n>{node}</n> 向所有邻居发送整张路由表（定期更新）。',
-  'distance-vector.update.why': '<v>条目</v>= <b>{entries}</b>；邻居：<b>{neighbours}</b>',
-  'distance-vector.triggered.sentence': '<n>{node}</n> 把路由表的变化发给邻居（触发更新）。',
-  'distance-vector.triggered.why': '<v>变化</v>= <b>{entries}</b>；邻居：<b>{neighbours}</b>',
-  'distance-vector.asked.sentence': '<n>{from}</n> 请求路由表，<n>{node}</n> 把整张表发给了它。',
+  'distance-vector.update.sentence': '<n>{node}</n> 的定期更新时间到了：在每条可用的链路上发送路由表。',
+  'distance-vector.update.why': '<v>条目</v>= <b>{entries}</b>；可用链路：<b>{neighbours}</b>',
+  'distance-vector.triggered.sentence': '<n>{node}</n> 的路由表变了，要在每条可用的链路上发送触发更新。',
+  'distance-vector.triggered.why': '<v>变化</v>= <b>{entries}</b>；可用链路：<b>{neighbours}</b>',
+  'distance-vector.asked.sentence': '<n>{from}</n> 请求路由表，<n>{node}</n> 把表发给了它。',
   'distance-vector.asked.why': '<v>条目</v>= <b>{entries}</b>',
   'distance-vector.same.sentence': '<n>{node}</n> 收到 <n>{from}</n> 的距离向量，自己的路由表不变。',
   'distance-vector.same.why': '<v>条目</v>= <b>{entries}</b>',

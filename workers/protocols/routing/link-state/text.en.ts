@@ -197,7 +197,7 @@ export const texts = {
   'link-state.spf-same.sentence': '<n>{node}</n> ran Dijkstra. No route changed.',
   'link-state.spf-same.why': '<v>routes</v>= <b>{reached}</b>, changed <b>0</b>',
   'link-state.spf-first.sentence':
-    '<n>{node}</n> ran Dijkstra and filled its forwarding table. The farthest router is <n>{to}</n>.',
+    '<n>{node}</n> ran Dijkstra and filled its forwarding table. The farthest router in it is <n>{to}</n>.',
   'link-state.spf-first.why':
     '<v>d({to})</v>= d({via}) + cost = <b>{distanceVia}</b> + <b>{cost}</b> = <b>{distance}</b>',
   'link-state.spf-gained.sentence':

@@ -14,7 +14,7 @@ export const texts = {
   'probe.late.why': '<v>received</v>= <b>{received}</b> so far',
   'probe.duplicate.sentence':
     '<n>{node}</n> received probe {number} from <n>{from}</n> again and counted it as a duplicate.',
-  'probe.panel': 'Probe stream',
+  'probe.panel': 'Probes at this node',
   'probe.field.sent': 'sent',
   'probe.field.received': 'received',
   'probe.field.missing': 'missing',

@@ -11,7 +11,7 @@ export const texts = {
   'probe.late.sentence': '<n>{node}</n> 收到 <n>{from}</n> 的第 {number} 个探测包，它比后面的探测包到得更晚。',
   'probe.late.why': '<v>累计收到</v>= <b>{received}</b> 个',
   'probe.duplicate.sentence': '<n>{node}</n> 再次收到 <n>{from}</n> 的第 {number} 个探测包，计为重复。',
-  'probe.panel': '探测流',
+  'probe.panel': '本节点的探测包',
   'probe.field.sent': '已发送',
   'probe.field.received': '已收到',
   'probe.field.missing': '缺少',

@@ -1,6 +1,7 @@
 // What is told of senders and receivers on one clock, and the sums over it.
 import { expect, test } from 'vitest';
 import { MILLISECOND } from '../../../../core/model/time.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { network, runTo } from '../testing/network.ts';
 
 const readingOf = (config: Parameters<typeof network>[1], direction = {}, until?: number) => {
@@ -91,4 +92,13 @@ test('all four encodings are compared by the time that the link takes for them',
   // 54 bytes and 42 of headers, a millisecond each.
   expect(sums.find(({ key }) => key === 'patterns.sum.json')?.args).toEqual({ bytes: 96, time: 96 });
   expect(sums.slice(-4).map(({ key }) => key.split('.').at(-1))).toEqual(['json', 'cbor', 'messagepack', 'protobuf']);
+});
+
+test('nothing waits at a receiver that has crashed', () => {
+  const config = { manner: 'asynchronous', messages: 3, rate: 1000, handling: [10 * MILLISECOND] } as const;
+  const scenario = network(['a-b'], { senders: ['a'], receivers: ['b'], ...config });
+  const interventions = [happens('crash', 5 * MILLISECOND, { kind: 'crash', node: 'b' })];
+  const { kernel } = runTo({ ...scenario, interventions }, 6 * MILLISECOND);
+  const { activity = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView);
+  expect(activity[1]?.says).toEqual([{ key: 'patterns.activity.waiting', args: { messages: 0 } }]);
 });

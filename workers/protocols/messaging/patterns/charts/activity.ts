@@ -133,7 +133,7 @@ function hear(doings: Draft, key: string, args: NoteArgs, time: Nanoseconds): bo
   }
 }
 
-/** The nodes that go down or start at this event: their open spans end. */
+/** The nodes that go down or start at this event: their open spans end, and their queues are gone. */
 function fallen({ input, node, effects }: TapeEvent): readonly NodeId[] {
   if (input.kind === 'start') return node === null ? [] : [node];
   return effects.flatMap((effect) => (effect.kind === 'node' && !effect.up ? [effect.node] : []));
@@ -182,6 +182,7 @@ function allAfter(before: Table<Doings>, event: TapeEvent): Table<Doings> {
     if (!doings) continue;
     const stopped = draftOf(doings);
     stop(stopped, event.time);
+    if (stopped.points.length > 0) countWaiting(stopped, event.time, { waiting: 0 });
     all = tableSet(all, node, stopped);
   }
   if (event.process !== 'patterns' || event.node === null) return all;

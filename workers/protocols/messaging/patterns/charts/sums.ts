@@ -12,7 +12,8 @@ import { awaitingRetry, onTheWay, tallied, type Tally } from '../tally.ts';
 
 const round = (number: number): number => Math.round(number * 100) / 100;
 
-function delaySum({ delivered, delaySum: all, transmissionSum, propagationSum }: Tally): TextRef {
+/** @param hasRetries whether the time that is neither transmission nor propagation may hold waits for another attempt */
+function delaySum({ delivered, delaySum: all, transmissionSum, propagationSum }: Tally, hasRetries: boolean): TextRef {
   const mean = (sum: number): number => round(sum / delivered / MILLISECOND);
   return {
     key: 'patterns.sum.delay',
@@ -21,6 +22,7 @@ function delaySum({ delivered, delaySum: all, transmissionSum, propagationSum }:
       transmission: mean(transmissionSum),
       propagation: mean(propagationSum),
       delay: mean(all),
+      ...(hasRetries && { form: 'retries' }),
     },
   };
 }
@@ -54,10 +56,11 @@ function encodingSums(worldView: WorldView): readonly TextRef[] {
 function measuredSums(seen: Tally, time: Nanoseconds, worldView: WorldView): readonly TextRef[] {
   const { bytes, delivered, copies, wanted } = seen;
   const sent = wanted - onTheWay(seen);
-  const waiting = commonConfig(worldView)?.delivery === 'at-most-once' ? 0 : awaitingRetry(seen, worldView);
+  const hasRetries = commonConfig(worldView)?.delivery !== 'at-most-once';
+  const waiting = hasRetries ? awaitingRetry(seen, worldView) : 0;
   const throughput = { bytes, time: round(time / MILLISECOND), rate: round((bytes * MILLISECOND) / time) };
   const sums = [
-    delaySum(seen),
+    delaySum(seen, hasRetries),
     { key: 'patterns.sum.throughput', args: throughput },
     {
       key: waiting > 0 ? 'patterns.sum.retrying' : 'patterns.sum.reliability',
