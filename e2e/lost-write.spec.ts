@@ -22,7 +22,7 @@ test('a late write is drawn through its layers, from the cut; a layer that is hi
   page,
 }) => {
   await openScenario(page, 'application-layers');
-  const late = page.getByRole('button', { name: /write late/ });
+  const late = page.getByRole('button', { name: /write confirmed late/ });
   await page.keyboard.press('End');
   await late.click();
   await settle(page);

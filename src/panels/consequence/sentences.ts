@@ -44,7 +44,8 @@ function tellWork(consequence: Consequence, unit: HeadlineUnit): Sentence | null
   const units = translate(runtimeKey(`consequence.unit.${unit}`));
   if (outage) return tellOutage(outage, units, consequence);
   if (unit === 'packets' || done + failed === 0) return null;
-  const args = { units, span: formatSpan(end.time - fault.time), done: formatCount(done), failed: formatCount(failed) };
+  const period = { since: shortInstant(fault.time), until: shortInstant(end.time) };
+  const args = { units, ...period, done: formatCount(done), failed: formatCount(failed) };
   if (failed > 0) return { key: 'consequence.strays', args };
   return { key: isWell(state) ? 'consequence.unharmed' : 'consequence.backlog', args };
 }

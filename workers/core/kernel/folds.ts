@@ -21,7 +21,7 @@ import {
 import type { CarriedMessage, ConnectionCounts } from '../model/packet.ts';
 import { isObject, type Json } from '../util/json.ts';
 import type { ProtocolEntry, Registry, Routes } from '../model/protocol.ts';
-import { EVERY_LAYER } from '../model/presentation/layers.ts';
+import { EVERY_LAYER, hasLeadersAbove } from '../model/presentation/layers.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { emptyTable, tableValues } from '../util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
@@ -216,7 +216,10 @@ export class Folds {
     const charted = entries
       .toReversed()
       .toSorted((a, b) => Number(a.view.streams ?? false) - Number(b.view.streams ?? false));
-    this.charts = wanted === 'all' ? [...charted.flatMap((entry) => entry.charts ?? []), trafficChart] : [];
+    const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.view;
+    const chartsOf = ({ charts = [], protocol }: (typeof entries)[number]) =>
+      charts.filter(({ tracks }) => !tracks || !hasLeadersAbove(scenario, protocol.name, appearanceOf));
+    this.charts = wanted === 'all' ? [...charted.flatMap(chartsOf), trafficChart] : [];
     this.#layerOf = (chart) => entries.find((entry) => entry.charts?.includes(chart))?.protocol.name ?? EVERY_LAYER;
     this.#deadlines = (wanted === 'none' ? [] : entries)
       .flatMap(({ invariants, protocol }) => invariants.map((invariant) => ({ invariant, protocol: protocol.name })))

@@ -19,7 +19,7 @@ export const texts = {
   'network.time': 'time since the start',
   'network.rate': 'throughput',
   'metric.dataSegmentsSent': 'Data segments sent',
-  'metric.timeouts': 'Timeouts',
+  'metric.timeouts': 'Retransmission timeouts',
   'metric.windowsHalved': 'Window reductions',
   'metric.bytesReceivedInOrder': 'Bytes received in order',
   'metric.throughputMbps': 'Goodput, first to last byte (Mb/s)',

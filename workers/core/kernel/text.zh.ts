@@ -18,7 +18,7 @@ export const texts = {
   'network.time': '运行时间',
   'network.rate': '吞吐量',
   'metric.dataSegmentsSent': '发送的数据段',
-  'metric.timeouts': '超时次数',
+  'metric.timeouts': '重传超时次数',
   'metric.windowsHalved': '窗口缩减次数',
   'metric.bytesReceivedInOrder': '按序收到的字节',
   'metric.throughputMbps': '首末字节间的有效吞吐量（Mb/s）',

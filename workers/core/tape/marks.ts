@@ -1,6 +1,7 @@
 import type { Mark } from '../contract/types.ts';
 import type { Setup } from '../kernel/world.ts';
 import type { TapeEvent } from '../model/event.ts';
+import { hasLeadersAbove } from '../model/presentation/layers.ts';
 
 /**
  * Route changes within this fraction of the scenario's duration share one timeline marker, unless another kind of
@@ -18,6 +19,7 @@ export function markEvent(happened: TapeEvent, before: readonly Mark[], { scenar
     const { intervention, applied } = input;
     return { kind: 'intervention', event, time, id: intervention.id, do: intervention.do, applied };
   }
+  const appearanceOf = (name: string) => registry.find(({ protocol }) => protocol.name === name)?.view;
   for (const effect of effects) {
     if (effect.kind === 'routes' && effect.changed > 0) {
       const last = before.at(-1);
@@ -25,7 +27,8 @@ export function markEvent(happened: TapeEvent, before: readonly Mark[], { scenar
       return isMarked ? null : { kind: 'routes', event, time, id: node! };
     }
     if (effect.kind !== 'note') continue;
-    const leads = registry.find(({ protocol }) => protocol.name === process)?.view.notes[effect.key]?.leads;
+    const leads =
+      appearanceOf(process!)?.notes[effect.key]?.leads && !hasLeadersAbove(scenario, process!, appearanceOf);
     if (leads && before.findLast(({ kind }) => kind === 'new-leader')?.id !== node) {
       return { kind: 'new-leader', event, time, id: node! };
     }

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { formatAmount, formatTick } from '../amounts.ts';
 import { hueOfRun, lineName, ofKind, withRun, type ChartGroup, type RunChart } from '../groups.ts';
-import { drawnLines, highest, within, type DrawnLine } from './lines.ts';
+import { cornersOf, drawnLines, highest, within, type DrawnLine } from './lines.ts';
 import { apart, periodScale, timeScale, valueScale, type Scale } from '../scales.ts';
 import { TimeTicks } from './TimeAxis.tsx';
 import { LABEL_HEIGHT, labelWidth, type ChartSize } from '../dimensions.ts';
@@ -189,11 +189,9 @@ function ValueAxis({
     ));
 }
 
-function pathUntil(now: number, { points }: ChartLine, x: Scale, y: Scale): string {
-  const last = points.at(-1);
-  const held = last && last[0] < now ? [...points, [now, last[1]] as const] : points;
+function pathUntil(now: number, line: ChartLine, x: Scale, y: Scale): string {
   return linePath(
-    held.map(([time, value]) => [x(time), y(value)]),
+    cornersOf(line, now).map(([time, value]) => [x(time), value === null ? null : y(value)]),
     'steps',
   );
 }

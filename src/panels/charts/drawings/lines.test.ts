@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { plainNames } from '../../../base/i18n/names.ts';
 import type { Letter, RunChart } from '../groups.ts';
 import type { ChartLine } from '../../../../workers/core/model/presentation/chart.ts';
-import { drawnLines, topLine, valueAt, within } from './lines.ts';
+import { cornersOf, drawnLines, topLine, valueAt, within } from './lines.ts';
 
 function line(name: string, ...values: readonly number[]): ChartLine {
   return { name, points: values.map((value, time) => [time, value]) };
@@ -82,4 +82,24 @@ test('a line in a period begins with the value that held when the period began',
     [3, 2],
     [5, 3],
   ]);
+});
+
+test('a line is not drawn through a gap, and goes on with the value that holds at its end', () => {
+  const lag: ChartLine = {
+    name: 'lag',
+    points: [
+      [0, 1],
+      [30, 4],
+    ],
+    gaps: [[10, 20]],
+  };
+  expect(cornersOf(lag, 40)).toEqual([
+    [0, 1],
+    [10, 1],
+    [10, null],
+    [20, 1],
+    [30, 4],
+    [40, 4],
+  ]);
+  expect(valueAt(lag, 15)).toBeNull();
 });

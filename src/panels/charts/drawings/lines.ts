@@ -44,14 +44,32 @@ export function drawnLines(runs: readonly RunChart<'lines'>[], looked: NodeId | 
   return drawn.toSorted((a, b) => Number(a.isHeavy) - Number(b.isHeavy));
 }
 
-/** The value of a line at a time: a value holds until the next one. */
-export function valueAt({ points }: ChartLine, time: number): number | null {
+function isInGap({ gaps = [] }: ChartLine, time: number): boolean {
+  return gaps.some(([from, until]) => from <= time && time < until);
+}
+
+/** The value of a line at a time: a value holds until the next one. Null in a gap. */
+export function valueAt(line: ChartLine, time: number): number | null {
+  if (isInGap(line, time)) return null;
   let value: number | null = null;
-  for (const [at, next] of points) {
+  for (const [at, next] of line.points) {
     if (at > time) break;
     value = next;
   }
   return value;
+}
+
+/** The corners of a line whose last value holds until `end`. A corner without a value lifts the pen. */
+export function cornersOf(line: ChartLine, end: number): readonly (readonly [number, number | null])[] {
+  const { points, gaps = [] } = line;
+  const last = points.at(-1);
+  const edges = gaps.flatMap(([from, until]) => [
+    [from, valueAt({ ...line, gaps: [] }, from)] as const,
+    [from, null] as const,
+    [until, valueAt(line, until)] as const,
+  ]);
+  const held = last && last[0] < end ? [[end, last[1]] as const] : [];
+  return [...edges, ...points.filter(([time]) => !isInGap(line, time)), ...held].toSorted((a, b) => a[0] - b[0]);
 }
 
 /** The part of a line between two times; it begins with the value that held at the first. */

@@ -16,6 +16,8 @@ export type ChartLine = {
   readonly points: readonly (readonly [time: Nanoseconds, value: number])[];
   /** The time up to which the last value is known. Default: the time of the reading. */
   readonly until?: Nanoseconds;
+  /** Earlier periods in which the value was unknown. The line is not drawn there. */
+  readonly gaps?: readonly (readonly [from: Nanoseconds, until: Nanoseconds])[];
 };
 
 /**

@@ -23,6 +23,24 @@ export function layersOf({ processes }: Pick<Scenario, 'processes'>): readonly s
 }
 
 /**
+ * Whether a layer elects leaders, and so does a higher one on the same nodes. "The leader" then means the higher one's, such as the leader of
+ * a Kafka partition, and the elections of the layer below are not told as if they were the same.
+ */
+export function hasLeadersAbove(
+  { processes }: Pick<Scenario, 'processes'>,
+  layer: string,
+  appearanceOf: (protocol: string) => Partial<AnyProtocolAppearance> | undefined,
+): boolean {
+  const layers = layersOf({ processes });
+  const hasLeaders = (name: string): boolean =>
+    Object.values(appearanceOf(name)?.notes ?? {}).some(({ leads }) => leads);
+  const nodesOf = (names: readonly string[]): readonly string[] =>
+    processes.filter(({ protocol }) => names.includes(protocol)).flatMap(({ nodes }) => nodes);
+  const led = new Set(nodesOf(layers.slice(0, layers.indexOf(layer)).filter(hasLeaders)));
+  return hasLeaders(layer) && nodesOf([layer]).every((node) => led.has(node));
+}
+
+/**
  * The protocol layers that are hidden when a run opens: all layers below the scenario's main protocol (the highest
  * layer that is not just a traffic generator). Nothing is hidden if the main protocol's messages are only visible
  * inside the packets of its transport, such as TCP.

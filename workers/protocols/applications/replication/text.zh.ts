@@ -98,11 +98,11 @@ export const texts = {
   'invariant.replication.own-writes.violated': '客户端没读到自己的写入',
   'invariant.replication.own-writes.broken': '<n>{node}</n> 写入了 {number}，随后却从 <n>{from}</n> 读到旧值 {value}。',
   'invariant.replication.own-writes.lost_other': '读到 {count} 次旧值',
-  'invariant.replication.in-time': '写入按时得到确认',
+  'invariant.replication.in-time': '已确认的写入都没有超时',
   'invariant.replication.in-time.violated': '写入确认得太晚',
   'invariant.replication.in-time.broken':
     '<n>{node}</n> 的第 {number} 次写入过了 {took} ms 才得到确认，超过 {deadline} ms。',
-  'invariant.replication.in-time.lost_other': '{count} 次写入迟到',
+  'invariant.replication.in-time.lost_other': '{count} 次写入超时确认',
   'metric.writesConfirmed': '已确认的写入',
   'metric.staleReads': '读到旧值的次数',
   'metric.failovers': '主库切换次数',

@@ -1,5 +1,5 @@
 /** How far the groups have come, and how far they are behind, partition by partition. */
-import type { Chart, ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { Chart, ChartFold, ChartLine } from '../../../core/model/presentation/chart.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -71,20 +71,25 @@ export const underReplicated = warningOf(
   ({ isr, replicas }) => isr.length < replicas.length,
 );
 
-/** `until`: since when the lag has been unknown. */
-type Lags = { readonly curves: readonly Curve[]; readonly until: Nanoseconds | null };
+/** `until`: since when the lag has been unknown. `gaps`: when it was unknown before. */
+type Lags = {
+  readonly curves: readonly Curve[];
+  readonly until: Nanoseconds | null;
+  readonly gaps: NonNullable<ChartLine['gaps']>;
+};
 
 /** With the present lags. A line bears its group's name only where several groups read the partition. */
 function withLags(before: Lags, worldView: WorldView, time: Nanoseconds): Lags {
   const lags = lagsIn(worldView);
-  if (!lags) return { curves: before.curves, until: before.until ?? time };
+  if (!lags) return { ...before, until: before.until ?? time };
   const curves = lags.reduce((all, { group, partition, lag }) => {
     const isShared = lags.some((other) => other.partition === partition && other.group !== group);
     const name = isShared ? offsetKey(group, partition) : partition;
     const last = all.find((curve) => curve.name === name)?.points.at(-1)?.[1] ?? 0;
     return lag === last ? all : withPoint(all, name, [time, lag]);
   }, before.curves);
-  return { curves, until: null };
+  const gaps = before.until === null ? before.gaps : [...before.gaps, [before.until, time] as const];
+  return { curves, until: null, gaps };
 }
 
 /** The parts of `consumerLag` over time. No note says that a high watermark has moved, so these stand in for it. */
@@ -99,11 +104,11 @@ export const kafkaLag: ChartFold<Lags> = {
     'kafka.retention',
     'intervention',
   ],
-  initial: { curves: [], until: null },
+  initial: { curves: [], until: null, gaps: [] },
   step: (lags, { time }, worldView) => withLags(lags, worldView, time),
   read(lags, time, worldView) {
-    const { curves, until } = withLags(lags, worldView, time);
-    const lines = until === null ? curves : curves.map((curve) => ({ ...curve, until }));
+    const { curves, until, gaps } = withLags(lags, worldView, time);
+    const lines = curves.map((curve) => ({ ...curve, gaps, ...(until !== null && { until }) }));
     return {
       charts: [
         offsetsOf(worldView),

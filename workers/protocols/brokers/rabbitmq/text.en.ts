@@ -31,7 +31,7 @@ export const texts = {
   'rabbitmq.lead.sentence': '<n>{node}</n> now leads the quorum queues.',
   'rabbitmq.lead.why': '<v>messages</v>= <b>{messages}</b> on a majority of <b>{brokers}</b> brokers',
   'rabbitmq.recover.sentence':
-    '<n>{node}</n> has restarted, and recovers its quorum queues and the persistent messages of its durable queues.',
+    '<n>{node}</n> has restarted, and recovers what its disk holds: the persistent messages of durable queues, and any quorum queues.',
   'rabbitmq.recover.why': '<v>recovered</v>= <b>{messages}</b>',
   'rabbitmq.stop.sentence':
     '<n>{node}</n> shuts down: it closes its connections, so that the programs connect elsewhere.',

@@ -22,7 +22,7 @@ export const texts = {
   'rabbitmq.refused.why': '<v>答复用时</v> <b>{took}</b> ms',
   'rabbitmq.lead.sentence': '<n>{node}</n> 现在是仲裁队列的领导者。',
   'rabbitmq.lead.why': '<v>消息</v>= <b>{messages}</b>，<b>{brokers}</b> 个节点中的多数都有',
-  'rabbitmq.recover.sentence': '<n>{node}</n> 重新启动，从磁盘恢复仲裁队列，以及持久队列中的持久消息。',
+  'rabbitmq.recover.sentence': '<n>{node}</n> 重新启动，从磁盘恢复持久队列中的持久消息；如果有仲裁队列，也一并恢复。',
   'rabbitmq.recover.why': '<v>恢复的消息</v>= <b>{messages}</b>',
   'rabbitmq.stop.sentence': '<n>{node}</n> 正常关闭：先断开所有连接，让程序改连其他节点。',
   'rabbitmq.stop.why': '<v>连接</v>= <b>{connections}</b>，以 320 CONNECTION_FORCED 关闭',

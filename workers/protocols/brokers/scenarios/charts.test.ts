@@ -3,6 +3,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
+import { markEvent } from '../../../core/tape/marks.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
 import { metric, run, violations } from '../../routing/testing/run.ts';
 import type { BrokerState } from '../rabbitmq/state.ts';
@@ -69,6 +70,20 @@ test('the lines of lag end where the lag becomes unknown', () => {
       chart.kind === 'lines' && chart.id === 'lag' ? chart.lines.map(({ until }) => until) : [],
     );
   expect([ends(15), ends(22)]).toEqual([[undefined], [16.5 * SECOND]]);
+});
+
+test('the lines of lag keep a gap where the lag was unknown', () => {
+  const [line] = readingOf(deadLeader, 20).charts.flatMap((chart) =>
+    chart.kind === 'lines' && chart.id === 'lag' ? chart.lines : [],
+  );
+  expect(line!.gaps!.map((gap) => gap.map((time) => Math.round(time / SECOND)))).toEqual([[5, 16]]);
+});
+
+test('the leaders of Kafka are those of its partitions, and not those of the controllers’ Raft', () => {
+  const { kernel: done, events } = run(deadLeader, 17 * SECOND);
+  const marks = events.flatMap((event) => markEvent(event, [], done.setup) ?? []);
+  expect(new Set(marks.filter(({ kind }) => kind === 'new-leader').map(({ id }) => id))).toEqual(new Set(['b2']));
+  expect(readingOf(deadLeader, 17).tracks!.map(({ id }) => id)).not.toContain('leader');
 });
 
 test('a commit that only a cut-off coordinator has does not lower the lag', () => {

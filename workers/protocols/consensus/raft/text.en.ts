@@ -422,15 +422,15 @@ export const texts = {
   'invariant.raft.lease-holds.broken':
     '<n>{node}</n> answered a read under its lease from term {term}, although <n>{leader}</n> had been elected in term {newest}.',
 
-  'metric.leaderElections': 'Leaders elected',
+  'metric.leaderElections': 'Raft leaders elected',
   'metric.electionTimeMeanMs': 'Mean time from candidate to leader (ms)',
-  'metric.entriesCommitted': 'Entries committed',
-  'metric.commitsPerSecond': 'Commits per second',
+  'metric.entriesCommitted': 'Raft entries committed',
+  'metric.commitsPerSecond': 'Raft commits per second',
   'metric.voteRequestsSent': 'Vote requests sent',
   'metric.entryMessagesSent': 'Messages with entries sent',
-  'metric.heartbeatsSent': 'Heartbeats sent',
+  'metric.heartbeatsSent': 'Raft heartbeats sent',
   'metric.snapshotChunksSent': 'Snapshot chunks sent',
-  'metric.raftRepliesSent': 'Replies sent',
+  'metric.raftRepliesSent': 'Raft replies sent',
   'metric.raftBytesSent': 'Bytes sent by Raft',
 
   'raft.timer.transfer.next': '{node} gives up the transfer of leadership',

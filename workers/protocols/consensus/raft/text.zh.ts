@@ -341,15 +341,15 @@ export const texts = {
   'invariant.raft.lease-holds.broken':
     '<n>{node}</n> 凭任期 {term} 的租约答复了读请求，而 <n>{leader}</n> 已在任期 {newest} 当选。',
 
-  'metric.leaderElections': '当选次数',
+  'metric.leaderElections': 'Raft 当选次数',
   'metric.electionTimeMeanMs': '从参选到当选的平均用时（ms）',
-  'metric.entriesCommitted': '已提交条目',
-  'metric.commitsPerSecond': '每秒提交',
+  'metric.entriesCommitted': 'Raft 已提交条目',
+  'metric.commitsPerSecond': 'Raft 每秒提交',
   'metric.voteRequestsSent': '发出的投票请求',
   'metric.entryMessagesSent': '发出的带条目消息',
-  'metric.heartbeatsSent': '发出的心跳',
+  'metric.heartbeatsSent': 'Raft 发出的心跳',
   'metric.snapshotChunksSent': '发出的快照块',
-  'metric.raftRepliesSent': '发出的回复',
+  'metric.raftRepliesSent': 'Raft 发出的回复',
   'metric.raftBytesSent': 'Raft 发出的字节',
 
   'raft.timer.transfer.next': '{node} 放弃移交领导权',

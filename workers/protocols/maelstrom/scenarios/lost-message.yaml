@@ -1,12 +1,12 @@
 id: maelstrom-lost-message
 title:
-  en: 'Maelstrom broadcast: one cut loses a message'
+  en: 'Maelstrom broadcast: one cut loses messages'
   zh: Maelstrom 广播：断一条链路就丢消息
 watch:
   en: >-
-    These nodes pass each number on once, which is enough for challenge 3b of Gossip Glomers. The link from n1 to n2 is
-    cut for one second. What it drops is never sent again, and a final read lacks it.
-  zh: 这些节点对每个数字只转发一次，用来通过 Gossip Glomers 的挑战 3b 足够了。n1 到 n2 的链路断开一秒，期间丢掉的消息不会重发，最终读取时就少了。
+    These nodes pass each number on once, which is enough for challenge 3b of Gossip Glomers. The link between n1 and
+    n2 is cut for one second. What it drops, in either direction, is never sent again, and the final reads lack it.
+  zh: 这些节点对每个数字只转发一次，用来通过 Gossip Glomers 的挑战 3b 足够了。n1 与 n2 之间的链路断开一秒，期间两个方向上丢掉的消息不会重发，最终读取时就少了。
 try:
   en: At the broken check at the end, “Why?” leads back to the cut. Then let the nodes repeat what is not acknowledged.
   zh: 在结尾未通过的检查处问“为什么？”，会一路追溯到断线。再让节点重发未被确认的消息。

@@ -5,8 +5,8 @@ title:
 watch:
   en: >-
     Challenges 3d and 3e of Gossip Glomers count messages and measure latency. All nine nodes are linked, but they
-    pass messages on only along the shaded tree. So a broadcast takes eight messages, and a read none.
-  zh: Gossip Glomers 的挑战 3d 和 3e 既数消息，也量延迟。九个节点两两相连，但只沿灰色标出的那棵树转发消息，所以每次广播只要八条消息，读取则一条也不用。
+    pass messages on only along the shaded tree. So a broadcast takes eight messages between nodes, and a read none.
+  zh: Gossip Glomers 的挑战 3d 和 3e 既数消息，也量延迟。九个节点两两相连，但只沿灰色标出的那棵树转发消息，所以每次广播只要八条节点间的消息，读取则一条也不用。
 try:
   en: Choose the topology grid, then total. How many messages does an operation take now?
   zh: 把拓扑改成 grid，再改成 total。现在每次操作要多少条消息？

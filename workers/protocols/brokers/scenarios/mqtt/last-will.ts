@@ -10,7 +10,7 @@ export const lastWill = mqttScenario({
       title: 'MQTT: the last will reports a dead device',
       watch:
         'The pump loses power at 3 s and cannot close its connection. The broker notices only when 1.5 times the keep-alive has passed. Then it publishes the pump’s last will: “offline”.',
-      try: 'Crash the fan. Then undo that, select it and choose “Disconnect properly” under “Request”: only one of these makes the broker publish the fan’s last will.',
+      try: 'Crash the fan. Then undo that, select it and choose “Disconnect gracefully” under “Request”: only one of these makes the broker publish the fan’s last will.',
     },
     zh: {
       title: 'MQTT：遗嘱消息报告设备掉线',

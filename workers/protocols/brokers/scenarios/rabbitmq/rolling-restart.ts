@@ -14,13 +14,13 @@ export const rollingRestart = clusterScenario({
     en: {
       title: 'RabbitMQ rolling restart: one broker at a time',
       watch:
-        'b1, b2 and b3 are stopped and started in turn. A stopping broker closes its connections and hands the quorum queue to another leader, and the programs move on to the next broker. No message is lost, but the one that the worker had in hand is delivered again.',
+        'b1, b2 and b3 are stopped and started in turn. A stopping broker closes its connections, and hands the quorum queue over if it is the leader. The programs move on to the next broker. No message is lost, but the one that the worker has in hand is delivered again, and the shop resends what is unconfirmed.',
       try: 'Make the default queue type classic, and count the nacks while b1 is down. Then stop w1 gracefully: it finishes its message first.',
     },
     zh: {
       title: 'RabbitMQ 滚动重启：一次只停一个节点',
       watch:
-        'b1、b2、b3 依次停止再启动。节点停止前会断开连接，并把仲裁队列交给新的领导者，程序则改连下一个节点。消息一条不丢，但消费者手上的那一条会再投递一次。',
+        'b1、b2、b3 依次停止再启动。节点停止前会断开连接，如果它是领导者，还会交出仲裁队列；程序则改连下一个节点。消息一条不丢，但消费者手上的那一条会再投递一次，商店也会重发未确认的消息。',
       try: '把默认队列类型改为经典队列，数一数 b1 停机期间有多少 nack。再正常停止 w1：它会先处理完手上的消息。',
     },
   },
