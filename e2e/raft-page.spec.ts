@@ -53,7 +53,7 @@ async function isSplit(page: Page): Promise<void> {
 async function electsOnTheOtherSide(page: Page): Promise<void> {
   await goTo(page, '4.2 s');
   await expect(network(page).getByRole('button', { name: /^S[345], leader, term/ })).toBeVisible();
-  await expect(node(page, 'S1')).toHaveAccessibleName(/^S1, leader, term 1, cannot reach a majority/);
+  await expect(node(page, 'S1')).toHaveAccessibleName(/^S1, leader, term 1, hears from no majority/);
 }
 
 test(

@@ -232,12 +232,18 @@ group('every kind of event', () => {
 });
 
 test('a timer says what it is for, where its protocol has written that', () => {
-  const next = describeNext(event(3, { kind: 'timer', timer: 'spf' }), scene);
+  const effects = [{ kind: 'routes', changed: 1 }] as const;
+  const next = describeNext(event(3, { kind: 'timer', timer: 'spf' }, { effects }), scene);
   expect(translate(next.key, next.args)).toBe('a computes its shortest paths');
-  const watching = describeNext(event(3, { kind: 'timer', timer: 'dead:a-b' }), scene);
+  const watching = describeNext(event(3, { kind: 'timer', timer: 'dead:a-b' }, { effects }), scene);
   expect(translate(watching.key, watching.args)).toBe('a checks whether Hellos still come over a-b');
   const unwritten = describeNext(event(3, { kind: 'timer', timer: 'x' }), scene);
   expect(translate(unwritten.key, unwritten.args)).toBe('timer x of a expires');
+});
+
+test('a timer that will find nothing to do does not announce its purpose', () => {
+  const idle = describeNext(event(3, { kind: 'timer', timer: 'spf' }), scene);
+  expect(translate(idle.key, idle.args)).toBe('timer spf of a expires');
 });
 
 function said(input: Input, rest: Partial<TapeEvent> = {}): { readonly sentence: string; readonly why: string | null } {

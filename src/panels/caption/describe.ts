@@ -54,16 +54,20 @@ export function describe(event: TapeEvent, scene: CaptionContext): EventDescript
 }
 
 /**
- * What comes next, in a few words. A timer says what it is for, if its protocol has written that; so may what the next
- * event notes (`KEY.soon`). Otherwise it is named by what sets it off.
+ * What comes next, in a few words. What the next event notes may say so (`KEY.soon`), and a timer says what it is for,
+ * unless it finds nothing to do. Otherwise the event is named by what sets it off.
  */
 export function describeNext(next: TapeEvent, scene: CaptionContext): Sentence {
   const { input } = next;
-  const timer = input.kind === 'timer' ? timerLine({ ...next, timer: input.timer }, 'next') : null;
-  if (timer) return timer;
   const soon = heaviestNote(next)?.note;
   const soonKey = `${soon?.key}.soon`;
   if (soon && hasText(soonKey)) return { key: soonKey, args: { node: next.node, ...soon.args } };
+  if (input.kind === 'timer') {
+    const timer = { ...next, timer: input.timer };
+    const acts = next.effects.some(({ kind }) => kind !== 'timer') || timerLine(timer, 'sentence') !== null;
+    const purpose = acts && timerLine(timer, 'next');
+    if (purpose) return purpose;
+  }
   if (input.kind === 'intervention') {
     return { key: 'caption.next.intervention', args: { action: scene.label(actionLabel(input.intervention.do)) } };
   }

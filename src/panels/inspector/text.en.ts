@@ -62,7 +62,7 @@ export const texts = {
   'inspector.fields_one': '{count} field',
   'inspector.fields_other': '{count} fields',
   'inspector.more-items': '{count} more',
-  'inspector.log.not-committed': 'not committed',
+  'inspector.log.not-committed': 'not committed here',
   'inspector.log.commit': 'commit index',
   'inspector.log.commit-not-applied': 'commit index, not applied',
   'inspector.log.not-applied': 'not applied',

@@ -58,7 +58,7 @@ export const texts = {
   'inspector.items_other': '{count} 项',
   'inspector.fields_other': '{count} 个字段',
   'inspector.more-items': '还有 {count} 项',
-  'inspector.log.not-committed': '未提交',
+  'inspector.log.not-committed': '本节点未提交',
   'inspector.log.commit': '提交索引',
   'inspector.log.commit-not-applied': '提交索引，未应用',
   'inspector.log.not-applied': '未应用',

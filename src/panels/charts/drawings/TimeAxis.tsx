@@ -39,7 +39,9 @@ export function TimeAxis({ x, width, session }: Props): ReactNode {
   useEffect(() =>
     followSlowly(session, () => {
       const { time } = session.player.playhead;
-      if (pill.current) pill.current.textContent = formatNow(time, x.domain()[1]!);
+      const end = x.domain()[1]!;
+      // After a run's last event the axis stays, and the label waits at its end.
+      if (pill.current) pill.current.textContent = `${formatNow(time, end)}${time > end ? ' →' : ''}`;
       // Half a number beside the label would be read as another number.
       for (const tick of axis.current?.children ?? []) {
         tick.classList.toggle(

@@ -156,7 +156,12 @@ function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNod
   const text = useText();
   const [asTable, setAsTable] = useState(false);
   const finding = text(runtimeKey(track.finding.key), track.finding.args, sessionNames(session));
-  const rows = drawn.lanes.map((lane): TimeRow => ({
+  // Levels are labelled with their values, so they are of the playhead too.
+  const lanes = drawn.lanes.map((lane, at) => {
+    const now = track.lanes[at];
+    return lane.kind === 'values' && now?.kind === 'values' && now.levels ? { ...lane, levels: now.levels } : lane;
+  });
+  const rows = lanes.map((lane): TimeRow => ({
     key: lane.name.key,
     height: heightOf(lane),
     label: <span aria-hidden="true">{text(runtimeKey(lane.name.key), lane.name.args)}</span>,

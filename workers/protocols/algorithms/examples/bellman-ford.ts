@@ -61,7 +61,7 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Bellman–Ford: bad news travels slowly', zh: 'Bellman–Ford：坏消息传得慢' },
     watch: {
-      en: 'At 200 ms the link x–y rises from 4 to 60. y believes z’s old distance of 5, z believes y’s new one, and they count up in 44 exchanges until z prefers its own link of 50.',
+      en: 'At 200 ms the link x–y rises from 4 to 60. y believes z’s old distance of 5, z believes y’s new one, and they count up 44 times, from 6 to 50, until z prefers its own link of 50.',
       zh: '200 ms 时链路 x–y 的开销从 4 涨到 60。y 相信 z 的旧距离 5，z 又相信 y 的新距离，两者来回加了 44 次，z 才改走自己那条开销为 50 的链路。',
     },
     try: {

@@ -64,24 +64,24 @@ export default defineProtocol<State, Message>({
     confirmed: { en: 'confirmed', zh: '已确认' },
     applied: { en: 'last write', zh: '最近的写入' },
     confirms: {
-      en: '{node} is the tail: every server has write {number}, so it is confirmed.',
-      zh: '{node} 是链尾：所有服务器都有了写入 {number}，可以确认。',
+      en: '{node} is the tail: write {number} has passed down the chain, so it is confirmed.',
+      zh: '{node} 是链尾：写入 {number} 已传完整条链，可以确认。',
     },
     'a confirmed write is on every server': {
-      en: 'A confirmed write is on every server',
-      zh: '已确认的写入存在于每台服务器上',
+      en: 'A confirmed write is on every running server',
+      zh: '已确认的写入存在于每台运行中的服务器上',
     },
     'a confirmed write is on every server.violated': {
-      en: 'A server lacks a confirmed write',
-      zh: '有服务器缺少已确认的写入',
+      en: 'A server lacked a confirmed write',
+      zh: '有服务器曾缺少已确认的写入',
     },
     writes: { en: 'Writes', zh: '写入次数' },
   },
   scenario: {
     title: { en: 'Chain replication: in at the head, confirmed by the tail', zh: '链式复制：链头写入，链尾确认' },
     watch: {
-      en: 'A write passes down the chain, so whatever the tail has, all servers have. s2 crashes at 500 ms, and from then on s1 sends to s3.',
-      zh: '写入沿着链逐台传递，所以链尾有的数据，每台服务器都有。s2 在 500 ms 时崩溃，此后 s1 改发给 s3。',
+      en: 'A write passes down the chain, so whatever the tail has, the whole chain has. s2 crashes at 500 ms, and from then on s1 sends to s3.',
+      zh: '写入沿着链逐台传递，所以链尾有的数据，链上每台服务器都有。s2 在 500 ms 时崩溃，此后 s1 改发给 s3。',
     },
     try: {
       en: 'Restart s2. Why must a real chain copy its data to a server before that joins?',

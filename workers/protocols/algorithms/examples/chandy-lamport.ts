@@ -66,7 +66,7 @@ export default defineProtocol<State, Message>({
   texts: {
     balance: { en: 'balance', zh: '余额' },
     recorded: { en: 'recorded', zh: '已记录' },
-    'in flight': { en: 'in flight', zh: '在途' },
+    'in flight': { en: 'recorded in flight', zh: '记下的在途' },
     'awaits a marker from': { en: 'awaits a marker from', zh: '等待对方的标记' },
     recording: { en: 'Recording', zh: '记录中' },
     records: {

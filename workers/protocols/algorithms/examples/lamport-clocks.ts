@@ -28,7 +28,12 @@ export default defineProtocol<State, Message>({
   },
   receive(self, state, from, message) {
     const clock = (self.bug('no-maximum') ? state.clock : Math.max(state.clock, message.clock)) + 1;
-    self.note('received', { from, own: state.clock, theirs: message.clock, clock });
+    self.note(self.bug('no-maximum') ? 'ignored' : 'received', {
+      from,
+      own: state.clock,
+      theirs: message.clock,
+      clock,
+    });
     return { ...state, clock, sentAt: message.clock };
   },
   table: ({ clock }) => ({ clock }),
@@ -41,6 +46,10 @@ export default defineProtocol<State, Message>({
   },
   texts: {
     clock: { en: 'clock', zh: '时钟' },
+    ignored: {
+      en: '{node} ignores the clock {theirs} of {from}, and sets its own to {own} + 1 = {clock}.',
+      zh: '{node} 不理会 {from} 的时钟 {theirs}，把自己的设为 {own} + 1 = {clock}。',
+    },
     received: {
       en: '{node} receives from {from}, and sets its clock to max({own}, {theirs}) + 1 = {clock}.',
       zh: '{node} 收到 {from} 的消息，把时钟设为 max({own}, {theirs}) + 1 = {clock}。',

@@ -77,8 +77,8 @@ export default defineProtocol<State, Message>({
     prepared: { en: 'Prepared', zh: '已准备' },
     committed: { en: 'Committed', zh: '已提交' },
     commits: {
-      en: '{node} has {quorum} commits for {value}, and executes it.',
-      zh: '{node} 收到 {quorum} 个对 {value} 的提交，开始执行。',
+      en: '{node} has at least {quorum} commits for {value}, and executes it.',
+      zh: '{node} 收到至少 {quorum} 个对 {value} 的提交，开始执行。',
     },
     'honest nodes commit the same value': { en: 'Honest nodes commit the same value', zh: '诚实节点提交相同的值' },
     'honest nodes commit the same value.violated': {

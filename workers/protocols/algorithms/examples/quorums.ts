@@ -100,8 +100,8 @@ export default defineProtocol<State, Message>({
       zh: 'Quorum（N、R、W）：每次读都能碰到最近的写',
     },
     watch: {
-      en: 'A write waits for two of three replicas, and so does a read. Since R + W > N, one of them has the newest version, although messages are lost. The read repairs the other.',
-      zh: '写操作等三个副本中的两个确认，读操作也等两个。因为 R + W > N，即使有消息丢失，其中也必有一个存着最新版本；读操作顺便修复另一个。',
+      en: 'A write waits for two of three replicas, and so does a read. Since R + W > N, one of them has the newest version, although messages are lost. If the other is behind, the read repairs it.',
+      zh: '写操作等三个副本中的两个确认，读操作也等两个。因为 R + W > N，即使有消息丢失，其中也必有一个存着最新版本；另一个若落后，读操作顺便修复它。',
     },
     try: { en: 'Set R and W to 1. When does a read miss a write?', zh: '把 R 和 W 都设为 1。什么时候会读到旧值？' },
     suggestion: {

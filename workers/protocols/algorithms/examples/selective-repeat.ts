@@ -90,7 +90,7 @@ export default defineProtocol<State, Message>({
     timeout: { en: 'Timeout', zh: '超时' },
   },
   scenario: {
-    title: { en: 'Selective repeat: only the lost packet is sent again', zh: '选择重传：只重发丢失的分组' },
+    title: { en: 'Selective repeat: a loss repeats only one packet', zh: '选择重传：一次丢失只重发一个分组' },
     watch: {
       en: 'Each packet has its own timer and its own acknowledgement. The receiver buffers what comes after a gap, and delivers it when the gap is closed.',
       zh: '每个分组有自己的定时器和确认。接收方缓存缺口之后的分组，等缺口补上再一并交付。',

@@ -157,7 +157,8 @@ export const split = commitScenario({
   suggestion: {
     label: { en: 'Cut R3 off', zh: '隔开 R3' },
     at: 56 * MILLISECOND,
-    do: [{ kind: 'partition', cuts: ['TM-R3', 'R1-R3', 'R2-R3'].map((link) => ({ link })) }],
+    // Halfway, the cut in R1–R3 would lie on TM–R2.
+    do: [{ kind: 'partition', cuts: [{ link: 'TM-R3' }, { link: 'R1-R3', position: 0.75 }, { link: 'R2-R3' }] }],
     expect: [violates('commit.atomic')],
   },
   processes: commitOn({ phases: 3 }),

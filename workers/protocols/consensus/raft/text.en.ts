@@ -100,6 +100,7 @@ export const texts = {
   'raft.term.why': '<v>currentTerm</v>= <b>{was}</b> < <b>{term}</b>; it has not voted in term {term} yet',
   'raft.quorum-lost.sentence':
     '<n>{node}</n> has not heard from a majority for a whole election timeout, so it stepped down as leader.',
+  'raft.quorum-lost.soon': '{node} steps down',
   'raft.quorum-lost.why':
     '<v>heard from</v>= <b>{count}</b> of <b>{servers}</b> in <b>{timeout}</b> ms, itself included; majority = <b>{majority}</b>',
   'raft.quorum-lost.why_joint':
@@ -345,7 +346,7 @@ export const texts = {
   'raft.read-lease.why':
     '<v>lease</v>= <b>{left}</b> ms left; it lasts an election timeout of <b>{timeout}</b> ms, less {drift}% for clock drift; read index <b>{index}</b>',
 
-  'raft.says.alone': 'cannot reach a majority',
+  'raft.says.alone': 'hears from no majority',
   'raft.says.votes': '{count} of {servers} votes',
   'raft.says.votes_joint': '{countOld} of {serversOld} old, {count} of {servers} new votes',
   'role.pre-candidate': 'Pre-candidate',

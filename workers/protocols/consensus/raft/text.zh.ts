@@ -77,6 +77,7 @@ export const texts = {
   'raft.term.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知任期 {term} 已经开始，随即进入该任期。',
   'raft.term.why': '<v>currentTerm</v>= <b>{was}</b> < <b>{term}</b>；它在任期 {term} 还没有投票',
   'raft.quorum-lost.sentence': '<n>{node}</n> 在整个选举超时内没有得到多数派的回应，于是退位。',
+  'raft.quorum-lost.soon': '{node} 退位',
   'raft.quorum-lost.why':
     '<v>有回应的</v>= <b>{servers}</b> 台中的 <b>{count}</b> 台（含自己），在 <b>{timeout}</b> ms 内；多数派 = <b>{majority}</b>',
   'raft.quorum-lost.why_joint':
@@ -266,7 +267,7 @@ export const texts = {
   'raft.read-lease.why':
     '<v>租约</v>= 还剩 <b>{left}</b> ms；全长为选举超时 <b>{timeout}</b> ms，再减 {drift}% 的时钟漂移；读取索引 <b>{index}</b>',
 
-  'raft.says.alone': '联系不上多数派',
+  'raft.says.alone': '未收到多数派回应',
   'raft.says.votes': '{servers} 票中得 {count} 票',
   'raft.says.votes_joint': '旧 {serversOld} 票中得 {countOld} 票，新 {servers} 票中得 {count} 票',
   'role.pre-candidate': '预候选者',

@@ -41,12 +41,12 @@ export const leaseChaos = raftScenario({
     en: {
       title: 'Raft leases: the leader keeps changing',
       watch:
-        'The leader changes every half second. Each answers reads locally while its lease lasts, and no read may be stale.',
+        'Until 4.5 s the leader changes every half second. Each answers reads locally while its lease lasts, and no read may be stale.',
       try: 'Turn off the rule that a server which has just heard from a leader does not vote. Then let “Find a bug…” look for a deposed leader that still answers reads.',
     },
     zh: {
       title: 'Raft 租约：领导者不断更换',
-      watch: '每半秒换一次领导者。租约期内，领导者在本地直接答复读请求，但任何一次读取都不能返回旧值。',
+      watch: '4.5 s 之前，每半秒换一次领导者。租约期内，领导者在本地直接答复读请求，但任何一次读取都不能返回旧值。',
       try: '关掉“刚收到过领导者消息的服务器不投票”这条规则，再用“找出错误…”查找已被取代却仍在答复读请求的领导者。',
     },
   },

@@ -2,7 +2,7 @@
 export const texts = {
   'gossip.message.IndirectPing.small': 'IndirectPing without news',
   'gossip.message.Ping.small': 'Ping without news',
-  'gossip.agree': '{agree} of {of} members are up to date',
+  'gossip.agree': '{agree} of {of} members have heard every rumour',
   'gossip.node.member': 'member',
   'gossip.probe.sentence': '<n>{node}</n> pings <n>{member}</n> to check that it is alive.',
   'gossip.answered.sentence': '<n>{member}</n> answered the ping from <n>{node}</n>.',
@@ -62,7 +62,7 @@ export const texts = {
   'gossip.reconnect.why': '<v>failed members</v>= <b>{failed}</b>',
   'gossip.timer.probe.next': '{node} pings the next member',
   'gossip.timer.timeout.next': '{node} starts an indirect probe',
-  'gossip.timer.verdict.next': '{node} begins to suspect',
+  'gossip.timer.verdict.next': 'the probe by {node} ends unanswered',
   'gossip.timer.relay.next': '{node} reports that it got no answer',
   'gossip.timer.gossip.next': '{node} gossips its updates',
   'gossip.timer.suspicion.next': '{node} declares a suspect dead',

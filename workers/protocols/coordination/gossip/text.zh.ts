@@ -2,7 +2,7 @@
 export const texts = {
   'gossip.message.IndirectPing.small': '不带消息的 IndirectPing',
   'gossip.message.Ping.small': '不带消息的 Ping',
-  'gossip.agree': '{of} 个成员中有 {agree} 个掌握最新信息',
+  'gossip.agree': '{of} 个成员中有 {agree} 个已收到全部消息',
   'gossip.node.member': '成员',
   'gossip.probe.sentence': '<n>{node}</n> 探测 <n>{member}</n> 是否存活。',
   'gossip.answered.sentence': '<n>{member}</n> 回应了 <n>{node}</n> 的探测。',
@@ -56,7 +56,7 @@ export const texts = {
   'gossip.reconnect.why': '<v>有故障的成员</v>= <b>{failed}</b>',
   'gossip.timer.probe.next': '{node} 探测下一个成员',
   'gossip.timer.timeout.next': '{node} 发起间接探测',
-  'gossip.timer.verdict.next': '{node} 开始怀疑',
+  'gossip.timer.verdict.next': '{node} 的探测到期，仍无回应',
   'gossip.timer.relay.next': '{node} 报告自己没有收到回应',
   'gossip.timer.gossip.next': '{node} 把新消息告诉别的成员',
   'gossip.timer.suspicion.next': '{node} 判定被怀疑的成员失效',

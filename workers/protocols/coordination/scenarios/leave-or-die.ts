@@ -10,13 +10,13 @@ export const leaveOrDie = gossipScenario({
       title: 'Gossip: leaving vs failing',
       watch:
         'At 2 s m2 leaves and m6 loses power. m2 announces it, and all know within a second. m6 is declared dead only after a probe has failed and the suspicion has timed out.',
-      try: 'Restart m6 after it was declared dead: it rejoins with a higher incarnation number. It ignores news of m2, which it no longer knows, so it never counts as up to date.',
+      try: 'Restart m6 after it was declared dead: it rejoins with a higher incarnation number. It ignores news of m2, which it no longer knows, so it never counts as having heard every rumour.',
     },
     zh: {
       title: 'Gossip：主动离开与故障',
       watch:
         '2 s 时，m2 离开，m6 断电。m2 主动通告，所有成员一秒内就知道。m6 则要等对它的探测失败、怀疑超时之后，才被判定失效。',
-      try: '等 m6 被判定失效后重启它：它用更高的 incarnation 编号重新加入。它已不认识 m2，会忽略有关 m2 的消息，所以始终不算掌握最新信息。',
+      try: '等 m6 被判定失效后重启它：它用更高的 incarnation 编号重新加入。它已不认识 m2，会忽略有关 m2 的消息，所以始终不算“已收到全部消息”。',
     },
   },
   suggestion: {

@@ -39,6 +39,7 @@ export const texts = {
   'zookeeper.leads.why': '<b>{count}</b> of <b>{servers}</b> servers ≥ <b>{majority}</b>; epoch <b>{epoch}</b>',
   'zookeeper.serve.sentence': '<n>{node}</n> is up to date and serves clients.',
   'zookeeper.serve.why': 'leader <n>{leader}</n>, epoch <b>{epoch}</b>, <v>zxid</v>= <b>{zxid}</b>',
+  'zookeeper.give-up.soon': '{node} looks for a leader again',
   'zookeeper.give-up.sentence': '<n>{node}</n> gives up its role and starts a new election.',
   'zookeeper.give-up.sentence_lost':
     '<n>{node}</n> has lost its connection to <n>{leader}</n> and looks for a leader again.',

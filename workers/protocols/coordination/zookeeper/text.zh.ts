@@ -31,6 +31,7 @@ export const texts = {
   'zookeeper.leads.why': '<b>{servers}</b> 台中的 <b>{count}</b> 台 ≥ <b>{majority}</b>；纪元 <b>{epoch}</b>',
   'zookeeper.serve.sentence': '<n>{node}</n> 已完成同步，开始为客户端提供服务。',
   'zookeeper.serve.why': '领导者 <n>{leader}</n>，纪元 <b>{epoch}</b>，<v>zxid</v>= <b>{zxid}</b>',
+  'zookeeper.give-up.soon': '{node} 重新寻找领导者',
   'zookeeper.give-up.sentence': '<n>{node}</n> 放弃当前角色，重新开始选举。',
   'zookeeper.give-up.sentence_lost': '<n>{node}</n> 与 <n>{leader}</n> 的连接断了，重新开始选举。',
   'zookeeper.give-up.sentence_silent': '<n>{node}</n> 太久没有 <n>{leader}</n> 的消息，重新开始选举。',

@@ -114,7 +114,9 @@ const chosenStays: Invariant<Ballots> = {
   on: CHANGES,
   initial: { accepted: [], chosen: null },
   step(ballots, event, worldView, broken) {
-    const accepted = acceptedAt(event, worldView);
+    // A learner stores the chosen value too, but has not accepted it.
+    const accepts = event.effects.some((effect) => effect.kind === 'note' && effect.key === 'paxos.accept');
+    const accepted = accepts && acceptedAt(event, worldView);
     if (!accepted) return ballots;
     const { node, ballot } = accepted;
     const before = ballots.accepted.find((known) => known.ballot === ballot);

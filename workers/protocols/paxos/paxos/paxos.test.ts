@@ -55,8 +55,10 @@ describe('section 2.2', () => {
       action.id === 'crash' ? happens('crash', action.at.time, { kind: 'crash', node: 'S4', disk: 'lost' }) : action,
     );
     const done = toEnd({ ...forgetful, interventions });
-    expect(violations(done).join()).toContain('paxos.chosen-stays');
     const { folds, world, worldView } = done.kernel;
+    // S2 only learns the second value: it is no acceptor.
+    const accepting = world.violations.filter(({ invariant }) => invariant === 'paxos.chosen-stays');
+    expect(accepting.map(({ args }) => args['node'])).toEqual(['S4', 'S5']);
     expect(folds.chartReading(world, worldView).charts).toMatchObject([
       { findings: [{ args: { value: 'tea' } }, { args: { value: 'coffee' } }, { key: 'paxos.chart.overlap' }] },
     ]);

@@ -63,7 +63,7 @@ export const texts = {
   'viewstamped.recovered.why':
     '<v>answers</v>= <b>{responses}</b> ≥ majority = <b>{majority}</b>; latest view = <b>{view}</b>; log up to <b>{op}</b>',
   'viewstamped.timer.election.next': '{node} times out waiting for the primary',
-  'viewstamped.timer.heartbeat.next': '{node} sends a heartbeat',
+  'viewstamped.timer.heartbeat.next': '{node} sends its periodic message',
   'viewstamped.says.recovering': '{responses} {responses:answer|answers}',
 
   'ask.order': 'Submit a command',

@@ -54,7 +54,7 @@ export const texts = {
   'viewstamped.recovered.why':
     '<v>答复</v>= <b>{responses}</b> ≥ 多数派 = <b>{majority}</b>；最新视图 = <b>{view}</b>；日志到 <b>{op}</b>',
   'viewstamped.timer.election.next': '{node} 太久没有主副本的消息',
-  'viewstamped.timer.heartbeat.next': '{node} 向其他副本发送心跳',
+  'viewstamped.timer.heartbeat.next': '{node} 发送周期性消息',
   'viewstamped.says.recovering': '{responses} 个答复',
 
   'ask.order': '提交一条命令',

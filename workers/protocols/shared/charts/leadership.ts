@@ -53,6 +53,7 @@ type Seen = {
    */
   readonly commits: { readonly first: Nanoseconds; readonly last: Nanoseconds; readonly pause: Nanoseconds } | null;
   readonly latencies: Histogram;
+  readonly slowest: Nanoseconds;
   /** When each entry was first applied. `took` holds pairs: that time, and the latency of the entry. */
   readonly decisions: Newest<Nanoseconds>;
   readonly took: Newest<number>;
@@ -71,6 +72,7 @@ const nothing: Seen = {
   entries: 0,
   commits: null,
   latencies: emptyHistogram,
+  slowest: 0,
   decisions: none,
   took: none,
 };
@@ -120,6 +122,7 @@ function apply(seen: Seen, index: number, entry: string, time: Nanoseconds): See
     commits,
     waiting: seen.waiting.filter((each) => each !== proposed),
     latencies: withSample(seen.latencies, took),
+    slowest: Math.max(seen.slowest, took),
     took: withNewest(seen.took, [time, took], 2 * MARKS),
   };
 }
@@ -212,9 +215,11 @@ function commitTracks(seen: Seen, now: Nanoseconds): readonly Track[] {
   return [speed, ...latencyTracks(seen)];
 }
 
-function latencyTracks({ latencies, took }: Seen): readonly Track[] {
-  const [median, p99] = [percentile(latencies, 50), percentile(latencies, 99)];
-  if (median === null || p99 === null) return [];
+function latencyTracks({ latencies, slowest, took }: Seen): readonly Track[] {
+  if (latencies.count === 0) return [];
+  // The upper bound of a bucket may exceed every sample in it.
+  const latencyAt = (percent: number): Nanoseconds => Math.min(slowest, percentile(latencies, percent)!);
+  const [median, p99] = [latencyAt(50), latencyAt(99)];
   const lane: Lane = {
     kind: 'values',
     name: { key: 'leadership.lane.latency' },
@@ -228,7 +233,7 @@ function latencyTracks({ latencies, took }: Seen): readonly Track[] {
   const args = { median: millisecondsOf(median), p99: millisecondsOf(p99), entries: latencies.count };
   const figures = [50, 90, 99, 99.9].map((percent): TrackFigure => ({
     name: { key: 'leadership.percentile', args: { percent } },
-    value: percentile(latencies, percent)!,
+    value: latencyAt(percent),
     unit: 'time',
   }));
   const finding = { key: 'leadership.latency', args: { median: args.median } };
