@@ -29,7 +29,9 @@ test('routers without probes are neither healthy nor idle, and those with probes
 });
 
 test('a moment within an outage in which nothing is overdue yet is told as hindsight', () => {
-  expect(verdictAt('broker-consumer-protocol', 19.3, 24)).toBe('Trouble ahead: in hindsight, an outage from 1.67 s');
+  expect(verdictAt('broker-consumer-protocol', 19.3, 24)).toBe(
+    'Trouble building up: in hindsight, an outage from 1.67 s',
+  );
 });
 
 test('a moment before the crash is not in trouble, although the only transaction will hang', () => {
@@ -104,6 +106,7 @@ test.each([
   ['commit-three-phase', 2, /^Last work failed: outage from 0.052 s to 0.67 s · outcome known at .*abort/],
   ['paxos-gap', 0.27, /^Just recovered: outage from 0.065 s to 0.258 s/],
   ['application-sensor-fleet', 13, /^In trouble since 10.1 s: port: 1 overdue/],
+  ['system-metastable', 5.4, /^Stalled since 3.77 s: 1 late, \d+ overdue since 3.08 s$/],
   ['raft-lease', 8, /^Last work failed: 1 failed · no work is offered now$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {
   expect(verdictAt(id, seconds)).toMatch(verdict);
@@ -114,6 +117,15 @@ test('a run in which one of two requests has failed is not healthy', () => {
   const { folds, world } = run(applySettings(post, { set: post.opening.beside! }, registry), 0.5 * SECOND).kernel;
   const report = folds.report(world, 0.5 * SECOND)!;
   expect(verdictOf(report, { outages: [], hasErrors: false }, folds.subject, translate).title).toBe('Up, with errors');
+});
+
+test('after the last event, a run whose window is empty is idle', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'message-wait-or-send')!;
+  const { folds, world } = run(scenario, 0.22 * SECOND).kernel;
+  const report = folds.report(world, 0.22 * SECOND)!;
+  const titleOf = (isOver: boolean) =>
+    verdictOf(report, { outages: [], hasErrors: false, isOver }, folds.subject, translate).title;
+  expect([false, true].map(titleOf)).toEqual(['Healthy', 'Idle']);
 });
 
 test('the delay names its period, and says when it holds the waits of unfinished work', () => {

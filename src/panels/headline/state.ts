@@ -81,7 +81,10 @@ function troubleLine({ headline, groups, outages }: WorkReport, text: Translate)
       });
   const isPartial =
     suffering.length > 0 && (suffering.length < groups.length || headline.overdue + headline.failed === 0);
-  return isPartial ? text('headline.in-groups', { groups: suffering.map(({ name }) => name), counts }) : counts;
+  const line = isPartial ? text('headline.in-groups', { groups: suffering.map(({ name }) => name), counts }) : counts;
+  // The state above the line may have begun later than the outage whose work is counted.
+  const time = outage && shortInstant(outage.from);
+  return time && time !== shortInstant(headline.since ?? 0) ? text('headline.counted-since', { line, time }) : line;
 }
 
 /** The failures so far, and what is left of them: the window's figures show both, also beside "Healthy". */
@@ -137,8 +140,22 @@ function qualifiedState({ headline, outages }: WorkReport, window: Nanoseconds) 
   return last && time - window <= (last.to ?? time) ? 'recovered' : 'errors';
 }
 
-/** What is known of a run besides its report: all outages that are computed, and whether a check has failed by now. */
-export type Hindsight = { readonly outages: readonly RunOutage[]; readonly hasErrors: boolean };
+/**
+ * What is known of a run besides its report: all outages that are computed, whether a check has failed by now, and
+ * whether the last event has passed.
+ */
+export type Hindsight = {
+  readonly outages: readonly RunOutage[];
+  readonly hasErrors: boolean;
+  readonly isOver?: boolean;
+};
+
+/** A report takes a long silence to call a run idle, since more work may come. After the last event none does. */
+function atRest(report: WorkReport): WorkReport {
+  const { headline } = report;
+  const isIdle = headline.state === 'healthy' && !headline.agreement && hasRunOut(report);
+  return isIdle ? { ...report, headline: { ...headline, state: 'idle' } } : report;
+}
 
 /** `look`: the state whose icon and colour it has. */
 type Verdict = { readonly look: WorkState; readonly title: string; readonly detail: string };
@@ -149,11 +166,12 @@ type Verdict = { readonly look: WorkState; readonly title: string; readonly deta
  * is over, while the rail's band has ended.
  */
 export function verdictOf(
-  report: WorkReport,
-  { outages, hasErrors }: Hindsight,
+  measured: WorkReport,
+  { outages, hasErrors, isOver }: Hindsight,
   subject: HeadlineSubject,
   text: Translate,
 ): Verdict {
+  const report = isOver ? atRest(measured) : measured;
   const { state, time, recent } = report.headline;
   const [title, detail] = [stateTitle(report, subject, text), stateDetail(report, subject, text)];
   if (subject.unit === 'packets') return { look: 'idle', title, detail };

@@ -28,6 +28,8 @@ export type RunHeadline = RunOnPage & {
   readonly outages: readonly RunOutage[];
   /** A check has failed by then, or has counted a loss. */
   readonly hasErrors: boolean;
+  /** The run's last event has passed. */
+  readonly isOver: boolean;
 };
 
 export type Headlines = {
@@ -64,7 +66,7 @@ export function useHeadlines(session: Session): Headlines {
   const latest = Math.max(horizon, ...measures.map((each) => each?.work?.headline.time ?? 0));
   const runs = onPage.map((run, at): RunHeadline => {
     const { event = -1, work: report = null, windows = [], expectations = [] } = measures[at] ?? {};
-    const { headlines = [], outages = [], violations = [], losses = [] } = indexes[at] ?? {};
+    const { headlines = [], outages = [], violations = [], losses = [], ended = false, events = 0 } = indexes[at] ?? {};
     const hasErrors = [...violations, ...losses].some((each) => each.event <= event);
     const now = report?.headline ?? null;
     const history = withQuietEnd(
@@ -72,7 +74,18 @@ export function useHeadlines(session: Session): Headlines {
       now,
       subject?.window ?? Infinity,
     );
-    return { ...run, event, report, now, windows, expectations, history, outages, hasErrors };
+    return {
+      ...run,
+      event,
+      report,
+      now,
+      windows,
+      expectations,
+      history,
+      outages,
+      hasErrors,
+      isOver: ended && event >= events - 1,
+    };
   });
   const readings = runs.flatMap(({ now }) => now ?? []);
   const end = Math.max(1, ...runs.flatMap(({ now, history }) => [now?.time ?? 0, history.at(-1)?.time ?? 0]));

@@ -9,13 +9,13 @@ export const losingAServer = balanceScenario({
     en: {
       title: 'Consistent hashing: few keys move when a server dies',
       watch:
-        'S3 crashes at 1 s, and health checks detect it. On the hash ring (A) only the keys of S3 move; with the hash modulo the number of servers (B) nearly all keys move.',
+        'S3 crashes at 1 s, and health checks detect it. On the hash ring (A) only the keys of S3 move; with the hash modulo the number of servers (B) most keys move.',
       try: 'Set the policy of B to Maglev before the crash: nearly as few keys move as on the ring.',
     },
     zh: {
       title: '一致性哈希：服务器宕机，只有少数键迁移',
       watch:
-        'S3 在 1 s 崩溃，健康检查随后发现。在哈希环上（A），只有 S3 的键需要迁移；若用哈希值对服务器数取模（B），几乎所有的键都要迁移。',
+        'S3 在 1 s 崩溃，健康检查随后发现。在哈希环上（A），只有 S3 的键需要迁移；若用哈希值对服务器数取模（B），大多数键都要迁移。',
       try: '在崩溃之前把 B 的策略设为 Maglev：迁移的键几乎和哈希环一样少。',
     },
   },

@@ -9,13 +9,13 @@ export const waitOrSend = patternsScenario({
     en: {
       title: 'Sync vs async: wait, or keep sending?',
       watch:
-        'Five messages over the same link. In A the truck waits for the answer to each: while the answer travels, the link carries nothing. In B it keeps sending, with up to five messages in flight, and the last one arrives in less than half the time.',
+        'Five messages over the same link. In A the truck waits for the answer to each: while the answer travels back, it sends nothing. In B it keeps sending, with up to five messages in flight, and the last one arrives in less than half the time.',
       try: 'Predict when the truck in A will send its third message. Then set the latency to 20 ms: how much time does A now lose waiting for answers, and how much does B?',
     },
     zh: {
       title: '同步与异步：等应答，还是继续发？',
       watch:
-        '卡车经同一条链路发送五条消息。A 里它每发一条都等应答：应答在路上时，链路空着。B 里它继续发，最多五条同时在途，最后一条用不到一半的时间就到了。',
+        '卡车经同一条链路发送五条消息。A 里它每发一条都等应答：应答在路上时，它什么也不发。B 里它继续发，最多五条同时在途，最后一条用不到一半的时间就到了。',
       try: '先猜一猜 A 里的 truck 何时发出第三条消息。再把时延设为 20 ms：A 等待答复要损失多少时间，B 呢？',
     },
   },

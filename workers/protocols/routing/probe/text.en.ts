@@ -31,12 +31,12 @@ export const texts = {
   'setting.probe.to': 'receiver of the probes',
   'setting.probe.interval': 'time between probes',
 
-  'probe.way.none': '{time} ms without a route',
-  'probe.way.found': 'Every probe has found a route',
-  'probe.way.none_named': '{from} to {to}: {time} ms without a route',
-  'probe.way.found_named': '{from} to {to}: every probe has found a route',
+  'probe.way.none': 'Probes interrupted for {time} ms',
+  'probe.way.found': 'No probe has been lost',
+  'probe.way.none_named': '{from} to {to}: probes interrupted for {time} ms',
+  'probe.way.found_named': '{from} to {to}: no probe has been lost',
   'probe.way.sum': '<v>lost</v> {lost} ÷ {sent} {sent:probe|probes} = <b>{part}%</b>',
-  'probe.way.last': 'the last time without a route',
+  'probe.way.last': 'the last interruption of the probes',
   'probe.lane.delay': 'delay',
   'probe.lane.lost': 'lost',
 } as const;

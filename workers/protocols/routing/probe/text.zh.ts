@@ -28,12 +28,12 @@ export const texts = {
   'setting.probe.to': '探测包接收节点',
   'setting.probe.interval': '探测包发送间隔',
 
-  'probe.way.none': '有 {time} ms 没有可用路由',
-  'probe.way.found': '所有探测包都有可用路由',
-  'probe.way.none_named': '{from} 到 {to}：有 {time} ms 没有可用路由',
-  'probe.way.found_named': '{from} 到 {to}：所有探测包都有可用路由',
+  'probe.way.none': '探测流中断了 {time} ms',
+  'probe.way.found': '没有探测包丢失',
+  'probe.way.none_named': '{from} 到 {to}：探测流中断了 {time} ms',
+  'probe.way.found_named': '{from} 到 {to}：没有探测包丢失',
   'probe.way.sum': '<v>丢失</v> {lost} ÷ {sent} 个探测包 = <b>{part}%</b>',
-  'probe.way.last': '最近一次没有可用路由的时长',
+  'probe.way.last': '探测流最近一次中断的时长',
   'probe.lane.delay': '时延',
   'probe.lane.lost': '丢失',
 } as const;

@@ -146,7 +146,7 @@ export const texts = {
   'service.says.held': 'connections: {held}',
   'service.says.hits': '{hits}% hits',
   'service.says.waiting': '{busy} busy, {waiting} waiting',
-  'service.field.utilisation': 'Utilisation, last 60 s',
+  'service.field.utilisation': 'Utilisation, last ≤60 s',
   'service.field.connections': 'Connections in use',
   'service.field.workers': 'Busy workers',
   'service.field.waiting': 'Waiting',
@@ -164,7 +164,8 @@ export const texts = {
   'service.line.done': 'done',
   'service.line.failed': 'failed',
   'service.line.part': '{part}',
-  'service.finding.busiest': 'The busiest running part is <b>{part}</b>: {percent}% busy in the last 60 s.',
+  'service.finding.busiest':
+    'The busiest running part is <b>{part}</b>: {percent}% busy so far (over the last 60 s at most).',
   'service.finding.part': '{part}: {percent}% busy',
   'service.bottleneck.part.down': '<b>{part}</b> is down',
   'service.bottleneck.part.unreachable': '<b>{part}</b> cannot be reached',
@@ -185,5 +186,5 @@ export const texts = {
   'metric.answersTooLate': 'Answers that came too late',
   'metric.messagesSkipped': 'Messages skipped after an error',
   'metric.cacheHitRatio': 'Cache hit ratio',
-  'metric.bottleneckPercent': 'Busiest part, last 60 s (%)',
+  'metric.bottleneckPercent': 'Busiest live part, last ≤60 s (%)',
 };

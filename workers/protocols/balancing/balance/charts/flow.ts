@@ -2,7 +2,7 @@
 import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.ts';
-import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { LATELY } from './latency.ts';
 import { latestSlices, slicesAt, slicesOf, type Slices } from './slices.ts';
 
@@ -68,9 +68,8 @@ type Point = readonly [Nanoseconds, number];
 
 const POINTS_MAX = 32;
 
-/** Counts per second, averaged over groups of slices so that a line has about `POINTS_MAX` points at most. */
-function rates({ step, past }: Slices<Slice>, count: (slice: Slice) => number): readonly Point[] {
-  const group = Math.max(1, Math.ceil(past.length / POINTS_MAX));
+/** Counts per second, each averaged over `group` slices. */
+function rates({ step, past }: Slices<Slice>, group: number, count: (slice: Slice) => number): readonly Point[] {
   const points: Point[] = [];
   for (let first = 0; first + group <= past.length; first += group) {
     const sum = past.slice(first, first + group).reduce((total, slice) => total + count(slice), 0);
@@ -80,15 +79,16 @@ function rates({ step, past }: Slices<Slice>, count: (slice: Slice) => number): 
 }
 
 function throughput(slices: Slices<Slice>): Chart {
+  const group = Math.max(1, Math.ceil(slices.past.length / POINTS_MAX));
   const line = (name: 'arrived' | 'done' | 'dropped') => ({
     name,
     title: { key: `balance.line.${name}` },
-    points: rates(slices, (slice) => slice[name]),
+    points: rates(slices, group, (slice) => slice[name]),
   });
   return {
     kind: 'lines',
     id: 'throughput',
-    title: { key: 'balance.chart.throughput' },
+    title: { key: 'balance.chart.throughput', args: { step: (group * slices.step) / MILLISECOND } },
     unit: 'rate',
     lines: [line('arrived'), line('done'), line('dropped')],
   };
