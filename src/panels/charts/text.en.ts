@@ -33,7 +33,7 @@ export const texts = {
   'charts.summary.both': '{one} {other}',
   'charts.summary.lines': 'The highest line is {top}: {now} at its last point, {most} at its peak.',
   'charts.summary.percentiles': '{counted}: half took at most {median}, and 99% at most {p99}.',
-  'charts.summary.readers': '{reader} is furthest from the log’s end in {log}: {count} behind.',
+  'charts.summary.readers': 'Of the committed offsets, that of {reader} in {log} is furthest from the log’s end: {count} behind.',
   'charts.summary.shares': '{top} got the largest share: {part}.',
   'charts.summary.shares.capacity': '{top} got the largest share, {part}, and has {capacity} of the capacity.',
 } as const;

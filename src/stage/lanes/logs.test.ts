@@ -1,12 +1,18 @@
 import { expect, test } from 'vitest';
 import type { Queue } from '../../../workers/core/model/presentation/view.ts';
 import type { NodeAt } from '../../run/state/types.ts';
-import { logHuesIn, withGaps, withStaleMark } from './logs.ts';
+import { logHuesIn, placeChips, withGaps, withStaleMark } from './logs.ts';
 
 test('offsets that have no record any more are drawn as one gap', () => {
   const cells = withGaps([3, 4, 6, 10].map((offset) => ({ text: 'key', state: 'waits', offset })));
   expect(cells.map(({ offset, offsets }) => offsets ?? offset)).toEqual([3, 4, '5', 6, '7–9', 10]);
   expect(cells.filter(({ state }) => state === 'gap')).toHaveLength(2);
+});
+
+test('replicas whose chips find no room are counted', () => {
+  const shown = (right: number) =>
+    placeChips(['clicks-0 30', 'payments-0 30'], { left: 0, right, middle: 8, height: 16 }, 20).map(({ text }) => text);
+  expect([300, 130, 40, 5].map(shown)).toEqual([['clicks-0 30', 'payments-0 30'], ['clicks-0 30', '+1'], ['+2'], []]);
 });
 
 function brokerWith(...names: readonly string[]): NodeAt {

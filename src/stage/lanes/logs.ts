@@ -123,17 +123,32 @@ function drawLabel(group: Group, text: string, { left, right, middle, height }: 
   }
 }
 
-/** Each with its log end offset, in as many lines as there is room for above `bottom`. */
-function drawChips(logs: readonly Queue[], groupOf: (log: Queue) => Group, first: Row, bottom: number): void {
+type Chip = Row & { readonly text: string };
+
+/** In as many lines as there is room for above `bottom`. A last chip counts those that find no room. */
+export function placeChips(texts: readonly string[], first: Row, bottom: number, more = 0): readonly Chip[] {
+  const chips: Chip[] = [];
   let { left, middle } = first;
-  for (const log of logs) {
-    const text = `${log.name} ${log.length}`;
+  for (const text of more > 0 ? [...texts, `+${more}`] : texts) {
     const width = textWidth(text, LETTERS) + PAD;
     if (left + width > first.right) [left, middle] = [first.left, middle + CHIP + GAP];
-    if (middle + CHIP / 2 > bottom || left + width > first.right) return;
-    drawLabel(groupOf(log).append('g').attr('class', 'tag'), text, { ...first, left, right: left + width, middle });
+    if (middle + CHIP / 2 > bottom || left + width > first.right) {
+      const kept = Math.min(chips.length, texts.length - 1);
+      return kept < 0 ? [] : placeChips(texts.slice(0, kept), first, bottom, more + texts.length - kept);
+    }
+    chips.push({ ...first, left, right: left + width, middle, text });
     left += width + GAP;
   }
+  return chips;
+}
+
+/** Each with its log end offset. */
+function drawChips(logs: readonly Queue[], groupOf: (log: Queue) => Group, first: Row, bottom: number): void {
+  const texts = logs.map(({ name, length }) => `${name} ${length}`);
+  placeChips(texts, first, bottom).forEach((chip, at) => {
+    const log: Queue = chip.text === texts[at] ? logs[at]! : { ...logs[at]!, name: '', look: 'open' };
+    drawLabel(groupOf(log).append('g').attr('class', 'tag'), chip.text, chip);
+  });
 }
 
 /**

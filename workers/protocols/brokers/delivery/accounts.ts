@@ -67,6 +67,8 @@ export type Accounts = {
   readonly offline: number;
   readonly superseded: number;
   readonly lost: number;
+  /** The messages of which a copy is lost. */
+  readonly lostMessages: number;
   /** The lost copies of which no note has spoken. */
   readonly vanished: readonly CopyName[];
   /** The lost copies that a log still holds, behind their group. */
@@ -111,12 +113,13 @@ function placeOf({ group }: Awaited, found: readonly Found[]): Found['place'] | 
 
 /** @returns the accounts, and a measure of the work that they took */
 export function accountsOf(ledger: Ledger, holdings: Holdings, worldView: WorldView): Accounts & { size: number } {
-  const counts = { refused: 0, underWay: 0, stored: 0, offline: 0, superseded: 0, lost: 0 };
+  const counts = { refused: 0, underWay: 0, stored: 0, offline: 0, superseded: 0, lost: 0, lostMessages: 0 };
   const vanished: CopyName[] = [];
   const skipped: CopyName[] = [];
   if (ledger.unhandled.size === 0) return { ...counts, vanished, skipped, size: 0 };
   const { found, size } = search(holdings, worldView);
   tableForEach(ledger.unhandled, ({ origin, number, readers, copies }, key) => {
+    const lostBefore = counts.lost;
     for (const copy of copies) {
       const held = placeOf(copy, found.get(key) ?? []);
       // A replica that has yet to compact may hold a superseded message, behind its group or on a node that is down.
@@ -125,6 +128,7 @@ export function accountsOf(ledger: Ledger, holdings: Holdings, worldView: WorldV
       if (place === undefined && copy.end === null) vanished.push({ origin, number, group: copy.group });
       if (place === 'lost') skipped.push({ origin, number, group: copy.group });
     }
+    if (counts.lost > lostBefore) counts.lostMessages++;
   });
   return { ...counts, stored: counts.stored + counts.offline, vanished, skipped, size: size + ledger.unhandled.size };
 }

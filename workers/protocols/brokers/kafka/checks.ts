@@ -289,7 +289,10 @@ export function leaderAmong(brokers: readonly BrokerState[], partition: string):
 function lagOf(brokers: readonly BrokerState[], group: string, partition: string): number {
   const leading = leaderAmong(brokers, partition);
   const committed = committedOffset(brokers, group, partition) ?? 0;
-  // While the leader is down, the lag stays what its followers know.
-  const replicas = (leading ? [leading] : brokers).flatMap((broker) => tableGet(broker.replicas, partition) ?? []);
-  return Math.max(0, ...replicas.map(({ highWatermark, log }) => highWatermark - Math.max(committed, log.start)));
+  const replicasOf = (some: readonly BrokerState[]) => some.flatMap((broker) => tableGet(broker.replicas, partition) ?? []);
+  // Followers learn the high watermark late. While the leader is down, what all those in sync have stands in for it.
+  const inSync = leading ? [] : replicasOf(brokers.filter(({ id, metadata }) => tableGet(metadata.partitions, partition)?.isr.includes(id)));
+  const shared = inSync.length > 0 ? Math.min(...inSync.map(({ log }) => log.end)) : 0;
+  const lags = replicasOf(leading ? [leading] : brokers).map(({ highWatermark, log }) => Math.max(highWatermark, shared) - Math.max(committed, log.start));
+  return Math.max(0, ...lags);
 }

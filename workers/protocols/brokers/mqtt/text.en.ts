@@ -14,7 +14,7 @@ export const texts = {
   'mqtt.leave.sentence': '<n>{node}</n> disconnects normally from <n>{broker}</n>, and will not reconnect by itself.',
   'mqtt.session.sentence': '<n>{node}</n> begins a new session for <n>{client}</n>.',
   'mqtt.session.sentence_resumed':
-    '<n>{node}</n> resumes the session of <n>{client}</n>, and resends unacknowledged messages first.',
+    '<n>{node}</n> resumes the session of <n>{client}</n>, and first resends any unacknowledged messages.',
   'mqtt.session.why': '<v>not acknowledged</v>= <b>{unfinished}</b>; <v>waiting</v>= <b>{waiting}</b>',
   'mqtt.gone.sentence': '<n>{node}</n> notices that the connection of <n>{client}</n> has ended.',
   'mqtt.gone.sentence_left': '<n>{client}</n> has sent DISCONNECT, so <n>{node}</n> does not publish its last will.',

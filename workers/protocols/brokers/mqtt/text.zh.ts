@@ -12,7 +12,7 @@ export const texts = {
   'mqtt.lost.why': '<v>重连间隔 reconnectPeriod</v>= <b>{again}</b> ms',
   'mqtt.leave.sentence': '<n>{node}</n> 主动断开与 <n>{broker}</n> 的连接，不会自动重连。',
   'mqtt.session.sentence': '<n>{node}</n> 为 <n>{client}</n> 建立新会话。',
-  'mqtt.session.sentence_resumed': '<n>{node}</n> 恢复 <n>{client}</n> 的会话，先重发未确认的消息。',
+  'mqtt.session.sentence_resumed': '<n>{node}</n> 恢复 <n>{client}</n> 的会话；如有未确认的消息，先重发它们。',
   'mqtt.session.why': '<v>未确认</v>= <b>{unfinished}</b>；<v>等待中</v>= <b>{waiting}</b>',
   'mqtt.gone.sentence': '<n>{node}</n> 得知 <n>{client}</n> 的连接已结束。',
   'mqtt.gone.sentence_left': '<n>{client}</n> 发送了 DISCONNECT，属于正常断开，所以 <n>{node}</n> 不发布它的遗嘱消息。',

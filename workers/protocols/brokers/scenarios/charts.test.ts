@@ -86,6 +86,17 @@ test('the leaders of Kafka are those of its partitions, and not those of the con
   expect(readingOf(deadLeader, 17).tracks!.map(({ id }) => id)).not.toContain('leader');
 });
 
+test('a message that two subscribers miss is one message, and two copies', () => {
+  const slowJoiner = builtinScenarios.find(({ id }) => id === 'broker-slow-joiner')!;
+  expect(readingOf(slowJoiner, 0.001).warnings).toEqual([{ key: 'broker.warning.copies-lost', args: { count: 2, messages: 1 } }]);
+});
+
+test('while a leader is down, the lag includes its last record, which its followers have', () => {
+  const restart = builtinScenarios.find(({ id }) => id === 'broker-kafka-rolling-restart')!;
+  // The consumer has handled 6 + 7 + 16 messages since its last commit.
+  expect(metric(run(restart, 17.2 * SECOND), 'consumerLag')).toBe(29);
+});
+
 test('a commit that only a cut-off coordinator has does not lower the lag', () => {
   const lagAt = (seconds: number) => metric(run(deadLeader, seconds * SECOND), 'consumerLag');
   expect(lagAt(4.2)).toBeGreaterThan(0);

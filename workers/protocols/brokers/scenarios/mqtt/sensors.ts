@@ -10,7 +10,7 @@ export const sensors = mqttScenario({
     en: {
       title: 'MQTT QoS: sensors on a bad network',
       watch:
-        'Two sensors publish over links that lose packets, and a screen subscribes. From 5 s to 9 s the screen has no network, and it connects again at 11 s. With QoS 0, what was published until then is lost.',
+        'Two sensors publish over links that lose packets, and a screen subscribes. From 5 s to 9 s the screen has no network, and it connects again at 11 s. With QoS 0, what was published in these 6 s is lost.',
       try: 'Run it again with QoS 1, then with QoS 2: nothing is lost any more. Count the packets needed for each message.',
     },
     zh: {

@@ -9,13 +9,13 @@ export const mqttShutdown = mqttScenario({
     en: {
       title: 'MQTT persistence: a stop saves messages, a crash loses them',
       watch:
-        'The archive is away until 12 s, and the broker keeps the meter’s readings for it. Stopped at 4 s, the broker saves them and has them again after its restart. The crash at 8 s loses all that it has confirmed since: mosquitto otherwise saves only every 30 minutes.',
+        'The archive is away from 1 s to 12 s, and the broker keeps the meter’s readings for it. Stopped at 4 s, the broker saves them and has them again after its restart. The crash at 8 s loses all that it has confirmed since: mosquitto otherwise saves only every 30 minutes.',
       try: 'Set the time between saves to 1 s. How many readings are still lost?',
     },
     zh: {
       title: 'MQTT 持久化：正常停止不丢消息，崩溃会丢',
       watch:
-        '归档服务 archive 到 12 s 才回来，broker 替它保存电表的读数。4 s 时 broker 正常停止，先存盘，重启后读数都在。8 s 时的崩溃却丢掉了此后确认过的所有读数：mosquitto 平时每 30 分钟才存一次盘。',
+        '归档服务 archive 在 1 s 时离开，到 12 s 才回来，broker 替它保存电表的读数。4 s 时 broker 正常停止，先存盘，重启后读数都在。8 s 时的崩溃却丢掉了此后确认过的所有读数：mosquitto 平时每 30 分钟才存一次盘。',
       try: '把自动保存间隔设为 1 s。还会丢几条读数？',
     },
   },
