@@ -85,8 +85,9 @@ function Checks({ session, agreement }: Props): ReactNode {
   const lost = losing.length > 0;
   const agreed = agreement();
   const weak = powerless(frame.nodes, frame.links);
+  const rested = index.marks.some(({ kind }) => kind === 'settled');
   const unbroken = index.invariants.filter(
-    ({ name, isSometimes }) => !isSometimes && ![...broken, ...losing].includes(name),
+    ({ name, isSometimes, atRest }) => !isSometimes && (rested || !atRest) && ![...broken, ...losing].includes(name),
   );
   const lapsed = unbroken.filter(({ lapsedAt }) => (lapsedAt ?? Infinity) <= frame.playhead.event).length;
   const open = unbroken.filter(({ since }) => since === null || (since ?? 0) > frame.playhead.time);

@@ -11,6 +11,7 @@ export const texts = {
   'consequence.unit.probes': 'probes',
   'consequence.unit.messages': 'messages',
   'consequence.unit.requests': 'requests',
+  'consequence.unit.writes': 'writes',
   'consequence.unit.entries': 'entries',
   'consequence.unit.proposals': 'proposals',
   'consequence.unit.transactions': 'transactions',

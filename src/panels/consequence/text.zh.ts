@@ -10,6 +10,7 @@ export const texts = {
   'consequence.unit.probes': '探测包',
   'consequence.unit.messages': '消息',
   'consequence.unit.requests': '请求',
+  'consequence.unit.writes': '写入',
   'consequence.unit.entries': '日志条目',
   'consequence.unit.proposals': '提案',
   'consequence.unit.transactions': '事务',

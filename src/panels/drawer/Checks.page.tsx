@@ -20,7 +20,7 @@ import { stateOf, type CheckState } from './check-state.ts';
 function Checks({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const index = useStore(session.store, (state) => state.index);
-  const event = useFrame(session)?.playhead.event ?? -1;
+  const { event, time } = useFrame(session)?.playhead ?? { event: -1, time: 0 };
   // Whoever comes by a red chip looks for what is broken, and a drawer shows few lines.
   const failures = [...(index?.violations ?? []), ...(index?.losses ?? [])];
   const failuresOf = ({ name }: Check) => failures.filter(({ invariant }) => invariant === name);
@@ -39,7 +39,7 @@ function Checks({ session }: { readonly session: Session }): ReactNode {
           const line = invariantLine(name);
           const violations = failuresOf(check);
           const lapsed = lapsedAt !== null;
-          const state = stateOf(check, rested, violations, event);
+          const state = stateOf(check, rested, violations, event, time);
           return (
             <li key={name} className={state === 'broken' || state === 'allowed' ? 'bad' : undefined}>
               <Icon name={icons[state] ?? 'check'} size={14} />
@@ -74,7 +74,10 @@ function Checks({ session }: { readonly session: Session }): ReactNode {
                 })}
                 {violations.length > SHOWN ? (
                   <p className="muted">
-                    {text('drawer.checks.more', { count: formatCount(violations.length - SHOWN) })}
+                    {text('drawer.checks.more', {
+                      count: formatCount(violations.length - SHOWN),
+                      time: formatInstant(violations.at(-1)!.time),
+                    })}
                   </p>
                 ) : null}
               </div>

@@ -9,3 +9,8 @@ test.each([
   const stateAt = (playhead: number) => stateOf(check, false, [{ event: 20 }], playhead);
   expect([stateAt(19), stateAt(20)]).toEqual(['later', state]);
 });
+
+test('a check that is judged at the end of a test does not hold before', () => {
+  const check = { name: 'valid', source: '', atRest: false, broken: false, since: 13 };
+  expect([12, 13].map((time) => stateOf(check, false, [], 0, time))).toEqual(['early', 'holds']);
+});

@@ -7,17 +7,20 @@ export type CheckState = ReturnType<typeof stateOf>;
  * @param rested whether the run has come to rest
  * @param failures the check's violations, and the losses that the settings allow, in all that is computed of the run
  * @param playhead the event under the playhead
+ * @param time the playhead's time
  */
 export function stateOf(
   { broken, lapsedAt, undecided, isSometimes, since, atRest }: Check,
   rested: boolean,
   failures: readonly { readonly event: number }[],
   playhead: number,
+  time = Infinity,
 ) {
   if (failures.some(({ event }) => event <= playhead)) return broken ? 'broken' : 'allowed';
   if (failures.length > 0) return 'later';
   if (lapsedAt !== undefined) return 'lapsed';
   if (undecided) return undecided;
   if (isSometimes) return since === null ? 'unreached' : 'reached';
+  if ((since ?? 0) > time) return 'early';
   return !atRest ? 'holds' : rested ? 'holds-at-rest' : 'at-rest';
 }

@@ -41,7 +41,7 @@ export const texts = {
   'drawer.checks.later': 'fails later, at {time}',
   'drawer.checks.broken': 'broken',
   'drawer.checks.allowed': 'broken, but not promised',
-  'drawer.checks.more': '{count} more',
+  'drawer.checks.more': '{count} more, up to {time}',
 
   'drawer.metrics.numbers': 'Up to this step, in virtual time',
   'drawer.metrics.events': 'Steps',

@@ -41,7 +41,7 @@ export const texts = {
   'drawer.checks.later': '稍后在 {time} 判定为不成立',
   'drawer.checks.broken': '不成立',
   'drawer.checks.allowed': '不成立，但本无此保证',
-  'drawer.checks.more': '还有 {count} 处',
+  'drawer.checks.more': '到 {time} 为止还有 {count} 处',
 
   'drawer.metrics.numbers': '截至当前步，按虚拟时间计算',
   'drawer.metrics.events': '步数',

@@ -15,6 +15,7 @@ const COUNTS = ['done', 'failed', 'overdue', 'pending'] as const;
 export function Groups({ run: { report, session } }: { readonly run: RunHeadline }): ReactNode {
   const text = useText();
   if (!report || report.groups.length < 2) return null;
+  const offered = report.groups.reduce((sum, group) => sum + group.offered, 0);
   return (
     <section className="workgroups">
       <h2>
@@ -54,6 +55,7 @@ export function Groups({ run: { report, session } }: { readonly run: RunHeadline
           ))}
         </tbody>
       </table>
+      {offered > report.headline.offered ? <p className="muted">{text('headline.groups.overlap')}</p> : null}
     </section>
   );
 }

@@ -83,6 +83,7 @@ export const texts = {
   'headline.fate.failed': '{count} failed',
   'headline.fate.overdue': '{count} overdue',
   'headline.fate.pending': '{count} pending',
+  'headline.groups.overlap': 'Some work counts in several groups, such as a message that no broker has routed.',
   'headline.groups': 'Groups, so far',
   'headline.group': 'Group',
   'headline.count.done': 'Done',
@@ -105,6 +106,8 @@ export const texts = {
   'headline.transactions.rate': 'transactions/s',
   'headline.pieces.delay': 'requested to verified',
   'headline.pieces.rate': 'pieces/s',
+  'headline.writes.delay': 'a write’s sending to its confirmation',
+  'headline.writes.rate': 'writes/s',
   'headline.batches.delay': 'sent to stored',
   'headline.batches.rate': 'batches/s',
 } as const;

@@ -82,6 +82,7 @@ export const texts = {
   'headline.fate.failed': '失败 {count}',
   'headline.fate.overdue': '逾期 {count}',
   'headline.fate.pending': '待处理 {count}',
+  'headline.groups.overlap': '有些负载同时计入多个组，例如还没有经 broker 路由的消息。',
   'headline.groups': '各组累计',
   'headline.group': '组',
   'headline.count.done': '完成',
@@ -104,6 +105,8 @@ export const texts = {
   'headline.transactions.rate': '事务/秒',
   'headline.pieces.delay': '请求到校验通过',
   'headline.pieces.rate': '块/秒',
+  'headline.writes.delay': '写入到确认',
+  'headline.writes.rate': '写入/秒',
   'headline.batches.delay': '发出到入库',
   'headline.batches.rate': '批/秒',
 } as const;

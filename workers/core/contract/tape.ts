@@ -183,8 +183,8 @@ export type Check = {
   /** This is a `sometimes` check, not an invariant: it names a state that at least one run should reach. */
   readonly isSometimes?: boolean;
   /**
-   * For a liveness property, the time since which it has held; for a `sometimes` check, when it was first met. Null:
-   * not yet.
+   * For a liveness property, the time since which it has held; for a `sometimes` check, when it was first met; for
+   * a check that is judged once, when it was. Null: not yet.
    */
   readonly since?: Nanoseconds | null;
 };

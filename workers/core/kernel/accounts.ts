@@ -88,6 +88,8 @@ export class AccountFold implements Fold<Kept> {
   readonly initial: Kept;
   readonly entry: ClusterEntry | undefined;
   readonly headline: Headline;
+  /** Whether its work counts in this scenario even below another layer's. */
+  readonly countsBelow: boolean;
   readonly #scenario: Scenario;
   readonly #rules: AccountRules;
   readonly #present: Present;
@@ -102,6 +104,7 @@ export class AccountFold implements Fold<Kept> {
     this.initial = { account: emptyAccount, memory: headline.initial };
     this.entry = own;
     this.headline = headline;
+    this.countsBelow = headline.countsBelow === true && (headline.concerns?.(scenario) ?? true);
     this.#scenario = scenario;
     this.#present = present;
     // A group's expected latency is the maximum that any protocol layer declares for it. A higher layer may declare

@@ -473,8 +473,8 @@ export class Folds {
    */
   report(world: World, time = world.time): WorkReport | null {
     if (this.#accounts.length === 0) return null;
-    const below = this.#accounts.flatMap(({ headline }, index) =>
-      index > 0 && headline.countsBelow ? [this.#readAccount(world, index, time)] : [],
+    const below = this.#accounts.flatMap(({ countsBelow }, index) =>
+      index > 0 && countsBelow ? [this.#readAccount(world, index, time)] : [],
     );
     const { keyMetric, idleMetrics, window } = this.subject;
     const read = this.#metricReader(world, time);

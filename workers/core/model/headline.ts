@@ -36,6 +36,7 @@ export type HeadlineUnit =
   | 'probes'
   | 'messages'
   | 'requests'
+  | 'writes'
   | 'entries'
   | 'proposals'
   | 'transactions'

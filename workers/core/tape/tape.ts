@@ -289,6 +289,7 @@ export class Tape {
           broken: world.violations.some((violation) => violation.invariant === name),
           ...(lapsedAt !== null && { lapsedAt }),
           ...(why && { undecided: why }),
+          ...(invariant.judgedAt && { since: invariant.judgedAt(world.folds[at]!) }),
           ...(liveness && { within: liveness.within, since: why ? null : liveness.since(world) }),
           ...(sense === 'sometimes' && { isSometimes: true, since: reached[name] ?? null }),
         };

@@ -32,8 +32,12 @@ export function hasLeadersAbove(
   appearanceOf: (protocol: string) => Partial<AnyProtocolAppearance> | undefined,
 ): boolean {
   const layers = layersOf({ processes });
-  const hasLeaders = (name: string): boolean =>
-    Object.values(appearanceOf(name)?.notes ?? {}).some(({ leads }) => leads);
+  const hasLeaders = (name: string): boolean => {
+    const notes = appearanceOf(name)?.notes ?? {};
+    return Object.keys(notes)
+      .sort()
+      .some((key) => notes[key]!.leads);
+  };
   const nodesOf = (names: readonly string[]): readonly string[] =>
     processes.filter(({ protocol }) => names.includes(protocol)).flatMap(({ nodes }) => nodes);
   const led = new Set(nodesOf(layers.slice(0, layers.indexOf(layer)).filter(hasLeaders)));

@@ -27,7 +27,7 @@ export const texts = {
   'bittorrent.harm.sentence': 'Piece {piece} is corrupted on the disk of <n>{node}</n>, which does not notice.',
   'bittorrent.harm.why': '<v>wrong</v>= <b>1</b> bit',
   'bittorrent.timer.begin.next': '{node} joins',
-  'bittorrent.timer.connect.next': '{node} retries its missing connections',
+  'bittorrent.timer.connect.next': '{node} retries any missing connections',
   'bittorrent.timer.choke.next': '{node} decides which peers to unchoke',
   'bittorrent.node.network': 'network',
   'bittorrent.node.peer': 'peer',

@@ -23,7 +23,7 @@ export const texts = {
   'bittorrent.harm.sentence': '<n>{node}</n> 磁盘上的分片 {piece} 损坏了，它自己并不知道。',
   'bittorrent.harm.why': '<v>错误</v>= <b>1</b> 位',
   'bittorrent.timer.begin.next': '{node} 加入',
-  'bittorrent.timer.connect.next': '{node} 连接还没连上的节点',
+  'bittorrent.timer.connect.next': '{node} 检查是否还有节点没连上',
   'bittorrent.timer.choke.next': '{node} 决定对哪些节点解除阻塞',
   'bittorrent.node.network': '网络',
   'bittorrent.node.peer': '对等节点',

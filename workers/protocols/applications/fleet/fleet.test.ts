@@ -58,3 +58,10 @@ test('above a broker, what the log missed comes when TCP tries again after the c
   for (const time of times) expect(time).toBeGreaterThan(14 * SECOND);
   expect(kernel.world.violations).toEqual([]);
 });
+
+test('a batch counts once, and not again as the messages in which a broker carries it', () => {
+  const { kernel } = run(fleetBroker, 13 * SECOND);
+  const { headline, groups, outages } = kernel.folds.report(kernel.world, 13 * SECOND)!;
+  expect(groups.reduce((sum, { offered }) => sum + offered, 0)).toBe(headline.offered);
+  expect(outages.map(({ overdue }) => overdue)).toEqual([headline.overdue]);
+});

@@ -2,7 +2,7 @@ import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 
 /** The clients' writes. One that a client gives up has failed, and its repetition is a new request. */
 export const multiPrimaryHeadline = timedByNotes({
-  unit: 'requests',
+  unit: 'writes',
   notes: {
     'multi-primary.ask': (work, { node, number }) => work.request(keyOf(node, number)),
     'multi-primary.done': (work, { node, number }) => work.deliver(keyOf(node, number)),

@@ -29,13 +29,13 @@ export const layers = scenarioOf(
       en: {
         title: 'Network layers: a cut fibre, seen from the application',
         watch:
-          'A shop writes to the database db1, which waits for its replica db2 in Chicago. They communicate through an MQTT broker, over TCP, across routers that run Link-State routing. At 14 s the fibre IPLS–KSCY is cut, and a write is late.',
+          'A shop writes to the database db1, which waits for its replica db2 in Chicago. They communicate through an MQTT broker, over TCP and Link-State routing; the four hosts are routers too. At 14 s the fibre IPLS–KSCY is cut, and a write is late.',
         try: 'When “write confirmed late” appears at the top left, click it and follow the causes through all layers to the fibre.',
       },
       zh: {
         title: '网络分层：从应用看一次光纤中断',
         watch:
-          '商店向数据库 db1 写入，db1 要等 Chicago 的副本 db2。它们经 MQTT broker 通信，传输层是 TCP，网络层使用链路状态路由。14 s 时 IPLS–KSCY 的光纤被切断，一次写入迟到了。',
+          '商店向数据库 db1 写入，db1 要等 Chicago 的副本 db2。它们经 MQTT broker 通信，传输层是 TCP，网络层使用链路状态路由，四台主机也兼作路由器。14 s 时 IPLS–KSCY 的光纤被切断，一次写入迟到了。',
         try: '等左上角出现“写入超时确认”后点击它，沿着原因逐层往下，一直追到光纤。',
       },
     },

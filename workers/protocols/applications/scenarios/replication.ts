@@ -76,13 +76,12 @@ export const lostWrite = replicationScenario({
     en: {
       title: 'Async replication: a confirmed write is lost',
       watch:
-        'db1 tells the shop “saved” before any replica has the write. Then a cut separates db1 from the others, db2 takes over, and what only db1 has is lost.',
+        'db1 tells the shop “saved” before any replica has the write. Then a cut separates both from the others, db2 takes over, and what only db1 has is lost.',
       try: 'When “saved writes lost” appears at the top left, click it to trace the loss back to the cut. Then let db1 wait for a replica: nothing is lost.',
     },
     zh: {
       title: '异步复制：已确认的写入丢了',
-      watch:
-        'db1 还没等副本收到，就告诉 shop“已保存”。随后 db1 与其他节点断开，db2 接管，只存在于 db1 上的写入就丢了。',
+      watch: 'db1 还没等副本收到，就告诉 shop“已保存”。随后两者与其他节点断开，db2 接管，只存在于 db1 上的写入就丢了。',
       try: '左上角提示写入丢失时，点击它，一路追溯到断线。再让 db1 等一个副本确认：就不会丢了。',
     },
   },

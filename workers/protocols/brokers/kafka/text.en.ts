@@ -134,7 +134,7 @@ export const texts = {
   'kafka.column.sequence': 'sequence',
   'kafka.column.attempt': 'attempt',
 
-  'kafka.timer.next.next': '{node} produces its next message',
+  'kafka.timer.next.next': '{node} produces a message',
   'kafka.timer.linger.next': '{node} sends a batch that has waited long enough',
   'kafka.timer.delivery.next': 'the delivery timeout of a batch of {node} expires',
   'kafka.timer.handled.next': '{node} is done with a message',

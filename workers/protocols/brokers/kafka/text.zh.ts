@@ -120,7 +120,7 @@ export const texts = {
   'kafka.column.sequence': '序号',
   'kafka.column.attempt': '次数',
 
-  'kafka.timer.next.next': '{node} 生产下一条消息',
+  'kafka.timer.next.next': '{node} 生产一条消息',
   'kafka.timer.linger.next': '{node} 发送等待时间已满的批次',
   'kafka.timer.delivery.next': '{node} 的一个批次投递超时',
   'kafka.timer.handled.next': '{node} 处理完一条消息',

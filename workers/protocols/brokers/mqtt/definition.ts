@@ -1,4 +1,5 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { mqttUnsimulated } from '../unsimulated.ts';
 import { mqttBytes } from './bytes.ts';
@@ -10,6 +11,14 @@ import { mqttRequests, mqttSettings } from './settings.ts';
 import { mqttWarnings } from './warnings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 
+/** Where MQTT only carries another protocol, that protocol counts the work, which would otherwise count twice. */
+function hasOwnMessages({ processes }: Scenario): boolean {
+  const isListed = (value: unknown): boolean => Array.isArray(value) && value.length > 0;
+  return processes.some(
+    ({ protocol, config }) => protocol === mqtt.name && (isListed(config['producers']) || !isListed(config['carries'])),
+  );
+}
+
 export const mqttDefinition = defineEntry({
   protocol: mqtt,
   bytes: mqttBytes,
@@ -20,7 +29,7 @@ export const mqttDefinition = defineEntry({
   invariants: mqttInvariants,
   metrics: mqttAccounting.metrics,
   charts: [mqttDeliveries, publishedRate, handledRate],
-  headline: mqttAccounting.headline,
+  headline: { ...mqttAccounting.headline, concerns: hasOwnMessages },
   keyMetric: 'messagesStored',
   bugs: mqttBugs,
   warnings: mqttWarnings,

@@ -53,7 +53,7 @@ export const texts = {
   'mqtt.save.why':
     '<v>sessions</v>= <b>{sessions}</b>; <v>messages in them</v>= <b>{messages}</b>; <v>retained</v>= <b>{retained}</b>',
   'mqtt.timer.leave.next': '{node} disconnects',
-  'mqtt.timer.publish.next': '{node} publishes its next message',
+  'mqtt.timer.publish.next': '{node} publishes a message',
   'mqtt.timer.handled.next': '{node} is done with a message',
   'mqtt.timer.connect.next': '{node} connects',
   'mqtt.timer.ping.next': '{node} sends PINGREQ',

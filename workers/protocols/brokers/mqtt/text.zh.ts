@@ -42,7 +42,7 @@ export const texts = {
   'mqtt.save.why':
     '<v>会话</v>= <b>{sessions}</b>；<v>其中的消息</v>= <b>{messages}</b>；<v>保留消息</v>= <b>{retained}</b>',
   'mqtt.timer.leave.next': '{node} 正常断开',
-  'mqtt.timer.publish.next': '{node} 发布下一条消息',
+  'mqtt.timer.publish.next': '{node} 发布一条消息',
   'mqtt.timer.handled.next': '{node} 处理完一条消息',
   'mqtt.timer.connect.next': '{node} 建立连接',
   'mqtt.timer.ping.next': '{node} 发送 PINGREQ',

@@ -31,7 +31,7 @@ export const texts = {
   'rabbitmq.lead.sentence': '<n>{node}</n> now leads the quorum queues.',
   'rabbitmq.lead.why': '<v>messages</v>= <b>{messages}</b> on a majority of <b>{brokers}</b> brokers',
   'rabbitmq.recover.sentence':
-    '<n>{node}</n> has restarted, and recovers what its disk holds: the persistent messages of durable queues, and any quorum queues.',
+    '<n>{node}</n> has restarted, and recovers the persistent messages of durable queues, and any quorum queues.',
   'rabbitmq.recover.why': '<v>recovered</v>= <b>{messages}</b>',
   'rabbitmq.stop.sentence':
     '<n>{node}</n> shuts down: it closes its connections, so that the programs connect elsewhere.',
@@ -60,7 +60,7 @@ export const texts = {
   'rabbitmq.resubscribe.why': 'its unacknowledged messages are requeued, which counts towards a delivery limit',
   'rabbitmq.unused.sentence': '<n>{node}</n> deletes the queue <b>{group}</b>: it has been unused for too long.',
   'rabbitmq.unused.why': '<v>x-expires</v>= <b>{expires}</b> ms; messages lost with it: <b>{messages}</b>',
-  'rabbitmq.timer.publish.next': '{node} sends its next message',
+  'rabbitmq.timer.publish.next': '{node} sends a message',
   'rabbitmq.timer.handled.next': '{node} is done with a message',
   'rabbitmq.timer.connect.next': '{node} connects again',
   'rabbitmq.timer.beat.next': '{node} sends a heartbeat',

@@ -47,7 +47,7 @@ export const texts = {
   'rabbitmq.resubscribe.why': '它未确认的消息会重新入队，并计入投递次数',
   'rabbitmq.unused.sentence': '队列 <b>{group}</b> 闲置过久，<n>{node}</n> 将它删除。',
   'rabbitmq.unused.why': '<v>x-expires</v>= <b>{expires}</b> ms；随之丢失 <b>{messages}</b> 条消息',
-  'rabbitmq.timer.publish.next': '{node} 发送下一条消息',
+  'rabbitmq.timer.publish.next': '{node} 发送一条消息',
   'rabbitmq.timer.handled.next': '{node} 处理完一条消息',
   'rabbitmq.timer.connect.next': '{node} 重新连接',
   'rabbitmq.timer.beat.next': '{node} 发送心跳',

@@ -41,7 +41,7 @@ export const texts = {
   'zeromq.node.worker': 'Worker',
   'metric.answersMismatched': 'Answers taken for the wrong request',
   'zeromq.timer.linger.next': '{node} stops waiting for its queued messages',
-  'zeromq.timer.publish.next': '{node} has its next message',
+  'zeromq.timer.publish.next': '{node} has a message to send',
   'zeromq.timer.handled.next': '{node} is done with a message',
   'zeromq.timer.connect.next': '{node} connects again',
   'zeromq.timer.open.next': '{node} opens its socket',

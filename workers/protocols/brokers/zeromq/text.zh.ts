@@ -33,7 +33,7 @@ export const texts = {
   'zeromq.node.worker': '工作进程',
   'metric.answersMismatched': '与请求错配的应答',
   'zeromq.timer.linger.next': '{node} 不再等待发消息发出',
-  'zeromq.timer.publish.next': '{node} 有了下一条消息',
+  'zeromq.timer.publish.next': '{node} 有了一条消息',
   'zeromq.timer.handled.next': '{node} 处理完一条消息',
   'zeromq.timer.connect.next': '{node} 重新连接',
   'zeromq.timer.open.next': '{node} 打开套接字',

@@ -88,6 +88,7 @@ function verdictCheck(name: string, isStricter: boolean): Invariant<History> {
       return history;
     },
     unknown: ({ endedAt }) => endedAt === null,
+    judgedAt: ({ endTime }) => endTime,
   };
 }
 

@@ -1,4 +1,5 @@
 /** The history of a test, as a fold over the clients' notes: a fold knows the numbers of events, and a process does not. */
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Fold, WorldView } from '../../../core/model/invariant.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
@@ -23,6 +24,7 @@ export type History = {
   readonly departures: Table<number>;
   /** The node of the clients, once the test has ended. */
   readonly endedAt: string | null;
+  readonly endTime: Nanoseconds | null;
 };
 
 const phases: readonly Operation['phase'][] = ['setup', 'main', 'follow-up', 'final'];
@@ -64,7 +66,7 @@ function withNotes(history: History, { event, time, cause, node, input, effects 
       operations = withUnaddressed(operations, tableGet(last, String(client)), bodyOf(input.message));
     } else if (key === 'maelstrom.end') endedAt = node;
   }
-  return { operations, last, arrivals: history.arrivals, departures, endedAt };
+  return { operations, last, arrivals: history.arrivals, departures, endedAt, endTime: endedAt === null ? null : time };
 }
 
 function withEvent(history: History, event: TapeEvent): History {
@@ -95,6 +97,7 @@ export const historyFold: Fold<History> = {
     arrivals: emptyTable(),
     departures: emptyTable(),
     endedAt: null,
+    endTime: null,
   },
   step: sharedStep(withEvent),
 };

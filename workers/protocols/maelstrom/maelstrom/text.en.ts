@@ -99,7 +99,7 @@ export const texts = {
   'invariant.maelstrom.strictly-valid.violated': 'The stricter checks failed',
   'invariant.maelstrom.strictly-valid.broken': 'The history fails a check that Maelstrom does not make.',
   'metric.serverMessages': 'Messages between servers',
-  'metric.messagesPerOperation': 'Messages per operation',
+  'metric.messagesPerOperation': 'Server messages per operation',
   'metric.stableLatencyMedianMs': 'Median stable latency',
   'metric.stableLatencyMaxMs': 'Maximum stable latency',
 

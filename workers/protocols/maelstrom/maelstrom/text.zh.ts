@@ -93,7 +93,7 @@ export const texts = {
   'invariant.maelstrom.strictly-valid.violated': '未通过更严格的检查',
   'invariant.maelstrom.strictly-valid.broken': '操作历史没有通过一项 Maelstrom 不做的检查。',
   'metric.serverMessages': '服务器间的消息数',
-  'metric.messagesPerOperation': '每次操作的消息数',
+  'metric.messagesPerOperation': '每次操作的节点间消息数',
   'metric.stableLatencyMedianMs': '稳定延迟中位数',
   'metric.stableLatencyMaxMs': '稳定延迟最大值',
 
