@@ -44,8 +44,8 @@ export default defineProtocol<State, Message>({
     subtree: { en: 'subtree', zh: '子树' },
     parent: { en: 'parent', zh: '父节点' },
     counted: {
-      en: '{node} has heard from all its neighbours: the network has {size} nodes.',
-      zh: '{node} 收齐了所有邻居的回音：网络共有 {size} 个节点。',
+      en: '{node} ends the wave, and has counted {size} nodes.',
+      zh: '{node} 结束这一轮，一共数到 {size} 个节点。',
     },
     'the root finishes last': { en: 'The root finishes last', zh: '根节点最后结束' },
     'the root finishes last.violated': { en: 'The root finished too early', zh: '根节点结束得太早' },

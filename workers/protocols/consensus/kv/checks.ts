@@ -1,7 +1,7 @@
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
-import { MILLISECOND } from '../../../core/model/time.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { configOf } from '../../shared/folds/access.ts';
-import { delayPercentileMetric, meanDelayMetric, workMetric } from '../../shared/folds/headline.ts';
+import { delayPercentileMetric, meanDelayMetric } from '../../shared/folds/headline.ts';
 import { counter } from '../../shared/folds/notes.ts';
 import { advance, emptyLive, liveEvents, type Live } from './online-linearizability.ts';
 import { clientsAnswered } from './served.ts';
@@ -32,13 +32,24 @@ function unknownKeys({ keys }: Live): number {
   return keys.filter(({ closed }) => closed === 'unknown').length;
 }
 
-/** The longest time without an answer after the first one, or without any. It may still last. */
-const longestGap = workMetric('operationGapMaxMs', (_outcomes, { time, groups: [clients] }) => {
-  if (!clients) return 0;
-  const { pauseMax, servedAt, firstOfferedAt, lastOfferedAt } = clients.tally;
-  const wantedUntil = clients.open.length > 0 ? time : lastOfferedAt;
-  return Math.max(pauseMax, wantedUntil - (servedAt ?? firstOfferedAt)) / MILLISECOND;
-});
+/**
+ * The longest time without an answer after the first one, or without any. It may still last, or have ended with a
+ * client's giving up. The state is the time of the last operation that ended without success.
+ */
+const longestGap: Metric<Nanoseconds> = {
+  name: 'operationGapMaxMs',
+  on: ['client.fail', 'client.info'],
+  initial: 0,
+  step: (_failedAt, { time }) => time,
+  read(failedAt, _worldView, work) {
+    const { time, groups } = work();
+    const [clients] = groups;
+    if (!clients) return 0;
+    const { pauseMax, servedAt, firstOfferedAt, lastOfferedAt } = clients.tally;
+    const wantedUntil = clients.open.length > 0 ? time : Math.max(lastOfferedAt, failedAt);
+    return Math.max(pauseMax, wantedUntil - (servedAt ?? firstOfferedAt)) / MILLISECOND;
+  },
+};
 
 const undecidedKeys: Metric<Live> = {
   name: 'linearizabilityUnknown',

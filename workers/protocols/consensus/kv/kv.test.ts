@@ -28,6 +28,11 @@ describe('raft-retry: an answer is lost, and the client asks again (dissertation
   });
 });
 
+test('the longest gap in answers does not shrink when the waiting client gives up', () => {
+  const gapAt = (time: number): number => metric(run(named('raft-lease'), time * MILLISECOND), 'operationGapMaxMs')!;
+  expect(gapAt(8000)).toBeGreaterThanOrEqual(gapAt(2900));
+});
+
 describe('raft-chaos', () => {
   const chaos = named('raft-chaos');
 

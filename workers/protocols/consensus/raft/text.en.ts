@@ -342,7 +342,8 @@ export const texts = {
     '<v>round {round}</v> answered by <b>{count}</b> of <b>{servers}</b>, itself included; lastApplied = <b>{lastApplied}</b> ≥ read index = <b>{index}</b>',
   'raft.read.why_joint':
     '<v>round {round}</v> answered by <b>{countOld}</b> of {serversOld} old and <b>{count}</b> of {servers} new voters; lastApplied = {lastApplied} ≥ read index = {index}',
-  'raft.read-lease.sentence': '<n>{node}</n> may answer the read without asking the others: its lease is still valid.',
+  'raft.read-lease.sentence':
+    '<n>{node}</n> may answer the read without asking the others: by its own clock, its lease is still valid.',
   'raft.read-lease.why':
     '<v>lease</v>= <b>{left}</b> ms left; it lasts an election timeout of <b>{timeout}</b> ms, less {drift}% for clock drift; read index <b>{index}</b>',
 

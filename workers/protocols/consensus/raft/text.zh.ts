@@ -263,7 +263,7 @@ export const texts = {
     '<v>第 {round} 轮</v>由 <b>{servers}</b> 台中的 <b>{count}</b> 台（含自己）确认；lastApplied = <b>{lastApplied}</b> ≥ 读取索引 <b>{index}</b>',
   'raft.read.why_joint':
     '<v>第 {round} 轮</v>由旧配置 {serversOld} 台中的 <b>{countOld}</b> 台和新配置 {servers} 台中的 <b>{count}</b> 台确认；lastApplied = {lastApplied} ≥ 读取索引 {index}',
-  'raft.read-lease.sentence': '<n>{node}</n> 不必询问其他服务器就能答复读请求：它的租约仍然有效。',
+  'raft.read-lease.sentence': '<n>{node}</n> 不必询问其他服务器就能答复读请求：按它自己的时钟，租约仍然有效。',
   'raft.read-lease.why':
     '<v>租约</v>= 还剩 <b>{left}</b> ms；全长为选举超时 <b>{timeout}</b> ms，再减 {drift}% 的时钟漂移；读取索引 <b>{index}</b>',
 

@@ -94,12 +94,12 @@ export const transfer = raftScenario({
     en: {
       title: 'Raft: transferring leadership',
       watch:
-        'At 2 s S1 is asked to hand leadership to S3. It brings S3’s log up to date, then tells S3 to start an election at once.',
+        'At 2 s S1 is asked to hand leadership to S3. It makes sure that S3’s log is up to date, then tells S3 to start an election at once.',
       try: 'Compare with a crash: crash S1 just before 2 s, and measure how long there is no leader.',
     },
     zh: {
       title: 'Raft：转移领导权',
-      watch: '2 s 时 S1 被要求把领导权移交给 S3：它先让 S3 的日志追上，再通知 S3 立即发起选举。',
+      watch: '2 s 时 S1 被要求把领导权移交给 S3：它先确保 S3 的日志已经追上，再通知 S3 立即发起选举。',
       try: '和崩溃比一比：让 S1 在快到 2 s 时崩溃，量一量有多久没有领导者。',
     },
   },

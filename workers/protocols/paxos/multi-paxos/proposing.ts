@@ -124,7 +124,8 @@ export function startRead(self: Process, state: State, { ref }: Extract<Request,
   // The read also waits for all pending slots to be chosen, because those taken over from the previous leader may hold
   // writes that are already chosen.
   const waits: Read = { ref, round: state.round + 1, slot: state.pending.at(-1)?.slot ?? state.chosen };
-  self.note('multi-paxos.read', { node: self.id, slot: waits.slot, majority: majorityOf(self) });
+  const said = { node: self.id, slot: waits.slot, majority: majorityOf(self) };
+  self.note('multi-paxos.read', self.bug('read-unconfirmed') ? { ...said, form: 'unconfirmed' } : said);
   return serveReads(self, sendHeartbeatRound(self, { ...state, reads: [...state.reads, waits] }));
 }
 

@@ -49,6 +49,7 @@ export const texts = {
   'multi-paxos.learn.why': '<v>slots</v>= <b>{first}</b> to <b>{last}</b>',
   'multi-paxos.read.sentence':
     'Before it answers a read, <n>{node}</n> confirms with a majority that it is still the leader.',
+  'multi-paxos.read.sentence_unconfirmed': '<n>{node}</n> answers a read without waiting to hear that it still leads.',
   'multi-paxos.read.why': '<v>majority</v>= <b>{majority}</b>; it answers when slot <b>{slot}</b> is applied',
   'multi-paxos.timer.election.next': 'the election timeout of {node} expires',
   'multi-paxos.timer.heartbeat.next': '{node} sends a heartbeat',

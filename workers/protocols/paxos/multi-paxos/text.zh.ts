@@ -42,6 +42,7 @@ export const texts = {
   'multi-paxos.learn.sentence': '<n>{node}</n> 把 <n>{from}</n> 补发的条目写入了日志。',
   'multi-paxos.learn.why': '<v>槽位</v>= <b>{first}</b> 到 <b>{last}</b>',
   'multi-paxos.read.sentence': '<n>{node}</n> 在答复读请求之前，先确认自己仍是领导者。',
+  'multi-paxos.read.sentence_unconfirmed': '<n>{node}</n> 不等确认自己仍是领导者，就答复读请求。',
   'multi-paxos.read.why': '<v>多数派</v>= <b>{majority}</b>；槽位 <b>{slot}</b> 应用后才答复',
   'multi-paxos.timer.election.next': '{node} 太久没有收到领导者的消息',
   'multi-paxos.timer.heartbeat.next': '{node} 发送心跳',

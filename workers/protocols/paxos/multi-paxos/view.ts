@@ -88,6 +88,6 @@ export const multiPaxosAppearance: ProtocolAppearance<Message> = {
     'multi-paxos.fetch': { weight: 64, slots: ['node', 'leader', 'slot', 'chosen'] },
     'multi-paxos.teach': { weight: 48, slots: ['node', 'from', 'first', 'last'] },
     'multi-paxos.learn': { weight: 66, slots: ['node', 'from', 'first', 'last'] },
-    'multi-paxos.read': { weight: 36, slots: ['node', 'slot', 'majority'] },
+    'multi-paxos.read': { weight: 36, slots: ['node', 'slot', 'majority'], forms: { unconfirmed: [] } },
   },
 };

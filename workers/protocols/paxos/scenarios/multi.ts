@@ -136,13 +136,13 @@ export const failover = paxosScenario({
     en: {
       title: 'Multi-Paxos: the leader is cut off',
       watch:
-        'C1 reads, C2 writes. At 1 s the leader S1 is cut off together with C1, and the others elect a new one. S1 still acts as leader, but no majority answers it, so C1 waits.',
+        'C1 reads, C2 writes. At 1 s the leader S1 is cut off together with C1, and the others elect a new one. S1 still acts as leader, but no majority answers it, so C1 gets no answer.',
       try: 'Turn off the rule that a leader asks whether it still leads: C1 now reads stale values.',
     },
     zh: {
       title: 'Multi-Paxos：领导者被隔离',
       watch:
-        'C1 读，C2 写。1 s 时，领导者 S1 连同 C1 被隔离，其余服务器选出新的领导者。S1 仍认为自己是领导者，却得不到多数派的答复，C1 只能等待。',
+        'C1 读，C2 写。1 s 时，领导者 S1 连同 C1 被隔离，其余服务器选出新的领导者。S1 仍认为自己是领导者，却得不到多数派的答复，C1 的读请求也就没有结果。',
       try: '关掉“领导者在答复读请求之前确认自己仍在领导”：C1 就会读到旧值。',
     },
   },
