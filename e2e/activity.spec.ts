@@ -11,7 +11,7 @@ test('a synchronous publisher has sent three orders while the other has sent thi
   const runs = clock.getByRole('img');
   const told = [
     /shop: 3 sent, mean gap 100\.1 ms\. print: 0 waiting\./,
-    /shop: 13 sent, mean gap 20 ms\. print: 7 waiting, 1 lost\./,
+    /shop: 13 sent, mean gap 20 ms\. print: 7 waiting, 1 dropped\./,
   ];
   await expect(runs).toHaveCount(2);
   for (const [at, words] of told.entries()) await expect(runs.nth(at)).toHaveAccessibleName(words);

@@ -154,8 +154,14 @@ function metricFigure(id: string, metric: string, text: Translate): Figure {
     shown: (reading) => (valueIn(reading) === null ? [] : [amountOf(valueIn(reading)!)]),
     soFar: () => '',
     isAlarming: () => false,
-    formula: () => text('headline.key.formula', { metric }),
+    formula: () => translateOr(`metric.${metric}.how`, '') + text('headline.key.formula', { metric }),
   };
+}
+
+/** The window's start moves in steps of a tenth, so its length varies. */
+function lastWindow(window: number, text: Translate): string {
+  const shortest = (0.9 * window) / (window < SECOND ? MILLISECOND : SECOND);
+  return text('headline.last', { shortest: formatNumber(shortest, 3), window: formatDuration(window) });
 }
 
 /** @param readings of each run, at the playhead */
@@ -165,9 +171,8 @@ export function figuresOf(
   text: Translate,
 ): readonly Figure[] {
   const { unit, keyMetric, idleMetrics, window } = subject;
-  // The window's start moves in steps of a tenth, and never lies before the run's.
   const isEarly = readings.every(({ time }) => time < window);
-  const period = isEarly ? text('headline.from-start') : text('headline.last', { window: formatDuration(window) });
+  const period = isEarly ? text('headline.from-start') : lastWindow(window, text);
   const hasWaits = unit !== 'packets' && readings.some(({ failed, overdue }) => failed + overdue > 0);
   const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
   const main =

@@ -135,7 +135,7 @@ test('the delay names its period, and says when it holds the waits of unfinished
     return figuresOf(folds.subject, [folds.headline(world, time)!], translate)[0]!.period.replaceAll(/\s/gu, ' ');
   };
   expect(periodAt(0.2 * SECOND)).toBe('since the start');
-  expect(periodAt(20 * SECOND)).toBe('last ~1 s, incl. overdue and timeouts');
+  expect(periodAt(20 * SECOND)).toBe('last 0.9–1 s, incl. overdue and timeouts');
 });
 
 test('the ends of a short outage get the digits that tell them apart', () => {

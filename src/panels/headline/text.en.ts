@@ -4,7 +4,7 @@ export const texts = {
   'headline.open': 'Show the chart and the formula',
   'headline.open-story': 'Show what happened',
   'headline.none': 'none so far',
-  'headline.last': 'last ~{window}',
+  'headline.last': 'last {shortest}–{window}',
   'headline.from-start': 'since the start',
   'headline.with-waits': '{period}, incl. overdue and timeouts',
   'headline.now': 'now',

@@ -3,7 +3,7 @@ export const texts = {
   'headline.open': '查看图表和计算公式',
   'headline.open-story': '查看事件经过',
   'headline.none': '暂无',
-  'headline.last': '最近约 {window}',
+  'headline.last': '最近 {shortest}–{window}',
   'headline.from-start': '从开始至今',
   'headline.with-waits': '{period}，含逾期和超时',
   'headline.now': '当前',

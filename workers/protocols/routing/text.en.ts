@@ -12,6 +12,7 @@ export const texts = {
   'routing.column.distance': 'distance',
   'routing.panel.settled': 'settled in this order',
   'metric.convergenceTimeMs': 'Time to last route change (ms)',
+  'metric.convergenceTimeMs.how': 'Counted from the last intervention, or else from the start. ',
   'setting.destination': 'destination shown',
   'setting.destination.here': 'Show paths to here',
 

@@ -12,6 +12,7 @@ export const texts = {
   'routing.column.distance': '距离',
   'routing.panel.settled': '按确定的先后排列',
   'metric.convergenceTimeMs': '到最近一次路由变化（ms）',
+  'metric.convergenceTimeMs.how': '从最近一次干预算起，没有干预则从开始算起。',
   'setting.destination': '显示的目的节点',
   'setting.destination.here': '显示到这里的路径',
 

@@ -73,7 +73,7 @@ export const texts = {
   'patterns.activity.sent': '{messages} sent',
   'patterns.activity.every': 'mean gap {time} ms',
   'patterns.activity.waiting': '{messages} waiting',
-  'patterns.activity.missing': '{messages} lost',
+  'patterns.activity.missing': '{messages} dropped',
   'patterns.node.publisher': 'publisher',
   'patterns.node.broker': 'broker',
   'patterns.node.subscriber': 'subscriber',

@@ -64,7 +64,7 @@ export const texts = {
   'patterns.activity.sent': '已发 {messages} 条',
   'patterns.activity.every': '平均间隔 {time} ms',
   'patterns.activity.waiting': '{messages} 条在等',
-  'patterns.activity.missing': '丢失 {messages} 条',
+  'patterns.activity.missing': '丢弃 {messages} 条',
   'patterns.node.publisher': '发布者',
   'patterns.node.broker': '消息代理',
   'patterns.node.subscriber': '订阅者',

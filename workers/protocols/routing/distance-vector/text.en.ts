@@ -46,7 +46,7 @@ export const texts = {
     '<n>{node}</n> detects the carrier signal from <n>{neighbour}</n> and asks for its table.',
   'distance-vector.cost-changed.sentence':
     'The cost of a link at <n>{node}</n> changed. Its routes will reflect this after the neighbour’s next update.',
-  'distance-vector.timer.update.next': '{node} tells its neighbours its whole table',
+  'distance-vector.timer.update.next': 'a periodic update of {node} is due',
   'distance-vector.timer.trigger.next': '{node} may tell its neighbours of changes again',
   'distance-vector.timer.age.next': '{node} checks for routes that have timed out',
   'distance-vector.chart.distances': 'Distance to the destination in each router’s table',

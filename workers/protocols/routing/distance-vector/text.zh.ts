@@ -36,7 +36,7 @@ export const texts = {
   'distance-vector.carrier-back.sentence': '<n>{node}</n> 又检测到 <n>{neighbour}</n> 的载波，于是向它请求路由表。',
   'distance-vector.cost-changed.sentence':
     '<n>{node}</n> 的一条链路代价改变，收到邻居的下一次更新后，路由才会随之变化。',
-  'distance-vector.timer.update.next': '{node} 把整张表告诉邻居',
+  'distance-vector.timer.update.next': '{node} 该定期更新了',
   'distance-vector.timer.trigger.next': '{node} 又可以把变化告诉邻居',
   'distance-vector.timer.age.next': '{node} 检查超时的路由',
   'distance-vector.chart.distances': '各路由器表中到目的节点的距离',
