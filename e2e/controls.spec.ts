@@ -154,7 +154,8 @@ test('a hash ring tells which keys have moved since a server went; the table say
   await openScenario(page, 'balance-losing-a-server', '1.5 s');
   const panel = inspector(page);
   await expect(panel.getByRole('figure', { name: 'A ring with 400 points and 40 keys' })).toBeVisible();
-  const [, moved = ''] = /(\d+) of 40 keys moved; modulo would have moved (\d+)/.exec(await panel.innerText()) ?? [];
+  const [, moved = ''] =
+    /(\d+) of 40 keys shown moved; modulo would have moved (\d+)/.exec(await panel.innerText()) ?? [];
   expect(Number(moved)).toBeGreaterThan(0);
   await expect(panel.locator('.keymark.moved')).toHaveCount(Number(moved));
   await panel.getByText('40 keys as a table').click();

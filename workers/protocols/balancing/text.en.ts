@@ -189,8 +189,8 @@ export const texts = {
   'balance.panel.ring': 'Hash ring',
   'balance.panel.table': 'Lookup table',
   'balance.keys': '{keys} {keys:key|keys}',
-  'balance.keys.moved': '{moved} of {keys} keys moved',
-  'balance.keys.moved.modulo': '{moved} of {keys} keys moved; modulo would have moved {modulo}',
+  'balance.keys.moved': '{moved} of {keys} keys shown moved',
+  'balance.keys.moved.modulo': '{moved} of {keys} keys shown moved; modulo would have moved {modulo}',
 
   'balance.field.last': 'last chosen',
   'balance.field.next': 'next in turn',

@@ -186,8 +186,8 @@ export const texts = {
   'balance.panel.ring': '哈希环',
   'balance.panel.table': '查找表',
   'balance.keys': '{keys} 个键',
-  'balance.keys.moved': '{keys} 个键中有 {moved} 个移动了',
-  'balance.keys.moved.modulo': '{keys} 个键中有 {moved} 个移动了，取模会移动 {modulo} 个',
+  'balance.keys.moved': '图中的 {keys} 个键有 {moved} 个移动了',
+  'balance.keys.moved.modulo': '图中的 {keys} 个键有 {moved} 个移动了，取模会移动 {modulo} 个',
 
   'balance.field.last': '上次选中',
   'balance.field.next': '接下来依次',

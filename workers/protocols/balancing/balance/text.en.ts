@@ -203,7 +203,8 @@ export const texts = {
   'invariant.balance.retry-budget': 'Retries stay within their budget',
   'invariant.balance.retry-budget.violated': 'Retries exceeded their budget',
   'invariant.balance.retry-budget.broken': '<n>{node}</n> has {retries} retries in flight; {allowed} are allowed.',
-  'invariant.balance.outlier-ejected': 'A server that keeps failing is ejected, unless too many would be out',
+  'invariant.balance.outlier-ejected':
+    'With outlier detection, a server that keeps failing is ejected, unless too many would be out',
   'invariant.balance.outlier-ejected.violated': 'A failing server was not ejected',
   'invariant.balance.outlier-ejected.broken':
     '<n>{node}</n> goes on sending to <n>{target}</n> after {errors} {errors:error|errors} in a row; the limit is {limit}.',

@@ -185,7 +185,7 @@ export const texts = {
   'invariant.balance.retry-budget': '重试不超出预算',
   'invariant.balance.retry-budget.violated': '重试超出了预算',
   'invariant.balance.retry-budget.broken': '<n>{node}</n> 有 {retries} 个重试在进行，只允许 {allowed} 个。',
-  'invariant.balance.outlier-ejected': '一直出错的服务器会被驱逐，除非驱逐的太多',
+  'invariant.balance.outlier-ejected': '开启异常检测时，一直出错的服务器会被驱逐，除非驱逐的太多',
   'invariant.balance.outlier-ejected.violated': '连续出错的服务器没有被驱逐',
   'invariant.balance.outlier-ejected.broken':
     '<n>{target}</n> 连续出错 {errors} 次，<n>{node}</n> 仍向它发送请求；上限是 {limit} 次。',

@@ -59,7 +59,7 @@ export const texts = {
   'invariant.grpc.status-last': 'The status OK comes after all messages',
   'invariant.grpc.status-last.violated': 'OK came before the last message',
   'invariant.grpc.status-last.broken': '<n>{node}</n> got the status OK after only {got} of {of} messages.',
-  'invariant.grpc.cancelled-is-over': 'Nothing is sent in a call that was cancelled',
+  'invariant.grpc.cancelled-is-over': 'Whoever knows that a call was cancelled sends nothing more in it',
   'invariant.grpc.cancelled-is-over.violated': 'A cancelled call went on sending',
   'invariant.grpc.cancelled-is-over.broken': '<n>{node}</n> sent message {number} although the call was over.',
   'metric.streamedMessages': 'Messages sent in streams',

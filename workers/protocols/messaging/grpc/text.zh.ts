@@ -53,7 +53,7 @@ export const texts = {
   'invariant.grpc.status-last': '状态 OK 排在所有消息之后',
   'invariant.grpc.status-last.violated': 'OK 先于最后一条消息到达',
   'invariant.grpc.status-last.broken': '<n>{node}</n> 只收到 {of} 条消息中的 {got} 条，就收到了状态 OK。',
-  'invariant.grpc.cancelled-is-over': '调用取消后不再发送任何消息',
+  'invariant.grpc.cancelled-is-over': '得知调用已取消的一方不再发送任何消息',
   'invariant.grpc.cancelled-is-over.violated': '调用取消后仍在发送',
   'invariant.grpc.cancelled-is-over.broken': '调用已经结束，<n>{node}</n> 仍发送了第 {number} 条消息。',
   'metric.streamedMessages': '流中已发送的消息',

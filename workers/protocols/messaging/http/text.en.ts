@@ -125,15 +125,15 @@ export const texts = {
   'http.activity.read': '{read} {read:byte|bytes}',
   'http.activity.done': 'done in {took} ms',
   'http.chart.read': 'Readable bytes of each file',
-  'invariant.http.in-order': 'Files arrive in order and whole',
+  'invariant.http.in-order': 'The bytes of each file arrive in order, and none is skipped',
   'invariant.http.in-order.violated': 'A file arrived out of order or in part',
   'invariant.http.in-order.broken':
     '<n>{node}</n> read byte {from} of {path}, but byte {expected} should have come next.',
-  'invariant.http.answers-in-turn': 'Responses come in the order of the requests',
+  'invariant.http.answers-in-turn': 'With HTTP/1.1, the responses on a connection come in the order of the requests',
   'invariant.http.answers-in-turn.violated': 'Responses came out of order',
   'invariant.http.answers-in-turn.broken':
     '<n>{node}</n> received {path}, but the response for {expected} should have come first.',
-  'invariant.http.whole': 'A chunked response ends with a chunk of length 0',
+  'invariant.http.whole': 'A chunked response counts as complete only with its chunk of length 0',
   'invariant.http.whole.violated': 'A response ended without its last chunk',
   'invariant.http.whole.broken':
     '<n>{node}</n> treated {path} as complete after {read} {read:byte|bytes}, without a last chunk.',

@@ -163,15 +163,17 @@ export const texts = {
   'invariant.patterns.exactly-once': 'Where a message is to be handled exactly once, no receiver handles it twice',
   'invariant.patterns.exactly-once.violated': 'A message was handled twice',
   'invariant.patterns.exactly-once.broken': '<n>{node}</n> has handled message {number} from <n>{origin}</n> twice.',
-  'invariant.patterns.fifo': 'The messages of one sender are handled in the order in which they were sent',
+  'invariant.patterns.fifo':
+    'Where FIFO or causal order is set, the messages of one sender are handled in the order of sending',
   'invariant.patterns.fifo.violated': 'A sender’s messages were reordered',
   'invariant.patterns.fifo.broken':
     '<n>{node}</n> handled message {number} from <n>{origin}</n> although it had already handled message {last} of that sender.',
-  'invariant.patterns.causal': 'No message is handled after one that it causally precedes',
+  'invariant.patterns.causal': 'Where causal order is set, no message is handled after one that it causally precedes',
   'invariant.patterns.causal.violated': 'An effect was handled before its cause',
   'invariant.patterns.causal.broken':
     '<n>{node}</n> handled message {number} from <n>{origin}</n> out of causal order.',
-  'invariant.patterns.total': 'Within each topic, all receivers handle the messages in the same order',
+  'invariant.patterns.total':
+    'Where total order is set, all receivers handle the messages of a topic in the same order',
   'invariant.patterns.total.violated': 'Receivers saw different orders',
   'invariant.patterns.total.broken':
     '<n>{node}</n> handled message {number} from <n>{origin}</n> out of the total order (position {place}, after position {last}).',

@@ -154,14 +154,14 @@ export const texts = {
   'invariant.patterns.exactly-once': '要求恰好处理一次的消息，没有接收者会处理两次',
   'invariant.patterns.exactly-once.violated': '消息被处理了两次',
   'invariant.patterns.exactly-once.broken': '<n>{node}</n> 把 <n>{origin}</n> 的消息 {number} 处理了两次。',
-  'invariant.patterns.fifo': '同一发送者的消息按发送的先后处理',
+  'invariant.patterns.fifo': '要求 FIFO 或因果顺序时，同一发送者的消息按发送的先后处理',
   'invariant.patterns.fifo.violated': '同一发送方的消息乱序',
   'invariant.patterns.fifo.broken':
     '<n>{node}</n> 已经处理过 <n>{origin}</n> 的消息 {last}，之后却又处理了消息 {number}。',
-  'invariant.patterns.causal': '一条消息不会排在因果上更晚的消息之后处理',
+  'invariant.patterns.causal': '要求因果顺序时，一条消息不会排在因果上更晚的消息之后处理',
   'invariant.patterns.causal.violated': '结果先于原因被处理',
   'invariant.patterns.causal.broken': '<n>{node}</n> 没有按因果顺序处理 <n>{origin}</n> 的消息 {number}。',
-  'invariant.patterns.total': '同一主题内，所有接收者按同一顺序处理消息',
+  'invariant.patterns.total': '要求全序时，同一主题内所有接收者按同一顺序处理消息',
   'invariant.patterns.total.violated': '各接收方的处理顺序不同',
   'invariant.patterns.total.broken':
     '<n>{node}</n> 没有按全序处理 <n>{origin}</n> 的消息 {number}（它排第 {place} 位，此前已处理到第 {last} 位）。',

@@ -54,7 +54,8 @@ export const texts = {
   'invariant.distance-vector.routes-optimal.violated': 'A route is not a shortest path',
   'invariant.distance-vector.routes-optimal.broken':
     'The route from <n>{node}</n> to <n>{to}</n> is not the shortest: expected {expected}, found {found}.',
-  'invariant.distance-vector.horizon-is-split': 'No route is advertised to its own next hop',
+  'invariant.distance-vector.horizon-is-split':
+    'Where split horizon is on, no route is advertised as usable to its own next hop',
   'invariant.distance-vector.horizon-is-split.violated': 'A route was advertised to its next hop',
   'invariant.distance-vector.horizon-is-split.broken':
     '<n>{node}</n> advertised its route to <n>{to}</n> back to <n>{neighbour}</n>, the next hop of that route.',

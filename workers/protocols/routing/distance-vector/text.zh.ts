@@ -44,7 +44,7 @@ export const texts = {
   'invariant.distance-vector.routes-optimal.violated': '有路由不是最短路径',
   'invariant.distance-vector.routes-optimal.broken':
     '从 <n>{node}</n> 到 <n>{to}</n> 的路由不是最短的：应为 {expected}，实为 {found}。',
-  'invariant.distance-vector.horizon-is-split': '路由不会通告给它自己的下一跳',
+  'invariant.distance-vector.horizon-is-split': '开启水平分割时，路由不会作为可用路由通告给它自己的下一跳',
   'invariant.distance-vector.horizon-is-split.violated': '路由被通告给了它的下一跳',
   'invariant.distance-vector.horizon-is-split.broken':
     '<n>{node}</n> 把到 <n>{to}</n> 的路由通告给了 <n>{neighbour}</n>，而它正是这条路由的下一跳。',
