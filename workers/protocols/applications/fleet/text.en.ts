@@ -23,7 +23,7 @@ export const texts = {
   'fleet.timer.alarm.next': 'a sensor at {node} raises an alarm',
   'fleet.node.gateway': 'gateway',
   'fleet.node.log': 'log',
-  'fleet.says.heard': '{devices} sensors, lately {heard}% heard',
+  'fleet.says.heard': 'lately {heard}% of {devices} heard',
   'fleet.says.waiting': '{count} {count:reading waits|readings wait}',
   'fleet.says.stored': '{count} {count:reading|readings}',
   'fleet.panel.gateway': 'Gateway',
