@@ -14,7 +14,7 @@ export const texts = {
   'headline.delay.so-far': 'so far p50 {p50}, p99 {p99}',
   'headline.delay.plain': 'From {span}: {mean} on average so far. Percentiles are up to 1% high.',
   'headline.delay.formula':
-    'From {span}: {mean} on average so far, timeouts and overdue work included. Overdue after {limit}. Percentiles are up to 1% high.',
+    'From {span}: {mean} on average so far, timeouts and overdue work included. Work now becomes overdue after {limit}, sooner in a stall, and stays so until it is done, late. Percentiles are up to 1% high.',
   'headline.throughput': 'Throughput',
   'headline.of-offered': 'of {rate}/s offered',
   'headline.throughput.so-far': 'so far {rate}/s',

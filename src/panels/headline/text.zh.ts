@@ -13,7 +13,7 @@ export const texts = {
   'headline.delay.so-far': '累计 p50 {p50}，p99 {p99}',
   'headline.delay.plain': '从{span}，累计平均 {mean}。百分位数至多偏高 1%。',
   'headline.delay.formula':
-    '从{span}，累计平均 {mean}，含超时和逾期的部分。等待超过 {limit} 即为逾期。百分位数至多偏高 1%。',
+    '从{span}，累计平均 {mean}，含超时和逾期的部分。目前等待超过 {limit} 即为逾期，停滞时时限更短；一旦逾期，直到完成都算逾期。百分位数至多偏高 1%。',
   'headline.throughput': '吞吐量',
   'headline.of-offered': '/ 到达 {rate} 每秒',
   'headline.throughput.so-far': '累计平均每秒 {rate}',

@@ -103,7 +103,7 @@ export const texts = {
     'Write {number} from <n>{client}</n> is lost: <n>{client}</n> was told that it was saved, but the new primary <n>{node}</n> does not have it.',
   'invariant.replication.kept.lost_one': '{count} saved write lost',
   'invariant.replication.kept.lost_other': '{count} saved writes lost',
-  'invariant.replication.same-log': 'Servers have the same entry at the same index',
+  'invariant.replication.same-log': 'Within one timeline, servers have the same entry at the same index',
   'invariant.replication.same-log.violated': 'Logs differ at an index',
   'invariant.replication.same-log.broken': '<n>{node}</n> and <n>{other}</n> have different entries at index {index}.',
   'invariant.replication.own-writes': 'A client reads its own writes',
@@ -112,7 +112,7 @@ export const texts = {
     '<n>{node}</n> wrote {number}, but then read the stale value {value} from <n>{from}</n>.',
   'invariant.replication.own-writes.lost_one': '{count} old value read',
   'invariant.replication.own-writes.lost_other': '{count} old values read',
-  'invariant.replication.in-time': 'No write has been confirmed late',
+  'invariant.replication.in-time': 'No write has been confirmed after its deadline, if one is set',
   'invariant.replication.in-time.violated': 'A write was late',
   'invariant.replication.in-time.broken':
     'Write {number} of <n>{node}</n> took {took} ms to confirm; the deadline is {deadline} ms.',

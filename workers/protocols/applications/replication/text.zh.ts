@@ -91,14 +91,14 @@ export const texts = {
   'invariant.replication.kept.broken':
     '<n>{client}</n> 的第 {number} 次写入丢失了：<n>{client}</n> 已收到保存成功的确认，但新主库 <n>{node}</n> 上没有这次写入。',
   'invariant.replication.kept.lost_other': '{count} 次已保存的写入丢失',
-  'invariant.replication.same-log': '各服务器在同一位置的日志相同',
+  'invariant.replication.same-log': '同一时间线内，各服务器在同一位置的日志相同',
   'invariant.replication.same-log.violated': '日志在同一位置不一致',
   'invariant.replication.same-log.broken': '<n>{node}</n> 和 <n>{other}</n> 的第 {index} 条日志不一致。',
   'invariant.replication.own-writes': '写入者能读到自己的写入',
   'invariant.replication.own-writes.violated': '客户端没读到自己的写入',
   'invariant.replication.own-writes.broken': '<n>{node}</n> 写入了 {number}，随后却从 <n>{from}</n> 读到旧值 {value}。',
   'invariant.replication.own-writes.lost_other': '读到 {count} 次旧值',
-  'invariant.replication.in-time': '已确认的写入都没有超时',
+  'invariant.replication.in-time': '如果设了期限，已确认的写入都没有超时',
   'invariant.replication.in-time.violated': '写入确认得太晚',
   'invariant.replication.in-time.broken':
     '<n>{node}</n> 的第 {number} 次写入过了 {took} ms 才得到确认，超过 {deadline} ms。',

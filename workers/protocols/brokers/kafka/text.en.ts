@@ -197,18 +197,20 @@ export const texts = {
   'kafka.chart.lag': 'Consumer lag of each partition',
   'metric.consumerLag': 'Total consumer lag',
   'rule.aborted-read': 'Messages of aborted transactions are left out',
-  'invariant.kafka.confirmed': 'What all in-sync replicas have confirmed is not lost when a leader dies',
+  'invariant.kafka.confirmed':
+    'Barring unclean elections and lost disk writes, what acks=all has confirmed stays in the log',
   'invariant.kafka.confirmed.violated': 'A confirmed message was lost',
   'invariant.kafka.confirmed.broken': '<n>{node}</n> leads {partition} and lacks offset {offset}, which was confirmed.',
-  'invariant.kafka.high-watermark': 'What a consumer has read stays in the log',
+  'invariant.kafka.high-watermark':
+    'Barring unclean elections and lost disk writes, a new leader has what consumers have read',
   'invariant.kafka.high-watermark.violated': 'A message that was read left the log',
   'invariant.kafka.high-watermark.broken':
     '<n>{node}</n> leads {partition} and lacks offset {offset}, which a consumer has read.',
-  'invariant.kafka.order': 'A producer’s messages appear in a partition in order, each once',
+  'invariant.kafka.order': 'An idempotent producer’s messages appear in a partition in order, each once',
   'invariant.kafka.order.violated': 'Messages were reordered or repeated',
   'invariant.kafka.order.broken':
     'Message {number} from <n>{origin}</n> is a duplicate or out of order: it follows message {before}, at offset {offset} of {partition}.',
-  'invariant.kafka.same-log': 'Replicas of a partition hold the same messages at the same offsets',
+  'invariant.kafka.same-log': 'A follower appends only to a log that agrees with its leader’s',
   'invariant.kafka.same-log.violated': 'Replicas differ at an offset',
   'invariant.kafka.same-log.broken':
     '<n>{node}</n> and its leader <n>{leader}</n> hold different messages at offset {offset} of {partition}.',

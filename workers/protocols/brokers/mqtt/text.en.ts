@@ -89,7 +89,7 @@ export const texts = {
   'ask.field.topic': 'topic',
   'ask.field.text': 'text',
   'ask.field.filter': 'topic filter',
-  'invariant.mqtt.order': 'A program’s messages reach each subscriber in their order',
+  'invariant.mqtt.order': 'A program’s messages of one QoS first reach each subscriber in their order',
   'invariant.mqtt.order.violated': 'Messages arrived out of order',
   'invariant.mqtt.order.broken':
     '<n>{node}</n> got message {number} from <n>{origin}</n> after message {newest}, which was published later.',

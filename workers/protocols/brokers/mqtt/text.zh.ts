@@ -78,7 +78,7 @@ export const texts = {
   'ask.field.topic': '主题',
   'ask.field.text': '内容',
   'ask.field.filter': '主题过滤器',
-  'invariant.mqtt.order': '同一程序的消息按顺序到达每个订阅者',
+  'invariant.mqtt.order': '同一程序、同一 QoS 的消息，首次到达订阅者时保持顺序',
   'invariant.mqtt.order.violated': '消息乱序到达',
   'invariant.mqtt.order.broken': '<n>{node}</n> 先收到 <n>{origin}</n> 较晚发布的消息 {newest}，才收到消息 {number}。',
   'invariant.mqtt.leave': '客户端正常断开时不发布遗嘱',
