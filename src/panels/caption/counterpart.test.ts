@@ -82,7 +82,7 @@ describe('the counterpart of an event', () => {
 });
 
 describe('what is said of two runs', () => {
-  const scene = { chunk: chunkOf(), frame: null, ttl: 64, who: () => 'You', label: () => '' };
+  const scene = { chunk: chunkOf(), frame: null, ttl: 64, who: () => 'you' as const, label: () => '' };
   const told = (run: string, event: TapeEvent) => ({ run, event, scene });
 
   test('names the request once, then what each made of it', () => {

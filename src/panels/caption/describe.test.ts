@@ -75,7 +75,7 @@ const scene: CaptionContext = {
   chunk,
   frame,
   ttl: 64,
-  who: ({ id }) => translate(id === 'scripted' ? 'caption.who.scenario' : 'caption.who.you'),
+  who: ({ id }) => (id === 'scripted' ? 'scenario' : 'you'),
   label: ({ key, args }) => translate(key, args),
 };
 
@@ -274,13 +274,15 @@ group('the arithmetic', () => {
 
 group('who did it', () => {
   test('is you, or the scenario where it belongs to that', () => {
-    expect(said(intervention(actions.crash)).sentence).toMatch(/^You crashed a:/);
+    expect(said(intervention(actions.crash)).sentence).toMatch(
+      /^You crashed a:.* gone\. Later steps are recalculated\.$/,
+    );
     const scripted: Input = {
       kind: 'intervention',
       intervention: { id: 'scripted', at: { time: 0, done: 0, order: 0 }, do: actions.crash },
       applied: true,
     };
-    expect(said(scripted).sentence).toMatch(/^The scenario crashed a:/);
+    expect(said(scripted).sentence).toBe('The scenario crashed a: what it held in memory is gone.');
   });
 
   test('does not matter where it had no effect', () => {

@@ -9,7 +9,7 @@ import { formatBandwidth, formatBytes, formatDuration, formatInstant, formatPerc
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { messageName, appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame } from '../../run/state/types.ts';
-import { actionLabel, actionSentence, type Sentence } from '../../run/interventions/sentences.ts';
+import { actionLabel, actionSentence, type Actor, type Sentence } from '../../run/interventions/sentences.ts';
 import { inputWeight } from './choose.ts';
 import { heaviestNote } from './notes.ts';
 import { packetsOf } from './packets.ts';
@@ -28,11 +28,7 @@ export type CaptionContext = {
   readonly frame: Frame | null;
   /** Hops that a packet may make. */
   readonly ttl: number;
-  /**
-   * Who made an intervention, in the reader's language: "You", "The scenario", or "Someone" for what came with a link
-   * or a file.
-   */
-  readonly who: (intervention: Pick<AddressedIntervention, 'id'>) => string;
+  readonly who: (intervention: Pick<AddressedIntervention, 'id'>) => Actor;
   /** An intervention in a few words. */
   readonly label: (line: Sentence) => string;
 };

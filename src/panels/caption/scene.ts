@@ -18,10 +18,7 @@ export function sceneOf(session: Session, chunk: EventChunk, frame: Frame | null
     chunk,
     frame,
     ttl: scenario.ttl,
-    who: ({ id }) =>
-      translate(
-        scripted.has(id) ? 'caption.who.scenario' : brought.has(id) ? 'caption.who.recording' : 'caption.who.you',
-      ),
+    who: ({ id }) => (scripted.has(id) ? 'scenario' : brought.has(id) ? 'recording' : 'you'),
     label: (line) => translate(line.key, line.args, names),
   };
 }

@@ -127,6 +127,9 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
       recent.reliability === null ? [] : [{ number: `${percentOf(recent.reliability)}%`, unit: '' }],
     soFar(reading) {
       if (reading.reliability === null) return '';
+      if (unit === 'transactions' && reading.agreement?.value === 'abort') {
+        return text(`headline.reliability.abort.${reading.done > 0 ? 'done' : 'failed'}`);
+      }
       const form = reading.overdue > 0 ? 'overdue' : reading.failed > 0 ? 'failed' : 'done';
       return text(`headline.reliability.so-far.${form}`, slots(reading));
     },
@@ -175,9 +178,15 @@ export function figuresOf(
   const period = isEarly ? text('headline.from-start') : lastWindow(window, text);
   const hasWaits = unit !== 'packets' && readings.some(({ failed, overdue }) => failed + overdue > 0);
   const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
+  // A scripted request to a server that is down makes no event, so no account sees it.
+  const reliabilityPeriod = unit === 'entries' ? text('headline.of-received', { period }) : period;
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
-      ? [delay(subject, delayPeriod, text), throughput(subject, period, text), reliability(subject, period, text)]
+      ? [
+          delay(subject, delayPeriod, text),
+          throughput(subject, period, text),
+          reliability(subject, reliabilityPeriod, text),
+        ]
       : idleMetrics.map((metric) => metricFigure(metric, metric, text));
   return keyMetric === null ? main : [...main, metricFigure('key', keyMetric, text)];
 }

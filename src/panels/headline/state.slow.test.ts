@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
@@ -141,4 +142,26 @@ test('the delay names its period, and says when it holds the waits of unfinished
 test('the ends of a short outage get the digits that tell them apart', () => {
   expect(spanOf(11 * SECOND, 11.04 * SECOND)).toEqual({ from: '11 s', to: '11.04 s' });
   expect(spanOf(11 * SECOND, 35.24 * SECOND)).toEqual({ from: '11 s', to: '35.2 s' });
+});
+
+test('an abort says why it counts as done or as failed', () => {
+  const soFar = (id: string, ...added: AddressedIntervention[]): string => {
+    const scenario = builtinScenarios.find((each) => each.id === id)!;
+    const interventions = [...scenario.interventions, ...added];
+    const { folds, world } = run({ ...scenario, interventions }, scenario.horizon).kernel;
+    const { headline } = folds.report(world, scenario.horizon)!;
+    return figuresOf(folds.subject, [headline], translate)[2]!.soFar(headline);
+  };
+  expect(soFar('commit-refused')).toBe('1 done: an abort after a no vote');
+  const restart = happens('back', SECOND, { kind: 'restart', node: 'TM' });
+  expect(soFar('commit-blocked', restart)).toBe('1 failed: an abort without a no vote');
+});
+
+test('a leader regains its majority as soon as it removes a voter that it cannot reach', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'raft-bug-2015')!;
+  const { folds, world } = run(
+    applySettings(scenario, { bugs: ['change-before-own-commit'] }, registry),
+    2 * SECOND,
+  ).kernel;
+  expect(folds.report(world, 2 * SECOND)!.headline.agreement).toMatchObject({ value: 'S2', since: 1.6 * SECOND });
 });

@@ -19,7 +19,7 @@ import { ParameterField } from '../settings/ParameterField.tsx';
 import { Keys } from '../timeline/Transport.tsx';
 import { attemptIn } from './branches.ts';
 import { lessonController } from './controller.ts';
-import { actionName, verdictText } from './Words.tsx';
+import { actionName, verdictText, Words } from './Words.tsx';
 import '../settings/settings.css';
 
 /** The way to a task's goal is passed in this time (ms). */
@@ -85,7 +85,16 @@ function Status({ session, task, planned, wasDone, isShown }: StatusProps): Reac
   const { verdict, isJudging, solution } = useStore(lessonController(session).store);
   const branch = useStore(session.store, (state) => state.branch);
   if (isJudging) return <output>{text('lesson.judging')}</output>;
-  if (verdict?.done === null) return <output>{verdictText(verdict.why, session, planned)}</output>;
+  if (verdict?.done === null) {
+    const { fact } = verdict.why.args;
+    const missed = typeof fact === 'number' && task.missed?.[fact];
+    return (
+      <output>
+        {verdictText(verdict.why, session, planned)}{' '}
+        {missed ? <Words session={session} text={missed} slots={verdict.why.args} /> : null}
+      </output>
+    );
+  }
   if (verdict && !isShown) return <output>{text('lesson.watch')}</output>;
   if (verdict && branch === solution) return <output>{text('lesson.shown')}</output>;
   if (!verdict && !wasDone) return <output>{toolsText(task.allow, text)}</output>;

@@ -97,6 +97,8 @@ describe.each(course.map((lesson) => [lesson.id, lesson] as const))('%s', (_id, 
         index,
         unaided: { why: { key: expect.stringMatching(/not-reached|missed/) } },
       });
+      const unexplained = step.task.goal.filter(({ kind }, at) => kind !== 'metric' && !step.task?.missed?.[at]);
+      expect(unexplained).toEqual([]);
       await solve(session, step, planned);
       expect({ index, ...controller.store.getState().verdict }).toEqual({ index, done: expect.any(Object) });
     }
@@ -181,7 +183,9 @@ describe('a task', () => {
     await Promise.all([controller.move(1), controller.move(-1)]);
     await settled(session);
     expect(session.store.getState().branch).toBe(branch);
-    expect(controller.store.getState().verdict).toMatchObject({ why: { key: 'lesson.not-reached' } });
+    expect(controller.store.getState().verdict).toMatchObject({
+      why: { key: 'lesson.not-reached', args: { fact: 0, count: 0 } },
+    });
     await controller.restart();
     expect([session.store.getState().branch, controller.store.getState().verdict]).toEqual([0, null]);
   });

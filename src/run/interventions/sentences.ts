@@ -125,11 +125,15 @@ export function actionText(action: Action, names: DisplayNames): string {
   return translate(key, args, names);
 }
 
-/** The caption for an intervention. It says who intervened, and that the later events are computed again. */
-export function actionSentence(action: Intervention, who: string): Sentence {
+/** Who made an intervention. `recording`: it came with a link or a file. */
+export type Actor = 'you' | 'scenario' | 'recording';
+
+/** The caption for an intervention. Only the user's own changes a run that was already computed. */
+export function actionSentence(action: Intervention, actor: Actor): Sentence {
   const key: TextKey =
     action.kind === 'configure' ? runtimeKey(`caption.did.${settingKind(action)}`) : `caption.did.${kindOf(action)}`;
-  return { key, args: { ...actionArgs(action), who } };
+  const later = actor === 'you' ? translate('caption.recalculated') : '';
+  return { key, args: { ...actionArgs(action), who: translate(`caption.who.${actor}`), later } };
 }
 
 /** A clock's error as text: `offset = 200 ms, drift = 500 ppm`. The text is the same in both languages. */

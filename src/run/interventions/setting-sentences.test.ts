@@ -17,7 +17,7 @@ const set = (values: JsonObject, node?: string, place?: number): Intervention =>
   ...(place !== undefined && { of: { node: `S${place + 1}`, place } }),
 });
 const said = (action: Intervention): string => {
-  const { key, args } = actionSentence(action, 'You');
+  const { key, args } = actionSentence(action, 'you');
   return translate(key, args);
 };
 

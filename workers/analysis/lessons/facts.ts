@@ -87,7 +87,8 @@ export class FactWatch {
 
   /** Says what is missing, where a number or a name helps the learner. */
   shortfall(facts: readonly Fact[], deadline: Nanoseconds): InputError {
-    const fact = facts.find((each) => !this.#holds(each));
+    const index = facts.findIndex((each) => !this.#holds(each));
+    const fact = facts[index];
     if (fact?.kind === 'metric') {
       const value = this.#metric(fact.name);
       const rounded = typeof value === 'number' ? Number(value.toPrecision(6)) : '–';
@@ -99,7 +100,9 @@ export class FactWatch {
     }
     const check =
       fact?.kind === 'check' && !fact.violated && (fact.invariant ?? this.#kernel.world.violations[0]?.invariant);
-    return check ? fileError('lesson.check-failed', { check }) : fileError('lesson.not-reached');
+    if (check) return fileError('lesson.check-failed', { check });
+    const counted = fact?.kind === 'notes' && { count: this.#counts.get(fact) ?? 0 };
+    return fileError('lesson.not-reached', { fact: index, ...counted });
   }
 
   #holds(fact: Fact): boolean {

@@ -38,6 +38,7 @@ const permission = v.variant('kind', [
 ]);
 const task = object({
   goal: facts,
+  missed: optional(list(text, CONDITIONS_MAX)),
   deadline: optional(time),
   allow: optional(list(permission, CONDITIONS_MAX)),
   solution: optional(jsonObject),

@@ -175,16 +175,14 @@ export const texts = {
   'action.failing.off': 'Let {node} serve again',
   'action.backups.on': 'Make {node} a backup',
   'action.backups.off': 'Make {node} a regular server',
-  'caption.did.backups.on': '<h>{who}</h> made <n>{node}</n> a backup. Later steps are recalculated.',
-  'caption.did.backups.off': '<h>{who}</h> made <n>{node}</n> a regular server. Later steps are recalculated.',
+  'caption.did.backups.on': '<h>{who}</h> made <n>{node}</n> a backup.{later}',
+  'caption.did.backups.off': '<h>{who}</h> made <n>{node}</n> a regular server.{later}',
   'action.draining.on': 'Drain {node}',
   'action.draining.off': 'Stop draining {node}',
-  'caption.did.draining.on':
-    '<h>{who}</h> drained <n>{node}</n>: it gets no new requests. Later steps are recalculated.',
-  'caption.did.draining.off': '<h>{who}</h> let <n>{node}</n> take new requests again. Later steps are recalculated.',
-  'caption.did.failing.on':
-    '<h>{who}</h> made <n>{node}</n> answer every request with an error. Later steps are recalculated.',
-  'caption.did.failing.off': '<h>{who}</h> let <n>{node}</n> serve requests again. Later steps are recalculated.',
+  'caption.did.draining.on': '<h>{who}</h> drained <n>{node}</n>: it gets no new requests.{later}',
+  'caption.did.draining.off': '<h>{who}</h> let <n>{node}</n> take new requests again.{later}',
+  'caption.did.failing.on': '<h>{who}</h> made <n>{node}</n> answer every request with an error.{later}',
+  'caption.did.failing.off': '<h>{who}</h> let <n>{node}</n> serve requests again.{later}',
 
   'balance.panel.ring': 'Hash ring',
   'balance.panel.table': 'Lookup table',

@@ -48,11 +48,13 @@ export function TaskFields(props: Props): ReactNode {
   const text = useText();
   const { scenario } = useStore(session.store, (state) => state.info);
   const { deadline, ...open } = task;
+  // The texts of `missed` belong to the facts as they were.
+  const { missed: _missed, ...unexplained } = task;
   return (
     <>
       <fieldset>
         <legend>{text('lesson.editor.goal')}</legend>
-        <Conditions facts={task.goal} vocabulary={vocabulary} change={(goal) => change({ ...task, goal })} />
+        <Conditions facts={task.goal} vocabulary={vocabulary} change={(goal) => change({ ...unexplained, goal })} />
       </fieldset>
       <Permissions {...props} />
       <SolutionFields scenario={scenario} settings={vocabulary.settings} task={task} change={change} />

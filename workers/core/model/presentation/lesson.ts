@@ -97,6 +97,11 @@ export type Task = {
    */
   readonly goal: readonly Fact[];
   /**
+   * For each fact of the goal, what a learner is told if it is the first that does not hold. For a fact about notes,
+   * `{count}` is their number.
+   */
+  readonly missed?: readonly LessonText[];
+  /**
    * The time by which the goal must be reached. Default: the scenario's end time, or the step's time plus half the
    * scenario's duration if that is later.
    */

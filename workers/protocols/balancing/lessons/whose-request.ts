@@ -63,6 +63,12 @@ export const whoseRequest: CourseLesson = {
       do: [{ kind: 'crash', node: 'S2' }],
       task: {
         goal: [{ kind: 'notes', note: 'balance.down', slots: { target: 'S2' }, from: 1 }],
+        missed: [
+          {
+            en: 'The balancer has not taken S2 out. It does so when S2 misses its health checks.',
+            zh: '负载均衡器没有摘除 S2。只有 S2 不回应健康检查，它才会这么做。',
+          },
+        ],
         allow: [
           { kind: 'action', action: 'crash', max: 1 },
           { kind: 'action', action: 'cut', max: 1 },

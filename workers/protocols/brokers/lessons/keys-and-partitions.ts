@@ -70,6 +70,12 @@ export const keysAndPartitions: CourseLesson = {
             from: 1,
           },
         ],
+        missed: [
+          {
+            en: 'c1 has not been given all three partitions. For that, it must be the only member of its group.',
+            zh: 'c1 没有分到全部三个分区。组里只剩它一个成员才行。',
+          },
+        ],
         allow: [{ kind: 'action', action: 'stop', max: 1 }],
       },
     },

@@ -310,7 +310,7 @@ export type ClientState = {
   /** It works on so many at the front of its line. */
   readonly begun: number;
   readonly handled: number;
-  /** With which a consumer has subscribed; null while it has not. */
+  /** The limit of a consumer's subscription, which is 0 without acknowledgements; null while it has none. */
   readonly prefetch: number | null;
   readonly isStopping: boolean;
 };

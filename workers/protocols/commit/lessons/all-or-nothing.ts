@@ -30,14 +30,20 @@ export const allOrNothing: CourseLesson = {
       do: [{ kind: 'crash', node: 'TM' }],
       task: {
         goal: [{ kind: 'roles', role: 'blocked', from: 3 }],
+        missed: [
+          {
+            en: 'The three are never all blocked. A participant is blocked only while it runs and nobody tells it the decision.',
+            zh: '三个参与者没有同时被阻塞。参与者还在运行，却没人告诉它决定，才会阻塞。',
+          },
+        ],
         allow: [{ kind: 'action', action: 'crash', max: 1 }],
       },
     },
     {
       when: { note: 'commit.ask', slots: { node: 'R1' }, after: 5 * MILLISECOND },
       says: {
-        en: 'TM has crashed. R1 asks the other two, and will learn that both voted yes. What does R1 do then?',
-        zh: 'TM 崩溃了。R1 去问另外两个参与者，会得知它们都投了赞成票。然后 R1 会怎么做？',
+        en: 'TM has crashed. R1 asks everybody, and will learn that R2 and R3 voted yes too. What does R1 do then?',
+        zh: 'TM 崩溃了。R1 去问所有人，会得知 R2 和 R3 也投了赞成票。然后 R1 会怎么做？',
       },
       question: {
         choices: [

@@ -10,8 +10,8 @@ export const whatSurvives: CourseLesson = {
     {
       when: { note: 'raft.propose', after: 8 * MILLISECOND },
       says: {
-        en: 'In Raft, each server keeps a log: the clients’ requests in order, one entry each. A leader is elected for a term. The leader {node} has added entry {index}. The others do not have it yet.',
-        zh: '在 Raft 里，每台服务器都有一份“日志”，按顺序记录客户端的请求，一个请求一个“条目”。每位领导者有自己的“任期”。领导者 {node} 写入了第 {index} 个条目，其他服务器还没有。',
+        en: 'In Raft, each server keeps a log: the clients’ requests in order, one entry each. A leader is elected for a term, and begins with an empty entry. The leader {node} has added entry {index}, which the others do not have yet.',
+        zh: '在 Raft 里，每台服务器都有一份“日志”，按顺序记录客户端的请求，一个请求一个“条目”。每位领导者有自己的“任期”，上任时先写一个空条目。领导者 {node} 写入了第 {index} 个条目，其他服务器还没有。',
       },
     },
     {
@@ -24,8 +24,8 @@ export const whatSurvives: CourseLesson = {
     {
       when: { note: 'raft.commit', facts: [{ kind: 'number', name: 'commitIndex', from: 2 }] },
       says: {
-        en: '{count} of {servers} servers have entry {index} now, more than half, and this leader added it in its current term. Such an entry is committed: the client may be told that it is safe.',
-        zh: '{servers} 台服务器中有 {count} 台有了第 {index} 个条目，超过半数，而且它是领导者在当前任期添加的。这样的条目就是“已提交”的，可以告诉客户端写入成功了。',
+        en: 'The leader now knows that {count} of {servers} servers have entry {index}, more than half, and it added the entry in its current term. Such an entry is committed: the client may be told that it is safe.',
+        zh: '领导者现在得知，{servers} 台服务器中有 {count} 台有了第 {index} 个条目，超过半数，而且它是领导者在当前任期添加的。这样的条目就是“已提交”的，可以告诉客户端写入成功了。',
       },
     },
     {
@@ -37,6 +37,12 @@ export const whatSurvives: CourseLesson = {
       task: {
         goal: [{ kind: 'notes', note: 'raft.leader', from: 1 }],
         deadline: 2 * SECOND,
+        missed: [
+          {
+            en: 'No new leader is elected by 2 s. An election starts only when a server stops hearing from the leader.',
+            zh: '到 2 s 还没有选出新领导者。服务器听不到领导者的消息，才会发起选举。',
+          },
+        ],
         allow: [{ kind: 'action', action: 'crash', max: 1 }],
       },
     },
@@ -72,8 +78,8 @@ export const whatSurvives: CourseLesson = {
     },
     {
       says: {
-        en: 'A majority has the entry, nobody has one of a later term, and a winner needs a majority of votes. So the new leader {node} must have it.',
-        zh: '过半服务器有这个条目，谁也没有任期更新的条目，当选又需要过半的票，所以新的领导者 {node} 一定有它。',
+        en: 'Before the election, a majority had the entry and nobody had one of a later term, and a winner needs a majority of votes. So the new leader {node} must have it.',
+        zh: '选举之前，过半服务器有这个条目，谁也没有任期更新的条目，当选又需要过半的票，所以新的领导者 {node} 一定有它。',
       },
     },
     {

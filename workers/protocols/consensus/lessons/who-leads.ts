@@ -58,6 +58,12 @@ export const whoLeads: CourseLesson = {
       do: [{ kind: 'crash', node: 'S4' }],
       task: {
         goal: [{ kind: 'notes', note: 'raft.leader', from: 1 }],
+        missed: [
+          {
+            en: 'No new leader is elected. An election starts only when the heartbeats stop.',
+            zh: '没有选出新领导者。心跳停了，才会发起选举。',
+          },
+        ],
         allow: [{ kind: 'action', action: 'crash', max: 1 }],
       },
     },
@@ -89,6 +95,16 @@ export const whoLeads: CourseLesson = {
           { kind: 'roles', role: 'leader', to: 0 },
           // One more leader may be elected between the two crashes.
           { kind: 'notes', note: 'raft.leader', to: 1 },
+        ],
+        missed: [
+          {
+            en: 'A server still acts as leader at the end. The leader must go, and too few must remain to elect another.',
+            zh: '到最后仍有服务器以领导者自居。既要让领导者下台，又要让剩下的服务器不够再选一个。',
+          },
+          {
+            en: 'Leaders elected meanwhile: {count}. At most one may be.',
+            zh: '这期间选出了 {count} 个领导者，最多只能有一个。',
+          },
         ],
         allow: [{ kind: 'action', action: 'crash', max: 2 }],
       },

@@ -24,6 +24,7 @@ export const raftDefinition = defineEntry({
     words: raftElection,
     refuses: ['raft.propose-refused', 'raft.propose-refused-transfer', 'raft.forward'],
     hasRisingTerms: true,
+    reconfigures: ['raft.configuration', 'raft.joint'],
     voters(worldView, leader) {
       const { voters, votersOld } = stateOf(raft, worldView, leader)!.configuration;
       return votersOld.length === 0 ? [voters] : [voters, votersOld];

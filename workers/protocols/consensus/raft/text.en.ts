@@ -161,19 +161,19 @@ export const texts = {
   'raft.reply-late.sentence':
     '<n>{node}</n> received an outdated reply from <n>{from}</n>, which changes nothing in its log.',
   'raft.reply-late.why': '<v>term of the answer</v>= <b>{term}</b>; currentTerm = <b>{currentTerm}</b>',
-  'raft.commit.sentence': '<n>{node}</n> committed entry {index}: it is stored on {count} of {servers} servers.',
+  'raft.commit.sentence': '<n>{node}</n> committed entry {index}: it knows that {count} of {servers} servers store it.',
   'raft.commit.sentence_joint':
     '<n>{node}</n> committed entry {index}: a majority of the old and a majority of the new voters store it.',
   'raft.commit.why':
     '<v>majority</v>= <b>{majority}</b>; entry of term <b>{term}</b>, currentTerm <b>{currentTerm}</b>; commitIndex was <b>{was}</b>',
   'raft.commit.why_joint':
-    '<v>stored on</v>= <b>{countOld}</b> of {serversOld} old and <b>{count}</b> of {servers} new voters; needed <b>{majorityOld}</b> and <b>{majority}</b>',
+    '<v>known to be on</v>= <b>{countOld}</b> of {serversOld} old and <b>{count}</b> of {servers} new voters; needed <b>{majorityOld}</b> and <b>{majority}</b>',
   'raft.commit-waits.sentence':
     'Enough servers store entry {index}, but <n>{node}</n> may not commit it yet: the entry is from an earlier term.',
   'raft.commit-waits.why':
     '<v>its term</v>= <b>{term}</b> < currentTerm = <b>{currentTerm}</b>; a committed entry of term {currentTerm} commits it too',
   'raft.commit-waits.why_joint':
-    '<v>its term</v>= <b>{term}</b> < currentTerm = <b>{currentTerm}</b>; stored on {countOld} of {serversOld} old and {count} of {servers} new voters',
+    '<v>its term</v>= <b>{term}</b> < currentTerm = <b>{currentTerm}</b>; known to be on {countOld} of {serversOld} old and {count} of {servers} new voters',
   'raft.commit-learned.sentence':
     '<n>{node}</n> learned from <n>{leader}</n> that the entries up to {index} are committed.',
   'raft.commit-learned.why':

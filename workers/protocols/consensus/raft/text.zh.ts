@@ -127,12 +127,12 @@ export const texts = {
   'raft.answered.why': '<v>matchIndex</v>= <b>{index}</b>；任期 <b>{term}</b>',
   'raft.reply-late.sentence': '<n>{node}</n> 收到 <n>{from}</n> 的过期答复，日志不受影响。',
   'raft.reply-late.why': '<v>答复的任期</v>= <b>{term}</b>；currentTerm = <b>{currentTerm}</b>',
-  'raft.commit.sentence': '<n>{node}</n> 提交了条目 {index}：{servers} 台服务器中已有 {count} 台存下它。',
+  'raft.commit.sentence': '<n>{node}</n> 提交了条目 {index}：据它所知，{servers} 台服务器中已有 {count} 台存下它。',
   'raft.commit.sentence_joint': '<n>{node}</n> 提交了条目 {index}：新旧两个配置各自的多数派都已存下它。',
   'raft.commit.why':
     '<v>多数派</v>= <b>{majority}</b> 台；条目属于任期 <b>{term}</b>，currentTerm <b>{currentTerm}</b>；commitIndex 原为 <b>{was}</b>',
   'raft.commit.why_joint':
-    '<v>已存于</v>= 旧配置 {serversOld} 台中的 <b>{countOld}</b> 台，新配置 {servers} 台中的 <b>{count}</b> 台；各需 <b>{majorityOld}</b> 台和 <b>{majority}</b> 台',
+    '<v>已知存于</v>= 旧配置 {serversOld} 台中的 <b>{countOld}</b> 台，新配置 {servers} 台中的 <b>{count}</b> 台；各需 <b>{majorityOld}</b> 台和 <b>{majority}</b> 台',
   'raft.commit-waits.sentence': '存下条目 {index} 的服务器已经足够，但 <n>{node}</n> 还不能提交它：它属于更早的任期。',
   'raft.commit-waits.why':
     '<v>条目的任期</v>= <b>{term}</b> < currentTerm = <b>{currentTerm}</b>；任期 {currentTerm} 的条目一旦提交，它也随之提交',

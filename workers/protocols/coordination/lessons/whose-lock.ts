@@ -51,14 +51,24 @@ export const whoseLock: CourseLesson = {
           // A B that has released the lock by itself has none to lose.
           { kind: 'notes', note: 'zookeeper.unlock', slots: { node: 'B' }, to: 0 },
         ],
+        missed: [
+          {
+            en: 'The session of B does not expire. It expires only when ZooKeeper hears nothing from B.',
+            zh: 'B 的会话没有过期。ZooKeeper 收不到 B 的消息，会话才会过期。',
+          },
+          {
+            en: 'B has released the lock by itself.',
+            zh: 'B 已经自己释放了锁。',
+          },
+        ],
         allow: [{ kind: 'action', action: 'crash', max: 1 }],
       },
     },
     {
       when: { note: 'zookeeper.expired' },
       says: {
-        en: '{client} has been silent for more than {timeout} s, so its session expires. Until now, nobody could use the lock.',
-        zh: '{client} 已经超过 {timeout} 秒没有音讯，会话过期。在这之前，谁也用不了这把锁。',
+        en: '{client} has been silent for more than {timeout} s, so its session expires. Since its crash, nobody has been able to use the lock.',
+        zh: '{client} 已经超过 {timeout} 秒没有音讯，会话过期。从它崩溃到现在，谁也用不了这把锁。',
       },
     },
     {

@@ -113,9 +113,10 @@ function projectStorage({ newest, writes }: StorageState): View {
   const cells = writes
     .slice(-WRITES_SHOWN)
     .map(({ token, accepted }) => ({ text: String(token), state: accepted ? ('works' as const) : ('over' as const) }));
+  const says = { key: 'zookeeper.says.newest', args: { newest: newest < 0 ? '–' : newest } };
   return {
     glyph: 'storage',
-    queues: [{ name: '', cells, length: cells.length, says: { key: 'zookeeper.says.newest', args: { newest } } }],
+    queues: [{ name: '', cells, length: cells.length, says }],
     numbers: { newest },
   };
 }

@@ -31,6 +31,12 @@ export const didItArrive: CourseLesson = {
       do: [{ kind: 'drop-message', message: 'Message' }],
       task: {
         goal: [{ kind: 'notes', note: 'patterns.again', slots: { message: '3' }, from: 1 }],
+        missed: [
+          {
+            en: 'Ann does not send this message again. She does so only if no receipt comes for it.',
+            zh: 'Ann 没有重发这条消息。收不到它的回执，她才会重发。',
+          },
+        ],
         allow: [{ kind: 'action', action: 'drop', max: 1 }],
       },
     },
@@ -50,6 +56,12 @@ export const didItArrive: CourseLesson = {
       do: [{ kind: 'drop-message', message: 'Ack' }],
       task: {
         goal: [{ kind: 'notes', note: 'patterns.known', from: 1 }],
+        missed: [
+          {
+            en: 'Ben gets no message twice. For that, a message must arrive, and Ann must not hear of it.',
+            zh: 'Ben 没有收到重复的消息。消息到了，Ann 却不知道，才会重复。',
+          },
+        ],
         allow: [{ kind: 'action', action: 'drop', max: 1 }],
       },
     },
@@ -79,8 +91,8 @@ export const didItArrive: CourseLesson = {
     },
     {
       says: {
-        en: '{node} discards the duplicate, but acknowledges it: otherwise Ann would never stop.',
-        zh: '{node} 丢掉重复的消息，但仍然发回执，否则 Ann 会一直重试。',
+        en: '{node} discards the duplicate, but acknowledges it: otherwise Ann would send it yet again.',
+        zh: '{node} 丢掉重复的消息，但仍然发回执，否则 Ann 还会再发。',
       },
     },
     {

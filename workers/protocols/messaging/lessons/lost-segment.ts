@@ -66,6 +66,12 @@ export const lostSegment: CourseLesson = {
       },
       task: {
         goal: [{ kind: 'notes', note: 'tcp.timeout', from: 1 }],
+        missed: [
+          {
+            en: 'The timer of C never runs out. If enough segments follow a lost one, their duplicate ACKs reveal the loss first.',
+            zh: 'C 的定时器没有到期。丢失的报文段后面只要还有足够多的报文段，重复确认就会先暴露丢包。',
+          },
+        ],
         allow: [{ kind: 'setting', name: 'lose', max: 1 }],
         solution: { lose: [104] },
       },
@@ -73,8 +79,8 @@ export const lostSegment: CourseLesson = {
     {
       when: { note: 'tcp.closed', slots: { node: 'S' } },
       says: {
-        en: 'In short: TCP numbers its bytes and resends what is not acknowledged. Duplicate ACKs reveal a loss within one round trip. If too few segments follow the lost one, only the much slower timeout does.',
-        zh: '小结：TCP 给字节编号，没被确认的就重传。靠重复确认，一个往返就能发现丢包；如果丢的报文段后面数据太少，就只能等慢得多的超时。',
+        en: 'In short: TCP numbers its bytes and resends what is not acknowledged. Duplicate ACKs reveal a loss in about one round trip. If too few segments follow the lost one, only the much slower timeout does.',
+        zh: '小结：TCP 给字节编号，没被确认的就重传。靠重复确认，大约一个往返就能发现丢包；如果丢的报文段后面数据太少，就只能等慢得多的超时。',
       },
     },
   ],

@@ -60,6 +60,16 @@ export const slowSubscriber: CourseLesson = {
           { kind: 'notes', note: 'patterns.send', from: 95 },
           { kind: 'notes', note: 'patterns.full', to: 0 },
         ],
+        missed: [
+          {
+            en: 'Orders published in 2 s: {count}, of the 95 needed.',
+            zh: '2 s 内只发布了 {count} 个订单，需要 95 个。',
+          },
+          {
+            en: 'Orders that found a queue full: {count}.',
+            zh: '有 {count} 个订单遇到了已满的队列。',
+          },
+        ],
         allow: [
           { kind: 'setting', name: 'manner' },
           { kind: 'setting', name: 'room', max: 100 },

@@ -55,8 +55,8 @@ export const waitOrSend: CourseLesson = {
     {
       when: { note: 'patterns.handled', slots: { number: 5 } },
       says: {
-        en: 'Five messages have taken more than 90 ms, and the link was idle for most of that time.',
-        zh: '五条消息用了 90 多毫秒，其中大部分时间链路都闲着。',
+        en: 'Five messages have taken more than 90 ms, and the truck spent most of that time waiting, not sending.',
+        zh: '五条消息用了 90 多毫秒，其中大部分时间发送方都在等待，没有发送。',
       },
     },
     {
@@ -68,6 +68,12 @@ export const waitOrSend: CourseLesson = {
       task: {
         goal: [{ kind: 'notes', note: 'patterns.handled', from: 5 }],
         deadline: 45 * MILLISECOND,
+        missed: [
+          {
+            en: 'Messages handled within 45 ms: {count} of 5.',
+            zh: '45 ms 内只处理完 {count} 条消息，需要 5 条。',
+          },
+        ],
         allow: [
           { kind: 'setting', name: 'manner' },
           { kind: 'setting', name: 'window' },
@@ -78,8 +84,8 @@ export const waitOrSend: CourseLesson = {
     {
       when: { note: 'patterns.answered', slots: { message: '5' } },
       says: {
-        en: 'In short: a synchronous sender always knows how far the receiver is, and pays a round trip for each message. An asynchronous sender fills the link, but must keep track of what is unanswered.',
-        zh: '小结：同步发送方总是清楚对方的进度，代价是每条消息都要等一个往返；异步发送方能把链路用满，但要自己记住哪些消息还没有应答。',
+        en: 'In short: a synchronous sender knows before each message that the last one is done, and pays a round trip for each message. An asynchronous sender fills the link, but must keep track of what is unanswered.',
+        zh: '小结：同步发送方每次发送前都知道上一条已处理完，代价是每条消息都要等一个往返；异步发送方能把链路用满，但要自己记住哪些消息还没有应答。',
       },
     },
   ],

@@ -184,7 +184,7 @@ export const texts = {
   'metric.messageCopies': 'Copies sent over a link',
   'metric.messagesWanted': 'Deliveries wanted',
   'metric.messagesDelivered': 'Deliveries',
-  'metric.messagesOnTheWay': 'Deliveries in flight',
+  'metric.messagesOnTheWay': 'Deliveries in flight, excl. duplicates',
   'patterns.warning.again': '{count} delivered again',
   'metric.messagesAgain': 'Delivered again',
   'metric.messageDelayMeanMs': 'Mean delay (ms)',

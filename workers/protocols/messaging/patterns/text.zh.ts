@@ -172,7 +172,7 @@ export const texts = {
   'metric.messageCopies': '经链路发出的副本',
   'metric.messagesWanted': '应送达的份数',
   'metric.messagesDelivered': '已送达的份数',
-  'metric.messagesOnTheWay': '还在路上的份数',
+  'metric.messagesOnTheWay': '还在路上的份数，不含重复',
   'patterns.warning.again': '重复送达 {count} 次',
   'metric.messagesAgain': '重复送达',
   'metric.messageDelayMeanMs': '平均时延（ms）',

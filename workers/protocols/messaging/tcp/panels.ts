@@ -103,12 +103,15 @@ function streamOf(connection: Connection): Stream {
   };
 }
 
-function project({ connections }: State): View {
+function project({ connections, written }: State): View {
   const all = tableValues(connections);
   const [first] = all;
   if (!first) return { glyph: 'disc', numbers: {} };
   const numbers = { connections: all.length, window: windowOf(first.congestion), flying: flyingOf(first) };
-  return all.length === 1 ? { glyph: 'disc', stream: streamOf(first), numbers } : { glyph: 'disc', numbers };
+  if (all.length > 1) return { glyph: 'disc', numbers };
+  // Below another protocol, TCP writes nothing of its own, and leaves the node's label to that protocol.
+  const shown = written > 0 && { table: [{ heading: 'congestion-window', value: String(numbers.window) }] };
+  return { glyph: 'disc', stream: streamOf(first), numbers, ...shown };
 }
 
 export const tcpView: ProtocolView<State, Segment> = {

@@ -148,6 +148,7 @@ export const texts = {
   'tcp.panel.connection': 'Connection to {peer}',
   'tcp.panel.connections': 'Connections',
   'tcp.field.phase': 'State',
+  'word.congestion-window': 'congestion window',
   'tcp.field.window': 'Congestion window (segments)',
   'tcp.field.threshold': 'Slow start threshold (segments)',
   'tcp.field.room': 'Peer’s receive window (bytes)',

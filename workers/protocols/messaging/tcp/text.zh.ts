@@ -118,6 +118,7 @@ export const texts = {
   'tcp.panel.connection': '与 {peer} 的连接',
   'tcp.panel.connections': '连接',
   'tcp.field.phase': '状态',
+  'word.congestion-window': '拥塞窗口',
   'tcp.field.window': '拥塞窗口（段）',
   'tcp.field.threshold': '慢启动阈值（段）',
   'tcp.field.room': '对端接收窗口（字节）',

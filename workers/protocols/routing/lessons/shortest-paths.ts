@@ -61,6 +61,12 @@ export const shortestPaths: CourseLesson = {
       do: [{ kind: 'cut', link: 'x-y' }],
       task: {
         goal: [{ kind: 'notes', note: 'dijkstra.settle', slots: { node: 'z', distance: 7 }, from: 1 }],
+        missed: [
+          {
+            en: 'The shortest path to z does not cost 7 now. Try another link, and add up the cheapest way around it.',
+            zh: '现在到 z 的最短路径代价不是 7。换一条链路，算算绕开它最少要多少代价。',
+          },
+        ],
         allow: [{ kind: 'action', action: 'cut', max: 1 }],
       },
     },

@@ -38,6 +38,12 @@ export const whichWay: CourseLesson = {
       do: [{ kind: 'cut', link: 'A-C' }],
       task: {
         goal: [{ kind: 'underway', message: 'Probe', link: 'D-B' }],
+        missed: [
+          {
+            en: 'No message goes from D to B. The path via D must stay whole, and the cheaper one must break.',
+            zh: '没有消息从 D 发往 B。经过 D 的路径要保持完好，代价更低的那条要断开。',
+          },
+        ],
         allow: [{ kind: 'action', action: 'cut', max: 1 }],
       },
     },
@@ -69,7 +75,7 @@ export const whichWay: CourseLesson = {
     },
     {
       says: {
-        en: 'This message is lost at the cut. The time until all routes fit the network again is called convergence time.',
+        en: 'This message will be lost at the cut. The time until all routes fit the network again is called convergence time.',
         zh: '这条消息会丢在断点上。从故障发生到所有路由重新正确，这段时间叫作“收敛时间”。',
       },
     },

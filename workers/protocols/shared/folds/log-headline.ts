@@ -17,6 +17,8 @@ type Cluster = {
   readonly hasRisingTerms?: true;
   /** The sets of servers of each of which a leader needs a majority. Default: all that run the protocol. */
   readonly voters?: (worldView: WorldView, leader: NodeId) => readonly (readonly NodeId[])[];
+  /** The notes by which a leader tells that these sets have changed. */
+  readonly reconfigures?: readonly string[];
 };
 
 /** The server of the newest term, for as long as it believes that it leads. */
@@ -38,7 +40,7 @@ function hasMajority({ protocol, voters }: Cluster, worldView: WorldView, leader
 
 /** A leader that is paused, or cut off from its majority, may not know it, but it serves nobody. */
 function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }: Observed, before: Leader): Leader {
-  const { protocol, words } = cluster;
+  const { protocol, words, reconfigures = [] } = cluster;
   let leader = before;
   if (!work.agreement && event.process === protocol) {
     const { electionTimeoutMax } = worldView.config(event.node!, protocol) as { readonly electionTimeoutMax: number };
@@ -51,7 +53,8 @@ function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }
     else if (words.leaves.includes(effect.key) && event.node === leader.node) leader = { ...leader, node: null };
   }
   if (leader.node !== null && worldView.state(leader.node, protocol) === undefined) leader = { ...leader, node: null };
-  if (leader !== before || (work.agreement && event.process === null)) {
+  const hasNewVoters = event.effects.some((effect) => effect.kind === 'note' && reconfigures.includes(effect.key));
+  if (leader !== before || hasNewVoters || (work.agreement && event.process === null)) {
     work.agree('leader', leader.node !== null && hasMajority(cluster, worldView, leader.node) ? leader.node : null, 0);
   }
   return leader;
@@ -95,10 +98,10 @@ function followEntries(
 
 /** Entries count from their proposal to their first application. */
 export function logHeadline(cluster: Cluster): Headline<Memory> {
-  const { words, refuses } = cluster;
+  const { words, refuses, reconfigures = [] } = cluster;
   return {
     unit: 'entries',
-    on: ['start', words.leads, ...words.leaves, words.proposes, words.applies, ...refuses],
+    on: ['start', words.leads, ...words.leaves, words.proposes, words.applies, ...refuses, ...reconfigures],
     initial: { leader: { node: null, term: 0 }, proposer: null },
     observe(work, observed, memory) {
       const proposer = followEntries(cluster, work, observed, memory.proposer);

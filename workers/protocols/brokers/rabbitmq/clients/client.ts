@@ -103,7 +103,8 @@ function opened(self: Process, state: ClientState): ClientState {
   if (state.part !== 'consumer' || state.isStopping) return sendWaiting(self, state);
   const { consume, prefetch, 'no-ack': noAck } = self.config;
   const queue = ownOf(self.config, self.id, consume);
-  return sendWaiting(self, say(self, { ...state, prefetch }, { kind: 'Consume', queue, prefetch, noAck }));
+  const subscribed = { ...state, prefetch: noAck ? 0 : prefetch };
+  return sendWaiting(self, say(self, subscribed, { kind: 'Consume', queue, prefetch, noAck }));
 }
 
 /**
