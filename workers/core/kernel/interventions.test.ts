@@ -109,6 +109,16 @@ describe('packets', () => {
     expect(arrivals(events).map((arrival) => arrival.packet)).toEqual(['a.2', 'a.1']);
   });
 
+  test('a delayed packet is overtaken also by what its sender sends after a restart', () => {
+    const { events } = run(
+      [send(0), send(50 * MILLISECOND)],
+      [10 * MILLISECOND, { kind: 'delay', packet: 'a.1', by: SECOND }],
+      [20 * MILLISECOND, { kind: 'crash', node: 'a', disk: 'kept' }],
+      [30 * MILLISECOND, { kind: 'restart', node: 'a' }],
+    );
+    expect(arrivals(events).map(({ time }) => time)).toEqual([150 * MILLISECOND, 1100 * MILLISECOND]);
+  });
+
   test('two holds add up, whether the second comes during the first or after it', () => {
     for (const second of [50, 1500]) {
       const hold = (by: number): Intervention => ({ kind: 'delay', packet: 'a.1', by });

@@ -182,7 +182,9 @@ export function silence(world: World, node: number, by: string): void {
     if (timeAtPosition(transit.flight, 0) > world.time) {
       return dropped(world, entry, transit, 'sender-down', node, 0, by);
     }
-    link.lastArrive[side] = Math.max(link.lastArrive[side], transit.flight.arrive);
+    // Later packets overtake a delayed one, as they do without a crash.
+    const { arrive, held } = transit.flight;
+    link.lastArrive[side] = Math.max(link.lastArrive[side], arrive - (held?.for ?? 0));
     return entry;
   });
 }
