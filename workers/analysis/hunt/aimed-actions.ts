@@ -5,7 +5,8 @@ import type { Cut } from '../../core/model/intervention.ts';
 import { MICROSECOND, MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
 import { isolation, pause, type FaultAction, type Pair } from './faults.ts';
-import { nextTimerOf, type Send } from './steps.ts';
+import { countSharedEntries } from './logs.ts';
+import { findProcess, nextTimerOf, type Send } from './steps.ts';
 
 /** A rule at the moment at which it acts. */
 type Aim = {
@@ -34,7 +35,7 @@ const crash = (node: NodeId, disk: 'kept' | 'synced' | 'lost'): Pair => [
   { kind: 'restart', node },
 ];
 
-function cutting(cuts: readonly Cut[], length: Nanoseconds): FaultAction[] {
+function cutting(cuts: readonly Cut[], length: Nanoseconds, after = 0): FaultAction[] {
   const links = cuts.map(({ link }) => link);
   return cuts.length === 0
     ? []
@@ -44,6 +45,7 @@ function cutting(cuts: readonly Cut[], length: Nanoseconds): FaultAction[] {
           { kind: 'heal', links },
         ],
         length,
+        after,
       );
 }
 
@@ -61,7 +63,16 @@ function until(moment: 'transmitEnd' | 'arrive', { sends, time }: Aim): Nanoseco
   return 1 + Math.max(0, ...sends.map(({ flight }) => flight![moment] - time));
 }
 
-const delayed = ({ packet }: Send, by: Nanoseconds): FaultAction => ({ do: { kind: 'delay', packet, by } });
+function shuffled(nodes: readonly NodeId[], fraction: (at: number) => number): readonly NodeId[] {
+  const ranked = nodes.map((node, at) => ({ node, rank: fraction(at) }));
+  return ranked.sort((a, b) => a.rank - b.rank).map(({ node }) => node);
+}
+
+/** The delay begins once the packet has left, because a crash destroys the packets that wait in their sender. */
+function delayed({ packet, flight }: Send, by: Nanoseconds): FaultAction {
+  return { do: { kind: 'delay', packet, by }, after: 1 + flight!.transmitEnd - flight!.queuedAt };
+}
+
 const lost = ({ packet }: Send): FaultAction => ({ do: { kind: 'drop', packet } });
 const copied = ({ packet }: Send): FaultAction => ({ do: { kind: 'duplicate', packet } });
 
@@ -98,15 +109,46 @@ function halve({ sends, length, fraction }: Aim): FaultAction[] {
 function cutReceivers({ node, sends, links, length, fraction }: Aim): FaultAction[] {
   const used = new Set(sends.map(({ flight }) => flight!.link));
   const peers = [...new Set(sends.map(({ to }) => to))];
-  const ranked = peers.map((peer, at) => ({ peer, rank: fraction(at + 1) })).sort((a, b) => a.rank - b.rank);
   const along = fraction(0) < 0.75 ? Math.max(0, (peers.length >> 1) - 1) : 0;
-  const minority = new Set([node, ...ranked.slice(0, along).map(({ peer }) => peer)]);
+  const minority = new Set([node, ...shuffled(peers, (at) => fraction(at + 1)).slice(0, along)]);
+  return cutting(along === 0 ? [...used].map((link) => ({ link })) : cutsAround(minority, peers, links), length);
+}
+
+/** The links between some nodes and the rest of their peers. */
+function cutsAround(inside: ReadonlySet<NodeId>, peers: readonly NodeId[], links: readonly LinkSpec[]): readonly Cut[] {
   const isBetween = ({ ends }: LinkSpec): boolean =>
-    ends.some((end) => minority.has(end)) && ends.some((end) => !minority.has(end) && peers.includes(end));
-  const cut = along === 0 ? [...used] : links.filter(isBetween).map(({ id }) => id);
-  return cutting(
-    cut.map((link) => ({ link })),
-    length,
+    ends.some((end) => inside.has(end)) && ends.some((end) => !inside.has(end) && peers.includes(end));
+  return links.filter(isBetween).map(({ id }) => ({ link: id }));
+}
+
+/** A takeover begins after the repairs of earlier faults, which come a nanosecond after the step and would undo it. */
+const AFTER_REPAIRS = 2;
+
+/** The node's neighbours that run the same process. */
+function peersOf({ world, process, node, links }: Aim): readonly NodeId[] {
+  const neighbours = links.flatMap(({ ends }) => (ends.includes(node) ? ends.filter((end) => end !== node) : []));
+  return neighbours.filter((peer) => findProcess(world, peer, process));
+}
+
+/** The node and the minority that knows most of what it knows are cut off, so those go on who know least. */
+function isolateAlike(aim: Aim): FaultAction[] {
+  const { world, process, node, links, length, fraction } = aim;
+  const peers = shuffled(peersOf(aim), fraction);
+  const shared = (peer: NodeId): number =>
+    countSharedEntries(findProcess(world, node, process)?.state, findProcess(world, peer, process)?.state);
+  const alike = peers.toSorted((a, b) => shared(b) - shared(a)).slice(0, Math.max(0, (peers.length >> 1) - 1));
+  return cutting(cutsAround(new Set([node, ...alike]), peers, links), length, AFTER_REPAIRS);
+}
+
+/** The node's peers are down until its timer expires, so it acts first: it wins the election. A minority may stay down. */
+function timeOutFirst(aim: Aim): FaultAction[] {
+  const { world, process, node, time, length, fraction } = aim;
+  const due = nextTimerOf(world, node, process);
+  if (due === Infinity) return [];
+  const peers = shuffled(peersOf(aim), fraction);
+  const late = fraction(peers.length) < 0.5 ? peers.length >> 1 : 0;
+  return peers.flatMap((peer, at) =>
+    lasting(crash(peer, 'kept'), due - time + (at < late ? length : 0), AFTER_REPAIRS),
   );
 }
 
@@ -130,6 +172,7 @@ export const actions = {
     weight: 1,
     act: (aim) => lasting(crash(aim.node, 'kept'), aim.length, until('transmitEnd', aim)),
   },
+  timeOutFirst: { kinds: ['crash'], weight: 2, act: timeOutFirst },
   loseDisk: {
     kinds: ['disk-lost'],
     weight: 2,
@@ -146,7 +189,8 @@ export const actions = {
     weight: 1,
     act: (aim) => lasting(isolation(aim.node, aim.links), aim.length, until('arrive', aim)),
   },
-  cutReceivers: { kinds: ['partition'], weight: 2, act: cutReceivers },
+  cutReceivers: { kinds: ['partition'], weight: 4, act: cutReceivers },
+  isolateAlike: { kinds: ['partition'], weight: 1, act: isolateAlike },
   cutOne: {
     kinds: ['cut'],
     weight: 3,

@@ -121,6 +121,21 @@ export function drawRules(seed: number, first: number, material: Material): read
   return [...rules.slice(0, dice.below(5, 3)), ...known];
 }
 
+/** Faults that decide who goes on. Each takes a few timeouts to act, and further faults would mostly undo it. */
+const TAKEOVERS: readonly ActionName[] = ['timeOutFirst', 'isolateAlike'];
+
+/** The only rule of a run in which the node of a step takes over, or loses to others; undefined if such faults are off. */
+export function drawTakeover(
+  seed: number,
+  first: number,
+  allowed: readonly FaultKind[],
+  shape: Shape,
+): Rule | undefined {
+  const action = new Dice(seed, first).pick(6, TAKEOVERS);
+  if (!allowedActions(allowed).includes(action)) return undefined;
+  return { number: first + 1, trigger: shape, action, chance: 1, length: 4, most: 1 };
+}
+
 /** The rules are few, so each run has only some kinds of fault (swarm testing). */
 function drawNewRules(seed: number, first: number, { allowed, shapes }: Material): readonly Rule[] {
   const names = allowedActions(allowed);

@@ -9,14 +9,27 @@ export type ReachedStep = { readonly event: TapeEvent; readonly shape: Shape; re
 /** A step, and the checkpoint right after it. */
 export type Start = ReachedStep & { readonly checkpoint: Checkpoint };
 
-/** `reached` counts the runs that have had the feature, and `uses` those that have gone on from `start`. */
-export type Entry = { readonly feature: string; readonly start: Start; reached: number; uses: number };
+export type Entry = {
+  readonly feature: string;
+  readonly start: Start;
+  /** The runs that have had the feature. */
+  reached: number;
+  /** The features from whose checkpoints those runs went on. A feature that follows easily from a rare one is rare too. */
+  readonly sources: Set<string>;
+  /** The runs that have gone on from `start`. */
+  uses: number;
+};
 
+/** A feature with this many sources is common, and further ones are not kept. */
+const SOURCES_MAX = 100;
 /** All checkpoints together copy at most this many processes and links, which bounds their memory. */
 const RECORDS_MAX = 200_000;
 
 export class Corpus {
   readonly #entries = new Map<string, Entry>();
+
+  /** The feature that was picked last, from which the present run has gone on. */
+  #source = '';
 
   get size(): number {
     return this.#entries.size;
@@ -33,9 +46,10 @@ export class Corpus {
     for (const feature of features) {
       const entry = this.#entries.get(feature);
       if (entry) entry.reached++;
+      if (entry && entry.sources.size < SOURCES_MAX) entry.sources.add(this.#source);
       if (entry ? faults >= entry.start.checkpoint.rules.length : this.#isFull()) continue;
       start ??= startHere();
-      this.#entries.set(feature, { feature, start, reached: entry?.reached ?? 1, uses: 0 });
+      this.#entries.set(feature, entry ? { ...entry, start, uses: 0 } : this.#newEntry(feature, start));
     }
     return this.#isFull() ? undefined : unknown;
   }
@@ -45,17 +59,22 @@ export class Corpus {
    * election while a delayed vote is in flight.
    */
   addEarlier(feature: string, start: Start): void {
-    this.#entries.set(`before ${feature}`, { feature, start, reached: 1, uses: 0 });
+    this.#entries.set(`before ${feature}`, this.#newEntry(feature, start));
   }
 
   /** Draws an entry in proportion to its weight, and counts the use. */
-  pick(fraction: number, weigh: (entry: Entry) => number): Start | undefined {
+  pick(fraction: number, weigh: (entry: Entry) => number): Entry | undefined {
     const entries = [...this.#entries.values()];
     let total = 0;
     const bounds = entries.map((entry) => (total += weigh(entry)));
     const entry = entries[bounds.findIndex((bound) => bound > fraction * total)];
     if (entry) entry.uses++;
-    return entry?.start;
+    this.#source = entry?.feature ?? '';
+    return entry;
+  }
+
+  #newEntry(feature: string, start: Start): Entry {
+    return { feature, start, reached: 1, sources: new Set([this.#source]), uses: 0 };
   }
 
   #isFull(): boolean {

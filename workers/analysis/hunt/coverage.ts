@@ -5,7 +5,8 @@
  */
 import type { ProcessRecord, World } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
-import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { isObject, hasSameJsonText, type Json, type JsonObject } from '../../core/util/json.ts';
+import { isLog, lackingEntries, type Peers } from './logs.ts';
 import { processOf, type Shape } from './steps.ts';
 
 /** Larger networks and states are compared only in part. */
@@ -16,7 +17,7 @@ const COMBINED_PEERS_MAX = 2;
 
 const TRANSITION = '@';
 
-/** Whether a feature is a change of a state's summary, such as from candidate to leader. A protocol has few of these. */
+/** Whether a feature is a change of a state's summary, such as from candidate to leader, or a lacking entry. A protocol has few of these. */
 export const isTransition = (feature: string): boolean => feature.startsWith(TRANSITION);
 
 /** A text with digits is a value or a node's id. */
@@ -40,8 +41,9 @@ function compare(a: Json | undefined, b: Json | undefined): string {
   if (!Array.isArray(a) || !Array.isArray(b)) return compareNumbers(a, b);
   if (typeof (a[0] ?? b[0]) !== 'object') return '';
   const last = Math.min(a.length, b.length) - 1;
-  const agree = a[last] === b[last] || JSON.stringify(a[last]) === JSON.stringify(b[last]);
-  return order(a.length, b.length) + (agree ? '' : `!${compareNumbers(a.at(-1), b.at(-1))}`);
+  return (
+    order(a.length, b.length) + (hasSameJsonText(a[last], b[last]) ? '' : `!${compareNumbers(a.at(-1), b.at(-1))}`)
+  );
 }
 
 function compareFields(fields: readonly string[], a: JsonObject, b: JsonObject): string {
@@ -74,7 +76,7 @@ function summaryOf(fields: readonly string[], state: JsonObject): string {
   let summary = wordsOf(fields, state);
   for (const field of fields) {
     const list = state[field];
-    if (!Array.isArray(list) || typeof list[0] !== 'object') continue;
+    if (!isLog(list)) continue;
     summary += compareNumbers(list.at(-1), state) + fieldsPointingPast(fields, state, list.length);
   }
   return summary;
@@ -108,11 +110,13 @@ export class FeatureReader {
     const summaryBefore = summaryOf(fields, before);
     if (!/[<>!]/.test(changes) && summary === summaryBefore) return [step];
     const transition = summary === summaryBefore ? [] : [`${TRANSITION}${summaryBefore} ${summary}`];
-    const pairs = this.#peerStates(process).map(
-      (other) => `${summary} ${wordsOf(fields, other)} ${compareFields(fields, state, other)}`,
+    const peers = this.#peerStates(process);
+    const lacks = lackingEntries(fields, state, peers).map((lack) => `${TRANSITION}${wordsOf(fields, state)} ${lack}`);
+    const pairs = [...peers.values()].flatMap((other) =>
+      other ? `${summary} ${wordsOf(fields, other)} ${compareFields(fields, state, other)}` : [],
     );
     const combined = pairs.length > COMBINED_PEERS_MAX ? [] : [pairs.toSorted().join()];
-    return [step, ...transition, ...pairs, ...combined];
+    return [step, ...transition, ...lacks, ...pairs, ...combined];
   }
 
   /** The same, without the features that this run has had before. */
@@ -120,11 +124,12 @@ export class FeatureReader {
     return this.read(event, shape).filter((feature) => !this.#seen.has(feature) && this.#seen.add(feature));
   }
 
-  #peerStates(own: ProcessRecord): readonly JsonObject[] {
-    const states: JsonObject[] = [];
+  #peerStates(own: ProcessRecord): Peers {
+    const states = new Map<string, JsonObject | undefined>();
     for (const other of this.#world.processes) {
-      if (other !== own && other.name === own.name && isObject(other.state)) states.push(other.state);
-      if (states.length === PEERS_MAX) break;
+      if (other === own || other.name !== own.name) continue;
+      states.set(this.#world.nodes[other.node]!.spec.id, isObject(other.state) ? other.state : undefined);
+      if (states.size === PEERS_MAX) break;
     }
     return states;
   }

@@ -11,7 +11,7 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { AimedFault, Rule } from './aimed-faults.ts';
 import { calmAfter, horizonWithCalm, type Fault, type FaultAction, type Step } from './faults.ts';
-import { lateCopies, type SendingStep } from './late-copies.ts';
+import { lateCopy, oldMessages, type Arrival } from './late-copies.ts';
 
 /** What is hunted in: the scenario with its settings and bug switches, and the kinds of fault that may be on. */
 export type Hunt = {
@@ -32,10 +32,10 @@ export type Checkpoint = {
   readonly pending: readonly Pending[];
   readonly done: ReadonlyMap<number, readonly AddressedIntervention[]>;
   readonly rules: readonly (Rule | null)[];
-  readonly lastSending: SendingStep | null;
+  readonly lastArrival: Arrival | null;
 };
 
-/** Late copies need the run's sends, and its replay. Beyond this many events, these cost too much memory and time. */
+/** Late copies need the run's messages, and its replay. Beyond this many events, these cost too much memory and time. */
 export const REPLAYED_MAX = 5000;
 
 export class FaultyRun {
@@ -55,7 +55,7 @@ export class FaultyRun {
   /** Steps that are due, but still wait for a suitable event. */
   #waiting: Pending[] = [];
   readonly #done: Map<number, readonly AddressedIntervention[]>;
-  #lastSending: SendingStep | null;
+  #lastArrival: Arrival | null;
 
   /** @param from without a world, the run begins anew with the checkpoint's faults */
   constructor(
@@ -63,7 +63,7 @@ export class FaultyRun {
     seed: number,
     from?: Omit<Checkpoint, 'world'> & { readonly world?: World },
   ) {
-    this.#lastSending = from?.lastSending ?? null;
+    this.#lastArrival = from?.lastArrival ?? null;
     this.#interventions = (from ?? scenario).interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
     this.#pending = [...(from?.pending ?? [])];
     this.#done = new Map(from?.done);
@@ -91,9 +91,9 @@ export class FaultyRun {
     age: number,
   ): FaultyRun {
     const run = new FaultyRun(hunt, seed, from);
-    const links = new Set(run.exposed.topology.links.map(({ id }) => id));
-    for (const copy of lateCopies(world, from.lastSending, node, world.time * (1 - age), links)) {
-      run.#place({ do: copy.do }, from.rules.length, copy);
+    const old = oldMessages(from.lastArrival, node, world.time * (1 - age));
+    for (const copy of old.flatMap((arrival) => lateCopy(world, arrival, from.interventions))) {
+      run.#place({ do: copy.do }, from.rules.length, { time: copy.time, done: 0 });
     }
     run.rules.push(null);
     const replayed = run.kernel.world;
@@ -125,7 +125,7 @@ export class FaultyRun {
       pending: [...this.#pending],
       done: new Map(this.#done),
       rules: [...this.rules],
-      lastSending: this.#lastSending,
+      lastArrival: this.#lastArrival,
     };
   }
 
@@ -156,9 +156,7 @@ export class FaultyRun {
       const next = this.#pending[0];
       const event = kernel.step((next ? next.step.time : this.calm) - 1);
       if (kernel.halt || kernel.world.violations.length > 0) return null;
-      if (event && event.event < REPLAYED_MAX && event.effects.some(({ kind }) => kind === 'send')) {
-        this.#lastSending = { event, done: kernel.world.done, before: this.#lastSending };
-      }
+      if (event && event.event < REPLAYED_MAX) this.#noteArrival(event);
       if (event) this.#askAll(event);
       if (event || !next) return event;
       this.#ask(this.#pending.shift()!);
@@ -168,6 +166,12 @@ export class FaultyRun {
   /** Runs until all faults have happened and are repaired. */
   finishFaults(isOver: (world: World) => boolean): void {
     while (this.#pending.length + this.#waiting.length > 0 && !isOver(this.kernel.world) && this.step());
+  }
+
+  #noteArrival({ time, node, input }: TapeEvent): void {
+    if (input.kind !== 'receive' || input.link === null) return;
+    if (this.spared.has(node!) || this.spared.has(input.from)) return;
+    this.#lastArrival = { time, node: node!, input, before: this.#lastArrival };
   }
 
   /** A packet that is in flight after the last repair would still be a fault. */

@@ -7,6 +7,8 @@ import raft from '../../dev/bench/classic/raft.ts';
 import { prepareScenario } from '../../library/scenario.ts';
 import { defineProtocol, hunt as huntInProtocol } from '../../library/index.ts';
 import type { Runnable } from '../../library/types.ts';
+import { drawFaults } from './faults.ts';
+import { FaultyRun } from './faulty-run.ts';
 import { GuidedSearch } from './guided-search.ts';
 import { budgetFactorOf, huntSeed, type Hunt } from './hunt.ts';
 import { together } from './judge.ts';
@@ -96,4 +98,25 @@ test('a copy of an old message arrives in the one microsecond in which it does h
       'n2 receives Hello from n1; phase open → broken',
     ]),
   );
+});
+
+test('late copies all arrive, and leave the past as it was, whatever crashes and cuts lie between', async () => {
+  const hunt = await huntFor([]);
+  const statesOf = ({ kernel }: FaultyRun) => kernel.world.processes.map(({ state }) => state);
+  for (let seed = 1; seed <= 10; seed++) {
+    const run = new FaultyRun(hunt, seed);
+    run.schedule(drawFaults(run.exposed, seed, ['crash', 'partition', 'cut']));
+    while (run.step());
+    while (run.kernel.step(run.calm));
+    const copied = FaultyRun.withLateCopies(hunt, seed, run.checkpoint(), 'n1', 0.5);
+    expect(statesOf(copied)).toEqual(statesOf(run));
+    const copies = copied.faults.flat().flatMap((made) => (made.do.kind === 'delay' ? made.do.packet : []));
+    const arrived: string[] = [];
+    const until = copied.kernel.world.time + 1;
+    for (let event = copied.kernel.step(until); event; event = copied.kernel.step(until)) {
+      if (event.input.kind === 'receive') arrived.push(event.input.packet);
+    }
+    expect(copies).not.toEqual([]);
+    expect(arrived).toEqual(expect.arrayContaining(copies));
+  }
 });

@@ -4,13 +4,14 @@
  * until all four are drawn at once.
  */
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
-import { Aimer, drawRules, NUMBERS_A_RUN, type Rule } from './aimed-faults.ts';
+import { Aimer, drawRules, drawTakeover, NUMBERS_A_RUN, type Rule } from './aimed-faults.ts';
 import { Corpus, type Entry, type ReachedStep, type Start } from './corpus.ts';
 import { FeatureReader, isTransition } from './coverage.ts';
 import { Dice } from './faults.ts';
 import { FaultyRun, REPLAYED_MAX, type Hunt } from './faulty-run.ts';
+import { hasLog } from './logs.ts';
 import { outcomeOf, runOn, type Trial } from './outcome.ts';
-import { StepShapes } from './steps.ts';
+import { processOf, StepShapes } from './steps.ts';
 
 /** A known failure that is to be reached again with fewer faults. */
 export type Goal = {
@@ -20,6 +21,9 @@ export type Goal = {
   /** The rules of its last faults. */
   readonly rules: readonly Rule[];
 };
+
+/** What a run adds to its checkpoint: at most `faults` faults by these rules. It goes on for `watched` after the last. */
+type Plan = { readonly rules: readonly Rule[]; readonly faults: number; readonly watched: Nanoseconds };
 
 /** The numbers that key the search's draws lie beyond those of random faults. */
 const FIRST_NUMBER = 1000;
@@ -32,6 +36,7 @@ const Slot = {
   copies: 104,
   age: 105,
   transitions: 106,
+  takeover: 107,
   repair: 1000,
 } as const;
 
@@ -46,6 +51,9 @@ const WATCHED_PART = 1 / 32;
 const FINISHING_SHARE = 0.2;
 /** The share of runs that begin with the arrival of old messages. */
 const LATE_COPIES_SHARE = 0.2;
+/** From a node with a log, the share of runs whose only new fault is a takeover. They are watched `TAKEOVER_WATCH` times as long. */
+const TAKEOVER_SHARE = 0.25;
+const TAKEOVER_WATCH = 3;
 /** The share of runs that go on from a transition. Among a thousand other features, a rare one would be tried once. */
 const TRANSITIONS_SHARE = 0.6;
 /** After this many runs without a new feature, a run has `DENSITY` times as many faults. */
@@ -53,6 +61,8 @@ const STALLED_RUNS = 3;
 const DENSITY = 4;
 /** By depth. Most features are shallow, and most bugs are not. */
 const DEPTH_WEIGHTS = [1, 1.5, 2.25, 3.4, 5];
+/** A checkpoint with at most this many faults is easily reached again. */
+const SHALLOW_FAULTS = 2;
 /** A checkpoint with more faults than these is chosen less often. */
 const FAULTS_FREE = 6;
 /** The nearness of a feature that the goal's failure does not have. */
@@ -64,7 +74,10 @@ function weighNovelty({ start, reached, uses }: Entry): number {
   return DEPTH_WEIGHTS[Math.min(start.depth, DEPTH_WEIGHTS.length - 1)]! / (cost * cost);
 }
 
-const weighTransition = (entry: Entry): number => (isTransition(entry.feature) ? weighNovelty(entry) : 0);
+/** A rare transition is worth going on from, however many faults it has needed. */
+function weighTransition({ feature, sources, uses }: Entry): number {
+  return isTransition(feature) ? 1 / (sources.size + uses) ** 2 : 0;
+}
 
 /** Prefers checkpoints that are near the goal after few faults. */
 function weighNearness({ feature, start, uses }: Entry, { faultsMax, nearness }: Goal): number {
@@ -116,16 +129,16 @@ export class GuidedSearch {
     for (let [run, spent, lastNew] = [0, 0, 0]; spent < Math.min(budget, lastNew + patience); run++) {
       const [events, known] = [this.events, this.#corpus.size];
       const number = FIRST_NUMBER + run * NUMBERS_A_RUN;
-      const start = this.#pickStart(new Dice(this.#seed, number));
-      if (!start) return;
-      yield this.#runFrom(start, number);
+      const entry = this.#pickEntry(new Dice(this.#seed, number));
+      if (!entry) return;
+      yield this.#runFrom(entry, number);
       spent += Math.max(EVENTS_MIN, this.events - events);
       if (this.#corpus.size > known) [lastNew, this.#stalledRuns] = [spent, 0];
       else this.#stalledRuns++;
     }
   }
 
-  #pickStart(dice: Dice): Start | undefined {
+  #pickEntry(dice: Dice): Entry | undefined {
     const [{ goal }, fraction] = [this, dice.fraction(Slot.start)];
     if (goal) return this.#corpus.pick(fraction, (entry) => weighNearness(entry, goal));
     const isOfTransitions = dice.fraction(Slot.transitions) < TRANSITIONS_SHARE;
@@ -143,8 +156,9 @@ export class GuidedSearch {
   }
 
   /** @param number keys the run's draws */
-  #runFrom(start: Start, number: number): Trial {
-    const run = this.#resume(start, new Dice(this.#seed, number));
+  #runFrom(entry: Entry, number: number): Trial {
+    const { start } = entry;
+    const run = this.#resume(entry, new Dice(this.#seed, number));
     const { world } = run.kernel;
     const isStorm = (): boolean => world.event - start.event.event > this.#stormEvents;
     this.#addFaults(run, start, number, isStorm);
@@ -155,30 +169,48 @@ export class GuidedSearch {
     return { outcome, faults: run.faults, aimedBy: run.aimedBy };
   }
 
-  #resume({ checkpoint, event }: Start, dice: Dice): FaultyRun {
-    const { faults } = this.#hunt;
-    const mayCopy = faults.includes('duplicate') && faults.includes('stale') && event.event < REPLAYED_MAX;
-    const hasRoom = checkpoint.rules.length < (this.goal?.faultsMax ?? Infinity);
-    if (!mayCopy || !hasRoom || dice.fraction(Slot.copies) >= LATE_COPIES_SHARE) {
-      return new FaultyRun(this.#hunt, this.#seed, checkpoint);
-    }
+  #resume(entry: Entry, dice: Dice): FaultyRun {
+    const { checkpoint, event } = entry.start;
+    const age = this.#drawCopiesAge(entry, dice);
+    if (age === undefined) return new FaultyRun(this.#hunt, this.#seed, checkpoint);
     this.events += checkpoint.world.event;
-    return FaultyRun.withLateCopies(this.#hunt, this.#seed, checkpoint, event.node!, dice.fraction(Slot.age));
+    return FaultyRun.withLateCopies(this.#hunt, this.#seed, checkpoint, event.node!, age);
   }
 
-  /** @returns a function that aims the run's faults at a step, and tells whether one has begun there */
-  #prepareFaults(run: FaultyRun, start: Start, number: number): (step: ReachedStep) => boolean {
-    const [dice, { links }] = [new Dice(this.#seed, number), run.exposed.topology];
-    const timers = this.#shapes.timers(links, run.calm);
-    redrawRepairs(run, dice, timers.at(-1)!);
+  /** How old the messages are at least whose copies begin a run; undefined for a run without copies. */
+  #drawCopiesAge({ start: { checkpoint, event }, feature, uses }: Entry, dice: Dice): number | undefined {
+    const { faults } = this.#hunt;
+    const mayCopy = faults.includes('duplicate') && faults.includes('stale') && event.event < REPLAYED_MAX;
+    if (!mayCopy || checkpoint.rules.length >= (this.goal?.faultsMax ?? Infinity)) return undefined;
+    // A deep transition may never get a second run, and has the most past that old messages can contradict.
+    if (!this.goal && uses === 1 && isTransition(feature) && checkpoint.rules.length > SHALLOW_FAULTS) return 0;
+    return dice.fraction(Slot.copies) < LATE_COPIES_SHARE ? dice.fraction(Slot.age) : undefined;
+  }
+
+  /** Draws a run's rules, and how long the faults of its checkpoint last. */
+  #planFaults(run: FaultyRun, start: Start, number: number, longestTimer: Nanoseconds): Plan {
+    const [dice, allowed] = [new Dice(this.#seed, number), this.#hunt.faults];
+    const watched = run.exposed.horizon * WATCHED_PART;
+    const isTakeover =
+      dice.fraction(Slot.takeover) < TAKEOVER_SHARE && hasLog(processOf(run.kernel.world, start.event).state);
+    const takeover = isTakeover && drawTakeover(this.#seed, number, allowed, start.shape);
+    if (takeover) {
+      run.moveRepairs(MILLISECOND, () => 0);
+      return { rules: [takeover], faults: 1, watched: TAKEOVER_WATCH * watched };
+    }
+    redrawRepairs(run, dice, longestTimer);
     const first = dice.fraction(Slot.atStart) < 0.5 ? start.shape : undefined;
-    const material = { allowed: this.#hunt.faults, shapes: this.#shapes.all, first, known: this.goal?.rules ?? [] };
+    const material = { allowed, shapes: this.#shapes.all, first, known: this.goal?.rules ?? [] };
     // Where single faults reach nothing new, the features are too coarse to guide the search, and more faults at once must do.
     const density = !this.goal && this.#stalledRuns >= STALLED_RUNS ? DENSITY : 1;
     const rules = drawRules(this.#seed, number, material).map((rule) => ({ ...rule, most: density * rule.most }));
-    const aimer = new Aimer(this.#seed, rules, links, timers);
-    const added = density * dice.pick(Slot.faults, [1, 2, 4, 6]);
-    const most = Math.min(this.goal?.faultsMax ?? Infinity, run.rules.length + added);
+    return { rules, faults: density * dice.pick(Slot.faults, [1, 2, 4, 6]), watched };
+  }
+
+  /** @returns a function that aims the run's faults at a step, and tells whether one has begun there */
+  #prepareFaults(run: FaultyRun, plan: Plan, timers: readonly Nanoseconds[]): (step: ReachedStep) => boolean {
+    const aimer = new Aimer(this.#seed, plan.rules, run.exposed.topology.links, timers);
+    const most = Math.min(this.goal?.faultsMax ?? Infinity, run.rules.length + plan.faults);
     return ({ event, shape }) => {
       const left = most - run.rules.length;
       const faults = left > 0 ? aimer.aim(run.kernel.world, event, shape).slice(0, left) : [];
@@ -189,7 +221,9 @@ export class GuidedSearch {
 
   /** Adds faults, and watches what comes of the last one. */
   #addFaults(run: FaultyRun, start: Start, number: number, isStorm: () => boolean): void {
-    const aimAt = this.#prepareFaults(run, start, number);
+    const timers = this.#shapes.timers(run.exposed.topology.links, run.calm);
+    const plan = this.#planFaults(run, start, number, timers.at(-1)!);
+    const aimAt = this.#prepareFaults(run, plan, timers);
     const depth = start.depth + 1;
     let last = start.event;
     let afterFault = aimAt(start) ? { ...start, depth, checkpoint: run.checkpoint() } : undefined;
@@ -200,7 +234,7 @@ export class GuidedSearch {
       }
       if (aimAt(step)) [last, afterFault] = [step.event, { ...step, checkpoint: run.checkpoint() }];
       const { event, time } = step.event;
-      const isWatched = event - last.event > WATCHED_EVENTS && time - last.time > run.exposed.horizon * WATCHED_PART;
+      const isWatched = event - last.event > WATCHED_EVENTS && time - last.time > plan.watched;
       if (isWatched || isStorm()) return;
     }
   }

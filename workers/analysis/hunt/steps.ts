@@ -28,11 +28,15 @@ export function processOf(world: World, { node, process }: TapeEvent): ProcessRe
   return world.processes[processNamed(world, world.nodes[findNode(world, node!)]!, process!)!]!;
 }
 
-/** When the first timer of a process expires; Infinity without one. */
-export function nextTimerOf(world: World, node: string, process: string): number {
+export function findProcess(world: World, node: string, process: string): ProcessRecord | undefined {
   const record = world.nodes[findNode(world, node)];
   const index = record && processNamed(world, record, process);
-  const timers = index === undefined ? [] : [...world.processes[index]!.timers.values()];
+  return index === undefined ? undefined : world.processes[index];
+}
+
+/** When the first timer of a process expires; Infinity without one. */
+export function nextTimerOf(world: World, node: string, process: string): number {
+  const timers = [...(findProcess(world, node, process)?.timers.values() ?? [])];
   return Math.min(...timers.map(({ time }) => time));
 }
 

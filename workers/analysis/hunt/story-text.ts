@@ -4,7 +4,7 @@ import type { Intervention } from '../../core/model/intervention.ts';
 import { originalPacketId, type PacketId } from '../../core/model/packet.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
-import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { isObject, hasSameJsonText, type Json, type JsonObject } from '../../core/util/json.ts';
 import { filled } from '../../io/text/input-error.ts';
 import { kindOf } from './steps.ts';
 import { texts as en } from './text.en.ts';
@@ -119,15 +119,12 @@ function inputText(event: ReplayedEvent, say: Say): string {
   }
 }
 
-export const isSame = (a: Json | undefined, b: Json | undefined): boolean =>
-  a === b || JSON.stringify(a) === JSON.stringify(b);
-
 type Change = { readonly field: string; readonly was: Json; readonly now: Json };
 
 function changedFields(before: JsonObject, state: JsonObject): readonly Change[] {
   return Object.entries(state)
     .map(([field, now]) => ({ field, was: before[field] ?? null, now }))
-    .filter(({ was, now }) => !isSame(was, now));
+    .filter(({ was, now }) => !hasSameJsonText(was, now));
 }
 
 /** Of an object in which only one entry has changed, that entry: `match.n2`. */

@@ -7,7 +7,7 @@ import type { Intervention } from '../../core/model/intervention.ts';
 import type { PacketId } from '../../core/model/packet.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import type { Registry } from '../../core/model/protocol.ts';
-import { isObject, type Json } from '../../core/util/json.ts';
+import { isObject, hasSameJsonText, type Json } from '../../core/util/json.ts';
 import { explainViolation } from '../verdicts.ts';
 import { FeatureReader } from './coverage.ts';
 import { processOf, roleAfter, StepShapes } from './steps.ts';
@@ -16,7 +16,6 @@ import {
   countsText,
   faultText,
   isPacketFault,
-  isSame,
   sayIn,
   stateText,
   stepText,
@@ -37,13 +36,13 @@ const STATES_MAX = 5;
 const faultOf = ({ input }: TapeEvent): Intervention | null =>
   input.kind === 'intervention' && input.applied ? input.intervention.do : null;
 const isWrite = ({ effects }: TapeEvent): boolean => effects.some(({ kind }) => kind === 'persist');
-const changesState = ({ before, state }: ReplayedEvent): boolean => !isSame(before, state);
+const changesState = ({ before, state }: ReplayedEvent): boolean => !hasSameJsonText(before, state);
 /** Whether a step receives this packet, or a copy of it. */
 const receives = ({ input }: TapeEvent, packet: PacketId): boolean =>
   input.kind === 'receive' && `${input.packet}.`.startsWith(`${packet}.`);
 
 const changesField = ({ before, state }: ReplayedEvent, field: string): boolean =>
-  isObject(before) && isObject(state) && !isSame(before[field], state[field]);
+  isObject(before) && isObject(state) && !hasSameJsonText(before[field], state[field]);
 
 const isMapOfNumbers = (value: Json): boolean =>
   isObject(value) && Object.values(value).every((entry) => typeof entry === 'number');
@@ -125,6 +124,17 @@ function causesOf(step: ReplayedEvent | undefined, events: readonly ReplayedEven
   return chain;
 }
 
+/** Whether a step handles this packet, or a copy of it. A client's request reaches the algorithm through another protocol's step. */
+function handles(step: ReplayedEvent, packet: PacketId, events: readonly ReplayedEvent[]): boolean {
+  return receives(step, packet) || (step.input.kind === 'told' && receives(events[step.cause!]!, packet));
+}
+
+/** The arrivals of delayed packets that have changed a state, the last first. */
+function lateArrivals(events: readonly ReplayedEvent[], steps: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
+  const delayed = events.map(faultOf).flatMap((action) => (action?.kind === 'delay' ? action.packet : []));
+  return steps.filter((step) => changesState(step) && delayed.some((packet) => handles(step, packet, events)));
+}
+
 /** The last step of a node before its crash, what its restart has changed, and the arrival of each packet that was hit. */
 function stepsHitByFaults(events: readonly ReplayedEvent[], steps: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
   return events.toReversed().flatMap((event) => {
@@ -135,10 +145,7 @@ function stepsHitByFaults(events: readonly ReplayedEvent[], steps: readonly Repl
     if (action?.kind === 'restart') {
       return steps.filter((step) => step.cause === event.event && changesState(step));
     }
-    // A client's request reaches the algorithm through the step of another protocol.
-    const isArrival = (step: ReplayedEvent, packet: PacketId): boolean =>
-      receives(step, packet) || (step.input.kind === 'told' && receives(events[step.cause!]!, packet));
-    return action && 'packet' in action ? steps.filter((step) => isArrival(step, action.packet)) : [];
+    return action && 'packet' in action ? steps.filter((step) => handles(step, action.packet, events)) : [];
   });
 }
 
@@ -151,11 +158,13 @@ function operationsOn(key: Json | undefined, events: readonly ReplayedEvent[]): 
 
 /**
  * The steps that may matter, the most telling first.
+ * @param sentence the violation's; the nodes that it names matter most
  * @param usual the features of a run without faults
  */
 function rankSteps(
   events: readonly ReplayedEvent[],
   key: Json | undefined,
+  sentence: string,
   usual: ReadonlySet<string | null>,
 ): readonly ReplayedEvent[] {
   const steps = events.filter(({ feature }) => feature !== null).reverse();
@@ -169,7 +178,10 @@ function rankSteps(
   const [newRoles, hit] = [steps.filter(({ becomes }) => becomes), stepsHitByFaults(events, steps)];
   const changing = unusual.filter(changesState);
   const allChanges = steps.filter((step) => step.before !== undefined && changesState(step));
-  const elsewhere = key === undefined && causes[0] ? changesElsewhere(causes[0], steps).slice(0, 4) : [];
+  const words = new Set(sentence.split(/[^\w-]+/));
+  const isNamed = ({ node }: ReplayedEvent): boolean => words.has(node!);
+  const others = key === undefined && causes[0] ? changesElsewhere(causes[0], steps) : [];
+  const elsewhere = (others.some(isNamed) ? others.filter(isNamed) : others).slice(0, 4);
   const operations = operationsOn(key, events).slice(0, 4);
   const ranked = [
     causes,
@@ -178,6 +190,7 @@ function rankSteps(
     operations.slice(0, 3).flatMap((operation) => causesOf(operation, events).slice(1, 2)),
     lastTimersLost(steps),
     writesTaken(key, steps).slice(0, 2),
+    lateArrivals(events, steps).slice(0, 3),
     elsewhere,
     hit.slice(0, 4),
     elsewhere.flatMap((step) => reportsBefore(step, events)).slice(0, 4),
@@ -265,7 +278,8 @@ export function tellStory(
   const events = replayEvents(kernel, ({ event }) => event >= recording.events);
   const usual = new Set(replayEvents(calm, ({ event }) => event >= recording.events).map(({ feature }) => feature));
   const [violation] = kernel.world.violations;
-  const steps = rankSteps(events, violation?.args['key'], usual)
+  const sentence = violation && explainViolation(violation, registry);
+  const steps = rankSteps(events, violation?.args['key'], sentence ?? '', usual)
     .slice(0, STEPS_MAX)
     .sort((a, b) => a.event - b.event);
   const lines = [
@@ -279,7 +293,6 @@ export function tellStory(
   ].sort((a, b) => a.event - b.event);
   if (!violation) return lines;
   const { event, time, invariant } = violation;
-  const sentence = explainViolation(violation, registry);
   return [
     ...lines,
     ...finalStates(kernel.world, events, say).map((text): StoryLine => ({ event, time, kind: 'state', text })),

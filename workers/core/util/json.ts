@@ -17,6 +17,11 @@ export function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** Quicker than `isSameJson`, but the order of keys counts. */
+export function hasSameJsonText(a: Json | undefined, b: Json | undefined): boolean {
+  return a === b || JSON.stringify(a) === JSON.stringify(b);
+}
+
 /**
  * Like `{ ...base, ...more }`, for hot paths. In Node 20, a spread that adds a new key creates a new hidden class each
  * time, which slows down everything that reads the result.

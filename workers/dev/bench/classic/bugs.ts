@@ -14,13 +14,15 @@ export const TUNED_ON = new Set([
   'local-read',
   'old-vote',
   'longer-log-wins',
+  'old-ack',
   'unsaved-promise',
   'last-promise-wins',
   'accept-is-no-promise',
   'old-grant',
+  'old-request',
   'answers-early',
   'old-copy',
 ]);
 
-/** In a cluster of three, one vote of another node is a majority already. */
-export const NODES_NEEDED: { readonly [bug: string]: number } = { 'vote-counted-twice': 5 };
+/** In a cluster of three, one vote or acknowledgement of another node is a majority already. */
+export const NODES_NEEDED: { readonly [bug: string]: number } = { 'vote-counted-twice': 5, 'old-ack': 5 };

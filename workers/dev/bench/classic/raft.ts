@@ -121,7 +121,9 @@ export default defineProtocol<State, Message>({
     const { term } = message;
     if (term > before.term && before.role === 'leader') wait(self);
     const state = term > before.term ? save(self, { ...before, ...following, term }) : before;
-    if (term < state.term && !(message.kind === 'Vote' && self.bug('old-vote'))) return state;
+    const takesOld =
+      (message.kind === 'Vote' && self.bug('old-vote')) || (message.kind === 'Appended' && self.bug('old-ack'));
+    if (term < state.term && !takesOld) return state;
     if (message.kind === 'RequestVote') return vote(self, state, from, message);
     if (message.kind === 'Vote') return count(self, state, from);
     return message.kind === 'Append' ? follow(self, state, from, message) : advance(self, state, from, message);
@@ -145,5 +147,6 @@ export default defineProtocol<State, Message>({
     'always-truncates': 'A follower removes entries only where they conflict',
     'no-sessions': 'A retried request is applied once',
     'longer-log-wins': 'Logs are compared by their last term first',
+    'old-ack': 'An acknowledgement of an earlier term does not count',
   },
 });
