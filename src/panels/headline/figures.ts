@@ -134,8 +134,11 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
       return text(`headline.reliability.so-far.${form}`, slots(reading));
     },
     isAlarming: ({ state, recent }) => !isWell(state) && (recent.reliability ?? 1) < 1,
-    formula: (reading) =>
-      reading.reliability === null ? text('headline.none') : text('headline.reliability.formula', slots(reading)),
+    formula(reading) {
+      if (reading.reliability === null) return text('headline.none');
+      const formula = text('headline.reliability.formula', slots(reading));
+      return unit === 'entries' ? text('headline.entries.left-out', { formula }) : formula;
+    },
   };
 }
 
@@ -178,8 +181,8 @@ export function figuresOf(
   const period = isEarly ? text('headline.from-start') : lastWindow(window, text);
   const hasWaits = unit !== 'packets' && readings.some(({ failed, overdue }) => failed + overdue > 0);
   const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
-  // A scripted request to a server that is down makes no event, so no account sees it.
-  const reliabilityPeriod = unit === 'entries' ? text('headline.of-received', { period }) : period;
+  // A scripted request to a server that is down makes no event, and a follower's refusal is only a redirection.
+  const reliabilityPeriod = unit === 'entries' ? text('headline.not-all', { period }) : period;
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
       ? [

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { NamesContext } from '../../base/i18n/names.ts';
+import { formatInstant } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { setPreference } from '../../base/preferences/preferences.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
@@ -94,7 +95,9 @@ function LineButton({ run }: { readonly run: RunWithCode }): ReactNode {
     >
       <span>
         {text('drawer.name.pseudocode')}
-        {position?.event.node ? ` · ${sessionNames(session).node(position.event.node)}` : null}
+        {position?.event.node
+          ? ` · ${sessionNames(session).node(position.event.node)} · ${formatInstant(position.event.time)}`
+          : null}
       </span>
       {position ? <Code line={position.line} /> : null}
     </button>

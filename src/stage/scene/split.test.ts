@@ -22,6 +22,7 @@ const cut = links
 function drawn(
   ids: readonly string[],
   labels: readonly Box[] = [],
+  place?: number,
 ): { readonly splits: Splits; readonly notes: ReturnType<typeof islandNotes> } {
   const scene = new Scene(
     five.map((id) => node(id)),
@@ -37,7 +38,7 @@ function drawn(
   // Left of the middle, so that all cuts lie on one upright line.
   const at = (id: string): number => {
     const curve = scene.link(id)?.curve;
-    return curve ? (430 - curve.from.x) / (curve.to.x - curve.from.x) : 0.5;
+    return place ?? (curve ? (430 - curve.from.x) / (curve.to.x - curve.from.x) : 0.5);
   };
   const frame = frameOf(
     five.map((id) => server(id, five)),
@@ -135,4 +136,13 @@ describe('a partition of five servers', () => {
     expect(splits.list[0]?.crack?.through).toBe(false);
     expect(notes).toEqual([]);
   });
+});
+
+test('a link is open where its packets are lost, also if a jagged crack crosses it elsewhere too', () => {
+  const sides = five.flatMap((one, at) => five.slice(at + 1).map((other) => [one, other]));
+  const places = sides.flatMap((side) => {
+    const ids = links.filter(({ ends: [a, b] }) => side.includes(a) !== side.includes(b)).map(({ id }) => id);
+    return [...drawn(ids, [], 0.5).splits.inSheet.values()];
+  });
+  expect(new Set(places)).toEqual(new Set([0.5]));
 });

@@ -119,11 +119,16 @@ function rowCrack(
   return between && crackOn(between.way, between.room);
 }
 
-/** Where a crack crosses a link; where they do not meet, the link is open where it was cut. */
+/**
+ * Where a link is open: where it was cut, which is where packets are lost, unless the crack crosses it only elsewhere. A
+ * jagged crack may cross a link several times.
+ */
 function placeOn(link: LinkMark, { line }: SheetCrack, frame: Frame): number {
   const places = line.slice(1).flatMap((point, at) => crossing(link.curve, line[at] ?? point, point) ?? []);
   const state = frame.links.find(({ spec }) => spec.id === link.spec.id)?.state;
-  return places[0] ?? (state && cutOf(state)?.at) ?? 0.5;
+  const at = (state && cutOf(state)?.at) ?? 0.5;
+  const cut = pointAt(link.curve, at);
+  return line.some(({ x, y }) => x === cut.x && y === cut.y) ? at : (places[0] ?? at);
 }
 
 /** Whether a crack would run through a link that is not cut. */

@@ -100,7 +100,7 @@ export const texts = {
 
   'paxos.chart.promises': 'Highest ballot promised',
   'paxos.chart.late': '× refused accept',
-  'paxos.chart.prepares': '{from} prepares {ballot}',
+  'paxos.chart.prepares': 'promises {from} ballot {ballot}',
   'paxos.chart.refused': 'accept {ballot} refused',
   'paxos.chart.too-late': 'accept {ballot}: {late} ms late',
   'paxos.chart.chosen': '“{value}” is chosen in ballot {ballot}',
