@@ -7,7 +7,7 @@ export const texts = {
   'headline.last': 'last {shortest}–{window}',
   'headline.from-start': 'since the start',
   'headline.with-waits': '{period}, incl. overdue and timeouts',
-  'headline.not-all': '{period}; not every request counts',
+  'headline.not-all': '{period}; not all counted',
   'headline.entries.left-out':
     '{formula}. Not counted: requests to a crashed server, and those that a follower refuses while there is a leader, unless the clients are stuck with that follower.',
   'headline.now': 'now',

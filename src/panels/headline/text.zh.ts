@@ -6,7 +6,7 @@ export const texts = {
   'headline.last': '最近 {shortest}–{window}',
   'headline.from-start': '从开始至今',
   'headline.with-waits': '{period}，含逾期和超时',
-  'headline.not-all': '{period}；并非每个请求都计入',
+  'headline.not-all': '{period}；并非全部计入',
   'headline.entries.left-out':
     '{formula}。不计入：发给已崩溃服务器的请求，以及有领导者时被跟随者拒绝的请求（除非客户端一直卡在这个跟随者上）。',
   'headline.now': '当前',
