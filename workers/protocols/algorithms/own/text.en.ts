@@ -20,5 +20,5 @@ export const texts = {
   'role.own-candidate': 'Candidate',
   'role.own-active': 'Active',
   'role.own-done': 'Done',
-  'metric.algorithmMessages': 'Messages sent',
+  'metric.algorithmMessages': 'Messages sent, incl. to self',
 };
