@@ -156,7 +156,7 @@ export const texts = {
   'zookeeper.sum.woken_one': 'The release by <n>{node}</n> woke <b>{count}</b> program: {woken}',
   'zookeeper.sum.woken_other': 'The release by <n>{node}</n> woke <b>{count}</b> programs: {woken}',
   'zookeeper.sum.expired':
-    'Session of <n>{client}</n>: last heard {heard} + {timeout} = {over} s, next tick <b>{ends} s</b>',
+    'Expired session of <n>{client}</n>: last heard {heard} + {timeout} = {over} s, next tick <b>{ends} s</b>',
   'zookeeper.timer.sessions.sentence': '<n>{node}</n> checks for expired sessions and finds none.',
   'zookeeper.chart.values': 'Value that each program knows',
   'zookeeper.panel.tree': 'Nodes',

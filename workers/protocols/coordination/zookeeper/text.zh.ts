@@ -131,7 +131,7 @@ export const texts = {
   'zookeeper.says.leads': '是领导者',
   'zookeeper.sum.woken_other': '<n>{node}</n> 释放锁，唤醒了 <b>{count}</b> 个程序：{woken}',
   'zookeeper.sum.expired':
-    '<n>{client}</n> 的会话：最后消息 {heard} + {timeout} = {over} s，下一个 tick <b>{ends} s</b>',
+    '<n>{client}</n> 已过期的会话：最后消息 {heard} + {timeout} = {over} s，下一个 tick <b>{ends} s</b>',
   'zookeeper.timer.sessions.sentence': '<n>{node}</n> 检查会话，没有发现过期的。',
   'zookeeper.chart.values': '各程序知道的值',
   'zookeeper.panel.tree': '节点',
