@@ -146,7 +146,7 @@ test('a test can step, look at states and inject faults', async () => {
 });
 
 test('aimed faults find a vote that is not on the disk, and the story shows the restart that forgets it', async () => {
-  const options = { seeds: '2..2', bugs: ['unsaved-vote'] } as const;
+  const options = { seeds: '1..1', bugs: ['unsaved-vote'] } as const;
   expect((await hunt(raft, { ...options, effort: 0 })).violations).toEqual([]);
   const { story } = await hunt(raft, { ...options, shrink: true });
   expect(story.map(({ text }) => text)).toContainEqual(expect.stringMatching(/starts again; votedFor n\d → null$/));

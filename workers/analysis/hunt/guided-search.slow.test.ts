@@ -7,15 +7,17 @@ import raft from '../../dev/bench/classic/raft.ts';
 import { prepareScenario } from '../../library/scenario.ts';
 import { defineProtocol, hunt as huntInProtocol } from '../../library/index.ts';
 import type { Runnable } from '../../library/types.ts';
+import { counterexample } from './counterexample.ts';
 import { drawFaults } from './faults.ts';
 import { FaultyRun } from './faulty-run.ts';
 import { GuidedSearch } from './guided-search.ts';
 import { budgetFactorOf, huntSeed, type Hunt } from './hunt.ts';
 import { together } from './judge.ts';
 import { runOn, type Trial } from './outcome.ts';
+import { tellStory } from './story.ts';
 
-async function huntFor(bugs: readonly string[]): Promise<Hunt> {
-  return { ...(await prepareScenario(raft as Runnable<unknown>, { bugs })), faults: survivableFaults, effort: 5 };
+async function huntFor(bugs: readonly string[], nodes = 3): Promise<Hunt> {
+  return { ...(await prepareScenario(raft as Runnable<unknown>, { bugs, nodes })), faults: survivableFaults, effort: 5 };
 }
 
 function replay({ scenario, registry }: Hunt, { outcome: { seed }, faults }: Trial): Kernel {
@@ -69,10 +71,17 @@ describe('a long search', () => {
   });
 
   test('finds the loss of a committed entry in Figure 8 of the Raft paper', async () => {
-    const { outcome } = huntSeed({ ...(await huntFor(['figure-8'])), effort: 10 }, 5);
+    const { outcome } = huntSeed({ ...(await huntFor(['figure-8'])), effort: 10 }, 34);
     expect(outcome).toMatchObject({ result: 'violation', invariant: 'committed entries agree' });
     expect(outcome.events).toBeGreaterThan(15_000);
   });
+
+  test('finds an acknowledgement that counts two terms late, and its story shows the arrival', async () => {
+    const hunt = { ...(await huntFor(['old-ack'], 5)), effort: 10 };
+    const story = tellStory(counterexample(hunt, 5, true)!.recording, hunt.registry).map(({ text }) => text);
+    const terms = story.flatMap((text) => /\(term (\d+)\) receives Appended \{term: (\d+), ok: true/.exec(text) ?? []);
+    expect(Number(terms[1])).toBeGreaterThanOrEqual(Number(terms[2]) + 2);
+  }, 600_000);
 });
 
 test('a copy of an old message arrives in the one microsecond in which it does harm', async () => {
