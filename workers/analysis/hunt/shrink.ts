@@ -38,18 +38,11 @@ export function shrink(hunt: Hunt, trial: Trial, runsMax: number = RUNS_MAX): Sm
   const sense =
     hunt.registry.flatMap((entry) => entry.invariants).find((candidate) => candidate.name === invariant)?.sense ??
     'eventually';
-  const single =
-    sense === 'eventually'
-      ? fewer.flat()
-      : fewest(
-          fewer.flat().map((one) => [one]),
-          (kept) => judge.fails(kept.flat()),
-        ).flat();
-  const added = simplest(
-    single.toSorted((a, b) => compareAddresses(a.at, b.at)),
-    judge,
-    sense === 'eventually' ? fewer : [],
-  );
+  const needed = (list: readonly AddressedIntervention[]): readonly AddressedIntervention[] =>
+    sense === 'eventually' ? list : fewest(list, (kept) => judge.fails(kept));
+  const single = needed(fewer.flat()).toSorted((a, b) => compareAddresses(a.at, b.at));
+  // An intervention that has moved may bring the violation before the others.
+  const added = needed(simplest(single, judge, sense === 'eventually' ? fewer : []));
   return {
     seed,
     invariant,

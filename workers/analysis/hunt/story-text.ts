@@ -10,7 +10,8 @@ import { kindOf } from './steps.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 
-const TEXT_MAX = 160;
+const MESSAGE_MAX = 160;
+const STATE_MAX = 320;
 const CHANGES_MAX = 8;
 const VALUE_MAX = 32;
 
@@ -32,7 +33,7 @@ export function sayIn(language: keyof InEachLanguage): Say {
   return (key, args = {}) => filled({ en, zh }[language][key], args);
 }
 
-const shorten = (text: string): string => (text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text);
+const shorten = (text: string, most = MESSAGE_MAX): string => (text.length > most ? `${text.slice(0, most)}…` : text);
 const milliseconds = (time: Nanoseconds): string => `${Number((time / MILLISECOND).toPrecision(3))} ms`;
 export const sendsOf = ({ effects }: TapeEvent) => effects.filter((effect) => effect.kind === 'send');
 
@@ -84,7 +85,7 @@ export function stateText(state: JsonObject, say: Say): string {
     const text = value === null ? null : shortValueText(value, say);
     return text === null || text === '[]' || text === '{}' ? [] : `${name} ${text}`;
   });
-  return shorten(fields.join(', '));
+  return shorten(fields.join(', '), STATE_MAX);
 }
 
 /** A node, with those of its numbers that are ahead of the message's: `n3 (term 2)` shows that a message of term 1 is old. */
