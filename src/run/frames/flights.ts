@@ -1,6 +1,6 @@
 /** Indexes a chunk (a block of consecutive events) to find the packets in flight, or just lost, after any event. */
 import type { PacketInFlight, EventChunk } from '../../../workers/service/contract.ts';
-import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
+import { arrivedPacket, type Effect, type TapeEvent } from '../../../workers/core/model/event.ts';
 import type { DropReason, Flight, PacketId } from '../../../workers/core/model/packet.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { TornPacket } from '../state/types.ts';
@@ -61,7 +61,8 @@ class FlightRecorder {
 
   input(event: TapeEvent): void {
     const { input } = event;
-    if (input.kind === 'receive' || input.kind === 'hop') this.end(input.packet, event.event);
+    const arrived = arrivedPacket(input);
+    if (arrived !== undefined) this.end(arrived, event.event);
     if (input.kind === 'drop') {
       const ended = this.end(input.packet, event.event);
       if (ended && input.link !== undefined && input.position !== undefined) {

@@ -107,6 +107,26 @@ describe('the picture of a run', () => {
   }, 60_000);
 });
 
+test('a packet that a socket discards leaves its link, like the resets of a connection that has ended', async () => {
+  const simulator = createSimulator(catalog);
+  const shops = builtinScenarios.find(({ id }) => id === 'system-chain-or-queue')!;
+  const crash = {
+    id: 'crash',
+    at: { time: MILLISECOND, done: 0, order: 0 },
+    do: { kind: 'crash', node: 'mail-a' },
+  } as const;
+  const opened = await simulator.open({ scenario: { ...shops, interventions: [crash] } });
+  if (!opened.ok) throw new Error(opened.problem.key);
+  const request = { run: opened.value.run, branch: 0, first: 0, length: LENGTH, watch: null };
+  const chunk = (await simulator.chunk(request, 'current'))!;
+  const stale = chunk.events.find(({ effects }) =>
+    effects.some((each) => 'key' in each && each.key === 'connection.arrive'),
+  )!;
+  const after = await simulator.chunk({ ...request, first: stale.event + 1, length: 1 }, 'current');
+  expect(frameAt(chunk, stale).flights).toEqual(after!.opening.flights);
+  await simulator.close(opened.value.run);
+}, 60_000);
+
 /** What was done, as a scenario holds it. */
 function interventionsOf(chunk: EventChunk) {
   return chunk.events.flatMap(({ input }) => (input.kind === 'intervention' ? [input.intervention] : []));

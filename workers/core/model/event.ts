@@ -154,3 +154,14 @@ export type TapeEvent<Message = Json, Request = Json> = {
   /** The process's whole state after the event, if requested. Not part of the digest. */
   readonly state?: Json;
 };
+
+/**
+ * The packet that has reached the end of a link, if any. A socket may keep or discard a reliable message (early,
+ * duplicate, stale), and then no process receives it.
+ */
+export function arrivedPacket(input: Input): PacketId | undefined {
+  if (input.kind === 'receive' || input.kind === 'hop') return input.packet;
+  return input.kind === 'told' && input.layer === 'connection'
+    ? (input.data as { packet?: PacketId }).packet
+    : undefined;
+}

@@ -3,7 +3,7 @@
  * a run of a hundred thousand packets is held in a few megabytes.
  */
 import type { PacketInFlight, EventChunk } from '../../../../workers/service/contract.ts';
-import type { Effect, TapeEvent } from '../../../../workers/core/model/event.ts';
+import { arrivedPacket, type Effect, type TapeEvent } from '../../../../workers/core/model/event.ts';
 import type { Intervention } from '../../../../workers/core/model/intervention.ts';
 import {
   arrivalTime,
@@ -217,7 +217,8 @@ class ArrowRecorder {
 
   event(event: TapeEvent): void {
     const { input } = event;
-    if (input.kind === 'receive' || input.kind === 'hop') this.end(event, input.packet, 1, null);
+    const arrived = arrivedPacket(input);
+    if (arrived !== undefined) this.end(event, arrived, 1, null);
     if (input.kind === 'drop') {
       const flew = this.end(event, input.packet, input.position ?? 1, input.reason);
       if (!flew && event.node !== null) {
