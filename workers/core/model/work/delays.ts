@@ -1,6 +1,13 @@
 /** The delays of requests or messages: a histogram, with the exact sum and maximum. */
 import { mergedCounts } from '../../util/counts.ts';
-import { emptyHistogram, histogramOfSamples, mergedHistograms, withSample, type Histogram } from '../histogram.ts';
+import {
+  emptyHistogram,
+  histogramOfSamples,
+  mergedHistograms,
+  percentile,
+  withSample,
+  type Histogram,
+} from '../histogram.ts';
 import type { Nanoseconds } from '../time.ts';
 
 export type DelaySamples = { readonly histogram: Histogram; readonly sum: Nanoseconds; readonly max: Nanoseconds };
@@ -9,6 +16,11 @@ export const noDelays: DelaySamples = { histogram: emptyHistogram, sum: 0, max: 
 
 export function withDelay({ histogram, sum, max }: DelaySamples, delay: Nanoseconds, times = 1): DelaySamples {
   return { histogram: withSample(histogram, delay, times), sum: sum + delay * times, max: Math.max(max, delay) };
+}
+
+/** A percentile is the upper end of its bucket, which may lie above every sample, so the maximum caps it. */
+export function delayAt({ histogram, max }: DelaySamples, percent: number): Nanoseconds | null {
+  return histogram.count === 0 ? null : Math.min(max, percentile(histogram, percent)!);
 }
 
 export function collectDelays(delays: readonly Nanoseconds[]): DelaySamples {

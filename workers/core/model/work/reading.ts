@@ -4,10 +4,9 @@
  */
 import { countAt } from '../../util/counts.ts';
 import { tableValues } from '../../util/table.ts';
-import { percentile } from '../histogram.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
 import { AccountDraft, outageOfAgreement, type Account, type AccountRules, type Agreement } from './account.ts';
-import { addDelays, collectDelays, subtractDelays, type DelaySamples } from './delays.ts';
+import { addDelays, collectDelays, delayAt, subtractDelays, type DelaySamples } from './delays.ts';
 import { noTotals, SLOTS, windowIndex, type Tally, type TallyDraft, type Totals, type Units } from './tally.ts';
 import { isWell, workStates, type WorkState } from './state.ts';
 import type { Outage } from './trouble.ts';
@@ -159,16 +158,14 @@ export function computeFigures(
   overdue = outcomes.waits.length,
 ): HeadlineFigures {
   const { offered, done, failed, waits } = outcomes;
-  const { histogram, sum, max } = allDelays(outcomes);
-  const { count } = histogram;
-  // A percentile is the upper end of its bucket, which may lie above every sample, so the maximum caps it.
-  const delayAt = (percent: number): number | null =>
-    count === 0 ? null : Math.min(max, percentile(histogram, percent)!) / MILLISECOND;
+  const delays = allDelays(outcomes);
+  const { count } = delays.histogram;
+  const msAt = (percent: number): number | null => (count === 0 ? null : delayAt(delays, percent)! / MILLISECOND);
   const judged = done + failed + overdue;
   return {
-    delayMeanMs: count === 0 ? null : sum / count / MILLISECOND,
-    delayP50Ms: delayAt(50),
-    delayP99Ms: delayAt(99),
+    delayMeanMs: count === 0 ? null : delays.sum / count / MILLISECOND,
+    delayP50Ms: msAt(50),
+    delayP99Ms: msAt(99),
     throughputPerS: offered + judged + count === 0 || span === 0 ? null : (done * SECOND) / span,
     reliability: judged > 0 ? done / judged : waits.length > 0 ? 0 : null,
   };

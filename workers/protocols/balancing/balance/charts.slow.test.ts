@@ -153,11 +153,10 @@ describe('latency', () => {
     ]);
   });
 
-  test('lately: the last 3 s', () => {
+  test('lately: the last 3 s, however long the run has lasted', () => {
     const scenario = systemOf({ clients: 2, servers: 4 }, { ...busy, requests: 6000 });
     const late = runTo(kernelOf(scenario), 15 * SECOND);
-    // Slices are 256 ms long by then; the window begins with one: at 11.776 s.
-    const ended = timesOf(scenario, 'balance.done', 15 * SECOND).filter((time) => time >= 11_776 * MILLISECOND);
+    const ended = timesOf(scenario, 'balance.done', 15 * SECOND).filter((time) => time >= 12 * SECOND);
     const { count, points } = chart(late, 'percentiles', 'latency-lately');
     expect(count).toBe(ended.length);
     expect(points.find(({ percent }) => percent === 99)!.value / MILLISECOND).toBe(

@@ -1,13 +1,12 @@
 /** Headlines of protocols whose notes say when a unit of work begins and ends, and metrics that read their account. */
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
-import { percentile } from '../../../core/model/histogram.ts';
 import type { Metric } from '../../../core/model/invariant.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Settings } from '../../../core/model/setting.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
-import type { DelaySamples } from '../../../core/model/work/delays.ts';
+import { delayAt, type DelaySamples } from '../../../core/model/work/delays.ts';
 import { allDelays, sumOutcomes, type AccountReading, type Outcomes } from '../../../core/model/work/reading.ts';
 import { joinNames } from '../../../core/util/names.ts';
 
@@ -86,5 +85,5 @@ export function meanDelayMetric(name: string): Metric<null> {
 }
 
 export function delayPercentileMetric(name: string, percent: number): Metric<null> {
-  return delayMetric(name, ({ histogram, max }) => Math.min(max, percentile(histogram, percent)!));
+  return delayMetric(name, (delays) => delayAt(delays, percent)!);
 }

@@ -1,10 +1,9 @@
 /** Charts of the whole system: requests offered and answered a second, and requests in flight. */
 import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.ts';
+import type { Fold } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import { LATELY } from './latency.ts';
-import { latestSlices, slicesAt, slicesOf, type Slices } from './slices.ts';
+import { slicesAt, slicesOf, type Slices } from './slices.ts';
 
 /** The request counts of one time slice; `inFlight` is the peak. */
 type Slice = { readonly arrived: number; readonly done: number; readonly dropped: number; readonly inFlight: number };
@@ -112,26 +111,6 @@ const record: Fold<Flow> = {
   initial: { inFlight: 0, slices: slicesOf(empty(0)) },
   step: see,
 };
-
-/**
- * A metric: the percentage of recently ended requests that failed; null if none has ended.
- * @param lost counts the requests sent after `since` that will never be answered; they count as failed
- */
-export function failedLatelyMetric(
-  name: string,
-  lost: (worldView: WorldView, since: Nanoseconds) => number,
-): Metric<Flow> {
-  return {
-    name,
-    ...record,
-    read(value, worldView) {
-      const { slices } = latestSlices(slicesTo(value, worldView.time), worldView.time, LATELY);
-      const failed = slices.reduce((total, { dropped }) => total + dropped, lost(worldView, worldView.time - LATELY));
-      const ended = slices.reduce((total, { done }) => total + done, failed);
-      return ended === 0 ? null : (100 * failed) / ended;
-    },
-  };
-}
 
 export const flowCharts: ChartFold<Flow> = {
   name: 'balance.flow',

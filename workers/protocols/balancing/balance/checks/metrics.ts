@@ -6,8 +6,7 @@ import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.t
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { delayPercentileMetric, meanDelayMetric } from '../../../shared/folds/headline.ts';
-import { failedLatelyMetric } from '../charts/flow.ts';
-import { FAILED_LATELY, recentLatencyMetric } from '../charts/latency.ts';
+import { FAILED_LATELY, failedLatelyMetric, recentLatencyMetric } from '../charts/lately.ts';
 import { waitingMetrics } from './waiting.ts';
 import { countAt, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
