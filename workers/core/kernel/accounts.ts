@@ -54,7 +54,7 @@ function roundedDown(time: Nanoseconds): Nanoseconds {
  * The length of the sliding window for recent throughput and latency: one second, unless the run would then have too
  * few windows, or too many.
  */
-function windowOfScenario({ horizon }: Scenario): Nanoseconds {
+export function windowOfScenario({ horizon }: Pick<Scenario, 'horizon'>): Nanoseconds {
   if (horizon < WINDOWS_MIN * SECOND) return roundedDown(horizon / WINDOWS_MIN);
   return Math.max(SECOND, roundedDown(horizon / WINDOWS_USUAL));
 }

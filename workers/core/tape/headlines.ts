@@ -1,6 +1,8 @@
 /** Samples of a run's live metrics (delay, throughput, reliability) over time, for sparklines. */
+import { windowOfScenario } from '../kernel/accounts.ts';
 import type { HeadlineReading } from '../model/headline.ts';
 import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
+import { SLOTS } from '../model/work/tally.ts';
 
 /**
  * The minimum number of samples over the scenario's duration. Early samples are denser (spaced at a tenth of the
@@ -27,8 +29,11 @@ export class HeadlineHistory {
     this.#due = this.#after(samples.at(-1)?.reading.time ?? 0);
   }
 
+  /** Where it can, a sample falls on a step of the window. Between steps the window is shorter, and a steady rate would look jagged. */
   #after(last: Nanoseconds): Nanoseconds {
-    return last + Math.ceil(Math.min(Math.max(MILLISECOND, last / 10), Math.max(this.#horizon, last, PARTS) / PARTS));
+    const gap = Math.min(Math.max(MILLISECOND, last / 10), Math.max(this.#horizon, last, PARTS) / PARTS);
+    const step = windowOfScenario({ horizon: this.#horizon }) / SLOTS;
+    return Math.ceil(gap < step || step < 1 ? last + gap : Math.floor((last + gap) / step) * step);
   }
 
   /**
