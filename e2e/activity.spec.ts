@@ -10,8 +10,8 @@ test('a synchronous publisher has sent three orders while the other has sent thi
   const clock = await drawer(page, 'On one clock');
   const runs = clock.getByRole('img');
   const told = [
-    /shop: 3 sent, mean gap 100\.1 ms\. print: 0 waiting\./,
-    /shop: 13 sent, mean gap 20 ms\. print: 7 waiting, 1 dropped\./,
+    /shop: 3 sent, mean gap 100\.1 ms\. print: 0 queued\./,
+    /shop: 13 sent, mean gap 20 ms\. print: 7 queued, 1 dropped\./,
   ];
   await expect(runs).toHaveCount(2);
   for (const [at, words] of told.entries()) await expect(runs.nth(at)).toHaveAccessibleName(words);

@@ -29,7 +29,8 @@ export function useDrawer(session: Session): DrawerState {
     offered.filter((each) => tabOf(each) === tab).map(({ id }) => id);
   const tabIds = [...new Set(offered.map(tabOf))];
   const open = useStore(session.store, (state) => state.drawer);
-  const broken = useStore(session.store, (state) => state.index?.violations.length ?? 0);
+  // The broken checks, since only the first violations of each are kept.
+  const broken = useStore(session.store, ({ index }) => new Set(index?.violations.map((each) => each.invariant)).size);
   const branches = useStore(session.store, (state) => listedBranches(state.branches, state.branch).length);
   const isCompared = useRuns(session).length > 1;
   const [leftAt, setLeftAt] = useState<{ readonly [Id in DrawerPageId]?: DrawerPageId }>({});

@@ -1,7 +1,7 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import { followSlowly } from '../../../run/state/useFrame.ts';
 import type { Session } from '../../../run/state/types.ts';
-import { formatNow, formatTick } from '../amounts.ts';
+import { formatAmount, formatNow, formatTick } from '../amounts.ts';
 import { TICK_GAP } from '../dimensions.ts';
 import type { Scale } from '../scales.ts';
 import { useFollower } from './follow-playhead.ts';
@@ -40,8 +40,9 @@ export function TimeAxis({ x, width, session }: Props): ReactNode {
     followSlowly(session, () => {
       const { time } = session.player.playhead;
       const end = x.domain()[1]!;
-      // After a run's last event the axis stays, and the label waits at its end.
-      if (pill.current) pill.current.textContent = `${formatNow(time, end)}${time > end ? ' →' : ''}`;
+      // After a run's last event the axis stays, and the label waits at its end, short enough for an arrow.
+      const label = time > end ? `${formatAmount(time, 'time')} →` : formatNow(time, end);
+      if (pill.current) pill.current.textContent = label;
       // Half a number beside the label would be read as another number.
       for (const tick of axis.current?.children ?? []) {
         tick.classList.toggle(

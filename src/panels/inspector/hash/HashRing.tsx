@@ -10,11 +10,11 @@ type RingPanel = Extract<Panel, { kind: 'hash-ring' }>;
 /** Half the drawing, the ring, and where keys lie: just outside it (px). */
 const HALF = 136;
 const RING = 92;
-const KEYS = 109;
+const KEYS = 106;
 
 /** Rows of keys, how far apart (px), and how far apart keys in a row are (turns). */
-const LEVELS = 3;
-const ROW = 9;
+const LEVELS = 4;
+const ROW = 8.5;
 const APART = 0.013;
 
 /** With so few points, each is named. */

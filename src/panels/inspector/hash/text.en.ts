@@ -1,7 +1,7 @@
 /** A hash ring and a lookup table, with the keys that lie there. */
 export const texts = {
   'hash.moved': 'moved',
-  'hash.stayed': 'where it was',
+  'hash.stayed': 'not moved',
   'hash.ring': 'A ring with {points} points and {keys} {keys:key|keys}',
   'hash.cells': 'A table of {size} entries with {keys} {keys:key|keys}',
   'hash.table_one': '{count} key as a table',

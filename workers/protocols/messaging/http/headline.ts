@@ -1,6 +1,9 @@
 import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 
-/** From the moment a file is wanted to its last byte. A broken request has a `form` unless it is repeated. */
+/**
+ * From the request for a file to its last byte, without the wait for a free connection. A broken request has a `form`
+ * unless it is repeated.
+ */
 export const httpHeadline = timedByNotes({
   unit: 'requests',
   notes: {

@@ -123,7 +123,7 @@ export const texts = {
   'http.activity.refused': 'refused: {refusal}',
   'http.activity.asked': 'requested',
   'http.activity.read': '{read} {read:byte|bytes}',
-  'http.activity.done': 'done in {took} ms',
+  'http.activity.done': 'reply in {took} ms',
   'http.chart.read': 'Readable bytes of each file',
   'invariant.http.in-order': 'The bytes of each file arrive in order, and none is skipped',
   'invariant.http.in-order.violated': 'A file arrived out of order or in part',

@@ -99,7 +99,7 @@ export const texts = {
   'http.activity.refused': '被拒绝：{refusal}',
   'http.activity.asked': '已请求',
   'http.activity.read': '{read} 字节',
-  'http.activity.done': '用时 {took} ms',
+  'http.activity.done': '响应 {took} ms',
   'http.chart.read': '各文件可读的字节',
   'invariant.http.in-order': '每个文件的字节按序到达，没有遗漏',
   'invariant.http.in-order.violated': '文件乱序或不完整',

@@ -102,3 +102,15 @@ test('nothing waits at a receiver that has crashed', () => {
   const { activity = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView);
   expect(activity[1]?.says).toEqual([{ key: 'patterns.activity.waiting', args: { messages: 0 } }]);
 });
+
+test('a message that waits for an earlier one is counted, though it is not in the queue', () => {
+  const scenario = network(
+    ['a-b'],
+    { senders: ['a'], receivers: ['b'], manner: 'asynchronous', order: 'fifo', messages: 2, rate: 1000 },
+    { latency: 5 * MILLISECOND },
+  );
+  const drop = happens('drop', MILLISECOND / 2, { kind: 'drop', packet: 'a.1' });
+  const { kernel } = runTo(scenario, 7 * MILLISECOND, [drop]);
+  const { activity = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView);
+  expect(activity[1]?.says).toContainEqual({ key: 'patterns.activity.held-back', args: { messages: 1 } });
+});

@@ -8,6 +8,8 @@ import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
+import { stateOf } from '../../../shared/folds/access.ts';
+import { patterns } from '../protocol.ts';
 import { bandsOf, ladderAfter, type Ladder } from './ladder.ts';
 import { commonConfig } from './sums.ts';
 
@@ -147,10 +149,15 @@ function workedBy({ worked, spans }: Doings, time: Nanoseconds): Nanoseconds {
   return worked + (last?.kind === 'works' && last.until === null ? time - last.from : 0);
 }
 
-function saysOf({ sent: messages, firstSentAt, lastSentAt, lost: missed, points }: Doings): readonly TextRef[] {
+/** @param held how many messages wait for their turn in the order, outside the queue */
+function saysOf(
+  { sent: messages, firstSentAt, lastSentAt, lost: missed, points }: Doings,
+  held: number,
+): readonly TextRef[] {
   if (messages === 0) {
     return [
       { key: 'patterns.activity.waiting', args: { messages: points.at(-1)?.[1] ?? 0 } },
+      ...(held > 0 ? [{ key: 'patterns.activity.held-back', args: { messages: held } }] : []),
       ...(missed > 0 ? [{ key: 'patterns.activity.missing', args: { messages: missed } }] : []),
     ];
   }
@@ -161,7 +168,7 @@ function saysOf({ sent: messages, firstSentAt, lastSentAt, lost: missed, points 
 }
 
 /** @param named whether messages of several senders have to be told apart */
-function rowOf(node: NodeId, doings: Doings, named: boolean): ActivityRow {
+function rowOf(node: NodeId, doings: Doings, named: boolean, worldView: WorldView): ActivityRow {
   const { spans, marks, points, room } = doings;
   const firstPart = named ? 0 : 1;
   const textOf = ({ kind, text }: Span): string =>
@@ -171,7 +178,7 @@ function rowOf(node: NodeId, doings: Doings, named: boolean): ActivityRow {
     spans: spans.map((span) => ({ ...span, text: textOf(span) })),
     marks,
     line: points.some(([, value]) => value > 0) ? { points, room } : null,
-    says: saysOf(doings),
+    says: saysOf(doings, stateOf(patterns, worldView, node)?.held.size ?? 0),
   };
 }
 
@@ -208,7 +215,7 @@ function rowsOf(all: Table<Doings>, time: Nanoseconds, worldView: WorldView): re
   const others = nodes.filter((one) => !sends(one) && (one.doings.spans.length > 0 || receivers.includes(one.node)));
   const busiest = others.toSorted((a, b) => workedBy(b.doings, time) - workedBy(a.doings, time)).slice(0, 1);
   return [...senders.slice(0, SENDERS_MAX), ...(others.length > OTHERS_MAX ? busiest : others)].map(
-    ({ node, doings }) => rowOf(node, doings, senders.length > 1),
+    ({ node, doings }) => rowOf(node, doings, senders.length > 1, worldView),
   );
 }
 
