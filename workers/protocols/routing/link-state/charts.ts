@@ -12,8 +12,8 @@ import { convergenceTrack, nothingSpent, withChange, withMessage, type Spent } f
 import { linkState } from './protocol.ts';
 
 /**
- * The parts of the time to converge: until a router announced the change (`notice`), until the last router heard of the
- * change (`tell`), and until that router had computed its routes (`wait`).
+ * The parts of the time to converge: until a router announced the change (`notice`), until the last router whose
+ * routes change heard of it (`tell`), and until that router had computed its routes (`wait`).
  */
 type Parts = { readonly notice: Nanoseconds; readonly tell: Nanoseconds; readonly wait: Nanoseconds };
 

@@ -313,6 +313,6 @@ export const texts = {
   'link-state.converged.sum':
     '<v>convergence</v> detection {notice} + flooding {tell} + SPF delay {wait} = <b>{time} ms</b>',
   'link-state.converged.notice': 'until a router announced the change',
-  'link-state.converged.tell': 'until the last router heard of it',
-  'link-state.converged.wait': 'until the last router had its new routes',
+  'link-state.converged.tell': 'until the last router to reroute heard of it',
+  'link-state.converged.wait': 'until that router had its new routes',
 } as const;

@@ -271,6 +271,6 @@ export const texts = {
 
   'link-state.converged.sum': '<v>收敛</v> 检测 {notice} + 泛洪 {tell} + SPF 延迟 {wait} = <b>{time} ms</b>',
   'link-state.converged.notice': '到有路由器通告变化',
-  'link-state.converged.tell': '到最后一台路由器得知',
-  'link-state.converged.wait': '到最后一台路由器算出新路由',
+  'link-state.converged.tell': '到最后改路由的路由器得知',
+  'link-state.converged.wait': '到该路由器算出新路由',
 } as const;

@@ -31,13 +31,13 @@ export const raftOverTcp = scenarioOf(
       en: {
         title: 'Raft over TCP: heartbeats on a lossy link',
         watch:
-          'Each message between the servers travels over TCP, and 3% of all packets are lost. One reply from S2 is lost. The later ones have arrived, but S1 cannot read them yet: TCP delivers bytes in order, even though Raft does not need that.',
+          'Each message between the servers travels over TCP, and 3% of all packets are lost. One reply from S2 was just lost. The next ones arrive, but S1 cannot read them until 330 ms: TCP delivers bytes in order, even though Raft does not need that.',
         try: 'Run it again with Nagle’s algorithm on. Small messages now wait for acknowledgements, and followers that get their heartbeats too late elect a new leader.',
       },
       zh: {
         title: 'TCP 上的 Raft：丢包链路上的心跳',
         watch:
-          '服务器之间的每条消息都经 TCP 传送，3% 的数据包会丢失。S2 的一个应答丢了，之后的应答都已到达，S1 却还不能读取：TCP 必须按序交付，尽管 Raft 并不需要。',
+          '服务器之间的每条消息都经 TCP 传送，3% 的数据包会丢失。S2 的一个应答刚刚丢了，之后的应答陆续到达，S1 却要到 330 ms 才能读取：TCP 必须按序交付，尽管 Raft 并不需要。',
         try: '打开 Nagle 算法重新运行。小消息要等确认才能发出，迟迟收不到心跳的跟随者就会选出新的领导者。',
       },
     },
