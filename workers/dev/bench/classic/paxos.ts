@@ -22,11 +22,12 @@ const wait = (self: Node, least: number) => self.setTimer('propose', (least + se
 const isMajority = ({ peers }: Node, count: number): boolean => 2 * count > peers.length;
 
 function save(self: Node, state: State): State {
-  const { promised, accepted, ballot } = state;
+  const { promised, accepted, ballot, proposed } = state;
   self.persist({
     promised: self.bug('unsaved-promise') ? (accepted?.ballot ?? 0) : promised,
     accepted: self.bug('unsaved-accept') ? null : accepted,
     ballot,
+    proposed: self.bug('unsaved-proposal') ? null : proposed,
   });
   return state;
 }
@@ -39,7 +40,7 @@ function takePromise(self: Node, state: State, from: string, accepted: Proposal 
     .sort((a, b) => b.ballot - a.ballot);
   const value = (self.bug('last-promise-wins') ? accepted : highest)?.value ?? self.id;
   for (const peer of self.peers) self.send(peer, { kind: 'Accept', ballot: state.ballot, value });
-  return { ...state, promises, proposed: value };
+  return save(self, { ...state, promises, proposed: value });
 }
 
 export default defineProtocol<State, Message>({
@@ -47,7 +48,7 @@ export default defineProtocol<State, Message>({
   scenario: { nodes: 3 },
   start(self, _config, disk) {
     wait(self, 0);
-    return { promised: 0, accepted: null, ballot: 0, ...disk, promises: {}, proposed: null, accepts: [], chosen: null };
+    return { promised: 0, accepted: null, ballot: 0, proposed: null, ...disk, promises: {}, accepts: [], chosen: null };
   },
   expire(self, state) {
     const { length } = self.peers;
@@ -94,5 +95,6 @@ export default defineProtocol<State, Message>({
     'unsaved-accept': 'An accepted value is on the disk before it is acknowledged',
     'old-promise': 'A promise for an earlier ballot does not count',
     'accept-is-no-promise': 'Accepting a ballot also promises it',
+    'unsaved-proposal': 'A ballot gets one value, also across a restart',
   },
 });
