@@ -91,7 +91,8 @@ function Checks({ session, agreement }: Props): ReactNode {
   );
   const lapsed = unbroken.filter(({ lapsedAt }) => (lapsedAt ?? Infinity) <= frame.playhead.event).length;
   const open = unbroken.filter(({ since }) => since === null || (since ?? 0) > frame.playhead.time);
-  const holding = unbroken.length - lapsed - open.length;
+  const off = unbroken.filter(({ lapsedAt, offFrom }) => !lapsedAt && (offFrom ?? Infinity) <= frame.playhead.event);
+  const holding = unbroken.length - lapsed - off.length - open.length;
   const openChecks = (): void => session.store.setState({ drawer: 'checks' });
   return (
     <>

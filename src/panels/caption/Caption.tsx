@@ -120,7 +120,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
       {challenges.list}
       <LiveRegion
         session={session}
-        announcement={announce(session, subject, aftermath, said)}
+        announcement={announce(runs, subject, aftermath, said)}
         names={names}
         urgent={violation !== null}
       />
@@ -171,17 +171,19 @@ function chooseSubject(opening: boolean, violation: Violation | null, after: Aft
   return runs > 1 ? 'two' : 'step';
 }
 
-/** What a screen reader is told: a fault's result, or else the step of a single run. */
+/** What a screen reader is told: a fault's result in each run, or else the step of a single run. */
 function announce(
-  session: Session,
+  runs: readonly RunOnPage[],
   subject: Subject,
   aftermath: Aftermath | null,
   said: EventDescription | null,
 ): Announcement | null {
-  const result = aftermath?.kind === 'result' ? summariseFault(session)?.main : undefined;
-  const step = said && subject !== 'opening' && subject !== 'two' ? [said.sentence, said.why ?? []].flat() : undefined;
-  const lines = (result ?? step)?.map((line) => ({ run: null, line }));
-  return lines ? { lines, weight: result ? 100 : said!.weight } : null;
+  const results = (aftermath?.kind === 'result' ? runs : []).flatMap(
+    ({ session, letter }) => summariseFault(session)?.main.map((line) => ({ run: letter, line })) ?? [],
+  );
+  if (results.length > 0) return { lines: results, weight: 100 };
+  if (!said || subject === 'opening' || subject === 'two') return null;
+  return { lines: [said.sentence, said.why ?? []].flat().map((line) => ({ run: null, line })), weight: said.weight };
 }
 
 /** @param broken the violation that the sentence is about: its invariant is named first. */

@@ -98,6 +98,7 @@ const icons: { readonly [state in CheckState]?: IconName } = {
   allowed: 'warning',
   later: 'clock',
   lapsed: 'pause',
+  off: 'minus',
   budget: 'clock',
   early: 'clock',
   unrepaired: 'clock',

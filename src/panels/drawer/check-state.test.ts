@@ -14,3 +14,8 @@ test('a check that is judged at the end of a test does not hold before', () => {
   const check = { name: 'valid', source: '', atRest: false, broken: false, since: 13 };
   expect([12, 13].map((time) => stateOf(check, false, [], 0, time))).toEqual(['early', 'holds']);
 });
+
+test('a check does not hold once a setting has switched it off', () => {
+  const check = { name: 'causal', source: '', atRest: false, broken: false, offFrom: 20 };
+  expect([19, 20].map((playhead) => stateOf(check, false, [], playhead))).toEqual(['holds', 'off']);
+});

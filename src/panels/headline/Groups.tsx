@@ -6,14 +6,15 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { formatAmount } from '../charts/amounts.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { percentOf } from './figures.ts';
-import { stateIcons } from './state.ts';
+import { groupVerdict, stateIcons } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
 const COUNTS = ['done', 'failed', 'overdue', 'pending'] as const;
 
 /** The figures of each group of clients or consumers, over the run so far. One group alone is the headline. */
-export function Groups({ run: { report, session } }: { readonly run: RunHeadline }): ReactNode {
+export function Groups({ run }: { readonly run: RunHeadline }): ReactNode {
   const text = useText();
+  const { report, session } = run;
   if (!report || report.groups.length < 2) return null;
   const offered = report.groups.reduce((sum, group) => sum + group.offered, 0);
   return (
@@ -39,9 +40,7 @@ export function Groups({ run: { report, session } }: { readonly run: RunHeadline
           {report.groups.map((group) => (
             <tr key={group.name}>
               <th scope="row">{group.name}</th>
-              <td data-state={group.state}>
-                <Icon name={stateIcons[group.state]} size={12} /> {text(`headline.state.${group.state}`)}
-              </td>
+              <State {...groupVerdict(group, report, run, text)} />
               <td className="n">{group.reliability === null ? '–' : `${percentOf(group.reliability)}%`}</td>
               <td className="n">
                 {group.delayP99Ms === null ? '–' : formatAmount(group.delayP99Ms * MILLISECOND, 'time')}
@@ -57,5 +56,13 @@ export function Groups({ run: { report, session } }: { readonly run: RunHeadline
       </table>
       {offered > report.headline.offered ? <p className="muted">{text('headline.groups.overlap')}</p> : null}
     </section>
+  );
+}
+
+function State({ look, title }: ReturnType<typeof groupVerdict>): ReactNode {
+  return (
+    <td data-state={look}>
+      <Icon name={stateIcons[look]} size={12} /> {title}
+    </td>
   );
 }

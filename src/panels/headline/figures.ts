@@ -182,7 +182,9 @@ export function figuresOf(
   const hasWaits = unit !== 'packets' && readings.some(({ failed, overdue }) => failed + overdue > 0);
   const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
   // A scripted request to a server that is down makes no event, and a follower's refusal is only a redirection.
-  const reliabilityPeriod = unit === 'entries' ? text('headline.not-all', { period }) : period;
+  // A failed write is repeated.
+  const scope = unit === 'entries' ? 'not-all' : unit === 'writes' && 'of-attempts';
+  const reliabilityPeriod = scope ? text(`headline.${scope}`, { period }) : period;
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
       ? [

@@ -7,7 +7,7 @@ import { continueRun, run } from '../../../workers/protocols/routing/testing/run
 import { happens } from '../../../workers/protocols/shared/scenarios/builder.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { figuresOf } from './figures.ts';
-import { spanOf, verdictOf } from './state.ts';
+import { groupVerdict, spanOf, verdictOf } from './state.ts';
 
 /** The strip's state at a time, while the run is computed until a later one. */
 function verdictAt(id: string, seconds: number, computed = seconds): string {
@@ -164,4 +164,44 @@ test('a leader regains its majority as soon as it removes a voter that it cannot
     2 * SECOND,
   ).kernel;
   expect(folds.report(world, 2 * SECOND)!.headline.agreement).toMatchObject({ value: 'S2', since: 1.6 * SECOND });
+});
+
+/** The titles of the state and of each group, in a scenario with the settings that it suggests. */
+function titlesAt(id: string, seconds: number): readonly string[] {
+  const scenario = builtinScenarios.find((each) => each.id === id)!;
+  const { set = {}, without = [] } = scenario.suggestion!;
+  const interventions = scenario.interventions.filter((each) => !without.includes(each.id));
+  const { kernel } = run(applySettings({ ...scenario, interventions }, { set }, registry), seconds * SECOND);
+  const { folds, world } = kernel;
+  const report = folds.report(world, seconds * SECOND)!;
+  continueRun(kernel, scenario.horizon);
+  const hindsight = { outages: folds.report(world, scenario.horizon)!.outages, hasErrors: false };
+  const groups = report.groups.map((group) => groupVerdict(group, report, hindsight, translate));
+  const verdicts = [verdictOf(report, hindsight, folds.subject, translate), ...groups];
+  return verdicts.map(({ title }) => title.replaceAll(/\s/gu, ' '));
+}
+
+test.each([
+  ['broker-rabbitmq-rpc', 4.41],
+  ['broker-rabbitmq-vhosts', 3.76],
+])('%s at %d s: no group is failing while the run recovers', (id, seconds) => {
+  const [state, ...groups] = titlesAt(id, seconds);
+  expect(state).toBe('Recovering');
+  expect(groups).toContain('Recovering');
+  expect(groups).not.toContain('Failing');
+});
+
+test('messages in queues that nobody reads do not keep a quiet run in trouble', () => {
+  expect(titlesAt('broker-topic-exchange', 15)[0]).toBe('Idle, after failures');
+});
+
+test('a backlog that no longer changes is not falling behind', () => {
+  const titles = [6.4, 15].map((seconds) => titlesAt('broker-dealer', seconds)[0]);
+  expect(titles).toEqual(['Falling behind since 2.6 s', 'In trouble since 2.6 s']);
+});
+
+test('an entry that is committed after all, as broken rules allow, has not failed', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'raft-figure-8')!;
+  const { folds, world } = run(applySettings(scenario, { bugs: ['commit-old-terms'] }, registry), 3 * SECOND).kernel;
+  expect(folds.headline(world, 3 * SECOND)).toMatchObject({ done: 2, failed: 0 });
 });

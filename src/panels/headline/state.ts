@@ -33,25 +33,40 @@ export function spanOf(from: Nanoseconds, to: Nanoseconds): { readonly from: str
     : { from: shortInstant(from), to: shortInstant(to) };
 }
 
-/** Whether no work is open, and none was offered or has ended in the window. */
+/** Whether no work is open, except in queues that nobody reads, and none was offered or has ended in the window. */
 function hasRunOut({ headline, groups }: WorkReport): boolean {
-  return [headline, ...groups].every(
-    ({ pending, overdue, recent }) => pending + overdue + recent.offered + recent.done + recent.failed === 0,
+  const awaited = groups.length > 0 ? groups.filter(({ state }) => state !== 'idle') : [headline];
+  return (
+    awaited.every(({ pending }) => pending === 0) &&
+    [headline, ...groups].every(({ overdue, recent }) => overdue + recent.offered + recent.done + recent.failed === 0)
   );
+}
+
+type Group = WorkReport['groups'][number];
+
+/**
+ * An outage outlasts its failures until enough work is in time again, or while one group hangs. Overdue work falls no
+ * further behind once nothing comes or goes.
+ */
+function nameOf({ state, overdue, recent }: Pick<Group, 'state' | 'overdue' | 'recent'>) {
+  const isStuck = state === 'falling-behind' && overdue > 0 && recent.offered + recent.done === 0;
+  return isStuck || (state === 'failing' && recent.failed === 0) ? 'trouble' : state;
 }
 
 /** A protocol's own packets say nothing about its health: routers that count to infinity deliver them all. */
 function stateTitle(report: WorkReport, { unit }: HeadlineSubject, text: Translate): string {
-  const { state, since, pending, overdue, done, agreement, recent } = report.headline;
+  const { state, since, pending, overdue, done, agreement } = report.headline;
   if (unit === 'packets') return text('headline.no-users');
   if (isWell(state) && state !== 'healthy' && pending > 0 && done === 0) return text('headline.state.begins');
   if (state === 'idle' && overdue > 0) return text('headline.state.unfinished');
   if (isWell(state) || since === null) return text(`headline.state.${state}`);
   // Without work nothing fails or stalls, and nothing proves a recovery.
-  if (agreement?.value !== null && hasRunOut(report)) return text('headline.state.ran-out');
-  // An outage outlasts its failures until enough work is in time again, or while one group hangs.
-  const name = state === 'failing' && recent.failed === 0 ? 'trouble' : state;
-  return text('headline.state.since', { state: text(`headline.state.${name}`), time: shortInstant(since) });
+  if (agreement?.value !== null && hasRunOut(report)) {
+    const isPartial = report.groups.some((group) => isWell(group.state) && group.done > 0);
+    return text(isPartial ? 'headline.state.ran-out.some' : 'headline.state.ran-out');
+  }
+  const name = text(`headline.state.${nameOf(report.headline)}`);
+  return text('headline.state.since', { state: name, time: shortInstant(since) });
 }
 
 function agreementLine({ headline }: WorkReport, text: Translate): string | null {
@@ -160,6 +175,29 @@ function atRest(report: WorkReport): WorkReport {
 /** `look`: the state whose icon and colour it has. */
 type Verdict = { readonly look: WorkState; readonly title: string; readonly detail: string };
 
+/** The outage that is under way, or the one that has ended although the report still takes it for lasting. */
+function inHindsight({ headline: { state, time }, outages: known }: WorkReport, outages: readonly RunOutage[]) {
+  const begun = outages.find(({ from, to }) => from < time && time < (to ?? Infinity));
+  const lasting = !begun && state !== 'stalled' && known.find(({ to }) => to === null);
+  return { begun, ended: lasting && outages.findLast(({ to }) => to !== null && lasting.from < to && to <= time) };
+}
+
+/** A group's state, in the words that the run's state has at the same time. */
+export function groupVerdict(
+  group: Group,
+  report: WorkReport,
+  { outages, isOver }: Hindsight,
+  text: Translate,
+): Omit<Verdict, 'detail'> {
+  const { state } = group;
+  if (isWell(state)) {
+    const look = isOver && atRest(report).headline.state === 'idle' ? 'idle' : state;
+    return { look, title: text(`headline.state.${look}`) };
+  }
+  if (inHindsight(report, outages).ended) return { look: 'falling-behind', title: text('headline.state.ended') };
+  return { look: state, title: text(`headline.state.${hasRunOut(report) ? 'ran-out' : nameOf(group)}`) };
+}
+
 /**
  * A report knows of an outage only once work has failed or is overdue, and wrong answers come in time too. Neither is
  * called healthy, since the rail and the stage already show it. Nor does a report know at once that an outage
@@ -172,13 +210,11 @@ export function verdictOf(
   text: Translate,
 ): Verdict {
   const report = isOver ? atRest(measured) : measured;
-  const { state, time, recent } = report.headline;
+  const { state, recent } = report.headline;
   const [title, detail] = [stateTitle(report, subject, text), stateDetail(report, subject, text)];
   if (subject.unit === 'packets') return { look: 'idle', title, detail };
-  const begun = outages.find(({ from, to }) => from < time && time < (to ?? Infinity));
-  const lasting = report.outages.find(({ to }) => to === null);
-  const ended = lasting && !begun && outages.findLast(({ to }) => to !== null && lasting.from < to && to <= time);
-  if (ended && state !== 'stalled') {
+  const { begun, ended } = inHindsight(report, outages);
+  if (ended) {
     const span = spanOf(ended.from, ended.to!);
     return { look: 'falling-behind', title: text('headline.state.ended'), detail: text('headline.recovered', span) };
   }

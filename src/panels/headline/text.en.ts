@@ -10,6 +10,7 @@ export const texts = {
   'headline.not-all': '{period}; not all counted',
   'headline.entries.left-out':
     '{formula}. Not counted: requests to a crashed server, and those that a follower refuses while there is a leader, unless the clients are stuck with that follower.',
+  'headline.of-attempts': '{period}, of attempts',
   'headline.now': 'now',
   'headline.delay': 'Delay',
   'headline.none-done': 'none done for {silence}',
@@ -43,6 +44,7 @@ export const texts = {
   'headline.state.recovered': 'Just recovered',
   'headline.state.ended': 'Recovering',
   'headline.state.ran-out': 'Last work failed',
+  'headline.state.ran-out.some': 'Idle, after failures',
   'headline.state.unfinished': 'Not finished',
   'headline.state.begins': 'In progress',
   'headline.state.errors': 'Up, with errors',

@@ -9,6 +9,7 @@ export const texts = {
   'headline.not-all': '{period}；并非全部计入',
   'headline.entries.left-out':
     '{formula}。不计入：发给已崩溃服务器的请求，以及有领导者时被跟随者拒绝的请求（除非客户端一直卡在这个跟随者上）。',
+  'headline.of-attempts': '{period}，按每次尝试计',
   'headline.now': '当前',
   'headline.delay': '延迟',
   'headline.none-done': '已 {silence} 无进展',
@@ -42,6 +43,7 @@ export const texts = {
   'headline.state.recovered': '刚刚恢复',
   'headline.state.ended': '正在恢复',
   'headline.state.ran-out': '最后的工作失败了',
+  'headline.state.ran-out.some': '空闲，此前有失败',
   'headline.state.unfinished': '尚未完成',
   'headline.state.begins': '进行中',
   'headline.state.errors': '可用，但出了错',

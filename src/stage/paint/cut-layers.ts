@@ -5,7 +5,7 @@ import { pointAt, type Box, type Size } from '../layout/geometry.ts';
 import { drawIslands } from './island-notes.ts';
 import type { Pill } from './overlay.ts';
 import type { Scene } from '../scene/scene.ts';
-import { islandNotes, pillOn, splitter, type Splits } from '../scene/split.ts';
+import { islandNotes, ownPart, pillOn, splitter, type Splits } from '../scene/split.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 
 /** The cuts of one stage: where the sheet cracks, and what is written about it. */
@@ -45,7 +45,7 @@ function pillsOf(
     const state = frame.links.find(({ spec }) => spec.id === id)?.state;
     const cut = state && cutOf(state);
     if (!link || !cut) return [];
-    const box = crack && pillOn(crack, size, small, taken);
+    const box = crack && pillOn(crack, size, small, taken, ownPart(splits, rank));
     if (box) taken.push(box);
     return [{ group: small ? { ...group, time: null } : group, link, at: pointAt(link.curve, cut.at), box }];
   });

@@ -131,6 +131,12 @@ describe('a partition of five servers', () => {
     expect(overlap(pillOn(crack, size, false, [key]), key)).toBe(0);
   });
 
+  test('that shares its crack has its label at its own part of it', () => {
+    const crack = drawn(cut).splits.list[0]!.crack!;
+    const own = { x: pillOn(crack, size).x, y: size.height / 4 };
+    expect(Math.abs(pillOn(crack, size, false, [], own).y - own.y)).toBeLessThan(30);
+  });
+
   test('that leaves a way round divides nothing: its crack ends on the sheet, and no majorities are told', () => {
     const { notes, splits } = drawn(cut.slice(0, 4));
     expect(splits.list[0]?.crack?.through).toBe(false);

@@ -175,19 +175,30 @@ const PILL_SMALL = { halfWidth: 42, halfHeight: 13 };
 /**
  * The place of a cut's label on its crack: at its end, or where something is in the way there, the nearest place that
  * covers least.
+ * @param near where several cuts share the crack, this one's own part of it
  */
-export function pillOn(crack: SheetCrack, size: Size, small = false, taken: readonly Box[] = []): Box {
+export function pillOn(crack: SheetCrack, size: Size, small = false, taken: readonly Box[] = [], near?: Point): Box {
   const first = pillAtEnd(crack, size, small);
   const covered = (box: Box): number => taken.reduce((sum, other) => sum + overlap(box, other), 0);
-  if (covered(first) === 0) return first;
+  if (!near && covered(first) === 0) return first;
   const { halfWidth, halfHeight } = first;
   const others = boxesAlong(crack).filter(
     ({ x, y }) => x > halfWidth && x < size.width - halfWidth && y > halfHeight && y < size.height - halfHeight,
   );
-  return others
-    .toSorted((a, b) => distance(a, first) - distance(b, first))
+  return [first, ...others]
+    .toSorted((a, b) => distance(a, near ?? first) - distance(b, near ?? first))
     .map(({ x, y }): Box => ({ ...first, x, y }))
-    .reduce((best, box) => (covered(box) < covered(best) ? box : best), first);
+    .reduce((best, box) => (covered(box) < covered(best) ? box : best));
+}
+
+/** Where several cuts share a crack: the place at which this one crosses a link farthest from the others. */
+export function ownPart({ list, inSheet }: Splits, rank: number): Point | undefined {
+  const own = list[rank]!;
+  const placesOf = ({ links }: Split): Point[] =>
+    links.map(({ curve, spec }) => pointAt(curve, inSheet.get(spec.id) ?? 0.5));
+  const others = list.filter((other) => other !== own && other.crack?.middle === own.crack?.middle).flatMap(placesOf);
+  const apart = (place: Point): number => Math.min(...others.map((other) => distance(place, other)));
+  return others.length === 0 ? undefined : placesOf(own).toSorted((a, b) => apart(b) - apart(a))[0];
 }
 
 /** Near the end at which the crack leaves the stage, below if possible. */

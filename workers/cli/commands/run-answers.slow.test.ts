@@ -258,3 +258,8 @@ test('--timeseries has a row for each window, and the rows add up to the run', a
   expect([sum('offered'), sum('done'), sum('failed')]).toEqual([headline.offered, headline.done, headline.failed]);
   expect(column('state').slice(7)).toEqual(['healthy', 'stalled', 'healthy']);
 });
+
+test('an outage of a lock is not told as one without a leader', async () => {
+  const { out } = await say(['run', 'coordination-session', '--no-digest']);
+  expect(out).toContain('after crash A at 5 s: no running client held the lock.');
+});

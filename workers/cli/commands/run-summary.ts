@@ -97,7 +97,7 @@ function actionText(action: Intervention): string {
   return typeof target === 'string' ? `${action.kind} ${target}` : action.kind;
 }
 
-function outageLine(outage: RunOutage, { interventions }: RunStory): string {
+function outageLine(outage: RunOutage, { interventions, report }: RunStory): string {
   const { from, to, failed, late, overdue, cause, groups } = outage;
   const span =
     to === null
@@ -106,7 +106,8 @@ function outageLine(outage: RunOutage, { interventions }: RunStory): string {
   const action = interventions.find(({ id }) => id === cause?.id)?.do;
   const after = action && cause ? `, after ${actionText(action)} at ${seconds(cause.time)}` : '';
   const unanswered = overdue > 0 ? `, ${overdue} never answered` : '';
-  const harm = failed + late + overdue === 0 ? 'no leader' : `${failed} failed, ${late} late${unanswered}`;
+  const blocked = report.headline.agreement?.on === 'lock' ? 'no running client held the lock' : 'no leader';
+  const harm = failed + late + overdue === 0 ? blocked : `${failed} failed, ${late} late${unanswered}`;
   return `Outage ${span}${after}: ${harm}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
 }
 

@@ -176,6 +176,8 @@ export type Check = {
    * The event from which the invariant is no longer checked, because a setting that the invariant assumes was changed.
    */
   readonly lapsedAt?: number;
+  /** The settings switch the check off: the event of their last change, or -1 if they were never changed. */
+  readonly offFrom?: number;
   /** Set if the check could not decide whether the invariant holds: the reason. */
   readonly undecided?: Undecided['why'];
   /** For a liveness property: how soon after the last fault it must hold. */

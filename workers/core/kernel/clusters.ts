@@ -150,6 +150,7 @@ function joinChecks(checks: readonly Check[]): Invariant<readonly Json[]> {
     settled: (worldView, values) =>
       checks.map(([check, cluster], at) => check.settled?.(cluster.view(worldView), values?.[at])).find(Boolean) ??
       null,
+    isOff: (worldView) => checks.every(([check, cluster]) => check.isOff?.(cluster.view(worldView))),
     unknown: (values) => checks.some(([check], at) => check.unknown?.(values[at]!)),
   };
 }

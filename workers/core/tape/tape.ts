@@ -254,7 +254,8 @@ export class Tape {
    * @param computing whether the worker is still simulating ahead
    */
   index(branch: number, computing: boolean): TapeIndex {
-    const { world, folds, halt } = this.#head;
+    const { world, worldView, folds, halt } = this.#head;
+    const configured = this.#marks.findLast((mark) => mark.do?.kind === 'configure')?.event ?? -1;
     const violations = world.violations.map((violation): Mark => ({
       kind: 'violation',
       event: violation.event,
@@ -288,6 +289,7 @@ export class Tape {
           atRest: on.length === 0,
           broken: world.violations.some((violation) => violation.invariant === name),
           ...(lapsedAt !== null && { lapsedAt }),
+          ...(invariant.isOff?.(worldView) && { offFrom: configured }),
           ...(why && { undecided: why }),
           ...(invariant.judgedAt && { since: invariant.judgedAt(world.folds[at]!) }),
           ...(liveness && { within: liveness.within, since: why ? null : liveness.since(world) }),

@@ -231,9 +231,9 @@ export class AccountDraft {
     return tableValues(this.#account.open).flatMap((units) => (units.client === client ? [units.key] : []));
   }
 
-  /** Fails unfinished requests or messages in key order, stopping at the first for which `hasFailed` is false. */
-  failOldest(hasFailed: (key: string) => boolean): void {
-    for (let first; (first = tableFirst(this.#account.open)) && hasFailed(first.key);) this.fail(first.key);
+  /** Loses unfinished requests or messages in key order, stopping at the first for which `hasFailed` is false. */
+  loseOldest(hasFailed: (key: string) => boolean): void {
+    for (let first; (first = tableFirst(this.#account.open)) && hasFailed(first.key);) this.lose(first.key);
   }
 
   /** Fails all requests of a client. */

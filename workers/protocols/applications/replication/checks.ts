@@ -4,7 +4,7 @@ import type { Invariant, WorldView, Metric } from '../../../core/model/invariant
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { stateOf } from '../../shared/folds/access.ts';
+import { stateOf, offUnless } from '../../shared/folds/access.ts';
 import { counter, notesIn } from '../../shared/folds/notes.ts';
 import { entryAt } from './log.ts';
 import { replication } from './protocol.ts';
@@ -122,6 +122,7 @@ const ownWrites: Invariant<{ readonly [client: NodeId]: number }> = {
   source:
     'Terry and others, Session Guarantees for Weakly Consistent Replicated Data (1994), section 3.1: a read sees the earlier writes of its session',
   sense: 'always',
+  isOff: offUnless(replication, ({ readFrom }) => readFrom !== 'none'),
   on: ['replication.done', 'replication.write', 'replication.stale'],
   initial: {},
   step(value, event, _worldView, broken) {
@@ -147,6 +148,7 @@ const inTime: Invariant<{ readonly [client: NodeId]: number }> = {
   name: 'replication.in-time',
   source: 'Site Reliability Engineering (2016), chapter 4: what a service wants to keep to, and nothing promises',
   sense: 'always',
+  isOff: offUnless(replication, ({ deadline }) => deadline > 0),
   on: ['replication.ask', 'replication.done'],
   initial: {},
   step(value, event, _worldView, broken) {

@@ -20,7 +20,8 @@ export function writeNext(self: Process, state: ClientState): ClientState {
   self.note('replication.ask', { node: self.id, to: state.server, number });
   self.send(state.server, { kind: 'Write', number });
   self.setTimer('patience', self.config.patience);
-  return { ...state, written: number, asked: { kind: 'write', at: self.monotonic, of: state.server } };
+  const writtenAt = number === state.written ? state.writtenAt : self.monotonic;
+  return { ...state, written: number, writtenAt, asked: { kind: 'write', at: self.monotonic, of: state.server } };
 }
 
 export function written(
@@ -30,7 +31,7 @@ export function written(
   { number, place }: Extract<Message, { kind: 'Written' }>,
 ): ClientState {
   if (state.asked?.kind !== 'write' || number !== state.written) return state;
-  const took = self.monotonic - state.asked.at;
+  const took = self.monotonic - state.writtenAt;
   const { deadline } = self.config;
   self.note('replication.done', {
     node: self.id,

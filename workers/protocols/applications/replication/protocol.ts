@@ -46,6 +46,7 @@ export const replication: Protocol<Config, State, Message, Timer, Request> = {
       written: 0,
       confirmed: 0,
       place: { timeline: 0, length: 0 },
+      writtenAt: 0,
       server: servers[0] ?? '',
       asked: null,
       stale: 0,

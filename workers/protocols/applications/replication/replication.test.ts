@@ -95,3 +95,9 @@ test('where clients read, the first chart shows what fresh values cost, and coun
   expect(atOnce!.length).toBeGreaterThan(VIOLATIONS_MAX);
   expect(Math.min(...waiting!)).toBeGreaterThan(Math.max(...atOnce!));
 });
+
+test('a write that waits out the cut is timed from its first sending', () => {
+  const { kernel } = ran({ mode: 'semi-synchronous', fallback: 0 });
+  const { charts } = kernel.folds.chartReading(kernel.world, kernel.worldView);
+  expect(charts.at(1)).toMatchObject({ findings: [{ args: { slowest: expect.closeTo(3230, 0) } }] });
+});

@@ -80,6 +80,8 @@ export type ClientState = {
   readonly written: number;
   readonly confirmed: number;
   readonly place: Place;
+  /** When the newest write was first sent: its repetitions add to its time. */
+  readonly writtenAt: Nanoseconds;
   readonly server: NodeId;
   readonly asked: { readonly kind: 'write' | 'read'; readonly at: Nanoseconds; readonly of: NodeId } | null;
   /** How often it read an older value than it had written. */

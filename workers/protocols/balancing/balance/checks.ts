@@ -12,6 +12,8 @@ import { weightedCounts } from './checks/weighted.ts';
 import { stateAt } from './world-view.ts';
 
 export { balanceMetrics } from './checks/metrics.ts';
+import { offUnless } from '../../shared/folds/access.ts';
+import { balance } from './protocol.ts';
 
 export const balanceBugs: readonly BugSwitch[] = [
   { name: 'errors-ignored', rule: 'Envoy, outlier detection: consecutive errors eject a server' },
@@ -73,6 +75,7 @@ const retryBudget: Invariant = {
   name: 'balance.retry-budget',
   source: 'Envoy, circuit breakers, retry_budget: 20 % of the requests in flight, and 3 in any case',
   sense: 'always',
+  isOff: offUnless(balance, ({ attempts }) => attempts !== 1),
   on: ['balance.retry'],
   initial: null,
   step(value, event, _worldView, broken) {
@@ -92,6 +95,7 @@ const outlierEjected: Invariant<Streaks> = {
   name: 'balance.outlier-ejected',
   source: 'Envoy, outlier detection, consecutive_5xx and max_ejection_percent',
   sense: 'always',
+  isOff: offUnless(balance, ({ ejectAfter }) => ejectAfter > 0),
   on: ['balance.bad', 'balance.reply', 'balance.eject', 'balance.spare', 'start'],
   initial: emptyTable<number>(),
   step(value, event, worldView, broken) {

@@ -47,7 +47,7 @@ export function untilChanged(settings: readonly string[], invariant: Invariant):
   };
 }
 
-type Assurance = {
+type Assurance = Pick<Invariant, 'isOff'> & {
   /** The document that promises it. */
   readonly source: string;
   /** Whether it is promised for this copy. */
@@ -58,10 +58,10 @@ type Assurance = {
  * Where it is promised, no message is handled twice in its group, unless its producer has sent it twice or a
  * disk is lost.
  */
-export function handledOnce({ source, promised }: Assurance): Invariant<Ledger> {
+export function handledOnce({ promised, ...statement }: Assurance): Invariant<Ledger> {
   return {
     name: 'broker.once',
-    source,
+    ...statement,
     sense: 'always',
     on: recorded,
     initial: noLedger,
@@ -89,15 +89,15 @@ export function handledOnce({ source, promised }: Assurance): Invariant<Ledger> 
  * @param promise `keeps`: whether some broker still has this copy; asked when the run has come to rest
  */
 export function nothingLost({
-  source,
   promised,
   keeps,
+  ...statement
 }: Assurance & { readonly keeps: (worldView: WorldView, copy: Copy) => boolean }): Invariant<Ledger> {
   const isConfirmed = ({ confirmed }: Ledger, { origin, number }: Copy): boolean =>
     hasSeen(confirmed, { origin, topic: '', number });
   return {
     name: 'broker.kept',
-    source,
+    ...statement,
     sense: 'always',
     on: recorded,
     initial: noLedger,

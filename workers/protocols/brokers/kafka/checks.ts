@@ -4,13 +4,14 @@ import type { Invariant, WorldView, Metric } from '../../../core/model/invariant
 import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
+import { configOf, stateOf, isEventOf, offUnless } from '../../shared/folds/access.ts';
 import { untilChanged } from '../delivery/delivery.ts';
 import { read, type Log, type Batch } from './log.ts';
 import { offsetKey, replicatedOffset } from './broker/offsets.ts';
 import { partitionsIn } from './metadata.ts';
 import { subscriptionOf, topicOf, topicSetting } from './topics.ts';
 import type { Message } from './messages.ts';
+import { isIdempotent } from './clients/producer-state.ts';
 import { kafka } from './protocol.ts';
 import type { BrokerState } from './state.ts';
 
@@ -137,6 +138,7 @@ const inOrder: Invariant = {
   source:
     'KIP-98, "Idempotent Producer Guarantees": every message is persisted exactly once, in the order in which the producer sent it',
   sense: 'always',
+  isOff: offUnless(kafka, isIdempotent),
   on: ['kafka.append'],
   initial: null,
   step(value, { node, effects }, worldView, broken) {
@@ -193,6 +195,9 @@ const once: Invariant<Table<string>> = {
   name: 'kafka.once',
   source: 'KIP-98: with transactions, what is read, worked on and written happens exactly once',
   sense: 'always',
+  isOff: (worldView) =>
+    offUnless(kafka, (config) => config['isolation.level'] === 'read_committed')(worldView) ||
+    offUnless(kafka, (config) => config['transactional.id'] !== '')(worldView),
   on: ['broker.deliver'],
   initial: emptyTable<string>(),
   step(value, { node, effects }, worldView, broken) {
@@ -215,7 +220,7 @@ const once: Invariant<Table<string>> = {
 };
 
 export const kafkaInvariants: readonly Invariant[] = [
-  untilChanged(['acks'], confirmedStays),
+  untilChanged(['acks'], { ...confirmedStays, isOff: offUnless(kafka, ({ acks }) => acks === 'all') }),
   readStays,
   inOrder,
   sameLogs,
@@ -289,10 +294,15 @@ export function leaderAmong(brokers: readonly BrokerState[], partition: string):
 function lagOf(brokers: readonly BrokerState[], group: string, partition: string): number {
   const leading = leaderAmong(brokers, partition);
   const committed = committedOffset(brokers, group, partition) ?? 0;
-  const replicasOf = (some: readonly BrokerState[]) => some.flatMap((broker) => tableGet(broker.replicas, partition) ?? []);
+  const replicasOf = (some: readonly BrokerState[]) =>
+    some.flatMap((broker) => tableGet(broker.replicas, partition) ?? []);
   // Followers learn the high watermark late. While the leader is down, what all those in sync have stands in for it.
-  const inSync = leading ? [] : replicasOf(brokers.filter(({ id, metadata }) => tableGet(metadata.partitions, partition)?.isr.includes(id)));
+  const inSync = leading
+    ? []
+    : replicasOf(brokers.filter(({ id, metadata }) => tableGet(metadata.partitions, partition)?.isr.includes(id)));
   const shared = inSync.length > 0 ? Math.min(...inSync.map(({ log }) => log.end)) : 0;
-  const lags = replicasOf(leading ? [leading] : brokers).map(({ highWatermark, log }) => Math.max(highWatermark, shared) - Math.max(committed, log.start));
+  const lags = replicasOf(leading ? [leading] : brokers).map(
+    ({ highWatermark, log }) => Math.max(highWatermark, shared) - Math.max(committed, log.start),
+  );
   return Math.max(0, ...lags);
 }

@@ -2,14 +2,14 @@ import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableValues, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { configOf, isEventOf, stateOf } from '../../shared/folds/access.ts';
+import { configOf, isEventOf, stateOf, offUnless } from '../../shared/folds/access.ts';
 import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
 import { streamKey } from '../../shared/streams/message-id.ts';
 import { accounting } from '../delivery/accounting.ts';
 import { handledOnce, nothingLost, untilChanged } from '../delivery/delivery.ts';
 import { mqttHoldings } from './holdings.ts';
 import { mqtt } from './protocol.ts';
-import type { BrokerState, Content } from './state.ts';
+import type { BrokerState, Config, Content } from './state.ts';
 
 export const mqttAccounting = accounting(mqttHoldings);
 
@@ -22,12 +22,15 @@ function brokerOf(worldView: WorldView, broker: NodeId): BrokerState | null {
  * Whether sessions go on after a disconnection, at both ends, and messages have at least this quality of service all
  * the way.
  */
+function isSetSafe(config: Config, least: 1 | 2): boolean {
+  const lasts = config.protocolVersion === '5' ? config.sessionExpiryInterval > 0 : !config.clean;
+  return lasts && config.acknowledges === 'handled' && Math.min(config.qos, config.subscriptionQos) >= least;
+}
+
+/** A broker that has started again has forgotten what it had not written to its disk. */
 function isSafe(worldView: WorldView, consumer: NodeId, least: 1 | 2): boolean {
   const config = configOf(mqtt, worldView, consumer);
-  if (!config || Math.min(config.qos, config.subscriptionQos) < least) return false;
-  const lasts = config.protocolVersion === '5' ? config.sessionExpiryInterval > 0 : !config.clean;
-  // A broker that has started again has forgotten what it had not written to its disk.
-  return lasts && config.acknowledges === 'handled' && brokerOf(worldView, config.broker)?.since === 0;
+  return config !== undefined && isSetSafe(config, least) && brokerOf(worldView, config.broker)?.since === 0;
 }
 
 function isOf(
@@ -92,12 +95,14 @@ const noWillAfterLeave: Invariant<readonly NodeId[]> = {
 
 const ofQuality: readonly Invariant[] = [
   handledOnce({
+    isOff: offUnless(mqtt, (config) => isSetSafe(config, 2) && config.store === 'disk'),
     source:
       'MQTT 3.1.1, section 4.3.3, [MQTT-4.3.3-2]: a message with QoS 2 is handed on once, while both ends remember the session',
     promised: (worldView, { attempts }) =>
       attempts.every(({ node }) => isSafe(worldView, node, 2) && configOf(mqtt, worldView, node)!.store === 'disk'),
   }),
   nothingLost({
+    isOff: offUnless(mqtt, (config) => isSetSafe(config, 1)),
     source:
       'MQTT 3.1.1, section 4.4, [MQTT-4.4.0-1]: what is not acknowledged is sent again on the next connection of the session',
     promised(worldView, { group, lost }) {

@@ -1,7 +1,7 @@
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
+import { configOf, stateOf, isEventOf, offUnless } from '../../shared/folds/access.ts';
 import { accounting } from '../delivery/accounting.ts';
 import { handledOnce } from '../delivery/delivery.ts';
 import { zeromqHoldings } from './holdings.ts';
@@ -26,6 +26,7 @@ const lockstep: Invariant<readonly NodeId[]> = {
   source:
     'ZeroMQ RFC 28/REQREP: a REQ socket shall not accept another request before it has received the reply to the last one',
   sense: 'always',
+  isOff: offUnless(zeromq, ({ pattern, REQ_RELAXED }) => pattern === 'REQ/REP' && !REQ_RELAXED),
   on: ['broker.publish', 'zeromq.answered', 'zeromq.mismatched', 'start'],
   initial: [],
   step(value, { node, input, effects }, worldView, broken) {
@@ -50,6 +51,7 @@ const pushWaits: Invariant = {
   source:
     'ZeroMQ RFC 30/PIPELINE: a PUSH socket shall block on sending, or return an error, when it has no available peers, and shall not discard messages',
   sense: 'always',
+  isOff: offUnless(zeromq, ({ pattern }) => pattern !== 'PUB/SUB'),
   on: ['broker.lose'],
   initial: null,
   step(value, { effects }, worldView, broken) {
@@ -70,6 +72,7 @@ const filtered: Invariant = {
   source:
     'ZeroMQ RFC 29/PUBSUB: a PUB socket shall not send a message to a subscriber whose subscriptions do not match it',
   sense: 'always',
+  isOff: offUnless(zeromq, ({ pattern }) => pattern === 'PUB/SUB'),
   on: ['broker.deliver'],
   initial: null,
   step(value, event, worldView, broken) {

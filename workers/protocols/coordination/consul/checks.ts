@@ -4,7 +4,7 @@ import { joinNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import { configOf } from '../../shared/folds/access.ts';
+import { configOf, offUnless } from '../../shared/folds/access.ts';
 import { consul } from './protocol.ts';
 import type { Command } from './state.ts';
 
@@ -66,6 +66,7 @@ const delayed: Invariant<Endings> = {
   name: 'consul.lock-delay',
   source: 'Consul, Sessions: after an invalidation, the locks of the session cannot be acquired for the lock-delay',
   sense: 'always',
+  isOff: offUnless(consul, ({ lock }) => lock !== ''),
   on: ['told', 'consul.session-ended', 'consul.locked'],
   initial: { newest: 0, ended: emptyTable(), asked: emptyTable<number>() },
   step(value, { effects, time }, worldView, broken) {

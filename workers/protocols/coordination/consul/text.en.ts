@@ -79,7 +79,7 @@ export const texts = {
   'consul.chart.believe_one': '{nodes} believes that it holds the lock',
   'consul.chart.believe_other': '{nodes} believe that they hold the lock',
   'consul.chart.delay':
-    'The last holder’s session ended at {ended} s. With the lock-delay, the lock is free from {ended} + {delay} = <b>{free} s</b>.',
+    'The previous holder’s session ended at {ended} s. The lock-delay bars a new holder until {ended} + {delay} = <b>{free} s</b>.',
   'consul.panel.catalogue': 'Catalogue',
   'consul.panel.index': 'index {index}',
   'consul.panel.locks': 'Locks',

@@ -3,7 +3,7 @@ import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { configOf, stateOf } from '../../shared/folds/access.ts';
+import { configOf, offUnless, stateOf } from '../../shared/folds/access.ts';
 import { lastOf } from './disk.ts';
 import { inOrder, numberOf } from './clients/recipes.ts';
 import { zookeeper } from './protocol.ts';
@@ -77,6 +77,7 @@ const lowestHasLock: Invariant = {
   name: 'zookeeper.lock',
   source: 'ZooKeeper Recipes and Solutions, "Locks", step 3: the client has the lock if its number is the lowest',
   sense: 'always',
+  isOff: offUnless(zookeeper, ({ recipe }) => recipe === 'lock' || recipe === 'leader'),
   on: ['zookeeper.lock'],
   initial: null,
   step(value, { effects, node }, worldView, broken) {
@@ -97,6 +98,7 @@ const noOldToken: Invariant = {
   name: 'zookeeper.token',
   source: 'Kleppmann: Designing Data-Intensive Applications, chapter 8, "Fencing tokens"',
   sense: 'always',
+  isOff: offUnless(zookeeper, ({ storage }) => storage !== ''),
   on: ['zookeeper.store'],
   initial: null,
   step(value, { effects, node }, worldView, broken) {

@@ -14,7 +14,7 @@ import {
   tableSet,
   type Table,
 } from '../../../core/util/table.ts';
-import { configOf } from '../../shared/folds/access.ts';
+import { configOf, offUnless } from '../../shared/folds/access.ts';
 import { numberKey, streamKey } from '../../shared/streams/message-id.ts';
 import { patterns } from './protocol.ts';
 import type { Config } from './state.ts';
@@ -38,6 +38,7 @@ export const fifoOrder: Invariant<Table<Counts>> = {
   name: 'patterns.fifo',
   source: 'Hadzilacos and Toueg 1994, "A Modular Approach to Fault-Tolerant Broadcasts", section 3.2, FIFO order',
   sense: 'always',
+  isOff: offUnless(patterns, ({ order }) => order === 'fifo' || order === 'causal'),
   on: ['patterns.handled'],
   initial: emptyTable<Counts>(),
   step(value, event, worldView, broken) {
@@ -92,6 +93,7 @@ export const causalOrder: Invariant<Causes> = {
   name: 'patterns.causal',
   source: 'Birman, Schiper and Stephenson 1991, "Lightweight Causal and Atomic Group Multicast", section 5.1',
   sense: 'always',
+  isOff: offUnless(patterns, ({ order }) => order === 'causal'),
   on: ['patterns.handled', 'patterns.send', 'patterns.reply'],
   initial: noCauses,
   step(value, event, worldView, broken) {
@@ -133,6 +135,7 @@ export const totalOrder: Invariant<Places> = {
   name: 'patterns.total',
   source: 'Hadzilacos and Toueg 1994, "A Modular Approach to Fault-Tolerant Broadcasts", section 3.4, total order',
   sense: 'always',
+  isOff: offUnless(patterns, ({ order, pattern }) => order === 'total' && pattern !== 'point-to-point'),
   on: ['patterns.handled'],
   initial: { messages: emptyTable(), last: emptyTable() },
   step(value, event, worldView, broken) {

@@ -8,6 +8,8 @@ import { causalOrder, configAt, fifoOrder, notesOf, totalOrder } from './checks-
 import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
 import { onTheWay, tallied, type Tally } from './tally.ts';
 import { isAnswered } from './next-hops.ts';
+import { offUnless } from '../../shared/folds/access.ts';
+import { patterns } from './protocol.ts';
 
 export const patternsBugs: readonly BugSwitch[] = [
   {
@@ -26,6 +28,7 @@ const exactlyOnce: Invariant<Table<Table<SeenNumbers>>> = {
   name: 'patterns.exactly-once',
   source: 'MQTT 5.0, section 4.3.3, "Exactly once delivery"',
   sense: 'always',
+  isOff: offUnless(patterns, ({ delivery }) => delivery === 'exactly-once'),
   on: ['patterns.handled'],
   initial: emptyTable<Table<SeenNumbers>>(),
   step(value, event, worldView, broken) {
@@ -50,6 +53,7 @@ const windowKept: Invariant = {
   name: 'patterns.window',
   source: 'RFC 9293, section 3.8.6',
   sense: 'always',
+  isOff: offUnless(patterns, (config) => isAnswered(config) && (config.manner === 'synchronous' || config.window > 0)),
   on: ['patterns.send'],
   initial: null,
   step(value, event, worldView, broken) {

@@ -1,7 +1,7 @@
 import type { Invariant } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { tableGet } from '../../../core/util/table.ts';
-import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
+import { configOf, stateOf, isEventOf, offUnless } from '../../shared/folds/access.ts';
 import { realNetwork } from '../real-network.ts';
 import { firstWrongRoute } from '../judge-routes.ts';
 import { RouteOracle } from '../route-oracle.ts';
@@ -29,6 +29,7 @@ const horizonSplit: Invariant = {
   name: 'distance-vector.horizon-is-split',
   source: 'RFC 2453, section 3.4.3',
   sense: 'always',
+  isOff: offUnless(distanceVector, ({ splitHorizon }) => splitHorizon !== 'off'),
   on: ['receive', 'timer', 'link'],
   initial: null,
   step(value, event, worldView, broken) {

@@ -4,7 +4,7 @@ import { joinNames, splitNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
-import { configOf, stateOf } from '../../shared/folds/access.ts';
+import { configOf, stateOf, offUnless } from '../../shared/folds/access.ts';
 import { convergenceTime } from '../convergence.ts';
 import { realNetwork } from '../real-network.ts';
 import { RouteOracle } from '../route-oracle.ts';
@@ -95,6 +95,7 @@ const noValleys: Invariant<boolean> = {
   name: 'path-vector.no-valleys',
   source: 'Gao & Rexford, Stable Internet Routing Without Global Coordination (2001)',
   sense: 'always',
+  isOff: offUnless(pathVector, ({ providers }) => providers.length > 0),
   on: ['receive'],
   initial: false,
   step(hasShown, { node }, worldView, broken) {
@@ -151,6 +152,7 @@ const routesOptimal: Invariant = {
   name: 'path-vector.routes-optimal',
   source: 'RFC 4271, section 9.1.2.2; RFC 7311, section 4',
   sense: 'always',
+  isOff: offUnless(pathVector, ({ providers, rankings }) => providers.length + rankings.length === 0),
   on: [],
   initial: null,
   step: (value) => value,

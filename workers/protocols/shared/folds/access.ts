@@ -27,6 +27,18 @@ export function configOf<Config, State, Message, Timer extends string, Request>(
   return worldView.config(node, protocol.name) as Config | undefined;
 }
 
+/** A check's `isOff`: no process of the protocol has the settings that the check needs. */
+export function offUnless<Config, State, Message, Timer extends string, Request>(
+  protocol: Protocol<Config, State, Message, Timer, Request>,
+  isOn: (config: Config) => boolean,
+): (worldView: WorldView) => boolean {
+  return (worldView) =>
+    !worldView.nodes.some((node) => {
+      const config = configOf(protocol, worldView, node);
+      return config !== undefined && isOn(config);
+    });
+}
+
 /** An event that a process handled: it has a node, and the messages and requests of the process's protocol. */
 export type ProcessEvent<Message, Request = Json> = TapeEvent<Message, Request> & { readonly node: NodeId };
 

@@ -90,7 +90,7 @@ function followEntries(
       work.deliver(entryIn(args));
       const next = numberKey(Number(args[words.index]) + 1);
       const isOfEarlierTerm = (entry: string): boolean => Number(entry.slice(next.length)) < Number(args[words.tells]);
-      work.failOldest((entry) => entry < next || (hasRisingTerms === true && isOfEarlierTerm(entry)));
+      work.loseOldest((entry) => entry < next || (hasRisingTerms === true && isOfEarlierTerm(entry)));
     }
   }
   return proposer;

@@ -6,6 +6,8 @@ import { isPolicyAlone, serverWeight } from '../balancer/available.ts';
 import { countAt, isSameSequence, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
+import { offUnless } from '../../../shared/folds/access.ts';
+import { balance } from '../protocol.ts';
 
 /** Where a key was last sent: the server, the version of the server set at that time, and the event number. */
 type Place = { readonly server: number; readonly set: number; readonly event: number };
@@ -55,8 +57,9 @@ function follower(
   policy: string,
   follow: Follow,
   judge: (placed: Placed, move: Move) => NoteArgs | null,
-): Pick<Invariant<Table<Placed>>, 'on' | 'initial' | 'step'> {
+): Pick<Invariant<Table<Placed>>, 'isOff' | 'on' | 'initial' | 'step'> {
   return {
+    isOff: offUnless(balance, (config) => config.policy === policy && isPolicyAlone(config) && follow(config) !== null),
     on: ['start', 'balance.pick'],
     initial: emptyTable<Placed>(),
     step(value, event, worldView, broken) {

@@ -2,6 +2,8 @@
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
+import { offUnless } from '../../../shared/folds/access.ts';
+import { balance } from '../protocol.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
 import { commonDivisor } from '../../policies/policy.ts';
 import { isPolicyAlone, serverWeight } from '../balancer/available.ts';
@@ -34,6 +36,7 @@ export const weightedCounts: Invariant<Table<Cycle>> = {
   source:
     'Linux IPVS, nginx and Envoy, weighted round-robin: in a cycle each server is chosen as often as its weight says',
   sense: 'always',
+  isOff: offUnless(balance, (config) => weighted.includes(config.policy) && isPolicyAlone(config)),
   // Health events are watched too: a server may leave and return between two choices, which restarts the policy's
   // cycle.
   on: ['start', 'balance.pick', 'balance.down', 'balance.up', 'balance.eject', 'balance.readmit', 'balance.return'],

@@ -1,7 +1,7 @@
 /** The invariant of leader leases. */
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { stateOf } from '../../../shared/folds/access.ts';
+import { stateOf, offUnless } from '../../../shared/folds/access.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
 import { raft } from '../protocol.ts';
 
@@ -15,6 +15,7 @@ const leaseHolds: Invariant<Elected | null> = {
   name: 'raft.lease-holds',
   source: 'Dissertation, section 6.4.1',
   sense: 'always',
+  isOff: offUnless(raft, ({ reads }) => reads === 'lease'),
   on: ['raft.leader', 'raft.read-lease'],
   initial: null,
   step(newest, event, worldView, broken) {

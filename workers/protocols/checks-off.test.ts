@@ -1,0 +1,37 @@
+// A check that the settings leave nothing to judge is off, and the page does not say that it holds.
+import { expect, test } from 'vitest';
+import type { AddressedIntervention } from '../core/model/intervention.ts';
+import { SECOND } from '../core/model/time.ts';
+import { KeyframeStore } from '../core/tape/keyframes.ts';
+import { Tape } from '../core/tape/tape.ts';
+import type { JsonObject } from '../core/util/json.ts';
+import { setupOf } from '../dev/testing/small.ts';
+import { applySettings } from '../io/scenarios/settings.ts';
+import { builtinScenarios, registry } from './registry.ts';
+import { at } from './routing/testing/run.ts';
+
+function indexOf(id: string, set: JsonObject, interventions: readonly AddressedIntervention[] = []) {
+  const scenario = builtinScenarios.find((each) => each.id === id)!;
+  const setup = setupOf(applySettings(scenario, { set }, registry), registry, interventions);
+  const tape = Tape.start(setup, new KeyframeStore());
+  while (tape.advance(SECOND));
+  return tape.index(0, false);
+}
+
+test.each([
+  ['broker-exactly-once', 'kafka.once', { 'transactional.id': 'billing' }],
+  ['broker-stuck-request', 'zeromq.filter', { pattern: 'PUB/SUB' }],
+  ['broker-mqtt-pipeline', 'broker.kept', { acknowledges: 'handled' }],
+  ['message-causal-order', 'patterns.causal', { order: 'causal' }],
+])('in %s, %s is off unless %o is set', (id, check, set) => {
+  const offFrom = (settings: JsonObject) =>
+    indexOf(id, settings).invariants.find(({ name }) => name === check)!.offFrom;
+  expect([offFrom({}), offFrom(set)]).toEqual([-1, undefined]);
+});
+
+test('a check that is switched off during a run is off from that event', () => {
+  const change = at(SECOND / 2, { kind: 'configure', process: 'patterns', set: { order: 'none' } });
+  const { invariants, marks } = indexOf('message-causal-order', { order: 'causal' }, [change]);
+  const { event } = marks.find((mark) => mark.do?.kind === 'configure')!;
+  expect(invariants).toContainEqual(expect.objectContaining({ name: 'patterns.causal', offFrom: event }));
+});
