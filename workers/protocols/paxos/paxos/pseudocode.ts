@@ -65,7 +65,12 @@ export const pseudocode: Pseudocode = {
         },
         {
           code: { en: '  if a majority: v is chosen', zh: '  if 达到多数派: v 被选定' },
-          notes: ['paxos.chosen', 'paxos.learn'],
+          notes: ['paxos.chosen'],
+          variables: { b: '{ballot}', v: '{value}' },
+        },
+        {
+          code: { en: 'on Chosen(b, v): learn v', zh: 'on Chosen(b, v): 得知 v 已被选定' },
+          notes: ['paxos.learn'],
           variables: { b: '{ballot}', v: '{value}' },
         },
       ],
