@@ -140,7 +140,7 @@ test('charts and tables can be read by everybody', async ({ page }) => {
   await isAccessible(page, '.drawer');
   // What a drawing shows is also said.
   await expect(charts.locator('figure').first().locator('.unseen')).toHaveText(
-    /Round-robin: The highest line is S4: \d+ at its last point, \d+ at its peak\. Power of two…: /,
+    /Round-robin: The line with the highest peak is S4: \d+ at its last point, \d+ at its peak\. Power of two…: /,
   );
 });
 

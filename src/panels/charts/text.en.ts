@@ -31,9 +31,10 @@ export const texts = {
   'charts.column.ends': 'ends at',
   'charts.summary.run': '{run}: {sentence}',
   'charts.summary.both': '{one} {other}',
-  'charts.summary.lines': 'The highest line is {top}: {now} at its last point, {most} at its peak.',
+  'charts.summary.lines': 'The line with the highest peak is {top}: {now} at its last point, {most} at its peak.',
   'charts.summary.percentiles': '{counted}: half took at most {median}, and 99% at most {p99}.',
-  'charts.summary.readers': 'Of the committed offsets, that of {reader} in {log} is furthest from the log’s end: {count} behind.',
+  'charts.summary.readers':
+    'Of the committed offsets, that of {reader} in {log} is furthest from the log’s end: {count} behind.',
   'charts.summary.shares': '{top} got the largest share: {part}.',
   'charts.summary.shares.capacity': '{top} got the largest share, {part}, and has {capacity} of the capacity.',
 } as const;

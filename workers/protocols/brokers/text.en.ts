@@ -50,7 +50,7 @@ export const texts = {
   'broker.settle.why': '<v>not sent yet</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     '<b>{group}</b> has committed its offset past message <b>{number}</b> from <n>{origin}</n>.',
-  'broker.settle.why_log': '<v>offset</v>= <b>{offset}</b>; the broker keeps the message all the same',
+  'broker.settle.why_log': '<v>offset of this message</v>= <b>{offset}</b>; the broker keeps it all the same',
   'broker.return.sentence':
     'Message <b>{number}</b> from <n>{origin}</n> is back in the queue for <b>{group}</b>: <n>{from}</n> has not acknowledged it.',
   'broker.return.why': '<v>deliveries so far</v>= <b>{attempt}</b>',

@@ -5,7 +5,7 @@ export const texts = {
   'tracks.shorter': 'Show a shorter time',
   'tracks.link': 'Link',
   'tracks.packets': 'packets',
-  'tracks.end-to-end': 'mean of all packets, end to end',
+  'tracks.end-to-end': 'mean of delivered packets, end to end',
   'tracks.so-far': 'So far',
 } as const;
 

@@ -82,7 +82,7 @@ export const texts = {
   'commit.says.backup': 'backup coordinator',
   'commit.says.manager': 'resource manager',
   'commit.says.down': 'Crashed',
-  'role.idle': 'Not asked yet',
+  'role.idle': 'Not started',
   'role.working': 'Undecided',
   'role.prepared': 'Has voted yes',
   'role.pre-committed': 'Knows that all voted yes',

@@ -59,7 +59,7 @@ export const texts = {
   'commit.says.backup': '后备协调者',
   'commit.says.manager': '资源管理器',
   'commit.says.down': '已崩溃',
-  'role.idle': '尚未被询问',
+  'role.idle': '尚未开始',
   'role.working': '未定',
   'role.prepared': '已投赞成票',
   'role.pre-committed': '知道全体赞成',

@@ -99,7 +99,7 @@ export const texts = {
   'paxos.column.accepted': 'accepted',
 
   'paxos.chart.promises': 'Highest ballot promised',
-  'paxos.chart.late': '× refused accept',
+  'paxos.chart.late': '× latest refused accepts',
   'paxos.chart.prepares': 'promises {from} ballot {ballot}',
   'paxos.chart.refused': 'accept {ballot} refused',
   'paxos.chart.too-late': 'accept {ballot}: {late} ms late',
