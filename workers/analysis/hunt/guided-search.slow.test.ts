@@ -17,7 +17,11 @@ import { runOn, type Trial } from './outcome.ts';
 import { tellStory } from './story.ts';
 
 async function huntFor(bugs: readonly string[], nodes = 3): Promise<Hunt> {
-  return { ...(await prepareScenario(raft as Runnable<unknown>, { bugs, nodes })), faults: survivableFaults, effort: 5 };
+  return {
+    ...(await prepareScenario(raft as Runnable<unknown>, { bugs, nodes })),
+    faults: survivableFaults,
+    effort: 5,
+  };
 }
 
 function replay({ scenario, registry }: Hunt, { outcome: { seed }, faults }: Trial): Kernel {

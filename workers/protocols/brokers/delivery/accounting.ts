@@ -62,7 +62,10 @@ function readOnce(holdings: Holdings): (ledger: Ledger, worldView: WorldView) =>
 /** Groups that a warning names. */
 const NAMED_MAX = 3;
 
-function warningsOf({ lost, lostMessages, offline, refused }: Accounts, { again, repeaters }: Ledger): readonly TextRef[] {
+function warningsOf(
+  { lost, lostMessages, offline, refused }: Accounts,
+  { again, repeaters }: Ledger,
+): readonly TextRef[] {
   const copiesLost = { key: 'broker.warning.copies-lost', args: { count: lost, messages: lostMessages } };
   const warnings: readonly (TextRef & { readonly args: { readonly count: number } })[] = [
     lost > lostMessages ? copiesLost : { key: 'broker.warning.lost', args: { count: lost } },

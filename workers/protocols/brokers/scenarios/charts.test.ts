@@ -88,7 +88,9 @@ test('the leaders of Kafka are those of its partitions, and not those of the con
 
 test('a message that two subscribers miss is one message, and two copies', () => {
   const slowJoiner = builtinScenarios.find(({ id }) => id === 'broker-slow-joiner')!;
-  expect(readingOf(slowJoiner, 0.001).warnings).toEqual([{ key: 'broker.warning.copies-lost', args: { count: 2, messages: 1 } }]);
+  expect(readingOf(slowJoiner, 0.001).warnings).toEqual([
+    { key: 'broker.warning.copies-lost', args: { count: 2, messages: 1 } },
+  ]);
 });
 
 test('while a leader is down, the lag includes its last record, which its followers have', () => {

@@ -24,7 +24,7 @@ test('a server answers over the connection on which it was asked, and opens none
 
 test('an order from before a browser restarted may still arrive: then there are two, and the browser has repeated none', () => {
   const actions = [
-    at(120 * MILLISECOND, { kind: 'delay', packet: 'C.7', by: 150 * MILLISECOND }),
+    at(120 * MILLISECOND, { kind: 'delay', packet: 'C.7', by: 80 * MILLISECOND }),
     at(200 * MILLISECOND, { kind: 'crash', node: 'C' }),
     at(200 * MILLISECOND, { kind: 'restart', node: 'C' }),
   ];
