@@ -200,6 +200,10 @@ test('a backlog that no longer changes is not falling behind', () => {
   expect(titles).toEqual(['Falling behind since 2.6 s', 'In trouble since 2.6 s']);
 });
 
+test('nor is a backlog that shrinks', () => {
+  expect(titlesAt('broker-restart', 7.6)[0]).toBe('In trouble since 1.75 s');
+});
+
 test('an entry that is committed after all, as broken rules allow, has not failed', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'raft-figure-8')!;
   const { folds, world } = run(applySettings(scenario, { bugs: ['commit-old-terms'] }, registry), 3 * SECOND).kernel;

@@ -46,11 +46,13 @@ type Group = WorkReport['groups'][number];
 
 /**
  * An outage outlasts its failures until enough work is in time again, or while one group hangs. Overdue work falls no
- * further behind once nothing comes or goes.
+ * further behind once nothing comes, or more is done than comes.
  */
 function nameOf({ state, overdue, recent }: Pick<Group, 'state' | 'overdue' | 'recent'>) {
-  const isStuck = state === 'falling-behind' && overdue > 0 && recent.offered + recent.done === 0;
-  return isStuck || (state === 'failing' && recent.failed === 0) ? 'trouble' : state;
+  const isNotGrowing = overdue > 0 && (recent.offered === 0 || recent.done > recent.offered);
+  return (state === 'falling-behind' && isNotGrowing) || (state === 'failing' && recent.failed === 0)
+    ? 'trouble'
+    : state;
 }
 
 /** A protocol's own packets say nothing about its health: routers that count to infinity deliver them all. */
