@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef, useState, type ReactNode, type RefObject } fro
 import { useStore } from 'zustand';
 import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
 import { joinNames } from '../../../workers/core/util/names.ts';
-import { windowEndMeasures } from '../charts/window-end-measures.ts';
+import { holdsUntil, windowEndMeasures } from '../charts/window-end-measures.ts';
 import { useMeasures } from '../../run/state/measures.ts';
 import { labelWidth } from '../charts/dimensions.ts';
 import { TimeRows, type TimeRow } from '../charts/drawings/TimeRows.tsx';
@@ -149,7 +149,8 @@ function RunActivity({ run: { session, letter }, x, width, sizes }: RunProps): R
   const summary = rows
     .map((row) => text('activity.summary', { node: nameOf(row), says: says(row).join(', ') }))
     .join(' ');
-  const knownUntil = useAhead(session)?.time ?? 0;
+  const ahead = useAhead(session);
+  const knownUntil = ahead ? Math.min(holdsUntil(ahead, session.player.chunk()), x.domain()[1]!) : 0;
   const timeRows = rows.map((row): TimeRow => ({
     key: keyOf(row),
     height: heightOf(row.drawn, sizes),

@@ -6,6 +6,7 @@ export const texts = {
   'charts.failed': 'failed',
   'charts.table': 'Table: {title}',
   'charts.capacity': 'share of capacity',
+  'charts.not-loaded': 'not loaded yet',
   'charts.more-in-table': '{count} more in the table',
   'charts.others': 'Other charts',
   'charts.waterfall': 'Request {request}, through all parts',

@@ -1,5 +1,6 @@
 /** Measures a run at the end of the visible time window, so that a chart can draw the playhead's future too. */
 import type { LargePart, Measures } from '../../../workers/service/contract.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Session } from '../../run/state/types.ts';
 import { measuresAt, useMeasuresIn, type MeasuresStore } from '../../run/state/measures.ts';
 import { timeWindowAt, type WindowLength } from './time-window.ts';
@@ -13,6 +14,20 @@ function lastEvent(session: Session, lengthOf: WindowLength): number {
   const { until } = timeWindowAt(playhead.time, lengthOf(session));
   const last = lastIndexWhere(events, ({ time }) => time <= until);
   return Math.max(playhead.event, events[last]?.event ?? 0);
+}
+
+/** When the events of a chunk happen. */
+type ChunkTimes = {
+  readonly opening: { readonly event: number };
+  readonly events: readonly { readonly time: Nanoseconds }[];
+  readonly nextTime: Nanoseconds | null;
+};
+
+/** Nothing changes between two events, so what was measured at one event holds until the next. */
+export function holdsUntil({ event, time }: Pick<Measures, 'event' | 'time'>, chunk: ChunkTimes | null): Nanoseconds {
+  if (!chunk) return time;
+  const next = event - chunk.opening.event;
+  return next === chunk.events.length ? (chunk.nextTime ?? Infinity) : (chunk.events[next]?.time ?? time);
 }
 
 /**

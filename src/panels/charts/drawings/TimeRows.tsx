@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Nanoseconds } from '../../../../workers/core/model/time.ts';
+import { useText } from '../../../base/i18n/text.ts';
 import type { Session } from '../../../run/state/types.ts';
 import type { Scale } from '../scales.ts';
 import { useFollower } from './follow-playhead.ts';
@@ -31,6 +32,7 @@ const OVERHANG = 2;
 
 /** Rows on one time axis, with the playhead across them. The future is pale. */
 export function TimeRows({ session, x, rows, summary, behind, knownUntil }: Props): ReactNode {
+  const text = useText();
   const [left, right] = x.range() as [number, number];
   const [start, width] = [left - OVERHANG, right - left + 2 * OVERHANG];
   const placeAt = (time: Nanoseconds): number => Math.min(right, Math.max(left, x(time))) - start;
@@ -61,7 +63,11 @@ export function TimeRows({ session, x, rows, summary, behind, knownUntil }: Prop
           </g>
         </svg>
         <div ref={future} className="future" />
-        {knownUntil === undefined ? null : <div ref={unknown} className="unknown" />}
+        {knownUntil === undefined ? null : (
+          <div ref={unknown} className="unknown" aria-hidden="true">
+            {text('charts.not-loaded')}
+          </div>
+        )}
       </div>
       <ul>
         {rows.map(({ key, height, label }) => (
