@@ -12,6 +12,7 @@ import {
   extentOf,
   following,
   fromX,
+  lastKept,
   moved,
   silhouette,
   toX,
@@ -122,6 +123,11 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
             y={y}
             title={changeText(mark, names)}
           />
+        ))}
+        {lastKept(index?.marks ?? none).map((mark) => (
+          <path key={mark.id} className="m-more" d={`M${x(valueOf(kind, mark)) + 11} ${y - 6}h13`}>
+            <title>{translate('timeline.mark.more')}</title>
+          </path>
         ))}
         {placed.map((lane) => (
           <path key={lane.branch} className="rail branch" d={lanePath(lane, y)} />

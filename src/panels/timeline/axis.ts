@@ -1,5 +1,6 @@
 /** The axis of the rail: time, or, at speed 'even', events. Values are nanoseconds or numbers of events. */
 import type { TapeIndex } from '../../../workers/service/contract.ts';
+import { VIOLATIONS_MAX } from '../../../workers/core/model/invariant.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Playhead } from '../../run/state/types.ts';
 
@@ -25,6 +26,13 @@ export function extentOf(kind: AxisKind, index: TapeIndex | null, horizon: Nanos
 
 /** The rail is this many times as long as the story. */
 const STORY_ROOM = 1.4;
+
+/** The last kept violation of each check that has reached its limit: the check may go on failing without a mark. */
+export function lastKept(marks: TapeIndex['marks']): TapeIndex['marks'] {
+  const violations = marks.filter(({ kind }) => kind === 'violation');
+  const checks = [...new Set(violations.map(({ id }) => id))];
+  return checks.flatMap((check) => violations.filter(({ id }) => id === check)[VIOLATIONS_MAX - 1] ?? []);
+}
 
 /**
  * A time soon after the last weighty note, intervention or violation of a run. Infinity while that is not known, and

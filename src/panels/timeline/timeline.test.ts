@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { BranchInfo, TapeIndex } from '../../../workers/service/contract.ts';
-import { endOfStory, extentOf, following, fromX, moved, silhouette, snapTo, toX, zoomed } from './axis.ts';
+import { VIOLATIONS_MAX } from '../../../workers/core/model/invariant.ts';
+import { endOfStory, extentOf, following, fromX, lastKept, moved, silhouette, snapTo, toX, zoomed } from './axis.ts';
 import { bracketsPath } from './brackets.ts';
 import { lanesOf, placeLanes } from './lanes.ts';
 import { parsePosition } from './position.ts';
@@ -179,4 +180,11 @@ test('the rail ends soon after the last note or mark, unless the story is over b
   expect(endOfStory({ ...computed, storyEnd: 400_000 }, 500, 5_000)).toBe(7_000);
   expect(endOfStory(computed, 1_000, 5_000)).toBe(Infinity);
   expect(endOfStory({ ...computed, computing: true }, 500, 5_000)).toBe(Infinity);
+});
+
+test('the rail says where the marks of a check stop because no more violations are kept', () => {
+  const marks = (id: string, length: number) =>
+    Array.from({ length }, (_, event) => ({ kind: 'violation' as const, id, event, time: event }));
+  const full = marks('one-leader', VIOLATIONS_MAX);
+  expect(lastKept([...full, ...marks('agreement', VIOLATIONS_MAX - 1)])).toEqual([full.at(-1)]);
 });
