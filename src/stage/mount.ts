@@ -56,9 +56,10 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     redraw,
     described: options.described,
   });
+  const stepNode = () => player.loadedStep(player.playhead.event + 1, -1)?.event.node ?? null;
   const painter = painterOf(player, picture, () => {
     const frame = player.frame();
-    if (frame) picture.draw(frame, store.getState(), arrangement, focus);
+    if (frame) picture.draw(frame, store.getState(), arrangement, focus, stepNode);
   });
   const arrangement: Arrangement = new Arrangement({
     sheet,

@@ -169,7 +169,8 @@ export class StagePicture {
     return this.nodes.marks.late || this.links.marks.late;
   }
 
-  draw(frame: Frame, state: SessionState, arrangement: Arrangement, focus: Focus): void {
+  /** @param stepNode finds the node of the latest step, which is never an event of a hidden layer */
+  draw(frame: Frame, state: SessionState, arrangement: Arrangement, focus: Focus, stepNode: () => NodeId | null): void {
     const { scene, lanes, search } = arrangement;
     const culprits = this.findCulprits(frame, state);
     lanes?.update(frame, scene);
@@ -181,7 +182,7 @@ export class StagePicture {
       culprits,
       lanes,
       search,
-      outlineChanged: this.reducedMotion.matches,
+      outlined: this.reducedMotion.matches ? stepNode() : null,
       prefersNames: state.calm && state.branch === 0,
       isPaused: !state.playing,
       showsLatency: !lanes && showsLatency(state.info.scenario),
@@ -246,7 +247,7 @@ export class StagePicture {
     { scene, placings, moved }: Arrangement,
   ): Readonly<Record<'nodes' | 'links', ReadonlySet<string> | null>> {
     const {
-      attention: { selection, culprits, preview, lanes, search, outlineChanged },
+      attention: { selection, culprits, preview, lanes, search, outlined },
       lookedAt,
       changed,
       epoch,
@@ -263,7 +264,7 @@ export class StagePicture {
       preview,
       lanes,
       search,
-      outlineChanged && frame.current,
+      outlined,
     ];
     const same =
       !lanes &&

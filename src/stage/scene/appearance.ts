@@ -25,8 +25,8 @@ export type Attention = {
   readonly lanes: LaneView | null;
   /** The search that is drawn over the network; null where there is none. */
   readonly search: SearchView | null;
-  /** Whether what the current event changed wears an outline (reduced motion). */
-  readonly outlineChanged: boolean;
+  /** The node of the latest step, which wears an outline under reduced motion. */
+  readonly outlined: NodeId | null;
   /** In a network that somebody has drawn or written, links say their latency. */
   readonly showsLatency?: boolean;
   /** The first caption uses names, so a node with room for one word shows its name until somebody acts. */
@@ -52,7 +52,7 @@ const nobody: Attention = {
   culprits: null,
   lanes: null,
   search: null,
-  outlineChanged: false,
+  outlined: null,
 };
 
 /** What the run says and what somebody looks at, found by id: all looks of nodes and links follow from it. */
@@ -157,9 +157,9 @@ export class Appearance {
     return this.standing?.powerless.includes(id) ?? false;
   }
 
-  /** Whether the current event changed something at a node and this is to be outlined. */
+  /** Whether the latest step changed something at a node and this is to be outlined. */
   isChanged(id: NodeId): boolean {
-    return this.attention.outlineChanged && this.frame?.current?.node === id;
+    return this.attention.outlined === id;
   }
 
   onTree(link: LinkId): boolean {

@@ -54,7 +54,7 @@ function drawn(
     culprits: null,
     lanes: null,
     search: null,
-    outlineChanged: false,
+    outlined: null,
   });
   const branch: BranchInfo = {
     branch: 0,
