@@ -85,17 +85,18 @@ function Log({
   const known = read
     .flatMap((at, place) => (at === null ? [] : [{ at: Math.max(start, at), reader: chart.readers[place]! }]))
     .toSorted((a, b) => a.at - b.at);
-  const [behind] = known;
+  // Until a reader has an offset in the log, all of it is still to be read.
+  const unreadFrom = known[0]?.at ?? start;
   const middle = (x(start) + x(end)) / 2;
   return (
     <>
       <rect className="log" x={x(start)} y={2} width={Math.max(0, x(end) - x(start))} height={BAR} rx={2} />
-      {behind && behind.at < end ? (
+      {unreadFrom < end ? (
         <rect
           className="unread"
-          x={x(behind.at)}
+          x={x(unreadFrom)}
           y={2.5}
-          width={Math.max(0, x(end) - x(behind.at))}
+          width={Math.max(0, x(end) - x(unreadFrom))}
           height={BAR - 1}
           rx={2}
         />
