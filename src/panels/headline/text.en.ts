@@ -69,7 +69,7 @@ export const texts = {
   'headline.no-packets': 'no packet has arrived so far',
   'headline.no-work': 'nothing done or failed so far',
   'headline.waiting': 'waiting for the first result',
-  'headline.finished': 'all work is done, no outage',
+  'headline.finished': 'no work pending, no outage',
   'headline.leader.some': '{value} leads since {time}',
   'headline.leader.none': 'no leader backed by a majority since {time}',
   'headline.decision.some': 'outcome known at {time}: {value}',

@@ -83,7 +83,8 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
       appearance.attention.showsLatency && !appearance.search ? latencyText(state.directions) : '',
       loss > 0 ? `${Math.round(loss * 100)}%` : '',
     ];
-    const text = parts.filter((part) => part !== '').join(' · ');
+    // The link shows through the halo of a middle dot, which would make a range of "4 · 20 ms".
+    const text = parts.filter((part) => part !== '').join(' | ');
     return text ? [{ link, text, strong: appearance.isOnWay(link.spec.id) }] : [];
   });
 }

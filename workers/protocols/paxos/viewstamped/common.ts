@@ -14,7 +14,7 @@ export function primaryOf({ peers }: Pick<Process, 'peers'>, view: number): Node
 }
 
 export function commandOf({ data }: Entry): string {
-  return data === null ? 'no-op' : dataText(data);
+  return data === null ? 'read' : dataText(data);
 }
 
 /** Truncates the log after the operation number `after`, and appends `entries`. */

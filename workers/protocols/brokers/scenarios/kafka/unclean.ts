@@ -10,13 +10,13 @@ export const unclean = kafkaScenario({
       title: 'Kafka unclean election: available, or complete?',
       watch:
         'b3 was down for so long that it is out of sync. Now b1 and b2, which have every order, die as well, and b3 comes back. In A the partition has no leader, and orders wait. In B an unclean election makes b3 the leader (unclean.leader.election.enable): new orders are accepted again, but those that b3 lacks are gone from the log, although they were confirmed.',
-      try: 'Restart b1 in both runs: what becomes of the orders that only b1 has?',
+      try: 'Restart b1 in both runs: what becomes of the orders that b3 lacks?',
     },
     zh: {
       title: 'Kafka unclean 选举：要可用还是要完整？',
       watch:
         'b3 停机太久，已经不同步。现在数据完整的 b1 和 b2 也崩溃了，b3 却恢复了。A 里分区没有领导者，订单只能等。B 里允许不同步的 b3 当选（unclean.leader.election.enable）：新订单又能写入，但 b3 没有的订单都从日志里消失了，尽管它们已得到确认。',
-      try: '在两边重启 b1：只有 b1 才有的订单会怎样？',
+      try: '在两边重启 b1：b3 缺少的那些订单会怎样？',
     },
   },
   suggestion: {
