@@ -11,7 +11,7 @@ import type { MessageGlyph } from '../../workers/core/model/presentation/appeara
 import type { EventChunk } from '../../workers/service/contract.ts';
 import type { Session } from '../run/state/types.ts';
 import { carriedOf } from './paint/glyphs.ts';
-import { linesOf, nameOf, type KeyLine, type MetKind } from './key-lines.ts';
+import { linesOf, nameOf, type MetKind } from './key-lines.ts';
 import type { LanesDescription } from './scene/description.ts';
 import { RouteKey } from './overlays/route/StageRoute.tsx';
 import { RingKey } from './RingKey.tsx';
@@ -73,7 +73,7 @@ export function StageKey({
   const lines = linesOf([...metKindsOf(session, seen), ...above]);
   const ref = useCallback((key: HTMLDivElement) => watchReach(key, measured), [measured]);
   if (lanes) {
-    return <LaneKey ref={ref} lines={laneLinesOf(lines, seen)} {...lanes} />;
+    return <LaneKey ref={ref} lines={lines} refused={seen.refused} {...lanes} />;
   }
   if (searches) {
     return <SearchKey />;
@@ -253,16 +253,6 @@ function hasReplies({ replies }: Seen): boolean {
 
 /** Stands for all replies: hollow, whatever they answer. */
 const replyGlyph: MessageGlyph = { shape: 'triangle', hue: 'orange', hollow: true };
-
-/** Beside lanes one answer stands for all, and one that refuses has a line of its own, once it has been met. */
-function laneLinesOf(lines: readonly KeyLine[], { refused }: Seen): readonly KeyLine[] {
-  const answer = lines.find(({ glyph }) => glyph.hollow);
-  return lines
-    .filter((line) => !line.glyph.hollow || line === answer)
-    .flatMap((line) =>
-      line.kinds.some(({ kind }) => refused.has(kind)) ? [line, { ...line, marks: { refused: true } }] : [line],
-    );
-}
 
 /** A protocol's kinds with their looks: those that it declares, then the others that have been met. */
 function kindsOf(process: string, kinds: Seen['kinds']): readonly (readonly [kind: string, glyph: MessageGlyph])[] {

@@ -13,6 +13,7 @@ import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { askWhy } from '../shared/ask-why.ts';
+import { stepCountOf } from '../timeline/step-count.ts';
 import { AftermathButtons, AftermathText, needsRouting, summariseFault } from './Aftermath.tsx';
 import { useAftermath, type Aftermath } from './useAftermath.ts';
 import { useChallenges } from './Challenges.tsx';
@@ -234,8 +235,12 @@ type NextProps = {
 function Next({ session, topic, scene, lost }: NextProps): ReactNode {
   const text = useText();
   const playing = useStore(session.store, (state) => state.playing);
+  // The number of steps grows while the run is computed.
+  useStore(session.store, (state) => state.index?.steps);
   if (!topic || !scene) return null;
   if (topic.next === null) return <p className="nextb over">{text('caption.next.nothing')}</p>;
+  const { step, last, layers } = stepCountOf(session);
+  if (!topic.next && layers && step >= last) return <p className="nextb over">{text('caption.next.hidden')}</p>;
   const line: Sentence = topic.next ? describeNext(topic.next, scene) : { key: 'caption.next.later', args: {} };
   const go = (): void => {
     session.player.pause();

@@ -3,8 +3,7 @@ import { useStore } from 'zustand';
 import { formatCount, formatInstant } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
-import { layersOf } from '../../../workers/core/model/presentation/layers.ts';
-import { stepsIn, stepsUntil } from './step-count.ts';
+import { stepCountOf } from './step-count.ts';
 import { shownName } from './StepBy.tsx';
 
 /** While a run plays, nobody reads digits that change more often (ms), and each change lays out the bar anew. */
@@ -27,8 +26,12 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
       setText(seconds.current, formatInstant(time).replace(' s', ''));
       if (event === shown) return;
       shown = event;
-      const { step, last, layers } = countOf(session);
-      const places = { step: formatCount(step), last: formatCount(Math.max(0, step, last)), layers };
+      const { step, last, layers } = stepCountOf(session);
+      const places = {
+        step: formatCount(step),
+        last: formatCount(Math.max(0, step, last)),
+        layers: layers && shownName(layers),
+      };
       const key = layers === null ? 'timeline.step' : 'timeline.step.of-layers';
       setText(long.current, event < 0 ? text('timeline.step.start') : text(key, places));
       setText(short.current, event < 0 ? `– / ${places.last}` : text('timeline.step.short', places));
@@ -63,16 +66,6 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
       <span ref={short} className="only-phone" />
     </button>
   );
-}
-
-/** With all layers shown a step is an event, and has the event's number. Otherwise `layers` names what is counted. */
-function countOf({ store, player }: Session): { step: number; last: number; layers: string | null } {
-  const { info, index, hidden = [] } = store.getState();
-  const { event } = player.playhead;
-  const chunk = player.chunk();
-  if (hidden.length === 0 || !chunk) return { step: event, last: (index?.events ?? 0) - 1, layers: null };
-  const shown = layersOf(info.scenario).filter((layer) => !hidden.includes(layer));
-  return { step: stepsUntil(chunk, event, shown), last: stepsIn(index?.steps, shown), layers: shownName(shown) };
 }
 
 /** The text node is kept: with a new one the browser would match selectors anew, up to the root. */

@@ -11,17 +11,29 @@ import { FoldedLegend } from '../../base/ui/FoldedLegend.tsx';
 const shades = [2, 3, 4, 5, 6];
 const PITCH = 9;
 
+type Props = LanesDescription & {
+  readonly lines: readonly KeyLine[];
+  /** The kinds of messages that have been met as refusals. */
+  readonly refused: ReadonlySet<string>;
+  readonly ref: Ref<HTMLDivElement>;
+};
+
 /** What the marks on lanes mean, in a row or two at the foot of the stage. */
-export function LaneKey({
-  lines,
-  waits,
-  chooses,
-  appearanceAround,
-  watches,
-  ref,
-}: LanesDescription & { readonly lines: readonly KeyLine[]; readonly ref: Ref<HTMLDivElement> }): ReactNode {
+export function LaneKey({ lines, refused, waits, chooses, appearanceAround, watches, ref }: Props): ReactNode {
   const text = useText();
   const longest = (SHADES.at(-1) ?? 0) / 1e9;
+  // A folded legend shows its first entries, for which one answer is enough.
+  const laterAnswers = lines.filter(({ glyph }) => glyph.hollow).slice(1);
+  const entryOf = (line: KeyLine): ReactNode => (
+    <span key={JSON.stringify([line.glyph, line.marks])}>
+      <Glyph glyph={line.glyph} marks={line.marks} />
+      {line.marks.refused ? text('stage.key.refused') : nameOf(line)}
+    </span>
+  );
+  const entriesOf = (line: KeyLine): ReactNode[] =>
+    line.kinds.some(({ kind }) => refused.has(kind))
+      ? [entryOf(line), entryOf({ ...line, marks: { refused: true } })]
+      : [entryOf(line)];
   return (
     <FoldedLegend ref={ref} className="mapkey row" role="note" aria-label={text('stage.key')}>
       {watches ? (
@@ -36,12 +48,7 @@ export function LaneKey({
           <RingKey />
         </>
       ) : null}
-      {lines.map((line) => (
-        <span key={JSON.stringify([line.glyph, line.marks])}>
-          <Glyph glyph={line.glyph} marks={line.marks} />
-          {line.marks.refused ? text('stage.key.refused') : nameOf(line)}
-        </span>
-      ))}
+      {lines.filter((line) => !laterAnswers.includes(line)).flatMap(entriesOf)}
       {waits ? (
         <>
           <span>
@@ -82,6 +89,7 @@ export function LaneKey({
           {text('stage.key.cand')}
         </span>
       ) : null}
+      {laterAnswers.flatMap(entriesOf)}
     </FoldedLegend>
   );
 }

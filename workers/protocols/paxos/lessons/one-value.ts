@@ -40,7 +40,7 @@ export const oneValue: CourseLesson = {
         missed: [
           {
             en: 'S2 starts no ballot. It starts one only if it is running and has not heard which value is chosen.',
-            zh: 'S2 没有发起投票。它还在运行，又不知道选定了哪个值，才会发起。',
+            zh: 'S2 没有发起提案。它还在运行，又不知道选定了哪个值，才会发起。',
           },
         ],
         allow: [{ kind: 'action', action: 'crash', max: 1 }],
