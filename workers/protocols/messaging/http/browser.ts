@@ -3,7 +3,7 @@ import { lookUp } from '../../../core/util/names.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { Found, Lookup } from '../dns/state.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
-import { entryOf, filesOf, HOST, ORDERS, PAGE } from './paths.ts';
+import { entryOf, filesOf, HOST, ORDERS, PAGE, sharesConnections } from './paths.ts';
 import { bodyLength, told } from './post.ts';
 import { LARGEST } from './settings.ts';
 import type { BrowserState, Data, File, Get, Process, Request } from './state.ts';
@@ -118,9 +118,8 @@ export function reconnect(
 
 /** Requests the next file that waits for a connection, if there is one. */
 function askNext(self: Process, state: BrowserState, connection: number): BrowserState {
-  const { version, pipelined } = self.config;
   const [path, ...waiting] = state.waiting;
-  return path === undefined || version === '2' || pipelined
+  return path === undefined || sharesConnections(self.config)
     ? state
     : get(self, { ...state, waiting }, path, connection);
 }
@@ -170,9 +169,9 @@ function isLast(self: Process, { to, of, from, chunk }: Data): boolean {
 
 /** A response is complete: the page reveals its files, and each file frees a connection. */
 function goOn(self: Process, state: BrowserState, { path, connection }: File): BrowserState {
-  const { version, connections, pipelined, findInterval } = self.config;
+  const { version, connections, findInterval } = self.config;
   const isPage = path === PAGE;
-  const waitsForNone = version === '2' || pipelined;
+  const waitsForNone = sharesConnections(self.config);
   const wanted = isPage ? filesOf(self.config) : state.waiting;
   const room = waitsForNone ? (isPage ? (findInterval > 0 ? 1 : wanted.length) : 0) : isPage ? connections : 1;
   let after: BrowserState = { ...state, waiting: wanted.slice(room) };

@@ -20,3 +20,13 @@ export function entryOf(list: readonly number[], path: string): number {
 export function bytesOf({ pageBytes, fileBytes }: Config, path: string): number {
   return entryOf([pageBytes, ...fileBytes], path);
 }
+
+/** Whether a request can be sent on a connection that still waits for a response. */
+export function sharesConnections({ version, pipelined }: Config): boolean {
+  return version === '2' || pipelined;
+}
+
+/** The files that begin to wait for a free connection when the response for `path` is complete. */
+export function queuedAfter(config: Config, path: string): readonly string[] {
+  return path === PAGE && !sharesConnections(config) ? filesOf(config).slice(config.connections) : [];
+}

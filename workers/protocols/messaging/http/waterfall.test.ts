@@ -61,6 +61,17 @@ test('a request on an open connection does not wait for one', () => {
   expect(phases(second!)[0]).toEqual(['TCP', 51]);
 });
 
+test('the wait for a free connection counts into the time of a file, in its row and in the headline', () => {
+  const set = { connections: 1 };
+  const [page, ...files] = rowsOf(pageLoad, set);
+  const last = files.at(-1)!;
+  expect(last.spans[0]).toMatchObject({ kind: 'waits', from: page!.spans.at(-1)!.until });
+  const took = (last.spans.at(-1)!.until! - last.spans[0]!.from) / MILLISECOND;
+  expect(last.says[0]!.args?.['took']).toBeCloseTo(took, 1);
+  const { kernel } = run(applySettings(pageLoad, { set }, registry), pageLoad.horizon);
+  expect(kernel.folds.headline(kernel.world)!.delayP99Ms! / took).toBeCloseTo(1, 1);
+});
+
 test('a file that the first server answers does not wait for the connection to the second', () => {
   const connects = rowsOf(goAway).map(({ spans }) => spans.some(({ text }) => text === 'TCP'));
   expect(connects).toEqual([true, false, false, false, true, true, true]);

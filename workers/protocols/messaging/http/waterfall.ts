@@ -13,16 +13,20 @@ import { configOf, isEventOf, isMessageOf } from '../../shared/folds/access.ts';
 import { quic } from '../quic/protocol.ts';
 import { tcp } from '../tcp/protocol.ts';
 import { tls } from '../tls/protocol.ts';
-import { filesOf, ORDERS, PAGE } from './paths.ts';
+import { filesOf, ORDERS, PAGE, queuedAfter } from './paths.ts';
 import { http } from './protocol.ts';
 
-/** `stops`: after so many bytes its server had to stop. `at`: when something could be read last. */
+/**
+ * `since`: when the browser came to want the file. `stops`: after so many bytes its server had to stop. `at`: when
+ * something could be read last.
+ */
 type Row = {
   readonly path: string;
   readonly server?: string;
   readonly connection: number;
   readonly spans: readonly Span[];
   readonly read: number;
+  readonly since: Nanoseconds;
   readonly took: number | null;
   readonly stops: number | null;
   readonly failed?: boolean;
@@ -55,6 +59,16 @@ function ended({ spans, at }: Row, time: Nanoseconds): readonly Span[] {
     if (span.kind === 'works') return [{ ...span, until: at }];
     return span.from === time ? [] : [{ ...span, until: time }];
   });
+}
+
+/** Changes the row of a file, which begins now if there is none. */
+function withRow(value: Value, path: string, time: Nanoseconds, change: (row: Row) => Row): Value {
+  const { rows } = value;
+  const at = rows.findIndex((row) => row.path === path);
+  const row = change(
+    rows[at] ?? { path, connection: 0, spans: [], read: 0, since: time, took: null, stops: null, at: time },
+  );
+  return { ...value, rows: at >= 0 ? rows.with(at, row) : [...rows, row].slice(0, ROWS_MAX) };
 }
 
 /** The rows of a connection whose requests wait for it. */
@@ -144,7 +158,7 @@ function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
       return {
         ...row,
         spans: ended({ ...turned(row, 'works', time), at: time }, time),
-        took: Number(args['took']),
+        took: millisecondsOf(time - row.since, 100),
         ...(args['form'] === 'refused' && { refusal: `${Number(args['status'])} ${args['phrase'] as string}` }),
       };
     default: {
@@ -160,10 +174,11 @@ function heldUp({ spans }: Row, now: Nanoseconds): Nanoseconds {
   return spans.reduce((sum, { kind, from, until }) => sum + (kind === 'held' ? (until ?? now) - from : 0), 0);
 }
 
-function progressOf({ read, took, failed, refusal }: Row): TextRef {
+function progressOf({ server, read, took, failed, refusal }: Row): TextRef {
   if (failed) return { key: 'http.activity.failed' };
   if (refusal !== undefined) return { key: 'http.activity.refused', args: { refusal } };
   if (took !== null) return { key: 'http.activity.done', args: { took } };
+  if (server === undefined) return { key: 'http.activity.queued' };
   return read === 0 ? { key: 'http.activity.asked' } : { key: 'http.activity.read', args: { read } };
 }
 
@@ -201,26 +216,25 @@ const others: readonly string[] = [
 export const waterfall: ChartFold<Value> = {
   name: 'http.waterfall',
   activity: true,
-  on: [...own, ...others],
+  on: [...own, ...others, 'start'],
   initial: { browser: '', rows: [], opening: [] },
-  step(before, event) {
+  step(before, event, worldView) {
     let value = before;
     const { effects, time, node } = event;
+    // A browser that starts again loads the page anew.
+    if (event.input.kind === 'start' && event.process === 'http' && node === value.browser) value = waterfall.initial;
     for (const effect of effects) {
       if (effect.kind !== 'note') continue;
       const { key, args } = effect;
       if (others.includes(key) && node === value.browser) value = below(value, event, key, time);
       if (!own.includes(key)) continue;
-      const { rows } = value;
       const path = String(args['path']);
-      const at = rows.findIndex((row) => row.path === path);
-      const known = rows[at] ?? { path, connection: 0, spans: [], read: 0, took: null, stops: null, at: time };
-      const row = after(known, key, args, time);
-      value = {
-        ...value,
-        browser: key === 'http.get' ? String(args['node']) : value.browser,
-        rows: at >= 0 ? rows.with(at, row) : [...rows, row].slice(0, ROWS_MAX),
-      };
+      if (key === 'http.get') value = { ...value, browser: String(args['node']) };
+      value = withRow(value, path, time, (row) => after(row, key, args, time));
+      if (key !== 'http.done') continue;
+      for (const file of queuedAfter(configOf(http, worldView, node!)!, path)) {
+        value = withRow(value, file, time, (row) => turned(row, 'waits', time));
+      }
     }
     return value;
   },

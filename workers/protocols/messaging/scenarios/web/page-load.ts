@@ -16,13 +16,13 @@ export const pageLoad = scenarioOf(
         title: 'HTTP/1.1 vs HTTP/2: one loss during a page load',
         watch:
           'The browser C loads a page from S: in A over HTTP/1.1 with a connection for each file, in B over HTTP/2 with all files on one. One segment is lost in each. An outlined bar is data that has arrived but waits for the lost segment (head-of-line blocking). This affects one file in A, and nearly all files in B.',
-        try: 'Compare how long the page takes to load. Six connections also have six congestion windows: set HTTP/1.1 to one connection, and compare again. A then loses no segment, and is still slower. “Delay” leaves out the wait for a connection.',
+        try: 'Compare how long the page takes to load. Six connections also have six congestion windows: set HTTP/1.1 to one connection, and compare again. A then loses no segment, and is still slower.',
       },
       zh: {
         title: 'HTTP/1.1 与 HTTP/2：加载页面时丢了一个包',
         watch:
           '浏览器 C 从 S 加载网页：A 用 HTTP/1.1，每个文件一条连接；B 用 HTTP/2，所有文件共用一条。两边各丢了一个报文段。空心条是已经到达、却要等丢失的报文段补上的数据（队头阻塞）：A 里只有一个文件受影响，B 里几乎所有文件都受影响。',
-        try: '比较网页何时加载完成。六条连接还意味着六个拥塞窗口：把 HTTP/1.1 的连接数设为 1，再比较一次。这时 A 不丢包，却仍然更慢。“延迟”不含等待连接的时间。',
+        try: '比较网页何时加载完成。六条连接还意味着六个拥塞窗口：把 HTTP/1.1 的连接数设为 1，再比较一次。这时 A 不丢包，却仍然更慢。',
       },
     },
     suggestion: { in: 'A', set: { connections: 1 }, expect: ['pageCompleteMs > 1.3 * before'] },
