@@ -2,6 +2,7 @@
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, Metric, WorldView } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import { stateOf } from '../../shared/folds/access.ts';
 import { workMetric } from '../../shared/folds/headline.ts';
@@ -48,8 +49,14 @@ const conservation: Invariant<Table<number>> = {
 
 export const serviceInvariants: readonly Invariant[] = [conservation];
 
-function ofWorld(name: string, read: (worldView: WorldView) => number | null): Metric<null> {
-  return { name, on: [], initial: null, step: (value) => value, read: (_value, worldView) => read(worldView) };
+function ofWorld(name: string, read: (worldView: WorldView, time: Nanoseconds) => number | null): Metric<null> {
+  return {
+    name,
+    on: [],
+    initial: null,
+    step: (value) => value,
+    read: (_value, worldView, work) => read(worldView, work().time),
+  };
 }
 
 const failedBy =
@@ -99,8 +106,8 @@ export const serviceMetrics: readonly Metric[] = [
   ofWorld('requestsWaiting', (worldView) =>
     workingInstances(worldView).reduce((sum, { waiting }) => sum + waiting.size, 0),
   ),
-  ofWorld('bottleneckPercent', (worldView) => {
-    const [busiest] = busiestInstances(worldView);
+  ofWorld('bottleneckPercent', (worldView, time) => {
+    const [busiest] = busiestInstances(worldView, time);
     return busiest ? 100 * busiest.utilisation : null;
   }),
 ];

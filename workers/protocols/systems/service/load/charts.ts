@@ -53,8 +53,8 @@ export const loadCharts: ChartFold<Table<Reports>> = {
   on: ['service.load'],
   initial: emptyTable(),
   step: reported,
-  read(reports, _time, worldView) {
-    const running = busiestInstances(worldView).map(({ node, utilisation }) => ({
+  read(reports, time, worldView) {
+    const running = busiestInstances(worldView, time).map(({ node, utilisation }) => ({
       part: node,
       percent: Math.round(100 * utilisation),
     }));

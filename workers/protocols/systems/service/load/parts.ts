@@ -10,7 +10,7 @@ import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import type { Config, InstanceState, State } from '../state.ts';
 import { noNodeCounts, type CallCounts, type NodeCounts, type Snapshot } from './counters.ts';
-import { utilisationOf } from './utilisation.ts';
+import { accrued, utilisationOf } from './utilisation.ts';
 
 /** The time between two snapshots. */
 export type Period = { readonly first: Snapshot; readonly last: Snapshot; readonly query: SystemQuery };
@@ -31,11 +31,18 @@ export function workingInstances(worldView: WorldView, nodes = worldView.nodes):
   });
 }
 
-/** For each part that is up, its busiest instance with its utilisation in the last 60 s; the busiest first. */
-export function busiestInstances(worldView: WorldView): readonly { node: NodeId; utilisation: number }[] {
+/** For each part that is up, its busiest instance with its utilisation in the 60 s before `time`; the busiest first. */
+export function busiestInstances(
+  worldView: WorldView,
+  time: Nanoseconds,
+): readonly { node: NodeId; utilisation: number }[] {
   const all = worldView.nodes
     .flatMap((node) =>
-      workingInstances(worldView, [node]).map(({ part, load }) => ({ node, part, utilisation: utilisationOf(load) })),
+      workingInstances(worldView, [node]).map((state) => ({
+        node,
+        part: state.part,
+        utilisation: utilisationOf(accrued(state, time)),
+      })),
     )
     .sort((a, b) => b.utilisation - a.utilisation);
   return all.filter((instance) => all.find(({ part }) => part === instance.part) === instance);
