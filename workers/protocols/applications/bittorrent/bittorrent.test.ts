@@ -64,6 +64,11 @@ describe('a damaged piece', () => {
     expect(done.kernel.world.violations).toEqual([]);
   });
 
+  test('keeps its file from counting as complete', () => {
+    const { kernel } = ran(damagedPieces);
+    expect(kernel.folds.metricValues(kernel.world)['filesComplete']).toBe(peers.length - 1);
+  });
+
   test('without the rule hash-unchecked it is taken for a good one', () => {
     expect(
       ran({ ...damagedPieces, bugs: ['hash-unchecked'] }).kernel.world.violations.map(({ invariant }) => invariant),

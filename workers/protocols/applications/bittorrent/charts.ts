@@ -1,35 +1,62 @@
-/** How many pieces each peer has, and when they had all. */
+/** How many intact pieces each peer has, and when they had all. */
+import type { Fold } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
+import { lookUp } from '../../../core/util/names.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { lineChart } from '../../shared/charts/readings.ts';
+import { diskLostBy } from '../../shared/folds/access.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 
-/** `complete`: downloads that have ended, the last one at `completeAt`. */
-type Progress = { readonly curves: readonly Curve[]; readonly complete: number; readonly completeAt: Nanoseconds };
+type Download = { readonly have: number; readonly damaged: number; readonly completeAt: Nanoseconds | null };
+export type Progress = { readonly curves: readonly Curve[]; readonly downloads: { readonly [peer: string]: Download } };
+
+const notBegun: Download = { have: 0, damaged: 0, completeAt: null };
+
+export const progress: Fold<Progress> = {
+  on: ['bittorrent.piece', 'bittorrent.harm', 'intervention'],
+  initial: { curves: [], downloads: {} },
+  step(value, event) {
+    const wiped = diskLostBy(event);
+    const peer = wiped ?? String(event.node);
+    const known = lookUp(value.downloads, peer);
+    const [piece] = notesOf(event, 'bittorrent.piece');
+    // A seed downloads nothing, and so has no curve.
+    if (!piece && !(known && (wiped || notesOf(event, 'bittorrent.harm').length > 0))) return value;
+    const before = known ?? notBegun;
+    const download = wiped
+      ? notBegun
+      : {
+          have: Number(piece?.['have'] ?? before.have),
+          damaged: before.damaged + (!piece || piece['damaged'] ? 1 : 0),
+          completeAt: piece?.['form'] === 'complete' ? event.time : before.completeAt,
+        };
+    return {
+      curves: withPoint(value.curves, peer, [event.time, download.have - download.damaged]),
+      downloads: { ...value.downloads, [peer]: download },
+    };
+  },
+};
+
+/** When each download ended whose file is intact now. */
+export function intactDownloads({ downloads }: Progress): readonly Nanoseconds[] {
+  return Object.values(downloads).flatMap(({ damaged, completeAt }) => (damaged > 0 ? [] : (completeAt ?? [])));
+}
 
 const progressChart: ChartFold<Progress> = {
+  ...progress,
   name: 'bittorrent.progress',
-  on: ['bittorrent.piece'],
-  initial: { curves: [], complete: 0, completeAt: 0 },
-  step: (value, event) =>
-    notesOf(event, 'bittorrent.piece').reduce((progress, { node, have, form }) => {
-      const curves = withPoint(progress.curves, String(node), [event.time, Number(have)]);
-      return form === 'complete'
-        ? { curves, complete: progress.complete + 1, completeAt: event.time }
-        : { ...progress, curves };
-    }, value),
-  read({ curves, complete, completeAt }) {
-    const finding =
-      complete === 0
-        ? { key: 'bittorrent.chart.incomplete' }
-        : { key: 'bittorrent.chart.complete', args: { complete, time: Math.round(millisecondsOf(completeAt)) } };
+  read(value) {
+    const ends = intactDownloads(value);
+    const args = { complete: ends.length, time: Math.round(millisecondsOf(Math.max(0, ...ends))) };
     return lineChart({
       id: 'progress',
       title: { key: 'bittorrent.chart.progress' },
       unit: 'count',
-      lines: curves,
-      findings: [finding],
+      lines: value.curves,
+      findings: [
+        ends.length === 0 ? { key: 'bittorrent.chart.incomplete' } : { key: 'bittorrent.chart.complete', args },
+      ],
     });
   },
 };

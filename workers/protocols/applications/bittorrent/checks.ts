@@ -6,6 +6,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { counter, notesOf } from '../../shared/folds/notes.ts';
+import { intactDownloads, progress, type Progress } from './charts.ts';
 import { bittorrent } from './protocol.ts';
 import type { Message, State } from './state.ts';
 import { has } from './swarm.ts';
@@ -49,11 +50,11 @@ const choked = ofNotes(
 /** The part of a TCP segment that holds the messages of the layer above. */
 type Segment = { readonly carries?: readonly { readonly parcel?: { readonly message: Json } }[] };
 
-/** The pieces that no running peer has, and that are not on their way to one. */
+/** The pieces that no running peer has intact, and that are not on their way to one. */
 function lostPieces(worldView: WorldView): readonly number[] {
   const peers = peersIn(worldView);
   const [first] = peers;
-  if (!first || peers.every(({ state }) => !state.pieces.includes('0'))) return [];
+  if (!first || peers.every(({ state }) => !state.pieces.includes('0') && state.damaged.length === 0)) return [];
   // The segments of a peer that has crashed still arrive, although its send buffer is gone.
   const inSegments = (worldView.messages('tcp') as readonly Segment[]).flatMap(({ carries = [] }) =>
     carries.flatMap(({ parcel }) => parcel?.message ?? []),
@@ -61,8 +62,10 @@ function lostPieces(worldView: WorldView): readonly number[] {
   const sent: readonly Json[] = [...worldView.messages(bittorrent.name), ...inSegments];
   return Array.from(first.state.pieces, (_digit, piece) => piece).filter(
     (piece) =>
-      !peers.some(({ state }) => has(state.pieces, piece)) &&
-      !(sent as readonly Message[]).some((message) => message.kind === 'Piece' && message.piece === piece),
+      !peers.some(({ state }) => has(state.pieces, piece) && !state.damaged.includes(piece)) &&
+      !(sent as readonly Message[]).some(
+        (message) => message.kind === 'Piece' && message.piece === piece && !message.damaged,
+      ),
   );
 }
 
@@ -106,8 +109,14 @@ const told: Invariant = {
 
 export const bittorrentInvariants: readonly Invariant[] = [whole, choked, available, told];
 
+const filesComplete: Metric<Progress> = {
+  ...progress,
+  name: 'filesComplete',
+  read: (value) => intactDownloads(value).length,
+};
+
 export const bittorrentMetrics: readonly Metric[] = [
-  counter('filesComplete', 'bittorrent.piece', ({ form }) => form === 'complete'),
+  filesComplete,
   counter('piecesRefused', 'bittorrent.damaged', () => true),
 ];
 

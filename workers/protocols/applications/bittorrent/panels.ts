@@ -20,7 +20,11 @@ function cellsOf({ pieces, damaged, links }: State): readonly QueueCell[] {
 function project(state: State): View {
   if (state.role === 'network') return { glyph: 'network', numbers: {} };
   const [have, pieces] = [countOf(state.pieces), state.pieces.length];
-  const says = { key: 'bittorrent.says.have', args: { have, pieces } };
+  const damaged = state.damaged.length;
+  const says = {
+    key: damaged > 0 ? 'bittorrent.says.damaged' : 'bittorrent.says.have',
+    args: { have: have - damaged, pieces },
+  };
   return {
     glyph: 'sharer',
     queues: [{ name: '', cells: cellsOf(state), length: Math.min(pieces, CELLS), says }],
