@@ -115,7 +115,7 @@ export const texts = {
   'headline.pieces.rate': 'pieces/s',
   'headline.writes.delay': 'a write’s sending to its confirmation',
   'headline.writes.rate': 'writes/s',
-  'headline.batches.delay': 'sent to stored',
+  'headline.batches.delay': 'first reading to stored',
   'headline.batches.rate': 'batches/s',
 } as const;
 

@@ -114,6 +114,6 @@ export const texts = {
   'headline.pieces.rate': '块/秒',
   'headline.writes.delay': '写入到确认',
   'headline.writes.rate': '写入/秒',
-  'headline.batches.delay': '发出到入库',
+  'headline.batches.delay': '首个读数到入库',
   'headline.batches.rate': '批/秒',
 } as const;

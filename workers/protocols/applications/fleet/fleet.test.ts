@@ -59,6 +59,14 @@ test('above a broker, what the log missed comes when TCP tries again after the c
   expect(kernel.world.violations).toEqual([]);
 });
 
+test('a batch is timed from its first reading, so an outage lasts until the backlog is stored', () => {
+  const { kernel } = run(fleetBroker, 20 * SECOND);
+  const { headline, outages } = kernel.folds.report(kernel.world, 20 * SECOND)!;
+  expect(headline.delayP50Ms).toBeGreaterThan(500);
+  expect(outages).toHaveLength(1);
+  expect(outages[0]!.to).toBeGreaterThanOrEqual(kernel.world.losses.at(-1)!.time);
+});
+
 test('a batch counts once, and not again as the messages in which a broker carries it', () => {
   const { kernel } = run(fleetBroker, 13 * SECOND);
   const { headline, groups, outages } = kernel.folds.report(kernel.world, 13 * SECOND)!;
