@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { distance, type Point } from './geometry.ts';
+import { distance, nearestOn, straightCurve, type Point } from './geometry.ts';
 import { meshLayout } from './mesh.ts';
 import { grid, link, node } from '../testing/network.ts';
 import type { LinkSpec } from '../../../workers/core/model/topology.ts';
@@ -64,6 +64,14 @@ test('three servers with known clients are a cluster as well', () => {
   const at = laidOut(ids, full(ids), ['c1', 'c2']);
   expect(ids.map((id) => Math.sign(at(id).x))).toEqual([-1, 1, 1, -1, -1]);
   expect(at('c1').x).toBeLessThan(at('S1').x);
+});
+
+test.each([1, 2, 3])('no link of %i clients runs through the first of three servers', (count) => {
+  const clients = ['c1', 'c2', 'c3'].slice(0, count);
+  const ids = ['S1', 'S2', 'S3', ...clients];
+  const at = laidOut(ids, full(ids), clients);
+  const passing = clients.flatMap((client) => ['S2', 'S3'].map((server) => straightCurve(at(client), at(server))));
+  for (const curve of passing) expect(nearestOn(curve, at('S1')).distance).toBeGreaterThan(10);
 });
 
 test('whatever is no mesh is left to forces', () => {
