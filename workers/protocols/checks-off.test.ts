@@ -23,6 +23,7 @@ test.each([
   ['broker-stuck-request', 'zeromq.filter', { pattern: 'PUB/SUB' }],
   ['broker-mqtt-pipeline', 'broker.kept', { acknowledges: 'handled' }],
   ['message-causal-order', 'patterns.causal', { order: 'causal' }],
+  ['coordination-service-gone', 'consul.consistent', { mode: 'consistent' }],
 ])('in %s, %s is off unless %o is set', (id, check, set) => {
   const offFrom = (settings: JsonObject) =>
     indexOf(id, settings).invariants.find(({ name }) => name === check)!.offFrom;

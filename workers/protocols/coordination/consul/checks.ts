@@ -17,6 +17,7 @@ const consistentReads: Invariant<Reads> = {
   source:
     'Consul, Consistency Modes: consistent is strongly consistent, because the leader verifies with a quorum that it still leads; Ongaro, dissertation, section 6.4',
   sense: 'always',
+  isOff: offUnless(consul, ({ readers, mode }) => readers.length > 0 && (mode === 'consistent' || mode === 'all')),
   on: ['consul.catalogue', 'consul.verify', 'consul.read'],
   initial: { newest: 0, began: emptyTable<number>() },
   step(value, { effects }, _worldView, broken) {

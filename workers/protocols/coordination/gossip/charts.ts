@@ -50,7 +50,9 @@ function findingsOf(rumour: Rumour, config: Config, members: number, time: Nanos
   const { began, heard } = rumour;
   const { gossipInterval, gossipNodes } = config;
   const end = heard.length < members ? time : heard.at(-1)!;
-  const round = Math.floor((end - originOf(rumour, config)) / gossipInterval);
+  const rounds = (end - originOf(rumour, config)) / gossipInterval;
+  // With jitter the last member may hear a little before its round's time.
+  const round = heard.length < members ? Math.floor(rounds) : Math.round(rounds);
   const share = Math.round(1000 * expectedShare(round, members, gossipNodes)) / 10;
   return [
     { key: 'gossip.chart.reached', args: { heard: heard.length, members, time: millisecondsOf(end - began) } },

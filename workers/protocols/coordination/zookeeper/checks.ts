@@ -147,6 +147,7 @@ const newestRead: Invariant<Counted> = {
   source:
     'ZooKeeper Programmer’s Guide, "Consistency Guarantees": two clients need not see the same at the same time; sync() before a read is for those who have to',
   sense: 'always',
+  isOff: offUnless(zookeeper, ({ recipe }) => recipe === 'number'),
   on: ['zookeeper.propose', 'zookeeper.wrote', 'zookeeper.read-ask', 'zookeeper.got'],
   initial: { proposed: 0, newest: 0, from: 0, asked: {} },
   step(value, { event, effects }, _worldView, broken) {
