@@ -95,12 +95,16 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
           d={pathUntil(endOf(line), line, x, y)}
         />
       ))}
-      {drawn.map(({ letter, line, isHeavy }) => {
-        const run = runs.find((each) => each.letter === letter)!;
-        return isHeavy ? (
-          <Marks key={`${letter ?? ''} ${line.name}`} run={run} name={line.name} x={x} y={y} labelled={explained} />
-        ) : null;
-      })}
+      {drawn.map((each) => (
+        <Marks
+          key={`${each.letter ?? ''} ${each.line.name}`}
+          run={runOf(each)}
+          drawn={each}
+          x={x}
+          y={y}
+          labelled={explained}
+        />
+      ))}
       {labelled.map((each, index) => (
         <text
           key={`${each.letter ?? ''} ${each.line.name}`}
@@ -117,7 +121,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
 
 type MarksProps = {
   readonly run: RunChart<'lines'>;
-  readonly name: string;
+  readonly drawn: DrawnLine;
   readonly x: Scale;
   readonly y: Scale;
   readonly labelled: boolean;
@@ -125,16 +129,18 @@ type MarksProps = {
 
 /**
  * The marks of one line. On a rising line there is room to the left of a step, and to the right of a cross below it.
+ * A faint line keeps only its crosses, because the chart's key announces them.
  */
-function Marks({ run: { chart, names }, name, x, y, labelled }: MarksProps): ReactNode {
+function Marks({ run: { chart, names }, drawn: { line, isHeavy }, x, y, labelled }: MarksProps): ReactNode {
   const text = useText();
   const [left, right] = x.range() as [number, number];
   const marks = (chart.marks?.points ?? []).filter(
-    (mark) => mark.name === name && x(mark.time) >= left && mark.value >= y.domain()[0]!,
+    (mark) =>
+      mark.name === line.name && (isHeavy || mark.refused) && x(mark.time) >= left && mark.value >= y.domain()[0]!,
   );
   return marks.map(({ time, value, refused, text: { key, args } }) => {
     const label = text(runtimeKey(key), args, names);
-    const fits = labelled && labelWidth(label) < (refused ? right + HALF_A_TICK - x(time) : x(time) - left);
+    const fits = labelled && isHeavy && labelWidth(label) < (refused ? right + HALF_A_TICK - x(time) : x(time) - left);
     return (
       <g key={`${time} ${value} ${key}`} transform={`translate(${x(time)} ${y(value)})`}>
         {refused ? <path className="cross" d="M-3.5-3.5l7 7m0-7l-7 7" /> : <circle className="db" r={3} />}

@@ -10,8 +10,8 @@ export const oneValue: CourseLesson = {
     {
       when: { note: 'paxos.prepare', after: 15 * MILLISECOND },
       says: {
-        en: 'Paxos lets nodes agree on one value. S1 and S2 can be proposers, which suggest values; until then they are learners, which wait for the result. The other three are acceptors, which vote. S1 wants “tea”, and begins a ballot: an attempt with a number.',
-        zh: 'Paxos 让多个节点就一个值达成一致。S1 和 S2 可以当“提议者”，负责提出值；提议之前，它们只是等待结果的“学习者”。另外三个是“接受者”，负责表决。S1 想选“tea”，于是发起一轮带编号的“提案”。',
+        en: 'Paxos lets nodes agree on one value. S1 and S2 are proposers, which suggest values. The other three are acceptors, which vote. S1 wants “tea”, and begins a ballot: an attempt with a number.',
+        zh: 'Paxos 让多个节点就一个值达成一致。S1 和 S2 是“提议者”，负责提出值。另外三个是“接受者”，负责表决。S1 想选“tea”，于是发起一轮带编号的“提案”。',
       },
     },
     {

@@ -144,8 +144,15 @@ function overlapOf([one, other]: readonly Majority[]): readonly TextRef[] {
  * The chart's captions on the outcome. A value is chosen once a majority has accepted it, even before any node knows
  * that.
  */
-function outcomeOf({ ballots, majority, tallies: [tally], refused, chosen }: Stairs): readonly TextRef[] {
-  if (chosen.length > 0) return chosen.map((args) => ({ key: 'paxos.chart.chosen', args }));
+function outcomeOf({ ballots, majority, tallies, refused, chosen }: Stairs): readonly TextRef[] {
+  if (chosen.length > 0) {
+    return chosen.map((args) => {
+      const won = tallies.filter(({ value, by }) => value === args['value'] && by.length >= majority);
+      const ballot = Math.min(Number(args['ballot']), ...won.map((each) => each.ballot));
+      return { key: 'paxos.chart.chosen', args: { ...args, ballot } };
+    });
+  }
+  const [tally] = tallies;
   const most = tally && { ballot: tally.ballot, value: tally.value, accepts: tally.by.length };
   if (most && most.accepts >= majority) return [{ key: 'paxos.chart.unlearned', args: most }];
   return [

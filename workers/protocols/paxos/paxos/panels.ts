@@ -28,6 +28,12 @@ function saysOf({
   return acceptor && ballot > 0 ? { key: 'paxos.says.nothing' } : null;
 }
 
+function roleOf({ chosen, wish, acceptor, proposer }: ServerState): string {
+  if (chosen) return 'informed';
+  if (wish) return 'proposer';
+  return acceptor ? 'acceptor' : proposer ? 'idle-proposer' : 'learner';
+}
+
 function project(state: State): View {
   if (state.role === 'client') {
     return {
@@ -40,7 +46,7 @@ function project(state: State): View {
   const says = saysOf(state);
   return {
     glyph: 'disc',
-    role: state.chosen ? 'informed' : state.wish ? 'proposer' : state.acceptor ? 'acceptor' : 'learner',
+    role: roleOf(state),
     ...(state.ballot > 0 && { badge: `B${state.ballot}` }),
     ...(says && { says }),
     ...(state.wish &&

@@ -167,6 +167,12 @@ test('section 2.2: a value is chosen when a majority has accepted it, before its
   expect(keys).toEqual(['paxos.chart.open', 'paxos.chart.unlearned', 'paxos.chart.chosen']);
 });
 
+test('the chart names the ballot that chose the value, not the later one in which a proposer learned of it', () => {
+  const { kernel } = run(round, round.horizon, [at(160 * MILLISECOND, { kind: 'crash', node: 'S1' })]);
+  const [chart] = kernel.folds.chartReading(kernel.world, kernel.worldView).charts;
+  expect(chart?.kind === 'lines' && chart.findings?.[0]).toMatchObject({ args: { value: 'tea', ballot: 2 } });
+});
+
 test('a value stays chosen when one of the acceptors that chose it crashes', () => {
   const { kernel } = run(round, 140 * MILLISECOND, [at(135 * MILLISECOND, { kind: 'crash', node: 'S4' })]);
   expect(kernel.folds.chartReading(kernel.world, kernel.worldView).charts).toMatchObject([

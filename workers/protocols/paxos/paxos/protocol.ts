@@ -13,7 +13,7 @@ import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { receiveAtClient, startClient } from './client.ts';
 import { learnChosenValue, onAccepted, onPromise, onRefused, sendPrepare, proposeValue } from './proposer.ts';
-import { acceptorsOf, type Process } from './roles.ts';
+import { acceptorsOf, activeProposersOf, type Process } from './roles.ts';
 import type { Config, Disk, Message, Request, ServerState, State, Timer } from './state.ts';
 import { paxosService } from '../../../wire/codecs/services/consensus-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
@@ -21,6 +21,7 @@ import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 const blank: ServerState = {
   role: 'server',
   acceptor: false,
+  proposer: false,
   ballot: 0,
   accepted: null,
   wish: null,
@@ -32,7 +33,11 @@ const blank: ServerState = {
 };
 
 function startServer(self: Process, disk: Disk | undefined): ServerState {
-  const fresh = { ...blank, acceptor: acceptorsOf(self).includes(self.id) };
+  const fresh = {
+    ...blank,
+    acceptor: acceptorsOf(self).includes(self.id),
+    proposer: activeProposersOf(self).includes(self.id),
+  };
   if (!disk) return fresh;
   noteRecovery(self, disk, fresh.acceptor);
   return { ...fresh, ...disk };

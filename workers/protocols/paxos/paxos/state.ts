@@ -30,6 +30,8 @@ export type ServerState = {
   readonly role: 'server';
   /** Whether this node is an acceptor; other nodes only propose and learn. */
   readonly acceptor: boolean;
+  /** Whether this node may start ballots. */
+  readonly proposer: boolean;
   /** As acceptor: the highest ballot promised. As proposer: the current ballot, unless a higher one has been seen. */
   readonly ballot: number;
   /** As acceptor: the newest proposal that it has accepted. */

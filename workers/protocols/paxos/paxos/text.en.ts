@@ -79,6 +79,7 @@ export const texts = {
   'paxos.says.nothing': 'accepted nothing yet',
   'paxos.says.chosen': 'chosen: {value}',
   'role.proposer': 'Proposer',
+  'role.idle-proposer': 'Idle proposer',
   'role.acceptor': 'Acceptor',
   'role.learner': 'Learner',
   'role.informed': 'Knows the outcome',

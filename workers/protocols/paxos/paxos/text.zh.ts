@@ -70,6 +70,7 @@ export const texts = {
   'paxos.says.nothing': '尚未接受任何值',
   'paxos.says.chosen': '已选定：{value}',
   'role.proposer': '提议者',
+  'role.idle-proposer': '空闲的提议者',
   'role.acceptor': '接受者',
   'role.learner': '学习者',
   'role.informed': '已知结果',

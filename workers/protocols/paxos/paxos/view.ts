@@ -34,6 +34,7 @@ export const paxosAppearance: ProtocolAppearance<Message, Request> = {
   compares: { ballot: ({ numbers }) => numbers['ballot'] },
   roles: {
     proposer: { look: 'dashed', hue: 'orange' },
+    'idle-proposer': { look: 'open', hue: 'orange' },
     acceptor: { look: 'open', hue: 'violet' },
     learner: { look: 'open', hue: 'slate' },
     informed: { look: 'solid', hue: 'blue' },
