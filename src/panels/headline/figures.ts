@@ -181,8 +181,7 @@ export function figuresOf(
   const period = isEarly ? text('headline.from-start') : lastWindow(window, text);
   const hasWaits = unit !== 'packets' && readings.some(({ failed, overdue }) => failed + overdue > 0);
   const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
-  // A scripted request to a server that is down makes no event, and a follower's refusal is only a redirection.
-  // A failed write is repeated.
+  // A follower's refusal is only a redirection. A failed write is repeated.
   const scope = unit === 'entries' ? 'not-all' : unit === 'writes' && 'of-attempts';
   const reliabilityPeriod = scope ? text(`headline.${scope}`, { period }) : period;
   const main =

@@ -9,7 +9,7 @@ export const texts = {
   'headline.with-waits': '{period}, incl. overdue and timeouts',
   'headline.not-all': '{period}; not all counted',
   'headline.entries.left-out':
-    '{formula}. Not counted: requests to a crashed server, and those that a follower refuses while there is a leader, unless the clients are stuck with that follower.',
+    '{formula}. Not counted: requests to a follower or a crashed server while there is a leader, unless the clients are stuck with that server.',
   'headline.of-attempts': '{period}, of attempts',
   'headline.now': 'now',
   'headline.delay': 'Delay',

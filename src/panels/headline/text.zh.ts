@@ -8,7 +8,7 @@ export const texts = {
   'headline.with-waits': '{period}，含逾期和超时',
   'headline.not-all': '{period}；并非全部计入',
   'headline.entries.left-out':
-    '{formula}。不计入：发给已崩溃服务器的请求，以及有领导者时被跟随者拒绝的请求（除非客户端一直卡在这个跟随者上）。',
+    '{formula}。不计入：有领导者时发给跟随者或已崩溃服务器的请求（除非客户端一直卡在这台服务器上）。',
   'headline.of-attempts': '{period}，按每次尝试计',
   'headline.now': '当前',
   'headline.delay': '延迟',

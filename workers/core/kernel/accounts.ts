@@ -13,8 +13,9 @@ import {
 } from '../model/headline.ts';
 import type { Fold, WorldView } from '../model/invariant.ts';
 import type { ProtocolEntry } from '../model/protocol.ts';
-import type { Scenario } from '../model/scenario.ts';
+import type { Scenario, WorkloadRequest } from '../model/scenario.ts';
 import { MILLISECOND, SECOND, TIME_MAX, type Nanoseconds } from '../model/time.ts';
+import type { NodeId } from '../model/topology.ts';
 import { AccountDraft, emptyAccount, type Account, type AccountRules } from '../model/work/account.ts';
 import {
   computeFigures,
@@ -34,7 +35,8 @@ import type { World } from './world.ts';
 /** Returns the simulation state just after the event that is being counted. */
 type Present = () => { readonly world: World; readonly worldView: WorldView };
 
-type Kept = { readonly account: Account; readonly memory: Json };
+/** `unheard`: the scheduled requests to nodes that are down, in order of time. They pass without an event. */
+type Kept = { readonly account: Account; readonly memory: Json; readonly unheard: readonly WorkloadRequest[] };
 
 /** The grace period in which the first requests may wait for elections, connections and subscriptions. */
 const STARTUP = 5 * SECOND;
@@ -82,6 +84,14 @@ function longestRoundTrip({ topology }: Scenario): Nanoseconds {
   return topology.links.reduce((longest, link) => Math.max(longest, roundTrip(link)), 0);
 }
 
+function requestsTo({ eventQueue, processes, nodes }: World, node: NodeId): readonly WorkloadRequest[] {
+  return eventQueue.entries().flatMap(({ time, work }) => {
+    if (work.kind !== 'request') return [];
+    const process = processes[work.process]!;
+    return nodes[process.node]!.spec.id === node ? [{ time, node, process: process.name, request: work.request }] : [];
+  });
+}
+
 /** A reducer over events that counts one protocol's requests or messages as offered, done or failed. */
 export class AccountFold implements Fold<Kept> {
   readonly on: readonly string[];
@@ -101,7 +111,7 @@ export class AccountFold implements Fold<Kept> {
     present: Present,
   ) {
     this.on = [...new Set([...headline.on, 'intervention'])];
-    this.initial = { account: emptyAccount, memory: headline.initial };
+    this.initial = { account: emptyAccount, memory: headline.initial, unheard: [] };
     this.entry = own;
     this.headline = headline;
     this.countsBelow = headline.countsBelow === true && (headline.concerns?.(scenario) ?? true);
@@ -124,7 +134,9 @@ export class AccountFold implements Fold<Kept> {
     };
   }
 
-  step({ account, memory }: Kept, event: TapeEvent): Kept {
+  step(kept: Kept, event: TapeEvent): Kept {
+    const { account, memory, unheard: remaining } = this.#withUnheard(kept, event.time - 1);
+    let unheard = remaining;
     const work = new AccountDraft(account, this.#rules, event.time, event.node);
     const { world, worldView } = this.#present();
     work.noteIntervention(event);
@@ -132,12 +144,30 @@ export class AccountFold implements Fold<Kept> {
     const after = this.headline.observe(work, { event, worldView, dropped }, memory);
     for (const effect of event.effects) {
       if ((effect.kind === 'node' && !effect.up) || effect.kind === 'removed-node') work.failAllOf(effect.node);
+      if (effect.kind === 'node' && this.headline.unheard) {
+        const others = unheard.filter(({ node }) => node !== effect.node);
+        unheard = effect.up ? others : [...others, ...requestsTo(world, effect.node)].sort((a, b) => a.time - b.time);
+      }
     }
-    return { account: work.finish(), memory: after };
+    return { account: work.finish(), memory: after, unheard };
   }
 
-  read({ account }: Kept, time: Nanoseconds): AccountReading {
-    const reading = readAccount(account, this.#rules, time);
+  /** Counts the requests to nodes that are down, up to and including a time. */
+  #withUnheard(kept: Kept, until: Nanoseconds): Kept {
+    let { account } = kept;
+    let passed = 0;
+    for (const request of kept.unheard) {
+      if (request.time > until) break;
+      const work = new AccountDraft(account, this.#rules, request.time, request.node);
+      this.headline.unheard!(work, request, kept.memory);
+      account = work.finish();
+      passed++;
+    }
+    return passed === 0 ? kept : { ...kept, account, unheard: kept.unheard.slice(passed) };
+  }
+
+  read(kept: Kept, time: Nanoseconds): AccountReading {
+    const reading = readAccount(this.#withUnheard(kept, time).account, this.#rules, time);
     const all = reading.groups.map((group) => ({ ...group, name: this.#nameOf(group.name) }));
     const details = all.filter(({ name }) => this.headline.isDetail?.(name));
     return { ...reading, groups: all.filter((group) => !details.includes(group)), details };

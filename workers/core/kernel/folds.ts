@@ -423,8 +423,13 @@ export class Folds {
    */
   isWaiting(world: World): boolean {
     return this.#accounts.some((_account, index) => {
-      const { open, agreement, groups } = this.#kept(world, index).account;
-      return open.size > 0 || agreement?.value === null || tableValues(groups).some(({ trouble }) => trouble !== null);
+      const { account, unheard } = this.#kept(world, index);
+      const { open, agreement, groups } = account;
+      return (
+        open.size + unheard.length > 0 ||
+        agreement?.value === null ||
+        tableValues(groups).some(({ trouble }) => trouble !== null)
+      );
     });
   }
 

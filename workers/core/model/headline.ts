@@ -5,7 +5,7 @@
 import type { Json } from '../util/json.ts';
 import type { TapeEvent } from './event.ts';
 import type { WorldView } from './invariant.ts';
-import type { Scenario } from './scenario.ts';
+import type { Scenario, WorkloadRequest } from './scenario.ts';
 import type { Nanoseconds } from './time.ts';
 import type { AccountDraft, Agreement, DroppedPacket } from './work/account.ts';
 import type { HeadlineFigures, RunOutage, WorkCounts, WorkSummary } from './work/reading.ts';
@@ -98,6 +98,8 @@ export interface Headline<Memory extends Json = Json> {
    * @returns the next value of `memory`, the state that this function keeps between events
    */
   observe(work: AccountDraft, observed: Observed, memory: Memory): Memory;
+  /** Records a scheduled request to a node that is down, which causes no event. */
+  unheard?(work: AccountDraft, request: WorkloadRequest, memory: Memory): void;
 }
 
 /**

@@ -63,6 +63,7 @@ export const preVote = raftScenario({
     },
   },
   suggestion: {
+    label: { en: 'Follow S5 from 3 s', zh: '从 3 s 起跟踪 S5' },
     at: 3 * SECOND,
     select: 'S5',
     expect: [noted('raft.concede', { node: 'S5', term: 1 }), 'leaderElections = 1'],

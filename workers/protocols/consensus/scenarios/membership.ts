@@ -37,7 +37,12 @@ export const membership = raftScenario({
       try: '观察新配置写入日志时，多数派怎样从 2 台变成 3 台。S1 什么时候退位？为什么不能更早？',
     },
   },
-  suggestion: { at: 4 * SECOND, select: 'S1', expect: [noted('raft.removed', { node: 'S1' })] },
+  suggestion: {
+    label: { en: 'Follow S1 from 4 s', zh: '从 4 s 起跟踪 S1' },
+    at: 4 * SECOND,
+    select: 'S1',
+    expect: [noted('raft.removed', { node: 'S1' })],
+  },
   topology,
   processes: started(['S1', 'S2', 'S3']),
   parameters: [...timingParameters, ...raftParameters('membership')],

@@ -31,6 +31,18 @@ test('promises are asked for once; then every command is one round trip to each 
   expect([count('Prepare'), count('Promise'), count('Accept'), count('Accepted')]).toEqual([4, 4, 80, 80]);
 });
 
+test('commands that are addressed to the crashed leader fail, each at its own time', () => {
+  const reportAt = (time: number) => {
+    const { kernel } = run(
+      { ...multi, interventions: [happens('crash', 300 * MILLISECOND, { kind: 'crash', node: 'S1' })] },
+      time,
+    );
+    return kernel.folds.report(kernel.world, time)!.headline;
+  };
+  expect(reportAt(400 * MILLISECOND)).toMatchObject({ done: 5, failed: 2 });
+  expect(reportAt(multi.horizon)).toMatchObject({ done: 5, failed: 15, reliability: 0.25 });
+});
+
 test('a gap: the next leader closes it with a no-op, and all logs are the same', () => {
   const done = toEnd(gap);
   expect(notes(done, 'multi-paxos.leader').at(-1)!.args).toMatchObject({ slots: 1, gaps: 1 });

@@ -26,12 +26,12 @@ export const multi = paxosScenario({
       title: 'Multi-Paxos: prepare once, accept often',
       watch:
         'S1 asks for promises once, for all slots of the log. After that each command takes one round trip: an Accept and its reply.',
-      try: 'Count the messages of the first command and of the second. Then crash S1: what does the next leader have to do first? The remaining commands are addressed to S1: they reach nobody, and no figure counts them.',
+      try: 'Count the messages of the first command and of the second. Then crash S1: what does the next leader have to do first? The remaining commands are still addressed to S1, so they fail.',
     },
     zh: {
       title: 'Multi-Paxos：准备一次，接受多次',
       watch: 'S1 只请求一次承诺，适用于日志的所有槽位。此后每条命令只需一次往返：发出 Accept，收到答复。',
-      try: '数一数第一条和第二条命令各用了多少消息。然后让 S1 崩溃：下一个领导者首先要做什么？剩下的命令都是发给 S1 的，没有人收到，各项指标也不计入。',
+      try: '数一数第一条和第二条命令各用了多少消息。然后让 S1 崩溃：下一个领导者首先要做什么？剩下的命令仍然发给 S1，所以都会失败。',
     },
   },
   suggestion: {

@@ -61,8 +61,18 @@ function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }
 }
 
 /**
- * An entry has failed when another one is applied in its place. A refused one has failed if the cluster has no leader,
- * or if no server has accepted a proposal since the refusing one did: the clients have not found the new leader.
+ * A proposal that a server refuses, or misses while it is down, has failed if the cluster has no leader, or if no other
+ * server has accepted a proposal since this one did: the clients have not found the new leader.
+ */
+function failIfInVain(work: AccountDraft, server: NodeId | null, proposer: NodeId | null): boolean {
+  if (work.agreement?.value !== null && server !== proposer) return false;
+  work.send('refused');
+  work.fail('refused');
+  return true;
+}
+
+/**
+ * An entry has failed when another one is applied in its place.
  * @returns the next `proposer` of `Memory`
  */
 function followEntries(
@@ -72,7 +82,6 @@ function followEntries(
   before: NodeId | null,
 ): NodeId | null {
   const { words, refuses, hasRisingTerms } = cluster;
-  const isInVain = event.input.kind === 'request' && (work.agreement?.value === null || event.node === before);
   let proposer = before;
   const entryIn = (args: NoteArgs): string => `${numberKey(Number(args[words.index]))} ${String(args[words.tells])}`;
   for (const effect of event.effects) {
@@ -81,11 +90,8 @@ function followEntries(
     if (key === words.proposes) {
       work.send(entryIn(args));
       proposer = event.node;
-    } else if (refuses.includes(key) && isInVain) {
-      work.send('refused');
-      work.fail('refused');
     } else if (refuses.includes(key) && event.input.kind === 'request') {
-      proposer ??= event.node;
+      if (!failIfInVain(work, event.node, before)) proposer ??= event.node;
     } else if (key === words.applies) {
       work.deliver(entryIn(args));
       const next = numberKey(Number(args[words.index]) + 1);
@@ -98,14 +104,18 @@ function followEntries(
 
 /** Entries count from their proposal to their first application. */
 export function logHeadline(cluster: Cluster): Headline<Memory> {
-  const { words, refuses, reconfigures = [] } = cluster;
+  const { protocol, words, refuses, reconfigures = [] } = cluster;
   return {
     unit: 'entries',
-    on: ['start', words.leads, ...words.leaves, words.proposes, words.applies, ...refuses, ...reconfigures],
+    on: ['start', 'exit', words.leads, ...words.leaves, words.proposes, words.applies, ...refuses, ...reconfigures],
     initial: { leader: { node: null, term: 0 }, proposer: null },
     observe(work, observed, memory) {
       const proposer = followEntries(cluster, work, observed, memory.proposer);
       return { leader: followLeader(cluster, work, observed, memory.leader), proposer };
+    },
+    unheard(work, { node, process, request }, { proposer }) {
+      const isProposal = process === protocol && (request as { readonly kind: string }).kind === 'propose';
+      if (isProposal) failIfInVain(work, node, proposer ?? node);
     },
   };
 }
