@@ -50,6 +50,14 @@ export function endOfStory(index: TapeIndex | null, opening: Nanoseconds, horizo
   return last > opening ? Math.ceil(last * STORY_ROOM) : Infinity;
 }
 
+/**
+ * The longest rail that a time needs: twice the horizon, doubled until the time fits. A run with rare heartbeats is
+ * computed far beyond that, since it is loaded by the thousand events.
+ */
+export function roomFor(time: Nanoseconds, horizon: Nanoseconds): Nanoseconds {
+  return horizon * 2 ** Math.max(1, Math.ceil(Math.log2((time * STORY_ROOM) / horizon)));
+}
+
 export function valueOf(kind: AxisKind, { event, time }: Playhead): number {
   return kind === 'time' ? time : Math.max(0, event);
 }

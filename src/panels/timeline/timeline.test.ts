@@ -2,7 +2,19 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { BranchInfo, TapeIndex } from '../../../workers/service/contract.ts';
 import { VIOLATIONS_MAX } from '../../../workers/core/model/invariant.ts';
-import { endOfStory, extentOf, following, fromX, lastKept, moved, silhouette, snapTo, toX, zoomed } from './axis.ts';
+import {
+  endOfStory,
+  extentOf,
+  following,
+  fromX,
+  lastKept,
+  moved,
+  roomFor,
+  silhouette,
+  snapTo,
+  toX,
+  zoomed,
+} from './axis.ts';
 import { bracketsPath } from './brackets.ts';
 import { lanesOf, placeLanes } from './lanes.ts';
 import { parsePosition } from './position.ts';
@@ -187,4 +199,8 @@ test('the rail says where the marks of a check stop because no more violations a
     Array.from({ length }, (_, event) => ({ kind: 'violation' as const, id, event, time: event }));
   const full = marks('one-leader', VIOLATIONS_MAX);
   expect(lastKept([...full, ...marks('agreement', VIOLATIONS_MAX - 1)])).toEqual([full.at(-1)]);
+});
+
+test('the rail has room for twice the horizon, and doubles for what comes later', () => {
+  expect([0, 14, 21, 100].map((time) => roomFor(time, 10))).toEqual([20, 20, 40, 160]);
 });

@@ -3,25 +3,29 @@ import { useStore } from 'zustand';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
-import { endOfStory } from './axis.ts';
+import { endOfStory, roomFor } from './axis.ts';
 
 /** A user who has changed the run writes the story, and may need all of the time. */
 function endOf({ index, info, branches }: SessionState): Nanoseconds {
-  return branches.length > 1 ? Infinity : endOfStory(index, info.scenario.opening.time, info.scenario.horizon);
+  const { opening, horizon } = info.scenario;
+  const room = roomFor(index?.marks.at(-1)?.time ?? 0, horizon);
+  return branches.length > 1 ? room : Math.min(room, endOfStory(index, opening.time, horizon));
 }
 
-/** Where the rail ends at first: soon after the story of each run. Infinity once the playhead has gone further. */
+/** Where the rail ends at first: soon after the story of each run. It grows when the playhead goes further. */
 export function useStoryEnd(session: Session): Nanoseconds {
   const [first, second = first] = useRuns(session);
-  const end = Math.max(useStore(first!.session.store, endOf), useStore(second!.session.store, endOf));
-  const [passed, setPassed] = useState<Session | null>(null);
+  const story = Math.max(useStore(first!.session.store, endOf), useStore(second!.session.store, endOf));
+  const [passed, setPassed] = useState<{ readonly run: Session; readonly end: Nanoseconds } | null>(null);
   const run = first!.session;
+  const end = Math.max(story, passed?.run === run ? passed.end : 0);
   useEffect(() => {
     const look = (): void => {
-      if (run.player.playhead.time > end) setPassed(run);
+      const { time } = run.player.playhead;
+      if (time > end) setPassed({ run, end: roomFor(time, run.store.getState().info.scenario.horizon) });
     };
     look();
     return run.player.onFrame(look);
   }, [run, end]);
-  return passed === run ? Infinity : end;
+  return end;
 }
