@@ -44,6 +44,15 @@ test('a moment after an outage is not failing, although too little has been done
   expect(verdictAt('raft-lease', 8, 9)).not.toMatch(/^Recovering/);
 });
 
+test('a run recovers while its backlog drains in time, and not once nothing is left', () => {
+  expect(verdictAt('broker-rabbitmq-pipeline', 4, 15)).toBe('Recovering: invoices: 4 failed');
+  expect(verdictAt('broker-mqtt-shutdown', 17.3, 45)).toBe('Healthy: outage from 1.25 s to 12.6 s');
+});
+
+test('trouble does not build up in a lull of an outage that has already shown', () => {
+  expect(verdictAt('broker-same-job', 9.5, 21)).toMatch(/^In trouble/);
+});
+
 test('programs that queue for a held lock have not finished their work', () => {
   expect(verdictAt('coordination-lock', 5.5)).toBe('Healthy: no outage so far');
   expect(verdictAt('coordination-zookeeper-stop', 4.5)).toBe('Healthy: no outage so far');

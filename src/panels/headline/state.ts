@@ -46,14 +46,18 @@ type Group = WorkReport['groups'][number];
 
 /**
  * An outage outlasts its failures until enough work is in time again, or while one group hangs. Overdue work falls no
- * further behind once nothing comes, or more is done than comes.
+ * further behind once nothing comes, or more is done than comes. A backlog that drains in time is a recovery.
  */
 function nameOf({ state, overdue, recent }: Pick<Group, 'state' | 'overdue' | 'recent'>) {
+  if (state === 'failing' && overdue + recent.failed + recent.offered === 0 && recent.done > 0) return 'ended';
   const isNotGrowing = overdue > 0 && (recent.offered === 0 || recent.done > recent.offered);
   return (state === 'falling-behind' && isNotGrowing) || (state === 'failing' && recent.failed === 0)
     ? 'trouble'
     : state;
 }
+
+const lookOf = (work: Parameters<typeof nameOf>[0]): WorkState =>
+  nameOf(work) === 'ended' ? 'falling-behind' : work.state;
 
 /** A protocol's own packets say nothing about its health: routers that count to infinity deliver them all. */
 function stateTitle(report: WorkReport, { unit }: HeadlineSubject, text: Translate): string {
@@ -67,8 +71,9 @@ function stateTitle(report: WorkReport, { unit }: HeadlineSubject, text: Transla
     const isPartial = report.groups.some((group) => isWell(group.state) && group.done > 0);
     return text(isPartial ? 'headline.state.ran-out.some' : 'headline.state.ran-out');
   }
-  const name = text(`headline.state.${nameOf(report.headline)}`);
-  return text('headline.state.since', { state: name, time: shortInstant(since) });
+  const name = nameOf(report.headline);
+  const title = text(`headline.state.${name}`);
+  return name === 'ended' ? title : text('headline.state.since', { state: title, time: shortInstant(since) });
 }
 
 function agreementLine({ headline }: WorkReport, text: Translate): string | null {
@@ -184,6 +189,13 @@ function inHindsight({ headline: { state, time }, outages: known }: WorkReport, 
   return { begun, ended: lasting && outages.findLast(({ to }) => to !== null && lasting.from < to && to <= time) };
 }
 
+/** After an outage that the report still takes for lasting. With no work open or coming, nothing is left to prove. */
+function afterOutage({ headline: { pending, overdue, recent } }: WorkReport, text: Translate): Omit<Verdict, 'detail'> {
+  if (pending + overdue + recent.offered > 0) return { look: 'falling-behind', title: text('headline.state.ended') };
+  const isWhole = (recent.reliability ?? 1) >= HEALTHY_RELIABILITY;
+  return { look: 'healthy', title: text(isWhole ? 'headline.state.healthy' : 'headline.state.recovered') };
+}
+
 /** A group's state, in the words that the run's state has at the same time. */
 export function groupVerdict(
   group: Group,
@@ -196,8 +208,8 @@ export function groupVerdict(
     const look = isOver && atRest(report).headline.state === 'idle' ? 'idle' : state;
     return { look, title: text(`headline.state.${look}`) };
   }
-  if (inHindsight(report, outages).ended) return { look: 'falling-behind', title: text('headline.state.ended') };
-  return { look: state, title: text(`headline.state.${hasRunOut(report) ? 'ran-out' : nameOf(group)}`) };
+  if (inHindsight(report, outages).ended) return afterOutage(report, text);
+  return { look: lookOf(group), title: text(`headline.state.${hasRunOut(report) ? 'ran-out' : nameOf(group)}`) };
 }
 
 /**
@@ -212,18 +224,16 @@ export function verdictOf(
   text: Translate,
 ): Verdict {
   const report = isOver ? atRest(measured) : measured;
-  const { state, recent } = report.headline;
+  const { state, recent, overdue } = report.headline;
   const [title, detail] = [stateTitle(report, subject, text), stateDetail(report, subject, text)];
   if (subject.unit === 'packets') return { look: 'idle', title, detail };
   const { begun, ended } = inHindsight(report, outages);
-  if (ended) {
-    const span = spanOf(ended.from, ended.to!);
-    return { look: 'falling-behind', title: text('headline.state.ended'), detail: text('headline.recovered', span) };
-  }
-  if (!isWell(state)) return { look: state, title, detail };
+  if (ended) return { ...afterOutage(report, text), detail: text('headline.recovered', spanOf(ended.from, ended.to!)) };
+  if (!isWell(state)) return { look: lookOf(report.headline), title, detail };
   if (begun) {
     // Too little has failed yet, and an intervention may still avert the outage.
-    const name = recent.failed + recent.overdue > 0 ? 'trouble' : 'begun';
+    const hasShown = report.outages.some(({ from }) => from >= begun.from);
+    const name = hasShown || overdue + recent.failed + recent.overdue > 0 ? 'trouble' : 'begun';
     const foreseen = text('headline.begun', { time: shortInstant(begun.from) });
     return { look: 'falling-behind', title: text(`headline.state.${name}`), detail: foreseen };
   }
