@@ -103,7 +103,9 @@ test('probes tell their outage and their new route', () => {
   const abilene = builtinScenarios.find(({ id }) => id === 'routing-abilene')!;
   const { said, detail } = follow(abilene, [12, cut('DNVR-KSCY')]);
   expect(said).toMatch(/^The outage lasted .+ \(probes: \d+ failed\)\. The route is now STTL → SNVA → .* → NYCM\.$/);
-  expect(detail).toMatch(/^The route was broken for .+ until the next probe has arrived\. The median delay went from /);
+  expect(detail).toMatch(
+    /^The route was broken for .+ until the next probe has arrived\. The median delay over the last .+ went from /,
+  );
 });
 
 test('a link that no probe takes breaks routes, and loses no traffic', () => {

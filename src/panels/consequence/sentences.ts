@@ -91,11 +91,14 @@ function tellLeader({ leader }: Consequence): Sentence | null {
   return { key: leader.before === leader.after ? 'consequence.leader.same' : 'consequence.leader.new', args };
 }
 
-function tellDelay({ delay: { before, after }, outage }: Consequence, unit: HeadlineUnit): Sentence | null {
+function tellDelay(
+  { delay: { before, after, window }, outage, end }: Consequence,
+  unit: HeadlineUnit,
+): Sentence | null {
   if (unit === 'packets' || before === null || after === null || outage?.to === null) return null;
   if (Math.max(before, after) <= DELAY_FACTOR * Math.min(before, after)) return null;
   const args = { before: formatSpan(before * MILLISECOND), after: formatSpan(after * MILLISECOND) };
-  return { key: 'consequence.delay', args };
+  return { key: 'consequence.delay', args: { ...args, window: formatSpan(window), until: shortInstant(end.time) } };
 }
 
 function tellPackets({ done, failed }: Consequence, unit: HeadlineUnit): Sentence {

@@ -52,7 +52,7 @@ export const texts = {
   'consequence.leader': '<n>{node}</n> leads now.',
   'consequence.leader.new': '<n>{node}</n> leads now, in place of <n>{peer}</n>.',
   'consequence.leader.same': '<n>{node}</n> is the leader, as before.',
-  'consequence.delay': 'The median delay went from {before} to <b>{after}</b>.',
+  'consequence.delay': 'The median delay over the last {window} went from {before} to <b>{after}</b> by {until}.',
   'consequence.at': 'At {time}:',
   'consequence.unnoticed.cut': '{nodes} {nodes:has|have} not noticed the cut yet',
   'consequence.unnoticed.cut.both': '{a} and {b} have not noticed the cut yet',

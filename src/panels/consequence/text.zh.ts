@@ -51,7 +51,7 @@ export const texts = {
   'consequence.leader': '现在的领导者是 <n>{node}</n>。',
   'consequence.leader.new': '<n>{node}</n> 接替 <n>{peer}</n> 成为领导者。',
   'consequence.leader.same': '领导者仍是 <n>{node}</n>。',
-  'consequence.delay': '延迟中位数从 {before} 变为 <b>{after}</b>。',
+  'consequence.delay': '到 {until}，最近 {window} 的延迟中位数从 {before} 变为 <b>{after}</b>。',
   'consequence.at': '{time} 时：',
   'consequence.unnoticed.cut': '{nodes} 还没发现链路断了',
   'consequence.unnoticed.cut.both': '{a} 和 {b} 还没发现链路断了',

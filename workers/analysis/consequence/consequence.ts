@@ -136,7 +136,7 @@ export function* findConsequence(tape: Tape, event: number): Steps<Consequence |
     state: is.state,
     done: is.done - was.done,
     failed: Math.max(0, is.failed - was.failed),
-    delay: { before: was.recent.delayP50Ms, after: is.recent.delayP50Ms },
+    delay: { before: was.recent.delayP50Ms, after: is.recent.delayP50Ms, window: folds.subject.window },
     leader: is.agreement?.on === 'leader' ? { before: findLeader(before), after: findLeader(result) } : null,
     rerouting: countsPacketsAboveRouting(kernel) ? null : rerouting,
     keyEvent: news.weightiest(end.event, subjectLayers(kernel, rerouting ? routes.protocols : new Set())),

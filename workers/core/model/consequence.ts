@@ -88,8 +88,8 @@ export type Consequence = {
    */
   readonly done: number;
   readonly failed: number;
-  /** The median delay (ms) over the most recent time window, before and after the fault. */
-  readonly delay: { readonly before: number | null; readonly after: number | null };
+  /** The median delay (ms) over the most recent `window`, at the fault and at the `end`. */
+  readonly delay: { readonly before: number | null; readonly after: number | null; readonly window: Nanoseconds };
   readonly leader: { readonly before: NodeId | null; readonly after: NodeId | null } | null;
   /** How routes have changed; null in a run without routing. */
   readonly rerouting: Rerouting | null;
