@@ -81,10 +81,12 @@ function Log({
   /** How many lines of names have room below it. */
   readonly lines: number;
 }): ReactNode {
+  const text = useText();
   const { start, end, read } = log;
   const known = read
     .flatMap((at, place) => (at === null ? [] : [{ at: Math.max(start, at), reader: chart.readers[place]! }]))
     .toSorted((a, b) => a.at - b.at);
+  const isUnknown = known.length === 0 && chart.isIncomplete;
   // Until a reader has an offset in the log, all of it is still to be read.
   const unreadFrom = known[0]?.at ?? start;
   const middle = (x(start) + x(end)) / 2;
@@ -93,7 +95,7 @@ function Log({
       <rect className="log" x={x(start)} y={2} width={Math.max(0, x(end) - x(start))} height={BAR} rx={2} />
       {unreadFrom < end ? (
         <rect
-          className="unread"
+          className={isUnknown ? 'unknown' : 'unread'}
           x={x(unreadFrom)}
           y={2.5}
           width={Math.max(0, x(end) - x(unreadFrom))}
@@ -104,6 +106,11 @@ function Log({
       <text className="tick start" x={x(end) + 6} y={BAR + 1}>
         {formatCount(end)}
       </text>
+      {isUnknown && lines > 0 ? (
+        <text className="tick start" x={x(start)} y={BAR + 14}>
+          {text('charts.offset-unknown')}
+        </text>
+      ) : null}
       {known.map(({ at, reader }, place) => {
         // Names point to the middle, where they have room; each has a line of its own.
         const isLeft = x(at) > middle;

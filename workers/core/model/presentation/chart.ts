@@ -95,6 +95,8 @@ export type Chart =
       readonly id: string;
       readonly title: TextRef;
       readonly readers: readonly string[];
+      /** Offsets may exist that cannot be looked up now, so a log without one need not be unread. */
+      readonly isIncomplete?: boolean;
       /**
        * For each log, `read` holds the next offset of each reader, in the order of `readers`; null if that reader does
        * not read the log.

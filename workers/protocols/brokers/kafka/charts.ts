@@ -33,6 +33,7 @@ function offsetsOf(worldView: WorldView): Chart {
     id: 'offsets',
     title: { key: 'kafka.chart.offsets' },
     readers,
+    ...(!lagsIn(worldView) && { isIncomplete: true }),
     logs: logs.toSorted((a, b) => a.name.length - b.name.length || (a.name < b.name ? -1 : 1)),
   };
 }
@@ -108,7 +109,10 @@ export const kafkaLag: ChartFold<Lags> = {
   step: (lags, { time }, worldView) => withLags(lags, worldView, time),
   read(lags, time, worldView) {
     const { curves, until, gaps } = withLags(lags, worldView, time);
-    const lines = curves.map((curve) => ({ ...curve, gaps, ...(until !== null && { until }) }));
+    // Hues go by order, and the charts of rates are in the order of names.
+    const lines = curves
+      .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+      .map((curve) => ({ ...curve, gaps, ...(until !== null && { until }) }));
     return {
       charts: [
         offsetsOf(worldView),

@@ -53,7 +53,7 @@ test('two groups that read one partition have a line of lag each', () => {
   const lines = readingOf(replay, 6).charts.flatMap((chart) =>
     chart.kind === 'lines' && chart.id === 'lag' ? chart.lines : [],
   );
-  expect(lines.map(({ name }) => name).toSorted()).toEqual(['audit orders-0', 'billing orders-0']);
+  expect(lines.map(({ name }) => name)).toEqual(['audit orders-0', 'billing orders-0']);
 });
 
 test('the lines of lag add up to the total lag, also after a commit that no broker has received', () => {
@@ -77,6 +77,12 @@ test('the lines of lag keep a gap where the lag was unknown', () => {
     chart.kind === 'lines' && chart.id === 'lag' ? chart.lines : [],
   );
   expect(line!.gaps!.map((gap) => gap.map((time) => Math.round(time / SECOND)))).toEqual([[5, 16]]);
+});
+
+test('while a group has no coordinator, its offsets are not taken for absent', () => {
+  const isIncomplete = (seconds: number) =>
+    readingOf(deadLeader, seconds).charts.some((chart) => chart.kind === 'readers' && chart.isIncomplete);
+  expect([0.5, 10, 20].map(isIncomplete)).toEqual([false, true, false]);
 });
 
 test('the leaders of Kafka are those of its partitions, and not those of the controllers’ Raft', () => {
