@@ -62,7 +62,7 @@ export const rabbitmqAppearance: ProtocolAppearance<Message> = {
     'rabbitmq.returned': { weight: 82, slots: ['node', 'number', 'key'] },
     'rabbitmq.refused': { weight: 82, slots: ['node', 'number', 'took'] },
     'rabbitmq.recover': { weight: 88, slots: ['node', 'messages'] },
-    'rabbitmq.lead': { weight: 88, slots: ['node', 'messages', 'brokers'] },
+    'rabbitmq.lead': { weight: 88, leads: true, slots: ['node', 'messages', 'brokers'] },
     'rabbitmq.stop': { weight: 88, slots: ['node', 'connections'] },
     'rabbitmq.node-down': { weight: 87, slots: ['node', 'from'], forms: { home: ['queues'] } },
     'rabbitmq.cancelled': { weight: 83, slots: ['node', 'from'] },
