@@ -10,11 +10,11 @@ import { applySettings } from '../io/scenarios/settings.ts';
 import { builtinScenarios, registry } from './registry.ts';
 import { at } from './routing/testing/run.ts';
 
-function indexOf(id: string, set: JsonObject, interventions: readonly AddressedIntervention[] = []) {
+function indexOf(id: string, set: JsonObject, interventions: readonly AddressedIntervention[] = [], until = SECOND) {
   const scenario = builtinScenarios.find((each) => each.id === id)!;
   const setup = setupOf(applySettings(scenario, { set }, registry), registry, interventions);
   const tape = Tape.start(setup, new KeyframeStore());
-  while (tape.advance(SECOND));
+  while (tape.advance(until));
   return tape.index(0, false);
 }
 
@@ -28,6 +28,16 @@ test.each([
   const offFrom = (settings: JsonObject) =>
     indexOf(id, settings).invariants.find(({ name }) => name === check)!.offFrom;
   expect([offFrom({}), offFrom(set)]).toEqual([-1, undefined]);
+});
+
+test.each([
+  ['broker-prefetch', 'rabbitmq.prefetch', { prefetch: 1 }],
+  ['broker-rabbitmq-pipeline', 'rabbitmq.requeued-first', { acknowledge: 'after-confirm' }],
+  ['broker-kafka-rolling-restart', 'kafka.high-watermark', { 'controlled.shutdown.enable': true }],
+])('in %s, the case of %s does not occur unless %o is set', (id, check, set) => {
+  const isUntried = (settings: JsonObject) =>
+    indexOf(id, settings, [], 4 * SECOND).invariants.find(({ name }) => name === check)!.isUntried;
+  expect([isUntried({}), isUntried(set)]).toEqual([true, undefined]);
 });
 
 test('a check that is switched off during a run is off from that event', () => {

@@ -99,6 +99,7 @@ const icons: { readonly [state in CheckState]?: IconName } = {
   later: 'clock',
   lapsed: 'pause',
   off: 'minus',
+  untried: 'minus',
   budget: 'clock',
   early: 'clock',
   unrepaired: 'clock',

@@ -10,7 +10,7 @@ export type CheckState = ReturnType<typeof stateOf>;
  * @param time the playhead's time
  */
 export function stateOf(
-  { broken, lapsedAt, offFrom, undecided, isSometimes, since, atRest }: Check,
+  { broken, lapsedAt, offFrom, isUntried, undecided, isSometimes, since, atRest }: Check,
   rested: boolean,
   failures: readonly { readonly event: number }[],
   playhead: number,
@@ -19,7 +19,7 @@ export function stateOf(
   if (failures.some(({ event }) => event <= playhead)) return broken ? 'broken' : 'allowed';
   if (failures.length > 0) return 'later';
   if (lapsedAt !== undefined) return 'lapsed';
-  if ((offFrom ?? Infinity) <= playhead) return 'off';
+  if ((offFrom ?? Infinity) <= playhead) return isUntried ? 'untried' : 'off';
   if (undecided) return undecided;
   if (isSometimes) return since === null ? 'unreached' : 'reached';
   if ((since ?? 0) > time) return 'early';

@@ -37,6 +37,7 @@ export const texts = {
   'drawer.checks.within': 'Must come true within {time} once all faults are repaired, and stay true.',
   'drawer.checks.holds': 'holds',
   'drawer.checks.off': 'off with these settings',
+  'drawer.checks.untried': 'nothing to judge in this run',
   'drawer.checks.lapsed': 'not checked',
   'drawer.checks.lapsed.why': 'Checked only up to step {step}, where a setting that this check depends on was changed.',
   'drawer.checks.later': 'fails later, at {time}',

@@ -37,6 +37,7 @@ export const texts = {
   'drawer.checks.within': '所有故障修复后，须在 {time} 内成立并一直保持。',
   'drawer.checks.holds': '成立',
   'drawer.checks.off': '当前设置下不适用',
+  'drawer.checks.untried': '本次运行未涉及',
   'drawer.checks.lapsed': '不再检查',
   'drawer.checks.lapsed.why': '只检查到第 {step} 步：这项检查依赖的设置在那一步被修改了。',
   'drawer.checks.later': '稍后在 {time} 判定为不成立',

@@ -178,6 +178,8 @@ export type Check = {
   readonly lapsedAt?: number;
   /** The settings switch the check off: the event of their last change, or -1 if they were never changed. */
   readonly offFrom?: number;
+  /** The check is off, from the start, because its case has not occurred. */
+  readonly isUntried?: boolean;
   /** Set if the check could not decide whether the invariant holds: the reason. */
   readonly undecided?: Undecided['why'];
   /** For a liveness property: how soon after the last fault it must hold. */

@@ -151,6 +151,7 @@ function joinChecks(checks: readonly Check[]): Invariant<readonly Json[]> {
       checks.map(([check, cluster], at) => check.settled?.(cluster.view(worldView), values?.[at])).find(Boolean) ??
       null,
     isOff: (worldView) => checks.every(([check, cluster]) => check.isOff?.(cluster.view(worldView))),
+    isUntried: (values) => checks.every(([check], at) => check.isUntried?.(values[at]!)),
     unknown: (values) => checks.some(([check], at) => check.unknown?.(values[at]!)),
   };
 }

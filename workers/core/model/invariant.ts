@@ -133,6 +133,8 @@ export interface Invariant<Value extends Json = Json> {
   lapsedAt?(value: Value): number | null;
   /** Whether the current settings leave the check nothing to judge, so that "holds" would claim too much. */
   isOff?(worldView: WorldView): boolean;
+  /** Whether the case that the check is about, such as a change of leader, has not occurred so far. */
+  isUntried?(value: Value): boolean;
   /** For a check that is judged once, such as at the end of a test: when that was; null before. */
   judgedAt?(value: Value): Nanoseconds | null;
   /** For an `eventually` invariant: how soon after the last disturbance the protocol must have become quiescent. */

@@ -289,7 +289,9 @@ export class Tape {
           atRest: on.length === 0,
           broken: world.violations.some((violation) => violation.invariant === name),
           ...(lapsedAt !== null && { lapsedAt }),
-          ...(invariant.isOff?.(worldView) && { offFrom: configured }),
+          ...(invariant.isOff?.(worldView)
+            ? { offFrom: configured }
+            : invariant.isUntried?.(world.folds[at]!) && { offFrom: -1, isUntried: true }),
           ...(why && { undecided: why }),
           ...(invariant.judgedAt && { since: invariant.judgedAt(world.folds[at]!) }),
           ...(liveness && { within: liveness.within, since: why ? null : liveness.since(world) }),

@@ -43,6 +43,7 @@ export function untilChanged(settings: readonly string[], invariant: Invariant):
     ...(invariant.settled && {
       settled: (worldView, value) => (lapsedAt(value) === null ? invariant.settled!(worldView, value) : null),
     }),
+    ...(invariant.isUntried && { isUntried: (value) => lapsedAt(value) === null && invariant.isUntried!(value) }),
     lapsedAt,
   };
 }

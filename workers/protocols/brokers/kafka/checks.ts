@@ -4,7 +4,8 @@ import type { Invariant, WorldView, Metric } from '../../../core/model/invariant
 import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { configOf, stateOf, isEventOf, offUnless } from '../../shared/folds/access.ts';
+import { configOf, stateOf, isEventOf, offUnless, triedBy } from '../../shared/folds/access.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 import { untilChanged } from '../delivery/delivery.ts';
 import { read, type Log, type Batch } from './log.ts';
 import { offsetKey, replicatedOffset } from './broker/offsets.ts';
@@ -83,8 +84,10 @@ function staysWritten(
   name: string,
   source: string,
   told: (marks: Table<Mark>, message: Message, event: TapeEvent, worldView: WorldView) => Table<Mark>,
-): Invariant<Marks> {
-  return {
+): Invariant {
+  const isJudged = (event: TapeEvent, worldView: WorldView): boolean =>
+    notesOf(event, 'kafka.lead').some(({ partition }) => !mayElectUncleanly(worldView, event.node!, String(partition)));
+  return triedBy<Marks>(isJudged, {
     name,
     source,
     sense: 'always',
@@ -98,7 +101,7 @@ function staysWritten(
       if (missing && !mayElectUncleanly(worldView, event.node!, String(missing['partition']))) broken(missing);
       return marks;
     },
-  };
+  });
 }
 
 const confirmedStays = staysWritten(
@@ -223,7 +226,10 @@ export const kafkaInvariants: readonly Invariant[] = [
   untilChanged(['acks'], { ...confirmedStays, isOff: offUnless(kafka, ({ acks }) => acks === 'all') }),
   readStays,
   inOrder,
-  sameLogs,
+  triedBy((event) => {
+    const message = messageOf(event);
+    return message?.kind === 'FetchResponse' && message.replica;
+  }, sameLogs),
   once,
 ];
 

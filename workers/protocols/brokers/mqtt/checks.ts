@@ -2,7 +2,8 @@ import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableValues, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { configOf, isEventOf, stateOf, offUnless } from '../../shared/folds/access.ts';
+import { configOf, isEventOf, stateOf, offUnless, triedBy } from '../../shared/folds/access.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
 import { streamKey } from '../../shared/streams/message-id.ts';
 import { accounting } from '../delivery/accounting.ts';
@@ -130,7 +131,7 @@ const ofQuality: readonly Invariant[] = [
 
 export const mqttInvariants: readonly Invariant[] = [
   ...ofQuality.map((invariant) => untilChanged(['qos', 'subscriptionQos'], invariant)),
-  noWillAfterLeave,
+  triedBy((event) => notesOf(event, 'mqtt.gone').some(({ form }) => form === 'left'), noWillAfterLeave),
   mqttAccounting.invariant,
 ];
 

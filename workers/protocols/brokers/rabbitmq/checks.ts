@@ -4,7 +4,7 @@ import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableKeys, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
-import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
+import { configOf, stateOf, isEventOf, offUnless, triedBy } from '../../shared/folds/access.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { handledOnce, nothingLost } from '../delivery/delivery.ts';
 import type { Copy } from '../delivery/ledger.ts';
@@ -123,24 +123,28 @@ const oneCopy: Invariant = {
   },
 };
 
-const prefetchKept: Invariant = {
+/** Its value: whether a broker has delivered while a consumer had a prefetch. */
+const prefetchKept: Invariant<boolean> = {
   name: 'rabbitmq.prefetch',
   source: 'AMQP 0-9-1, basic.qos',
   sense: 'always',
   on: ['receive', 'told', 'timer'],
-  initial: null,
+  initial: false,
+  isUntried: (isTried) => !isTried,
   step(value, event, worldView, broken) {
     if (!delivers(event)) return value;
     const state = stateOf(rabbitmq, worldView, event.node!);
     if (state?.role !== 'broker') return value;
+    let isTried = value;
     for (const { name, consumers } of tableValues(state.queues)) {
       for (const { channel, held, prefetch } of consumers) {
+        isTried ||= prefetch > 0;
         if (prefetch > 0 && held > prefetch) {
           broken({ node: event.node, to: programOf(channel), group: name, held, prefetch });
         }
       }
     }
-    return value;
+    return isTried;
   },
 };
 
@@ -169,6 +173,7 @@ function acknowledgesNothing(worldView: WorldView, node: string): boolean {
 
 export const rabbitmqInvariants: readonly Invariant[] = [
   nothingLost({
+    isOff: offUnless(rabbitmq, ({ confirms }) => confirms),
     source: 'RabbitMQ, Reliability Guide: a confirmed persistent message in a durable queue outlasts a restart',
     // With `no-ack` the broker is done with a message as soon as it has sent it.
     promised: (worldView, { lasting, lost }) =>
@@ -179,7 +184,7 @@ export const rabbitmqInvariants: readonly Invariant[] = [
     source: 'RabbitMQ, Consumer Acknowledgements: a message is delivered again only when it was requeued',
     promised: (_worldView, { returned, stored }) => returned === 0 && stored === 1,
   }),
-  inOrder,
+  triedBy((event) => notesOf(event, 'broker.return').length > 0, inOrder),
   oneCopy,
   prefetchKept,
 ];

@@ -3,7 +3,7 @@
  * protocol's name says which data is its own, and so of which types.
  */
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { WorldView } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -37,6 +37,25 @@ export function offUnless<Config, State, Message, Timer extends string, Request>
       const config = configOf(protocol, worldView, node);
       return config !== undefined && isOn(config);
     });
+}
+
+/**
+ * A check that has nothing to judge until its case occurs.
+ * @param isCase asked of the events that the check is `on`
+ */
+export function triedBy<Value extends Json>(
+  isCase: (event: TapeEvent, worldView: WorldView) => boolean,
+  check: Pick<Invariant<Value>, 'name' | 'source' | 'sense' | 'on' | 'initial' | 'step' | 'isOff'>,
+): Invariant<readonly [isTried: boolean, value: Value]> {
+  return {
+    ...check,
+    initial: [false, check.initial],
+    step: ([isTried, value], event, worldView, broken) => [
+      isTried || isCase(event, worldView),
+      check.step(value, event, worldView, broken),
+    ],
+    isUntried: ([isTried]) => !isTried,
+  };
 }
 
 /** An event that a process handled: it has a node, and the messages and requests of the process's protocol. */
