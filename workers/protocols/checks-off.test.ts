@@ -12,7 +12,10 @@ import { at } from './routing/testing/run.ts';
 
 function indexOf(id: string, set: JsonObject, interventions: readonly AddressedIntervention[] = [], until = SECOND) {
   const scenario = builtinScenarios.find((each) => each.id === id)!;
-  const setup = setupOf(applySettings(scenario, { set }, registry), registry, interventions);
+  const setup = setupOf(applySettings(scenario, { set }, registry), registry, [
+    ...scenario.interventions,
+    ...interventions,
+  ]);
   const tape = Tape.start(setup, new KeyframeStore());
   while (tape.advance(until));
   return tape.index(0, false);
