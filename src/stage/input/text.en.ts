@@ -28,7 +28,7 @@ export const texts = {
   'stage.key.fewer': 'fewer symbols',
   'stage.key.reply': 'hollow: reply',
   'stage.key.ring': 'timer running out',
-  'stage.key.strip': 'log by term or ballot, committed',
+  'stage.key.strip': 'committed; digits: term or ballot',
   'stage.key.watch': 'watch',
   'stage.key.refused': 'refusal',
   'stage.key.waiting': 'waiting, from 0 to {seconds} s',

@@ -175,13 +175,16 @@ function placeWords(
 ) {
   const shortened = new Map<NodeId, number>();
   const rank = (id: NodeId): number => Number(id === selected || first.includes(id));
+  // Among blocks, "Down" stands outside too: the inner side of a dead node is where its lost packets lie.
+  const hasBlocks = [...words.values()].some(({ block }) => block);
   for (let round = 1; ; round++) {
     const spoken = [...shortenAll(scene, words, shortened)].toSorted(([a], [b]) => rank(b) - rank(a));
     const beside = placeBeside(
       spoken.map(([id, { text, value, block }]) => ({
         node: padded(scene.node(id)!.box, id === selected ? 5 : 0),
         width: textWidth(`${text} `, 12) + textWidth(value, 12, true),
-        block: block && { ...block.painter.measure(text, block), outward: outward(scene.node(id)!, scene) },
+        block: block && block.painter.measure(text, block),
+        side: hasBlocks ? outward(scene.node(id)!, scene) : 'right',
       })),
       obstacles,
     );

@@ -37,8 +37,10 @@ function badness(box: Box, { boxes, segments, width, height }: Obstacles): numbe
 
 type Candidate = LabelOffset & { readonly box: Box };
 
-/** Right first, then above, below, left, and the corners. */
-function candidatesBeside(node: Box, textWidth: number): readonly Candidate[] {
+type Side = 'left' | 'right';
+
+/** The given side first, then above, below, the other side, and the corners. */
+function candidatesBeside(node: Box, textWidth: number, side: Side): readonly Candidate[] {
   const right = node.halfWidth + 9;
   const up = -node.halfHeight - 9;
   const down = node.halfHeight + LINE;
@@ -52,11 +54,12 @@ function candidatesBeside(node: Box, textWidth: number): readonly Candidate[] {
     };
   };
   const corner = node.halfWidth * 0.7;
+  const sides = { right: at(right, BASELINE, 'start'), left: at(-right, BASELINE, 'end') };
   return [
-    at(right, BASELINE, 'start'),
+    sides[side],
     at(0, up, 'middle'),
     at(0, down, 'middle'),
-    at(-right, BASELINE, 'end'),
+    sides[side === 'right' ? 'left' : 'right'],
     at(corner, down, 'start'),
     at(corner, up, 'start'),
     at(right, BASELINE + node.halfHeight, 'start'),
@@ -73,11 +76,10 @@ export type BlockSize = {
   readonly width: number;
   readonly halfHeight: number;
   readonly lower: number;
-  readonly outward: 'left' | 'right';
 };
 
-/** On the side that looks away from the others first, then on the other one, above and below. */
-function candidatesOfBlock(node: Box, { width, halfHeight, lower, outward }: BlockSize): readonly Candidate[] {
+/** The given side first, then the other one, above and below. */
+function candidatesOfBlock(node: Box, { width, halfHeight, lower }: BlockSize, first: Side): readonly Candidate[] {
   const at = (dx: number, dy: number, anchor: LabelOffset['anchor']): Candidate => {
     const shift = anchor === 'middle' ? 0 : anchor === 'start' ? width / 2 : -width / 2;
     return {
@@ -93,7 +95,7 @@ function candidatesOfBlock(node: Box, { width, halfHeight, lower, outward }: Blo
   const away = node.halfHeight + halfHeight;
   const corner = node.halfWidth * 0.6;
   return [
-    ...(outward === 'right' ? sides : sides.toReversed()),
+    ...(first === 'right' ? sides : sides.toReversed()),
     at(0, -away - lower, 'middle'),
     at(0, away - lower + 6, 'middle'),
     at(corner, away - lower + 6, 'start'),
@@ -105,12 +107,12 @@ function candidatesOfBlock(node: Box, { width, halfHeight, lower, outward }: Blo
 
 /** Finds each text a place beside its node, one after the other; each becomes an obstacle to the next. */
 export function placeBeside(
-  texts: readonly { readonly node: Box; readonly width: number; readonly block?: BlockSize | null }[],
+  texts: readonly { readonly node: Box; readonly width: number; readonly block?: BlockSize | null; readonly side?: Side }[],
   obstacles: Obstacles,
 ): readonly (LabelOffset & { readonly box: Box })[] {
   const boxes = [...obstacles.boxes];
-  return texts.map(({ node, width, block }) => {
-    const candidates = block ? candidatesOfBlock(node, block) : candidatesBeside(node, width);
+  return texts.map(({ node, width, block, side = 'right' }) => {
+    const candidates = block ? candidatesOfBlock(node, block, side) : candidatesBeside(node, width, side);
     const place = best(candidates, (candidate) => candidate.box, { ...obstacles, boxes });
     boxes.push(place.box);
     return place;

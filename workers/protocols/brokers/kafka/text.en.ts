@@ -107,7 +107,7 @@ export const texts = {
   'kafka.says.leads': 'leader',
   'kafka.says.in-sync': 'in sync',
   'kafka.says.out': 'out of sync',
-  'kafka.says.reading': '{partition}: {uncommitted} to commit, {fetched} to handle',
+  'kafka.says.reading': '{partition}: {uncommitted} to commit, {fetched} buffered',
   'kafka.says.unjoined': 'looks for its group',
   'kafka.says.joining': 'joins its group',
   'kafka.says.syncing': 'waits for its partitions',
