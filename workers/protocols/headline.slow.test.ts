@@ -12,6 +12,8 @@ type Pair = {
   readonly fails?: string;
   /** Whether a failure is a timeout. */
   readonly timesOut?: (args: NoteArgs) => boolean;
+  /** When the unit began, if before its note. */
+  readonly since?: (args: NoteArgs) => number;
   readonly of: (args: NoteArgs, key: string) => string;
 };
 
@@ -50,7 +52,12 @@ const pairs: { readonly [scenario: string]: Pair } = {
     timesOut: () => true,
     of: by('client', 'request'),
   },
-  'message-slow-subscriber': { begins: 'patterns.send', ends: 'patterns.handled', of: ofOrigin },
+  'message-slow-subscriber': {
+    begins: 'patterns.send',
+    ends: 'patterns.handled',
+    since: ({ number }) => (Number(number) - 1) * 20e6,
+    of: ofOrigin,
+  },
   'message-page-load': { begins: 'http.get', ends: 'http.done', of: by('path') },
   'application-file-sharing': { begins: 'bittorrent.ask', ends: 'bittorrent.piece', of: by('node', 'piece') },
   'message-stream': {
@@ -81,7 +88,7 @@ const pairs: { readonly [scenario: string]: Pair } = {
  * What has become of each unit by the last event, and the delays in milliseconds: from each beginning to its first end for
  * each receiver or group, to its timeout, or to now if it has waited longer than the limit.
  */
-function countIn(events: readonly TapeEvent[], { begins, ends, fails, timesOut, of }: Pair, limit = Infinity) {
+function countIn(events: readonly TapeEvent[], { begins, ends, fails, timesOut, since, of }: Pair, limit = Infinity) {
   const begun = new Map<string, number>();
   const open = new Set<string>();
   const done = new Map<string, number>();
@@ -91,7 +98,7 @@ function countIn(events: readonly TapeEvent[], { begins, ends, fails, timesOut, 
     for (const note of effects.filter((effect) => effect.kind === 'note')) {
       const name = of(note.args, note.key);
       if (note.key === begins && !begun.has(name)) open.add(name);
-      if (note.key === begins && !begun.has(name)) begun.set(name, time);
+      if (note.key === begins && !begun.has(name)) begun.set(name, since?.(note.args) ?? time);
       const waited = time - begun.get(name)!;
       if (note.key === fails && open.delete(name)) {
         failed++;

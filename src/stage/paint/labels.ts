@@ -107,7 +107,12 @@ function candidatesOfBlock(node: Box, { width, halfHeight, lower }: BlockSize, f
 
 /** Finds each text a place beside its node, one after the other; each becomes an obstacle to the next. */
 export function placeBeside(
-  texts: readonly { readonly node: Box; readonly width: number; readonly block?: BlockSize | null; readonly side?: Side }[],
+  texts: readonly {
+    readonly node: Box;
+    readonly width: number;
+    readonly block?: BlockSize | null;
+    readonly side?: Side;
+  }[],
   obstacles: Obstacles,
 ): readonly (LabelOffset & { readonly box: Box })[] {
   const boxes = [...obstacles.boxes];

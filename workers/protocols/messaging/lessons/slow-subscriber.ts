@@ -44,8 +44,8 @@ export const slowSubscriber: CourseLesson = {
         ],
         reveal: { note: 'patterns.send', after: 3 * MILLISECOND },
         explains: {
-          en: 'The slowest subscriber sets the pace for everybody. That is called back pressure.',
-          zh: '最慢的订阅者决定了所有人的速度，这叫作“背压”。',
+          en: 'The slowest subscriber sets the pace for everybody, and the orders pile up at the shop. That is called back pressure.',
+          zh: '最慢的订阅者决定了所有人的速度，订单只好积压在商店，这叫作“背压”。',
         },
       },
     },

@@ -20,7 +20,7 @@ export const patternsDefinition = defineEntry({
   charts: [patternsActivity, patternsSums, patternsWaiting, deliveredAgain],
   bytes: patternsBytes,
   headline: patternsHeadline,
-  keyMetric: 'messagesOnTheWay',
+  keyMetric: 'messageCopies',
   bugs: patternsBugs,
   placements: patternsPlacements,
   limit: { nodes: 200 },

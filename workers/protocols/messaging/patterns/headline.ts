@@ -1,40 +1,124 @@
-/** From the sender to the end of each receiver's work, with the time in the receiver's queue. */
+/**
+ * From when a message is there to be sent to the end of each receiver's work, with the waits at the sender and in the
+ * receiver's queue. Each subscriber is a group, so that the quick ones cannot hide a slow one.
+ */
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline } from '../../../core/model/headline.ts';
-import { tableDifferences, tableGet } from '../../../core/util/table.ts';
-import { configOf } from '../../shared/folds/access.ts';
-import { longestSetting } from '../../shared/folds/headline.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { AccountDraft } from '../../../core/model/work/account.ts';
+import {
+  emptyTable,
+  tableDifferences,
+  tableFirst,
+  tableGet,
+  tableRemove,
+  tableSet,
+  tableValues,
+  type Table,
+} from '../../../core/util/table.ts';
+import { configOf, isEventOf, stateOf, type ProcessEvent } from '../../shared/folds/access.ts';
+import { keyOf, longestSetting } from '../../shared/folds/headline.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
-import { messageKey } from '../../shared/streams/message-id.ts';
+import { messageKey, numberKey } from '../../shared/streams/message-id.ts';
+import { receiversOf, topicAt } from './next-hops.ts';
 import { patterns } from './protocol.ts';
 import { patternsSettings } from './settings.ts';
+import type { Message, Request } from './state.ts';
 import { tallied, type Tally } from './tally.ts';
+
+/** A message that its sender may not send yet. It has no name so far, and is counted under `keys`. */
+type Unsent = { readonly since: Nanoseconds; readonly keys: readonly string[] };
+
+/** `unsent`: by sender, and by the place in its workload. */
+type Memory = { readonly tally: Tally; readonly unsent: Table<Table<Unsent>> };
 
 const messageIn = (args: NoteArgs, origin: 'node' | 'origin'): string =>
   messageKey({ origin: String(args[origin]), topic: String(args['topic']), number: Number(args['number']) });
 
-export const patternsHeadline: Headline<Tally> = {
+const isPublished = (worldView: WorldView, node: NodeId): boolean =>
+  configOf(patterns, worldView, node)?.pattern === 'publish-subscribe';
+
+export const patternsHeadline: Headline<Memory> = {
   unit: 'messages',
   needs: longestSetting('patterns', patternsSettings, 'handling'),
-  on: tallied.on,
-  initial: tallied.initial,
+  on: [...tallied.on, 'start', 'told'],
+  initial: { tally: tallied.initial, unsent: emptyTable() },
   observe(work, { event, worldView }, before) {
-    const after = tallied.step(before, event);
-    /** Those who have not got a message will not get it, once none of its packets is left. */
-    const loseRest = (key: string): void => {
-      const open = tableGet(after.open, key);
-      if (open?.packets === 0) work.lose(key, open.receivers - open.got.length);
-    };
+    const tally = tallied.step(before.tally, event);
+    const unsent = isEventOf(patterns, event) ? followSender(work, event, worldView, before.unsent) : before.unsent;
     for (const { key, args } of notesIn(event)) {
-      if (key === 'patterns.handled') work.deliver(messageIn(args, 'origin'));
-      else if (key === 'patterns.lost') loseRest(messageIn(args, 'origin'));
-      else if (key === 'patterns.send' || key === 'patterns.reply') {
-        work.send(messageIn(args, 'node'), Number(args['receivers']));
-      }
+      if (key === 'patterns.lost') loseRest(work, worldView, tally, messageIn(args, 'origin'));
+      if (key !== 'patterns.handled') continue;
+      const message = messageIn(args, 'origin');
+      work.deliver(isPublished(worldView, event.node!) ? keyOf(message, event.node) : message);
     }
-    tableDifferences(before.open, after.open, (key, _was, is) => {
-      if (is && configOf(patterns, worldView, is.origin)?.delivery === 'at-most-once') loseRest(key);
+    tableDifferences(before.tally.open, tally.open, (key, _was, is) => {
+      const isFinal = is && configOf(patterns, worldView, is.origin)?.delivery === 'at-most-once';
+      if (isFinal) loseRest(work, worldView, tally, key);
     });
-    return after;
+    return { tally, unsent };
   },
 };
+
+/** Offers what a node sends or has to hold back in this event. */
+function followSender(
+  work: AccountDraft,
+  event: ProcessEvent<Message, Request>,
+  worldView: WorldView,
+  all: Memory['unsent'],
+): Memory['unsent'] {
+  const { node, time } = event;
+  const config = configOf(patterns, worldView, node)!;
+  const { due = 0, begun = 0 } = stateOf(patterns, worldView, node) ?? {};
+  const before = tableGet(all, node) ?? emptyTable<Unsent>();
+  let unsent = before;
+  for (const { key, args } of notesIn(event)) {
+    if (key !== 'patterns.send' && key !== 'patterns.reply') continue;
+    const oldest = key === 'patterns.send' ? tableFirst(unsent) : undefined;
+    if (oldest) unsent = tableRemove(unsent, oldest.key);
+    for (const each of oldest?.value.keys ?? []) work.passOn(each);
+    offer(work, worldView, node, messageIn(args, 'node'), String(args['topic']), oldest?.value.since ?? time);
+  }
+  // A restart has forgotten the workload.
+  if (due === begun && unsent.size > 0) {
+    for (const key of tableValues(unsent).flatMap(({ keys }) => keys)) work.fail(key);
+    unsent = emptyTable();
+  }
+  if (due - begun > unsent.size) {
+    const keys = offer(work, worldView, node, keyOf('unsent', node, due), topicAt(config, due - 1), time);
+    unsent = tableSet(unsent, numberKey(due), { since: time, keys });
+  }
+  return unsent === before ? all : tableSet(all, node, unsent);
+}
+
+/** Counts a message once for each receiver. @returns its keys in the account */
+function offer(
+  work: AccountDraft,
+  worldView: WorldView,
+  id: NodeId,
+  key: string,
+  topic: string,
+  since: Nanoseconds,
+): readonly string[] {
+  const config = configOf(patterns, worldView, id)!;
+  const peers =
+    config.pattern === 'broadcast' ? worldView.nodes.filter((node) => configOf(patterns, worldView, node)) : [];
+  const receivers = receiversOf({ id, config, peers }, topic);
+  if (!isPublished(worldView, id)) {
+    work.send(key, receivers.length, '', since);
+    return [key];
+  }
+  for (const receiver of receivers) work.send(keyOf(key, receiver), 1, receiver, since);
+  return receivers.map((receiver) => keyOf(key, receiver));
+}
+
+/** Those who have not got a message will not get it, once none of its packets is left. */
+function loseRest(work: AccountDraft, worldView: WorldView, tally: Tally, key: string): void {
+  const open = tableGet(tally.open, key);
+  if (open?.packets !== 0) return;
+  if (!isPublished(worldView, open.origin)) return work.lose(key, open.receivers - open.got.length);
+  const { receivers } = configOf(patterns, worldView, open.origin)!;
+  for (const receiver of receivers) if (!open.got.includes(receiver)) work.lose(keyOf(key, receiver));
+}

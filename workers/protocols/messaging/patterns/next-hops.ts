@@ -65,11 +65,19 @@ function partnerOf({ senders, receivers }: Config, sender: NodeId): readonly Nod
   return partner === undefined || partner === sender ? [] : [partner];
 }
 
-/** How many nodes are to have a message of this node's on this topic. */
-export function countFor({ id, config, peers }: Process, topic: string): number {
-  if (config.pattern === 'point-to-point') return partnerOf(config, id).length;
+/** The topic of the message at this place of a sender's workload. */
+export function topicAt({ topics }: Config, place: number): string {
+  return topics[place % topics.length] ?? '';
+}
+
+/** The nodes that are to have a message of this node's on this topic. */
+export function receiversOf(
+  { id, config, peers }: Pick<Process, 'id' | 'config' | 'peers'>,
+  topic: string,
+): readonly NodeId[] {
+  if (config.pattern === 'point-to-point') return partnerOf(config, id);
   const all = config.pattern === 'broadcast' ? peers : subscribersOf(config, topic);
-  return config.order === 'total' ? all.length : all.filter((node) => node !== id).length;
+  return config.order === 'total' ? all : all.filter((node) => node !== id);
 }
 
 /** Whether two names are the same. */

@@ -114,7 +114,8 @@ function orderPanel({ delivered }: State): Panel {
   };
 }
 
-function saysOf({ waitsSince, held }: State): Pick<View, 'says'> {
+function saysOf({ waitsSince, held, due, begun }: State): Pick<View, 'says'> {
+  if (due > begun) return { says: { key: 'patterns.says.unsent', args: { messages: due - begun } } };
   if (waitsSince !== null) return { says: { key: 'patterns.says.waits' } };
   return held.size > 0 ? { says: { key: 'patterns.says.holds', args: { messages: held.size } } } : {};
 }

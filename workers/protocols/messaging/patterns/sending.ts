@@ -12,7 +12,7 @@ import { putInLine } from './receiving.ts';
 import { HEADERS, SMALLEST } from './size.ts';
 import { newestAfter } from './spanning-tree.ts';
 import { changed, type Data, type Process, type State } from './state.ts';
-import { countFor, isAnswered, isFor, nextOf, sequencerOf } from './next-hops.ts';
+import { isAnswered, isFor, nextOf, receiversOf, sequencerOf, topicAt } from './next-hops.ts';
 
 /** Whether messages come to this node to be sent; who only replies has none of its own. */
 function hasWork({ id, config: { senders, repliers } }: Process): boolean {
@@ -55,10 +55,9 @@ function mostOf(self: Process): number {
 
 /** Sends what it has to send, as far as it may. */
 export function sendDue(self: Process, state: State): State {
-  const { topics } = self.config;
   let after = state;
   while (after.begun < after.due && after.open < mostOf(self)) {
-    const topic = topics[after.begun % topics.length] ?? '';
+    const topic = topicAt(self.config, after.begun);
     after = issue(self, changed(after, { begun: after.begun + 1 }), topic, null);
   }
   return after;
@@ -88,7 +87,7 @@ export function issue(self: Process, state: State, topic: string, re: MessageId 
     number: data.number,
     to,
     bytes: data.bytes,
-    receivers: countFor(self, topic),
+    receivers: receiversOf(self, topic).length,
     underway: after.open + 1,
     waits,
   };

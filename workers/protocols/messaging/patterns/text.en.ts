@@ -55,6 +55,7 @@ export const texts = {
   'patterns.timer.handled.next': '{node} is done with a message',
   'patterns.timer.gap.next': '{node} stops waiting for a missing message',
   'patterns.says.waits': 'waits',
+  'patterns.says.unsent': 'waits, {messages} unsent',
   'patterns.says.holds': 'holds back {messages}',
   'patterns.sum.waiting': '<v>wait at the receiver</v> = {sum} ms ÷ {begun} messages = <b>{mean} ms</b>',
   'patterns.sum.delay':

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { network, runTo } from './testing/network.ts';
+
+function reportOf(links: readonly string[], config: JsonObject, interventions: AddressedIntervention[] = []) {
+  const { kernel } = runTo(network(links, config, {}, { horizon: 2 * SECOND }), 2 * SECOND, interventions);
+  return kernel.folds.report(kernel.world)!;
+}
+
+const at = (time: number, action: Intervention): AddressedIntervention => ({
+  id: action.kind,
+  at: { time: time * MILLISECOND, done: 0, order: 0 },
+  do: action,
+});
+
+/** A message is there every millisecond, and a round trip with its handling takes nine. */
+const stopAndWait = { senders: ['a'], receivers: ['b'], messages: 5, rate: 1000, handling: [7 * MILLISECOND] };
+
+test('the delay includes the wait at a sender that may not send yet', () => {
+  const { headline } = reportOf(['a-b'], stopAndWait);
+  expect(headline).toMatchObject({ offered: 5, done: 5, delayMeanMs: (8 + 16 + 24 + 32 + 40) / 5 });
+});
+
+test.each([
+  ['at-most-once', 3],
+  ['at-least-once', 0],
+])('%s: a sender that restarts has lost %i unsent messages', (delivery, failed) => {
+  const faults = [at(12, { kind: 'crash', node: 'a' }), at(30, { kind: 'restart', node: 'a' })];
+  const { headline } = reportOf(['a-b'], { ...stopAndWait, delivery }, faults);
+  expect(headline).toMatchObject({ offered: 5, done: 5 - failed, failed });
+});
+
+test.each([
+  [78, 'falling-behind'],
+  [15, 'healthy'],
+])('a subscriber that needs %i ms for a message every 20 ms is %s, whatever the others do', (takes, state) => {
+  const { headline, groups } = reportOf(['p-a', 'p-b', 'p-c'], {
+    pattern: 'publish-subscribe',
+    manner: 'asynchronous',
+    senders: ['p'],
+    receivers: ['a', 'b', 'c'],
+    rate: 50,
+    handling: [10, 10, takes].map((time) => time * MILLISECOND),
+    room: 100,
+  });
+  expect(groups.map((group) => group.state)).toEqual(['healthy', 'healthy', state]);
+  expect(headline.state).toBe(state);
+});
