@@ -63,7 +63,8 @@ function NetworkThumbnail({ scenario, poster }: Props): ReactNode {
   };
   const states = new Map(poster?.links.map((link) => [link.spec.id, link]));
   const frames = new Map(poster?.nodes.map((node) => [node.spec.id, node]));
-  const route = poster?.result?.route?.links;
+  const search = poster?.nodes.flatMap(({ processes }) => processes).find(({ view }) => view.search)?.view.search;
+  const route = poster?.result?.route?.links ?? search?.ways.map(({ link }) => link);
   const discs = poster?.nodes.some(({ processes }) => discOf(processes)) ?? false;
   return (
     <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">

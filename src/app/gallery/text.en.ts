@@ -42,7 +42,7 @@ export const texts = {
   'gallery.draw.lead': 'Place nodes, link them, choose what they run',
   'gallery.open.lead': 'A scenario, recording, graph or packet capture',
   'gallery.topics': 'Topics',
-  'gallery.result': 'p99 {delay} · {share} done',
+  'gallery.result': 'p99 {delay} · {share} success',
   'gallery.result.at': 'after {time}',
   'gallery.loading': 'Loading the scenarios…',
   'gallery.search.loading': 'Search scenarios',

@@ -42,7 +42,7 @@ export const texts = {
   'gallery.draw.lead': '放置节点，连上链路，选择要运行的协议',
   'gallery.open.lead': '场景、录制、拓扑图或抓包文件',
   'gallery.topics': '主题',
-  'gallery.result': 'p99 {delay} · 完成 {share}',
+  'gallery.result': 'p99 {delay} · 成功率 {share}',
   'gallery.result.at': '{time} 后',
   'gallery.loading': '正在加载场景…',
   'gallery.search.loading': '搜索场景',

@@ -32,6 +32,7 @@ export const texts = {
   'stage.key.watch': 'watch',
   'stage.key.refused': 'refusal',
   'stage.key.waiting': 'waiting, from 0 to {seconds} s',
+  'stage.key.work': 'work done',
   'stage.key.served': 'work done; /s: requests it can serve',
   'stage.key.pick': 'chosen last',
   'stage.key.cand': 'considered',

@@ -32,6 +32,7 @@ export const texts = {
   'stage.key.watch': '监视',
   'stage.key.refused': '拒绝',
   'stage.key.waiting': '已排队 0 到 {seconds} s',
+  'stage.key.work': '已完成的部分',
   'stage.key.served': '已完成的部分；/s：每秒能处理的请求数',
   'stage.key.pick': '上次选中',
   'stage.key.cand': '考虑过',

@@ -19,7 +19,16 @@ type Props = LanesDescription & {
 };
 
 /** What the marks on lanes mean, in a row or two at the foot of the stage. */
-export function LaneKey({ lines, refused, waits, chooses, appearanceAround, watches, ref }: Props): ReactNode {
+export function LaneKey({
+  lines,
+  refused,
+  waits,
+  hasRates,
+  chooses,
+  appearanceAround,
+  watches,
+  ref,
+}: Props): ReactNode {
   const text = useText();
   const longest = (SHADES.at(-1) ?? 0) / 1e9;
   // A folded legend shows its first entries, for which one answer is enough.
@@ -65,7 +74,7 @@ export function LaneKey({ lines, refused, waits, chooses, appearanceAround, watc
               <path className="work" d="M4 1H13V13H4A3 3 0 0 1 1 10V4A3 3 0 0 1 4 1z" />
               <rect className="edge" x=".5" y=".5" width="25" height="13" rx="3.5" />
             </svg>
-            {text('stage.key.served')}
+            {text(hasRates ? 'stage.key.served' : 'stage.key.work')}
           </span>
         </>
       ) : null}

@@ -84,6 +84,9 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
     get waits() {
       return waiting.size > 0;
     },
+    get hasRates() {
+      return nodes.some((node) => lineOf(node)?.rate);
+    },
     get chooses() {
       return choices.balancers > 0;
     },

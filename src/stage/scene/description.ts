@@ -23,6 +23,8 @@ export type StageDescription = {
 export type LanesDescription = {
   /** Somebody waits in a line, or may. */
   readonly waits: boolean;
+  /** A server shows its capacity. */
+  readonly hasRates: boolean;
   /** Somebody chooses among several lanes. */
   readonly chooses: boolean;
   /** A balancer has looked at servers that it did not take. */
@@ -45,7 +47,7 @@ export function describer(
     watches ||= lanes?.watches ?? false;
     const description: StageDescription = {
       ...seen,
-      lanes: lanes && { waits: lanes.waits, chooses, appearanceAround, watches },
+      lanes: lanes && { waits: lanes.waits, hasRates: lanes.hasRates, chooses, appearanceAround, watches },
     };
     const next = JSON.stringify(description);
     if (next === last) return;

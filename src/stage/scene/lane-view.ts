@@ -28,6 +28,7 @@ export type LaneView = {
   readonly hasCandidates: boolean;
   readonly chooses: boolean;
   readonly waits: boolean;
+  readonly hasRates: boolean;
   readonly watches: boolean;
   /** Nodes stand in rows below a line of tickets. */
   readonly hasBand: boolean;

@@ -32,6 +32,13 @@ test.each([
   expect(headline).toMatchObject({ offered: 5, done: 5 - failed, failed });
 });
 
+test('at most once: what waits at a receiver fails when the receiver crashes', () => {
+  const { headline } = reportOf(['a-b'], { ...stopAndWait, manner: 'asynchronous' }, [
+    at(12, { kind: 'crash', node: 'b' }),
+  ]);
+  expect(headline).toMatchObject({ offered: 5, done: 1, failed: 4 });
+});
+
 test.each([
   [78, 'falling-behind'],
   [15, 'healthy'],

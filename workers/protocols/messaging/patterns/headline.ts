@@ -25,8 +25,8 @@ import { messageKey, numberKey } from '../../shared/streams/message-id.ts';
 import { receiversOf, topicAt } from './next-hops.ts';
 import { patterns } from './protocol.ts';
 import { patternsSettings } from './settings.ts';
-import type { Message, Request } from './state.ts';
-import { tallied, type Tally } from './tally.ts';
+import type { Message, Request, State } from './state.ts';
+import { originalOf, tallied, type Tally } from './tally.ts';
 
 /** A message that its sender may not send yet. It has no name so far, and is counted under `keys`. */
 type Unsent = { readonly since: Nanoseconds; readonly keys: readonly string[] };
@@ -40,6 +40,10 @@ const messageIn = (args: NoteArgs, origin: 'node' | 'origin'): string =>
 const isPublished = (worldView: WorldView, node: NodeId): boolean =>
   configOf(patterns, worldView, node)?.pattern === 'publish-subscribe';
 
+/** The key under which a receiver's copy of a message is counted. */
+const keyAt = (worldView: WorldView, receiver: NodeId, message: string): string =>
+  isPublished(worldView, receiver) ? keyOf(message, receiver) : message;
+
 export const patternsHeadline: Headline<Memory> = {
   unit: 'messages',
   needs: longestSetting('patterns', patternsSettings, 'handling'),
@@ -50,9 +54,10 @@ export const patternsHeadline: Headline<Memory> = {
     const unsent = isEventOf(patterns, event) ? followSender(work, event, worldView, before.unsent) : before.unsent;
     for (const { key, args } of notesIn(event)) {
       if (key === 'patterns.lost') loseRest(work, worldView, tally, messageIn(args, 'origin'));
-      if (key !== 'patterns.handled') continue;
-      const message = messageIn(args, 'origin');
-      work.deliver(isPublished(worldView, event.node!) ? keyOf(message, event.node) : message);
+      else if (key === 'patterns.handled') work.deliver(keyAt(worldView, event.node!, messageIn(args, 'origin')));
+    }
+    for (const effect of event.effects) {
+      if (effect.kind === 'node' && !effect.up) loseQueue(work, worldView, effect.node);
     }
     tableDifferences(before.tally.open, tally.open, (key, _was, is) => {
       const isFinal = is && configOf(patterns, worldView, is.origin)?.delivery === 'at-most-once';
@@ -121,4 +126,12 @@ function loseRest(work: AccountDraft, worldView: WorldView, tally: Tally, key: s
   if (!isPublished(worldView, open.origin)) return work.lose(key, open.receivers - open.got.length);
   const { receivers } = configOf(patterns, worldView, open.origin)!;
   for (const receiver of receivers) if (!open.got.includes(receiver)) work.lose(keyOf(key, receiver));
+}
+
+/** Under "at most once", a receiver that goes down forgets what it has not handled. */
+function loseQueue(work: AccountDraft, worldView: WorldView, node: NodeId): void {
+  const state = worldView.disk(node, patterns.name) as State | undefined;
+  if (!state || configOf(patterns, worldView, node)?.delivery !== 'at-most-once') return;
+  const jobs = [...tableValues(state.held), ...tableValues(state.line), ...(state.working ? [state.working.job] : [])];
+  for (const { data } of jobs) work.lose(keyAt(worldView, node, messageKey(originalOf(data))), 1);
 }

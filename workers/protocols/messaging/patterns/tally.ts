@@ -146,7 +146,7 @@ function withPackets({ origin, sentAt, bytes, receivers, got, ways }: Open, pack
 }
 
 /** The name by which a message was sent first. */
-function originalOf(data: Data): MessageId {
+export function originalOf(data: Data): MessageId {
   return data.of ?? data;
 }
 

@@ -63,7 +63,7 @@ export const texts = {
   'patterns.sum.delay_retries':
     '<v>mean network delay</v> = queueing and retries {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
   'patterns.sum.throughput': '<v>throughput</v> {bytes} B ÷ {time} ms = <b>{rate} kB/s</b>',
-  'patterns.sum.reliability': '<v>reliability</v> {delivered} ÷ {sent} = <b>{part} %</b>',
+  'patterns.sum.reliability': '<v>network reliability</v> {delivered} ÷ {sent} = <b>{part} %</b>',
   'patterns.sum.retrying': '<v>delivered so far</v> {delivered} ÷ {sent} = <b>{part} %</b>, {waiting} awaiting a retry',
   'patterns.sum.copies':
     '<v>cost</v> {copies} {copies:copy|copies} ÷ {wanted} {wanted:delivery|deliveries} due = <b>{each}</b>',

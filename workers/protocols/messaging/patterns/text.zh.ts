@@ -55,7 +55,7 @@ export const texts = {
   'patterns.sum.delay_retries':
     '<v>平均网络时延</v> = 排队和等待重发 {queueing} + 发送 {transmission} + 传播 {propagation} = <b>{delay} ms</b>',
   'patterns.sum.throughput': '<v>吞吐量</v> {bytes} B ÷ {time} ms = <b>{rate} kB/s</b>',
-  'patterns.sum.reliability': '<v>可靠性</v> {delivered} ÷ {sent} = <b>{part} %</b>',
+  'patterns.sum.reliability': '<v>网络可靠性</v> {delivered} ÷ {sent} = <b>{part} %</b>',
   'patterns.sum.retrying': '<v>目前送达</v> {delivered} ÷ {sent} = <b>{part} %</b>，{waiting} 份等待重发',
   'patterns.sum.copies': '<v>代价</v> {copies} 份副本 ÷ 应送达 {wanted} 次 = <b>{each}</b>',
   'patterns.sum.json': '第一条消息：<v>JSON</v> {bytes} 字节，<b>{time} ms</b>',
