@@ -1,4 +1,4 @@
-/** Who makes messages and who has to wait, on one clock, and how many lie unhandled at their receiver. */
+/** Who handles messages and who has to wait, on one clock, and how many lie unhandled at their receiver. */
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -24,8 +24,7 @@ function doingAfter(key: string, args: NoteArgs): Span['kind'] | null | undefine
     case 'grpc.blocked':
       return 'waits';
     case 'grpc.room':
-    case 'grpc.begin':
-      return 'works';
+      return null;
     case 'grpc.got':
       return args['form'] === 'part' ? undefined : 'works';
     case 'grpc.handled':

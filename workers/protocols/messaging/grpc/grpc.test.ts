@@ -88,3 +88,11 @@ test('a message stands in its DATA frame as it was recorded: 5 bytes before it, 
   expect(Buffer.from(bytes).toString('hex')).toBe('00000700010000000100000000020802');
   expect(sizeOf(data)).toBe(bytes.length);
 });
+
+test('the delay of a message includes its wait for the window, so a small window does not hide a slow reader', () => {
+  const [small, large] = [8200, 65_535].map((window) => {
+    const { kernel } = streamed({ window });
+    return kernel.folds.headline(kernel.world)!;
+  });
+  expect(small!.delayMeanMs).toBeCloseTo(large!.delayMeanMs!, 0);
+});

@@ -1,5 +1,7 @@
 import type { AccountDraft } from '../../../core/model/work/account.ts';
+import { isEventOf, stateOf } from '../../shared/folds/access.ts';
 import { keyOf, longestSetting, timedByNotes } from '../../shared/folds/headline.ts';
+import { grpc } from './protocol.ts';
 import { grpcSettings } from './settings.ts';
 
 function endOpenMessages(work: AccountDraft, isCancelled: boolean): void {
@@ -9,7 +11,7 @@ function endOpenMessages(work: AccountDraft, isCancelled: boolean): void {
   }
 }
 
-/** The messages of a stream, from their sending to the end of their handling. */
+/** The messages of a stream, from their making to the end of their handling, with the wait for the window. */
 export const grpcHeadline = timedByNotes({
   unit: 'messages',
   needs: longestSetting('grpc', grpcSettings, 'handling'),
@@ -21,5 +23,11 @@ export const grpcHeadline = timedByNotes({
     },
     // The server sends on until it learns of the end. Its note has a form unless the client has cancelled.
     'grpc.stop': (work, { form }) => endOpenMessages(work, form === undefined),
+  },
+  on: ['timer'],
+  observe(work, { event, worldView }) {
+    const state = isEventOf(grpc, event) ? stateOf(grpc, worldView, event.node) : undefined;
+    if (state?.phase !== 'open' || state.outgoing.made === state.outgoing.sent) return;
+    work.send(keyOf(event.node, state.outgoing.made));
   },
 });
