@@ -4,6 +4,7 @@ import type { Panel } from '../../core/model/presentation/panel.ts';
 import { registry } from '../registry.ts';
 import { abilene } from './scenarios/abilene.ts';
 import { textbook } from './scenarios/textbook.ts';
+import { twoAreas } from './scenarios/two-areas.ts';
 import { dijkstraView } from './dijkstra/panels.ts';
 import type { State as DijkstraState } from './dijkstra/state.ts';
 import { linkStateView } from './link-state/panels.ts';
@@ -34,6 +35,12 @@ function panel<Kind extends Panel['kind']>(
 
 const values = (table: Extract<Panel, { kind: 'table' }>): (string | number | null)[][] =>
   table.rows.map(({ cells }) => cells.map((cell) => cell.value));
+
+test('a summary-LSA stands under its border router, and does not pass for a link of the other area', () => {
+  const { rows } = panel(linkStateView.panels(stateOf(run(twoAreas, 11 * SECOND), 'A')), 'table', 'database');
+  expect(rows.map(({ cells }) => cells[0]?.node)).toEqual(['A', 'B', 'C', 'D', 'D', 'D', 'D']);
+  expect(rows[4]?.cells[2]).toMatchObject({ value: 'link-state.type.summary', nodes: [{ node: 'E', value: 10 }] });
+});
 
 describe('Link-State at Indianapolis after Denver–Kansas City is cut', () => {
   const done = run(abilene, 14 * SECOND, [at(11 * SECOND, { kind: 'cut', link: 'DNVR-KSCY' })]);

@@ -110,9 +110,11 @@ function databasePanel({ database, recent, area, isBorder }: State): Panel {
   const row = ({ lsa }: Copy, learnt: number): Row => ({
     highlight: lsa.origin === newest,
     cells: [
-      { value: subjectOf(lsa), node: subjectOf(lsa) },
+      { value: lsa.other?.by ?? lsa.origin, node: lsa.other?.by ?? lsa.origin },
       { value: sequenceText(lsa.sequence), style: 'code' },
-      { value: null, ...linkList(lsa.links) },
+      lsa.other
+        ? { value: `link-state.type.${lsa.other.type}`, isText: true, nodes: costsOf(lsa.links) }
+        : { value: null, ...linkList(lsa.links) },
       { value: (learnt / SECOND).toFixed(3) },
     ],
   });
@@ -143,9 +145,14 @@ function databasePanel({ database, recent, area, isBorder }: State): Panel {
   };
 }
 
-/** The first links of an LSA, by the names of the neighbours, with their costs. */
+/** Links by the names of the neighbours, with their costs. */
+function costsOf(links: readonly LinkDescription[]): NodeList {
+  return links.map(({ neighbour, cost }) => ({ node: neighbour, value: cost }));
+}
+
+/** The first links of an LSA. */
 function linkList(links: readonly LinkDescription[]): { readonly nodes: NodeList; readonly value?: string } {
-  const nodes = links.slice(0, LINKS_SHOWN).map(({ neighbour, cost }) => ({ node: neighbour, value: cost }));
+  const nodes = costsOf(links.slice(0, LINKS_SHOWN));
   return links.length > LINKS_SHOWN ? { nodes, value: '…' } : { nodes };
 }
 
@@ -165,7 +172,7 @@ const lastPanel = remember(({ lsa, before, from }: Learnt): Panel => {
         ...(before && { was: `…${sequenceText(before.sequence).slice(-2)}` }),
         value: sequenceText(lsa.sequence),
       },
-      { name: 'links', value: '', ...linkList(lsa.links) },
+      { name: lsa.other?.type === 'summary' ? 'routing.column.distance' : 'links', value: '', ...linkList(lsa.links) },
       ...(removed.length > 0 ? [{ name: 'link-state.field.removed', value: '', ...linkList(removed) }] : []),
       ...(added.length > 0 ? [{ name: 'link-state.field.added', value: '', ...linkList(added) }] : []),
     ],

@@ -231,6 +231,8 @@ export const texts = {
   'link-state.panel.database.newest': 'newest {shown} of {size} LSAs',
   'link-state.panel.last': 'Router-LSA from {origin}',
   'link-state.panel.last.network': 'Network-LSA about {origin}',
+  'link-state.type.network': 'network-LSA',
+  'link-state.type.summary': 'summary-LSA',
   'link-state.column.neighbour': 'Neighbour',
   'link-state.column.state': 'state',
   'link-state.column.waiting': 'unacked',

@@ -193,6 +193,8 @@ export const texts = {
   'link-state.panel.database.newest': '{size} 个 LSA 中最新的 {shown} 个',
   'link-state.panel.last': '来自 {origin} 的 Router-LSA',
   'link-state.panel.last.network': '关于 {origin} 的网络 LSA',
+  'link-state.type.network': '网络 LSA',
+  'link-state.type.summary': '汇总 LSA',
   'link-state.column.neighbour': '邻居',
   'link-state.column.state': '状态',
   'link-state.column.waiting': '未确认',
