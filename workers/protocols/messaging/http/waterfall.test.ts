@@ -77,6 +77,11 @@ test('a file that the first server answers does not wait for the connection to t
   expect(connects).toEqual([true, false, false, false, true, true, true]);
 });
 
+test('a file that is asked for while its connection is being opened waits for it too', () => {
+  const connects = rowsOf(goAway, goAway.opening.beside).map(({ spans }) => spans.some(({ text }) => text === 'TCP'));
+  expect(connects).toEqual([true, false, false, true, true, true, true]);
+});
+
 test('the bar of a response that breaks off ends with its last bytes', () => {
   const cut = happens('cut', 250 * MILLISECOND, { kind: 'cut', link: 'C-S' });
   const { spans } = rowsOf({ ...chunks, interventions: [cut] })[0]!;

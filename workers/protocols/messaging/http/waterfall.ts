@@ -71,6 +71,15 @@ function withRow(value: Value, path: string, time: Nanoseconds, change: (row: Ro
   return { ...value, rows: at >= 0 ? rows.with(at, row) : [...rows, row].slice(0, ROWS_MAX) };
 }
 
+/** A request on a connection that is still being opened waits for it too. */
+function behindOpening(rows: readonly Row[], row: Row, time: Nanoseconds): Row {
+  const opening = rows
+    .filter(({ server, connection }) => server === row.server && connection === row.connection)
+    .map(({ spans }) => spans.at(-1))
+    .find((span) => span?.kind === 'waits' && span.until === null);
+  return opening ? turned(row, 'waits', time, opening.text) : row;
+}
+
 /** The rows of a connection whose requests wait for it. */
 function onConnection(value: Value, server: string, connection: number, change: (row: Row) => Row): Value {
   return {
@@ -231,6 +240,7 @@ export const waterfall: ChartFold<Value> = {
       const path = String(args['path']);
       if (key === 'http.get') value = { ...value, browser: String(args['node']) };
       value = withRow(value, path, time, (row) => after(row, key, args, time));
+      if (key === 'http.get') value = withRow(value, path, time, (row) => behindOpening(value.rows, row, time));
       if (key !== 'http.done') continue;
       for (const file of queuedAfter(configOf(http, worldView, node!)!, path)) {
         value = withRow(value, file, time, (row) => turned(row, 'waits', time));

@@ -44,6 +44,7 @@ export type Tally = {
   /** Deliveries of what a receiver had before. */
   readonly again: number;
   readonly bytes: number;
+  readonly lastDeliveryAt: Nanoseconds;
   readonly delaySum: Nanoseconds;
   readonly delayMax: Nanoseconds;
   /** Parts of `delaySum`; the rest is queueing, and waiting for another attempt. */
@@ -61,6 +62,7 @@ const noTally: Tally = {
   delivered: 0,
   again: 0,
   bytes: 0,
+  lastDeliveryAt: 0,
   delaySum: 0,
   delayMax: 0,
   transmissionSum: 0,
@@ -89,6 +91,7 @@ function draftOf({
   delivered,
   again,
   bytes,
+  lastDeliveryAt,
   delaySum,
   delayMax,
   transmissionSum,
@@ -103,6 +106,7 @@ function draftOf({
     delivered,
     again,
     bytes,
+    lastDeliveryAt,
     delaySum,
     delayMax,
     transmissionSum,
@@ -212,6 +216,7 @@ function arrive(draft: Draft, { node, time, effects }: TapeEvent, input: Receive
   if (!isDelivered) return;
   draft.delivered++;
   draft.bytes += bytes;
+  draft.lastDeliveryAt = time;
   draft.delaySum += time - sentAt;
   draft.delayMax = Math.max(draft.delayMax, time - sentAt);
   draft.transmissionSum += way.transmission;

@@ -10,7 +10,7 @@ export const texts = {
   'patterns.blocked.why': '<v>not answered yet</v>= <b>{underway}</b>; waiting to be sent <b>{waiting}</b>',
   'patterns.answered.sentence': '<n>{node}</n> receives the answer to message <b>{message}</b> and stops waiting.',
   'patterns.answered.why':
-    '<v>waited</v>= round trip <b>{way}</b> + at the receiver <b>{spent}</b> = <b>{took}</b> ms; unanswered: <b>{underway}</b>',
+    '<v>waited</v>= round trip to the next node <b>{way}</b> + until it answered <b>{spent}</b> = <b>{took}</b> ms; unanswered: <b>{underway}</b>',
   'patterns.acknowledged.sentence': '<n>{node}</n> knows that message <b>{message}</b> has arrived.',
   'patterns.acknowledged.why':
     '<v>took</v>= round trip <b>{way}</b> + at the receiver <b>{spent}</b> = <b>{took}</b> ms; in flight: <b>{underway}</b>',

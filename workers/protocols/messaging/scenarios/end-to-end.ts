@@ -13,7 +13,7 @@ export const endToEnd = patternsScenario({
       try: 'Click the message while it travels: you see the three parts of its delay. Then set the link to 100 Mb/s, and predict how long the message takes.',
     },
     zh: {
-      title: '延迟：传输、传播和排队',
+      title: '时延：发送、传播和排队',
       watch:
         '卡车把读数发给 1,200 km 外的仓库。第一个比特走完全程要 6 ms，而最后一个比特要到 6.55 ms 才发出：发送时延大于传播时延。随后仓库处理这条消息，应答再传回来。',
       try: '消息在途时点它一下，旁边会列出时延的三个部分。再把链路改成 100 Mb/s，预测这条消息要多久。',

@@ -130,6 +130,7 @@ export const texts = {
   'tcp.timer.patience.next': 'the retransmission or probe timer of {node} expires',
   'tcp.timer.acknowledge.next': '{node} sends a delayed ACK',
   'tcp.timer.wait.next': '{node} forgets a connection that is closed',
+  'tcp.timer.wait.sentence': '<n>{node}</n> forgets a connection that is closed: its TIME-WAIT is over.',
   'tcp.timer.write.next': 'the program on {node} writes its next bytes',
   'tcp.timer.read.next': 'the program on {node} begins to read',
 

@@ -100,6 +100,7 @@ export const texts = {
   'tcp.timer.patience.next': '{node} 的重传或探测定时器到期',
   'tcp.timer.acknowledge.next': '{node} 发出延迟确认',
   'tcp.timer.wait.next': '{node} 释放一条已关闭的连接',
+  'tcp.timer.wait.sentence': 'TIME-WAIT 结束，<n>{node}</n> 释放一条已关闭的连接。',
   'tcp.timer.write.next': '{node} 上的程序写入下一批字节',
   'tcp.timer.read.next': '{node} 上的程序开始读取',
 

@@ -38,7 +38,7 @@ export const texts = {
     '<n>{node}</n> deleted unreachable routes whose garbage-collection timer has expired.',
   'distance-vector.forgotten.why': '<v>deleted</v>= <b>{count}</b>',
   'distance-vector.checked.sentence': '<n>{node}</n> checked for routes that have timed out.',
-  'distance-vector.checked.why': '<v>entries</v>= <b>{entries}</b>',
+  'distance-vector.checked.why': '<v>routes to others</v>= <b>{entries}</b>',
   'distance-vector.carrier-lost.sentence':
     '<n>{node}</n> lost the carrier signal of a link and invalidated all routes over it.',
   'distance-vector.carrier-lost.why': '<v>link</v>= <b>{link}</b>; routes given up: <b>{changed}</b>',

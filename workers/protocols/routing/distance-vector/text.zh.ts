@@ -30,7 +30,7 @@ export const texts = {
   'distance-vector.forgotten.sentence': '垃圾回收定时器到期，<n>{node}</n> 删除了不可达的路由。',
   'distance-vector.forgotten.why': '<v>删除</v>= <b>{count}</b>',
   'distance-vector.checked.sentence': '<n>{node}</n> 检查有没有超时的路由。',
-  'distance-vector.checked.why': '<v>条目</v>= <b>{entries}</b>',
+  'distance-vector.checked.why': '<v>到其他节点的路由</v>= <b>{entries}</b>',
   'distance-vector.carrier-lost.sentence': '<n>{node}</n> 的一条链路失去载波，经过它的路由全部失效。',
   'distance-vector.carrier-lost.why': '<v>链路</v>= <b>{link}</b>；失效的路由：<b>{changed}</b>',
   'distance-vector.carrier-back.sentence': '<n>{node}</n> 又检测到 <n>{neighbour}</n> 的载波，于是向它请求路由表。',

@@ -53,6 +53,7 @@ export const texts = {
   'path-vector.choose-equal-path.why': '<v>length</v>= <b>{cost}</b>, like <b>{other}</b>',
   'path-vector.timer.keepalive.next': '{node} sends Keepalives',
   'path-vector.timer.advertise.next': '{node} may send its next update',
+  'path-vector.timer.advertise.sentence': 'The pause between two updates is over: <n>{node}</n> may send its next one.',
   'path-vector.panel.ways': 'Routes',
   'path-vector.panel.ways.chosen': 'chosen ones in bold',
   'path-vector.column.path': 'AS path',

@@ -45,6 +45,7 @@ export const texts = {
   'path-vector.choose-equal-path.why': '<v>长度</v>= <b>{cost}</b>，与 <b>{other}</b> 相同',
   'path-vector.timer.keepalive.next': '{node} 发送 Keepalive',
   'path-vector.timer.advertise.next': '{node} 可以发送下一次更新',
+  'path-vector.timer.advertise.sentence': '两次更新之间的间隔已过，<n>{node}</n> 可以发送下一次更新。',
   'path-vector.panel.ways': '路径',
   'path-vector.panel.ways.chosen': '粗体为选中的',
   'path-vector.column.path': '途经的网络',

@@ -18,7 +18,7 @@ export const arpanet = routingScenario({
       try: 'Cut Menlo Park–Salt Lake City (SRI–UTAH), the only line to UTAH: the other routers learn that UTAH is unreachable.',
     },
     zh: {
-      title: '传输时延：50 kb/s 的 ARPANET',
+      title: '发送时延：50 kb/s 的 ARPANET',
       watch: '1969 年 12 月的 ARPANET：线路很慢，数据包的发送时延大于传播时延。路由协议是现代的。',
       try: '切断 Menlo Park–Salt Lake City（SRI–UTAH），这是通往 UTAH 的唯一线路：其他路由器随后都会得知 UTAH 不可达。',
     },

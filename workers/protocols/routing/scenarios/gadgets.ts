@@ -37,7 +37,7 @@ function gadget(
     ],
     parameters: [{ sets: [{ protocol: 'path-vector', config: 'advertisementInterval' }] }],
     horizon: 120 * SECOND,
-    opening: { time: 0, speed: 'even', select: '1' },
+    opening: { time: 10 * MILLISECOND, speed: 'even', select: '1' },
   });
 }
 

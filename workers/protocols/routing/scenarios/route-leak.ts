@@ -15,7 +15,7 @@ export const routeLeak = routingScenario({
     zh: {
       title: 'BGP：路由泄露带偏了流量',
       watch:
-        'Shop 同时是 West 和 East 的客户，两家提供商之间本来有对等互联的线路。运行 B 中，Shop 把一家的路由泄漏给另一家。提供商优先选用客户的路由，于是两家之间的流量全部经过 Shop。数字是到 Museum 的跳数。',
+        'Shop 同时是 West 和 East 的客户，两家提供商之间本来有对等互联的线路。运行 B 中，Shop 把一家的路由泄露给另一家。提供商优先选用客户的路由，于是两家之间的流量全部经过 Shop。数字是到 Museum 的跳数。',
       try: '等路由稳定之后，比较两次运行里 West 去往 Museum 的路由。',
     },
   },
@@ -52,5 +52,5 @@ export const routeLeak = routingScenario({
     { sets: [{ protocol: 'path-vector', config: 'advertisementInterval' }] },
   ],
   horizon: 120 * SECOND,
-  opening: { time: 0, speed: 'even', select: 'West', beside: { leaks: ['Shop'] } },
+  opening: { time: 10 * MILLISECOND, speed: 'even', select: 'West', beside: { leaks: ['Shop'] } },
 });

@@ -53,7 +53,15 @@ function encodingSums(worldView: WorldView): readonly TextRef[] {
   });
 }
 
-function measuredSums(seen: Tally, time: Nanoseconds, worldView: WorldView): readonly TextRef[] {
+/** Whether the senders have no more messages, and all have arrived. */
+function isComplete(seen: Tally, worldView: WorldView): boolean {
+  const { messages = 0, senders = [] } = commonConfig(worldView) ?? {};
+  return messages > 0 && seen.messages >= messages * senders.length && seen.delivered === seen.wanted;
+}
+
+function measuredSums(seen: Tally, now: Nanoseconds, worldView: WorldView): readonly TextRef[] {
+  // The idle time after a transfer would give a quick one and a slow one the same throughput.
+  const time = isComplete(seen, worldView) ? seen.lastDeliveryAt || now : now;
   const { bytes, delivered, copies, wanted } = seen;
   const sent = wanted - onTheWay(seen);
   const hasRetries = commonConfig(worldView)?.delivery !== 'at-most-once';

@@ -18,13 +18,13 @@ export const phases = scenarioOf(
       en: {
         title: 'HTTP: where a request’s time goes',
         watch:
-          'Before the browser C gets the first byte of a page, it looks up the server’s name, opens a TCP connection, agrees on keys with TLS, and waits for the response. Each takes at least a round trip. The next two files reuse the connection, and skip the first three steps.',
+          'Before the browser C gets the first byte of a page, it looks up the server’s name, opens a TCP connection, agrees on keys with TLS, and waits for the response. Each takes at least a round trip. The next two files reuse the connection in turn, and skip the first three steps.',
         try: 'Predict how much earlier the page arrives without encryption, then turn it off. Restart and drop the DNS query: what does one lost datagram cost?',
       },
       zh: {
         title: 'HTTP：一次请求的时间花在哪里',
         watch:
-          '浏览器 C 收到网页的第一个字节之前，要解析域名、建立 TCP 连接、用 TLS 协商密钥，再等待响应，每一步至少要一次往返。之后的两个文件复用这条连接，省去了前三步。',
+          '浏览器 C 收到网页的第一个字节之前，要解析域名、建立 TCP 连接、用 TLS 协商密钥，再等待响应，每一步至少要一次往返。之后的两个文件依次复用这条连接，省去了前三步。',
         try: '先估计不加密时网页能早到多少，再关闭加密。然后从头开始，丢弃 DNS 查询：丢一个数据报的代价有多大？',
       },
     },

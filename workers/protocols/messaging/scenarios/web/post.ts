@@ -31,5 +31,5 @@ export const post = webScenario({
   config: { pageBytes: 900, fileBytes: [], making: [0, 40 * MILLISECOND], posts: '{"sku":"tea","qty":2}' },
   parameters: ['posts', 'postedAs', 'making', 'version'],
   horizon: 2 * SECOND,
-  opening: { time: 101 * MILLISECOND, speed: 0.02, beside: { posts: '{"sku":"tea,"qty":2}' } },
+  opening: { time: 110 * MILLISECOND, speed: 0.02, beside: { posts: '{"sku":"tea,"qty":2}' } },
 });
