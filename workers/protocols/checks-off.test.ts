@@ -49,3 +49,8 @@ test('a check that is switched off during a run is off from that event', () => {
   const { event } = marks.find((mark) => mark.do?.kind === 'configure')!;
   expect(invariants).toContainEqual(expect.objectContaining({ name: 'patterns.causal', offFrom: event }));
 });
+
+test('a change of another setting does not switch a check on until then', () => {
+  const { invariants } = indexOf('coordination-old-read', {});
+  expect(invariants).toContainEqual(expect.objectContaining({ name: 'zookeeper.lock', offFrom: -1 }));
+});

@@ -176,7 +176,7 @@ export type Check = {
    * The event from which the invariant is no longer checked, because a setting that the invariant assumes was changed.
    */
   readonly lapsedAt?: number;
-  /** The settings switch the check off: the event of their last change, or -1 if they were never changed. */
+  /** The settings switch the check off: the event of their last change, or -1 if it was off from the start. */
   readonly offFrom?: number;
   /** The check is off, from the start, because its case has not occurred. */
   readonly isUntried?: boolean;

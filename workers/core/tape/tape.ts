@@ -45,6 +45,8 @@ export class Tape {
   #blocks: readonly string[];
   /** Temporary snapshots from where recent reads ended, latest last: the next read often begins nearby. */
   #waypoints: Keyframe[] = [];
+  /** The world before its first event, for its settings. Made when it is first needed. */
+  #unstarted: Kernel | undefined;
 
   private constructor(
     setup: Setup,
@@ -290,7 +292,12 @@ export class Tape {
           broken: world.violations.some((violation) => violation.invariant === name),
           ...(lapsedAt !== null && { lapsedAt }),
           ...(invariant.isOff?.(worldView)
-            ? { offFrom: configured }
+            ? {
+                offFrom:
+                  configured < 0 || invariant.isOff((this.#unstarted ??= new Kernel(this.setup)).worldView)
+                    ? -1
+                    : configured,
+              }
             : invariant.isUntried?.(world.folds[at]!) && { offFrom: -1, isUntried: true }),
           ...(why && { undecided: why }),
           ...(invariant.judgedAt && { since: invariant.judgedAt(world.folds[at]!) }),
