@@ -54,8 +54,8 @@ export function meshLayout(
         : onOval((at - left - (cluster.length - left - 1) / 2) * turn);
     return [id, place];
   });
-  // Of three servers one stands in front of the clients, whose links to the other two must pass it by.
-  const step = Math.max(0.72, left === 1 ? 1.9 / (others.length - 1 || 1) : 0);
+  // A client must not stand in line with a near and a far server, or its link would seem to pass through the near one.
+  const step = Math.max(0.72, (left === 1 ? 1.9 : 1.16) / (others.length - 1 || 1));
   const column = others.map((id, at): [NodeId, Point] => [
     id,
     { x: -halfHeight * WIDER * 1.6, y: (at - (others.length - 1) / 2) * halfHeight * step },
