@@ -21,6 +21,8 @@ const HEARD_MAX = 1000;
 /** After this many rounds the formula expects the rumour to have reached all of 100,000 members. */
 const ROUNDS_MAX = 50;
 const ROUNDS_SHOWN = 5;
+/** With jitter, the last member may hear this part of a round before its round's time. */
+const EARLY = 0.25;
 
 /**
  * When round 0 ended: rounds follow the members' timers, so the first one is when the second member hears the rumour.
@@ -51,8 +53,7 @@ function findingsOf(rumour: Rumour, config: Config, members: number, time: Nanos
   const { gossipInterval, gossipNodes } = config;
   const end = heard.length < members ? time : heard.at(-1)!;
   const rounds = (end - originOf(rumour, config)) / gossipInterval;
-  // With jitter the last member may hear a little before its round's time.
-  const round = heard.length < members ? Math.floor(rounds) : Math.round(rounds);
+  const round = Math.floor(heard.length < members ? rounds : rounds + EARLY);
   const share = Math.round(1000 * expectedShare(round, members, gossipNodes)) / 10;
   return [
     { key: 'gossip.chart.reached', args: { heard: heard.length, members, time: millisecondsOf(end - began) } },

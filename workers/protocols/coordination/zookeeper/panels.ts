@@ -80,6 +80,7 @@ function clientRole({ phase, work, paused }: ClientState): string | undefined {
 function clientActivity({ work, paused }: ClientState): Pick<View, 'says' | 'watches'> {
   const { step, own, before, watchesOne, value } = work;
   if (step === 'counts') return { says: { key: 'zookeeper.says.counts', args: { value } } };
+  if (step === 'holds' && work.leads && !paused) return { says: { key: 'zookeeper.says.leads' } };
   if (step === 'holds') {
     return { says: { key: paused ? 'zookeeper.says.paused' : 'zookeeper.says.holds', args: { token: numberOf(own) } } };
   }

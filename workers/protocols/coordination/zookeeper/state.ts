@@ -316,6 +316,8 @@ export type Work = {
   readonly before: string;
   /** It watches that one alone, not the whole line. */
   readonly watchesOne?: boolean;
+  /** What it holds is the leadership of the programs, not a lock. */
+  readonly leads?: boolean;
   /** How many stand before it, as it has read last. */
   readonly ahead: number;
   /** What it has written or read last, and how often the storage has refused it. */

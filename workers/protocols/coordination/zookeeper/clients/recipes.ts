@@ -68,8 +68,8 @@ function look(self: Process, state: ClientState, purpose: 'look' | 'find' = 'loo
 }
 
 function take(self: Process, before: ClientState): ClientState {
-  const state = withWork(before, { step: 'holds', before: '', ahead: 0 });
   const { recipe, path, storage } = self.config;
+  const state = withWork(before, { step: 'holds', before: '', ahead: 0, leads: recipe === 'leader' });
   self.note('zookeeper.lock', {
     node: self.id,
     token: numberOf(state.work.own),
