@@ -9,7 +9,7 @@ export const commitAppearance: ProtocolAppearance<Message> = {
   glyphs: {
     Begin: { shape: 'triangle', hue: 'orange', line: 'solid' },
     Prepared: { shape: 'triangle', hue: 'orange', hollow: true },
-    Refused: { shape: 'triangle', hue: 'orange', hollow: true },
+    Refused: { shape: 'triangle', hue: 'slate', hollow: true },
     PreCommit: { shape: 'diamond', hue: 'violet', line: 'solid' },
     PreCommitted: { shape: 'diamond', hue: 'violet', hollow: true },
     Commit: { shape: 'square', hue: 'blue', line: 'solid' },

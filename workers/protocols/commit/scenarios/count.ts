@@ -1,4 +1,4 @@
-import { SECOND } from '../../../core/model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { violates } from '../../shared/scenarios/builder.ts';
 import { meshOf, nodesOf } from '../../shared/scenarios/topology.ts';
 import { commitScenario } from './build.ts';
@@ -44,5 +44,5 @@ export const count = commitScenario({
   workload: [],
   allows: { duplicates: 'any' },
   horizon: SECOND,
-  opening: { time: 0, speed: 0.01 },
+  opening: { time: MILLISECOND, speed: 0.01 },
 });

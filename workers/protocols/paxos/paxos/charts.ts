@@ -4,11 +4,14 @@
  */
 import type { Chart, ChartFold, ChartMark } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { stateOf } from '../../shared/folds/access.ts';
 import { listIn } from '../../shared/folds/notes.ts';
+import { paxos } from './protocol.ts';
 
 type Tally = { readonly ballot: number; readonly value: string; readonly by: readonly NodeId[] };
 type Majority = { readonly ballot: number; readonly members: readonly (NodeId | null)[] };
@@ -52,7 +55,7 @@ const BALLOTS_SHOWN = 6;
 const MARKS_MAX = 64;
 const TALLIES_MAX = 64;
 
-type Step = (stairs: Stairs, args: NoteArgs, time: Nanoseconds) => Partial<Stairs>;
+type Step = (stairs: Stairs, args: NoteArgs, time: Nanoseconds, worldView: WorldView) => Partial<Stairs>;
 
 function withMark(
   { marks }: Stairs,
@@ -67,11 +70,17 @@ function withMark(
   ].slice(-MARKS_MAX);
 }
 
-const recordBallotStart: Step = ({ ballots, begun }, { majority }, time) => ({
-  ballots: ballots + 1,
-  majority: Number(majority),
-  begun: [...(begun.length < BALLOTS_SHOWN ? begun : begun.slice(BALLOTS_SHOWN / 2)), time],
-});
+/** A proposer that is also an acceptor promises its own ballot, without any message. */
+const recordBallotStart: Step = ({ ballots, begun, promised }, { node, ballot, majority }, time, worldView) => {
+  const state = stateOf(paxos, worldView, String(node));
+  const isAcceptor = state?.role === 'server' && state.acceptor;
+  return {
+    ballots: ballots + 1,
+    majority: Number(majority),
+    begun: [...(begun.length < BALLOTS_SHOWN ? begun : begun.slice(BALLOTS_SHOWN / 2)), time],
+    promised: isAcceptor ? withPoint(promised, String(node), [time, Number(ballot)]) : promised,
+  };
+};
 
 const promise: Step = (stairs, args, time) => ({
   promised: withPoint(stairs.promised, String(args['node']), [time, Number(args['ballot'])]),
@@ -93,11 +102,11 @@ const accept: Step = ({ tallies }, args) => {
  * Records in the chart that a proposer has promises from a majority. If the proposer is itself in that majority, it
  * also accepts its own proposal without any message, so that acceptance is recorded here too.
  */
-const gather: Step = (stairs, args, time) => {
+const gather: Step = (stairs, args, time, worldView) => {
   const members = listIn(args, 'from');
   return {
     majorities: [...stairs.majorities.slice(-1), { ballot: Number(args['ballot']), members }],
-    ...(members.includes(String(args['node'])) && accept(stairs, args, time)),
+    ...(members.includes(String(args['node'])) && accept(stairs, args, time, worldView)),
   };
 };
 
@@ -106,7 +115,7 @@ const refuse: Step = (stairs, said, time) => {
     .find(({ name }) => name === said['node'])
     ?.points.find(([, ballot]) => ballot > Number(said['ballot']));
   // The chart shows no higher promise that would explain this refusal. That happens if the acceptor is also a proposer
-  // and has promised its own ballot, because the chart plots only promises made to other nodes.
+  // and is backing off: it refuses all below the ballot that outdid it.
   if (!outdone) return { marks: withMark(stairs, 'paxos.chart.refused', said, time, true) };
   const args = { ...said, promised: outdone[1], late: millisecondsOf(time - outdone[0]) };
   const isNewer = Number(said['ballot']) > Number(stairs.refused?.['ballot'] ?? 0);
@@ -149,7 +158,8 @@ function outcomeOf({ ballots, majority, tallies, refused, chosen }: Stairs): rea
     return chosen.map((args) => {
       const won = tallies.filter(({ value, by }) => value === args['value'] && by.length >= majority);
       const ballot = Math.min(Number(args['ballot']), ...won.map((each) => each.ballot));
-      return { key: 'paxos.chart.chosen', args: { ...args, ballot } };
+      if (ballot === args['ballot']) return { key: 'paxos.chart.chosen', args };
+      return { key: 'paxos.chart.chosen-twice', args: { ...args, ballot, again: Number(args['ballot']) } };
     });
   }
   const [tally] = tallies;
@@ -180,11 +190,11 @@ const stairsChart: ChartFold<Stairs> = {
   name: 'paxos.stairs',
   on: [...steps.keys()],
   initial: nothing,
-  step(value, { effects, time }) {
+  step(value, { effects, time }, worldView) {
     let stairs = value;
     for (const effect of effects) {
       if (effect.kind === 'note') {
-        stairs = { ...stairs, ...steps.get(effect.key)?.(stairs, effect.args, time), until: time };
+        stairs = { ...stairs, ...steps.get(effect.key)?.(stairs, effect.args, time, worldView), until: time };
       }
     }
     return stairs;

@@ -17,7 +17,7 @@ function outcomeOf(state: State): string | null {
   return state.chosen ? state.accepted!.wish.value : null;
 }
 
-function disagreement(worldView: WorldView): NoteArgs | null {
+export function disagreement(worldView: WorldView): NoteArgs | null {
   let first: { readonly node: NodeId; readonly value: string } | null = null;
   for (const node of worldView.nodes) {
     const state = stateOf(paxos, worldView, node);

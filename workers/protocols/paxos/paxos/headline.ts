@@ -1,24 +1,30 @@
 import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Observed } from '../../../core/model/headline.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { hasNoLowerLayer, timedByNotes } from '../../shared/folds/headline.ts';
+import { disagreement } from './checks.ts';
 
-function learn(work: AccountDraft, { node, value }: NoteArgs): void {
+/** A value that was forwarded counts at the server that forwarded it. */
+function begin(work: AccountDraft, { node }: NoteArgs, { event: { input } }: Observed): void {
+  if (input.kind !== 'receive' || !work.isOpen(input.from)) work.request(String(node));
+  if (!work.agreement) work.agree('decision', null);
+}
+
+function learn(work: AccountDraft, { node, value }: NoteArgs, { worldView }: Observed): void {
   work.deliver(String(node));
-  work.agree('decision', String(value));
+  work.agree('decision', disagreement(worldView) ? null : String(value));
 }
 
 /**
- * For the live metrics, a proposal's latency runs from the proposer's first ballot until that proposer learns the
- * chosen value.
+ * For the live metrics, a proposal's latency runs from when a server begins its first ballot, or forwards the value,
+ * until that server learns the chosen value.
  */
 export const paxosHeadline = timedByNotes({
   unit: 'proposals',
   startsAtOnce: hasNoLowerLayer,
   notes: {
-    'paxos.prepare'(work, { node }) {
-      work.request(String(node));
-      if (!work.agreement) work.agree('decision', null);
-    },
+    'paxos.prepare': begin,
+    'paxos.hand-on': begin,
     'paxos.chosen': learn,
     'paxos.learn': learn,
   },

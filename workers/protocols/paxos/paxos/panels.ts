@@ -65,7 +65,8 @@ function knowledgePanel({ acceptor, ballot, accepted, chosen }: ServerState): Pa
     id: 'knowledge',
     title: { key: 'paxos.panel.knowledge' },
     fields: [
-      ...(acceptor
+      // Learning the outcome overwrites both, also at an acceptor that never accepted it.
+      ...(acceptor && !chosen
         ? [
             { name: 'paxos.field.promised', value: ballot > 0 ? String(ballot) : '–' },
             { name: 'paxos.field.accepted', value: proposalText(accepted) },

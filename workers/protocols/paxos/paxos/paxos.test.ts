@@ -7,6 +7,7 @@ import { happens } from '../../shared/scenarios/builder.ts';
 import { paxosBugs } from './bugs.ts';
 import { ballotAbove } from './roles.ts';
 import { wants } from '../scenarios/build.ts';
+import { count } from '../scenarios/count.ts';
 import { forgetful, learner } from '../scenarios/memory.ts';
 import { round } from '../scenarios/round.ts';
 import { backOff, distinguished, twoProposersNoDecision } from '../scenarios/two-proposers.ts';
@@ -171,6 +172,17 @@ test('the chart names the ballot that chose the value, not the later one in whic
   const { kernel } = run(round, round.horizon, [at(160 * MILLISECOND, { kind: 'crash', node: 'S1' })]);
   const [chart] = kernel.folds.chartReading(kernel.world, kernel.worldView).charts;
   expect(chart?.kind === 'lines' && chart.findings?.[0]).toMatchObject({ args: { value: 'tea', ballot: 2 } });
+});
+
+test('a value that is forwarded to the crashed proposer counts as a proposal that is never done', () => {
+  const { kernel } = run(distinguished, distinguished.horizon, [at(1050 * MILLISECOND, { kind: 'crash', node: 'S1' })]);
+  expect(kernel.folds.report(kernel.world, distinguished.horizon)!.headline).toMatchObject({ offered: 2, done: 0 });
+});
+
+test('the chart has a line for an acceptor that has promised only its own ballot', () => {
+  const { kernel } = run(count, 7 * MILLISECOND);
+  const [chart] = kernel.folds.chartReading(kernel.world, kernel.worldView).charts;
+  expect(chart?.kind === 'lines' && chart.lines.map(({ name }) => name).sort()).toEqual(['S1', 'S2']);
 });
 
 test('a value stays chosen when one of the acceptors that chose it crashes', () => {

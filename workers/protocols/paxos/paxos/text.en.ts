@@ -99,12 +99,13 @@ export const texts = {
   'paxos.column.told': 'had accepted',
   'paxos.column.accepted': 'accepted',
 
-  'paxos.chart.promises': 'Highest ballot promised to another node',
+  'paxos.chart.promises': 'Highest ballot promised',
   'paxos.chart.late': '× latest refused accepts',
   'paxos.chart.prepares': 'promises {from} ballot {ballot}',
   'paxos.chart.refused': 'accept {ballot} refused',
   'paxos.chart.too-late': 'accept {ballot}: {late} ms late',
   'paxos.chart.chosen': '“{value}” is chosen in ballot {ballot}',
+  'paxos.chart.chosen-twice': '“{value}” is chosen in ballot {ballot}, and again in ballot {again}',
   'paxos.chart.unlearned': '“{value}” is chosen, but nobody knows it yet',
   'paxos.chart.short':
     'Ballot {ballot} ({value}) is accepted by <b>{accepts}</b> of the <b>{majority}</b> acceptors that it needs.',

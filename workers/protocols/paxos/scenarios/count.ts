@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { SECOND } from '../../../core/model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { violates } from '../../shared/scenarios/builder.ts';
 import { clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { paxosOn, paxosScenario } from './build.ts';
@@ -50,5 +50,5 @@ export const count: Scenario = paxosScenario({
     },
   ],
   horizon: SECOND,
-  opening: { time: 0, speed: 0.005 },
+  opening: { time: MILLISECOND, speed: 0.005 },
 });

@@ -39,12 +39,18 @@ export const forgetful = paxosScenario({
   processes: twoProposers(),
   workload: [wants(10 * MILLISECOND, 'S1', 'tea'), wants(400 * MILLISECOND, 'S2', 'coffee')],
   interventions: [
-    // The cuts keep S2 from hearing that "tea" was chosen, and from asking S3.
+    // The cuts keep S2 from hearing that "tea" was chosen, and from asking S3. Halfway, two would lie on each other.
     happens('alone', 5 * MILLISECOND, {
       kind: 'partition',
-      cuts: [{ link: 'S1-S2' }, { link: 'S1-S5' }, { link: 'S2-S3' }],
+      cuts: [{ link: 'S1-S2' }, { link: 'S1-S5', position: 0.3 }, { link: 'S2-S3', position: 0.3 }],
     }),
-    happens('apart', 151 * MILLISECOND, { kind: 'partition', cuts: [{ link: 'S1-S3' }, { link: 'S1-S4' }] }),
+    happens('apart', 151 * MILLISECOND, {
+      kind: 'partition',
+      cuts: [
+        { link: 'S1-S3', position: 0.65 },
+        { link: 'S1-S4', position: 0.65 },
+      ],
+    }),
     happens('crash', 250 * MILLISECOND, { kind: 'crash', node: 'S4' }),
     happens('back', 300 * MILLISECOND, { kind: 'restart', node: 'S4' }),
   ],

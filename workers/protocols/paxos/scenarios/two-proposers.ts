@@ -12,7 +12,7 @@ export const twoProposersNoDecision = paxosScenario({
       title: 'Paxos: two proposers livelock',
       watch:
         'S4 is in both majorities. Each time S1 asks it to accept, S4 has just promised S2 a higher ballot, and the other way round. Nothing is ever chosen.',
-      try: 'Crash one proposer, or delay its Prepare to S4: the other one gets its value chosen.',
+      try: 'Crash one proposer, or delay its Prepare to S4: the other one gets a value chosen.',
     },
     zh: {
       title: 'Paxos：两个提议者陷入活锁',
