@@ -2,19 +2,28 @@
 import { queuedJobs } from '../../shared/requests/queue.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
-import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
 import type { LaneChoice, RequestQueue, View } from '../../../core/model/presentation/view.ts';
 import { unweighted } from '../policies/policy.ts';
+import { isEjected } from './balancer/available.ts';
 import { hashPanels } from './panels-hash.ts';
 import { memoryFields } from './panels-memory.ts';
 import { requestsAtServer } from './server.ts';
-import type { BalancerState, ClientState, Job, Message, ServerState, State } from './state.ts';
+import type { BalancerState, ClientState, Job, Known, Message, ServerState, State } from './state.ts';
 import { balanceAppearance } from './view.ts';
 
 /** The maximum number of rows in a panel. */
 const ROWS_MAX = 40;
 
 const tenths = (time: number): number => Math.round(time / (MILLISECOND / 10)) / 10;
+
+/** An unhealthy server gets requests only in panic mode. */
+function availabilityCell(known: Known, open: readonly number[]): Cell {
+  if (!open.includes(known.index)) return { value: '✗', style: 'muted' };
+  return known.healthy && !isEjected(known)
+    ? { value: '✓', style: 'strong' }
+    : { value: 'balance.panicked', isText: true };
+}
 
 function serversPanel({ servers, open }: BalancerState): Panel {
   const all = servers.reduce((sum, { picked }) => sum + picked, 0);
@@ -34,7 +43,7 @@ function serversPanel({ servers, open }: BalancerState): Panel {
     rows: servers.slice(0, ROWS_MAX).map((known) => ({
       cells: [
         { value: known.server, node: known.server },
-        open.includes(known.index) ? { value: '✓', style: 'strong' } : { value: '✗', style: 'muted' },
+        availabilityCell(known, open),
         { value: known.weight },
         { value: known.active },
         { value: known.queue },

@@ -172,6 +172,7 @@ export const texts = {
   'balance.panel.line': 'Queue',
   'balance.panel.requests': 'Requests',
   'balance.column.server': 'server',
+  'balance.panicked': '✗, panic',
   'balance.column.state': 'available',
   'balance.column.weight': 'weight',
   'balance.column.active': 'in flight',

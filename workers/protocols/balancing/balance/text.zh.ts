@@ -154,6 +154,7 @@ export const texts = {
   'balance.panel.line': '队列',
   'balance.panel.requests': '请求',
   'balance.column.server': '服务器',
+  'balance.panicked': '✗，恐慌',
   'balance.column.state': '可用',
   'balance.column.weight': '权重',
   'balance.column.active': '进行中',
