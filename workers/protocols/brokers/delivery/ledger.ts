@@ -393,7 +393,10 @@ function crashed(before: Ledger, node: NodeId, at: Nanoseconds): Ledger {
     const cut = withAttempt(copy, node, { until: at, end: 'crashed' });
     const isGone = copy.keeper === node ? !copy.lasting : copy.keeper === null;
     const isDone = copy.attempts.some(({ end }) => end === 'handled');
-    return isGone && !isDone ? lost(after, cut, node, at, 'crash') : kept(after, cut);
+    if (!isGone || isDone) return kept(after, cut);
+    // A consumer finishes the message at hand, of which it now has the only copy.
+    const isAtHand = cut.attempts.some(({ workedFrom, end }) => workedFrom !== null && end === null);
+    return isAtHand ? kept(after, copyWith(cut, { keeper: null })) : lost(after, cut, node, at, 'crash');
   }, ledger);
 }
 

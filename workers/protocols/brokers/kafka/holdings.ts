@@ -10,7 +10,7 @@ import { kafka } from './protocol.ts';
 import { readersAmong, type Reader } from './readers.ts';
 import { isInternal, topicOf } from './topics.ts';
 import type { Message } from './messages.ts';
-import type { BrokerDisk, ProducerState, Replica, State } from './state.ts';
+import type { BrokerDisk, ProducerState, Reading, Replica, State } from './state.ts';
 
 function held(entries: readonly Entry[], group: string): readonly Holding[] {
   return entries.flatMap(({ origin, number }) => (origin === undefined ? [] : [{ origin, number: number!, group }]));
@@ -20,19 +20,27 @@ function isAborted({ aborted }: Replica, { producer, base, transactional }: Batc
   return transactional && aborted.some((each) => each.producer === producer && each.first <= base && base < each.last);
 }
 
+/** What the members of a group have taken of a partition. */
+function positionsIn({ group }: Reader, partition: string, worldView: WorldView): readonly Reading[] {
+  return worldView.nodes.flatMap((node) => {
+    const state = stateOf(kafka, worldView, node);
+    if (!state || state.role === 'broker' || configOf(kafka, worldView, node)!['group.id'] !== group) return [];
+    return state.consumes?.reading.filter((each) => each.partition === partition && each.position >= 0) ?? [];
+  });
+}
+
 /**
  * The lowest offset that a group may still read: where its members are, and what it has committed. Without a commit,
  * only `latest` keeps it from the beginning of the log.
  */
-function resumesAt({ group, reset }: Reader, partition: string, worldView: WorldView): number {
+function resumesAt(
+  { group, reset }: Reader,
+  partition: string,
+  positions: readonly number[],
+  worldView: WorldView,
+): number {
   const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
   const committed = committedOffset(brokers, group, partition);
-  const positions = worldView.nodes.flatMap((node) => {
-    const state = stateOf(kafka, worldView, node);
-    if (!state || state.role === 'broker' || configOf(kafka, worldView, node)!['group.id'] !== group) return [];
-    const position = state.consumes?.reading.find((each) => each.partition === partition)?.position ?? -1;
-    return position < 0 ? [] : [position];
-  });
   if (committed === null) return reset === 'latest' && positions.length > 0 ? Math.min(...positions) : 0;
   const isInRange = brokers.some(({ replicas }) => committed <= (tableGet(replicas, partition)?.log.end ?? -1));
   return isInRange ? Math.min(committed, ...positions) : 0;
@@ -50,12 +58,17 @@ function inLogs(replicas: Table<Replica>, worldView: WorldView): readonly Holdin
     const groups = readers.length > 0 ? readers : [{ group: '', committedOnly: true, reset: 'earliest' } as const];
     for (const reader of groups) {
       const { group, committedOnly } = reader;
-      const from = resumesAt(reader, partition, worldView);
+      const taken = positionsIn(reader, partition, worldView);
+      const positions = taken.map(({ position }) => position);
+      const from = resumesAt(reader, partition, positions, worldView);
       for (const batch of allBatches(replica.log)) {
         if (committedOnly && isAborted(replica, batch)) continue;
+        // A member that has read only older epochs will go back to where the logs diverge.
+        const isNewer = taken.some(({ positionEpoch }) => positionEpoch >= 0 && positionEpoch < batch.epoch);
         for (const { origin, number, delta } of batch.entries) {
           if (origin === undefined) continue;
-          holdings.push({ origin, number: number!, group, isStored: true, isSkipped: batch.base + delta < from });
+          const isSkipped = !isNewer && batch.base + delta < from;
+          holdings.push({ origin, number: number!, group, isStored: true, isSkipped });
         }
       }
     }

@@ -4,6 +4,7 @@ import { SECOND } from '../../../core/model/time.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { registry } from '../../registry.ts';
 import { notes, run } from '../../routing/testing/run.ts';
+import { topics } from './kafka/topics.ts';
 import { mqttShutdown } from './mqtt/shutdown.ts';
 import { pipeline } from './rabbitmq/pipeline.ts';
 import { brokerRestart } from './rabbitmq/restart.ts';
@@ -19,6 +20,14 @@ test.each([
 ])('a nack is an outage only if nobody tries again: %s has %i', (acknowledge, outages) => {
   const { kernel } = run(applySettings(pipeline, { set: { acknowledge } }, registry), pipeline.horizon);
   expect(kernel.folds.report(kernel.world)!.outages).toHaveLength(outages);
+});
+
+test.each([
+  ['is at hand when its broker crashes', brokerRestart, 1.8, 6],
+  ['lies before the position of a consumer that is about to go back', topics, 36, 15],
+])('a message has not failed that %s', (_what, scenario, seconds, failed) => {
+  const { kernel } = run(scenario, seconds * SECOND);
+  expect(kernel.folds.report(kernel.world)!.headline.failed).toBe(failed);
 });
 
 test('a producer without a connection is not said to send', () => {
