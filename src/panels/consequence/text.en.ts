@@ -19,7 +19,7 @@ export const texts = {
   'consequence.unit.batches': 'batches',
   'consequence.outage': 'The outage lasted <b>{span}</b> ({units}: {counts}).',
   'consequence.outage.lasts':
-    'The outage began at <b>{since}</b> and is not over by {until} ({units} up to {counted}: {counts}).',
+    'The outage began at <b>{since}</b> and was not over by {until} ({units} up to {counted}: {counts}).',
   'consequence.outage.last': 'The last work failed ({units}: {counts}), and none follows.',
   'consequence.outage.stays': 'The outage began at <b>{since}</b> and does not end ({units}: {counts}).',
   'consequence.leaderless.stays': 'There is no leader backed by a majority since <b>{since}</b>, for good.',

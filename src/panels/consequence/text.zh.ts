@@ -18,7 +18,7 @@ export const texts = {
   'consequence.unit.batches': '批次',
   'consequence.outage': '故障持续了 <b>{span}</b>（{units}：{counts}）。',
   'consequence.outage.lasts':
-    '故障从 <b>{since}</b> 开始，到 {until} 仍不会结束（截至 {counted}，{units}：{counts}）。',
+    '故障从 <b>{since}</b> 开始，到 {until} 时还没有结束（截至 {counted}，{units}：{counts}）。',
   'consequence.outage.last': '最后的负载失败了（{units}：{counts}），此后没有新的负载。',
   'consequence.outage.stays': '故障从 <b>{since}</b> 开始，不会再恢复（{units}：{counts}）。',
   'consequence.leaderless.stays': '从 <b>{since}</b> 起再也没有得到多数支持的领导者。',

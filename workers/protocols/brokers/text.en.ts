@@ -49,7 +49,7 @@ export const texts = {
     '<n>{node}</n> deletes message <b>{number}</b> (sent by <n>{origin}</n>) from the queue for <b>{group}</b>.',
   'broker.settle.why': '<v>not sent yet</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
-    '<b>{group}</b> has committed its offset past message <b>{number}</b> from <n>{origin}</n>.',
+    'A commit of <b>{group}</b> covers message <b>{number}</b> from <n>{origin}</n>, and any others before the committed offset.',
   'broker.settle.why_log': '<v>offset of this message</v>= <b>{offset}</b>; the broker keeps it all the same',
   'broker.return.sentence':
     'Message <b>{number}</b> from <n>{origin}</n> is back in the queue for <b>{group}</b>: <n>{from}</n> has not acknowledged it.',

@@ -38,7 +38,8 @@ export const texts = {
   'broker.forget.why': '只有经由原来的连接才能确认它；broker 会重新投递',
   'broker.settle.sentence': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 从 <b>{group}</b> 的队列中删除。',
   'broker.settle.why': '<v>尚未发出的消息</v>= <b>{waiting}</b>',
-  'broker.settle.sentence_log': '<b>{group}</b> 提交的偏移量已越过 <n>{origin}</n> 的消息 <b>{number}</b>。',
+  'broker.settle.sentence_log':
+    '<b>{group}</b> 的这次提交涵盖 <n>{origin}</n> 的消息 <b>{number}</b>，以及所提交偏移量之前的其他消息。',
   'broker.settle.why_log': '<v>这条消息的偏移量</v>= <b>{offset}</b>；broker 照样保留它',
   'broker.return.sentence':
     '<n>{from}</n> 没有确认 <n>{origin}</n> 的消息 <b>{number}</b>，消息回到 <b>{group}</b> 的队列。',

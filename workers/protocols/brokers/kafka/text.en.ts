@@ -189,8 +189,8 @@ export const texts = {
     '<n>{node}</n> aborts the transaction (id <b>{transaction}</b>): read_committed consumers will skip its messages.',
   'kafka.shut-out.sentence':
     '<n>{node}</n> is fenced and may not write: the transactional.id <b>{transaction}</b> has a newer epoch.',
-  'kafka.warning.leaderless_one': '{count} partition has no leader',
-  'kafka.warning.leaderless_other': '{count} partitions have no leader',
+  'kafka.warning.leaderless_one': '{count} partition has no running leader',
+  'kafka.warning.leaderless_other': '{count} partitions have no running leader',
   'kafka.warning.under-replicated_one': '{count} partition is under-replicated',
   'kafka.warning.under-replicated_other': '{count} partitions are under-replicated',
   'kafka.chart.offsets': 'Log end offset, and each group’s committed offset',

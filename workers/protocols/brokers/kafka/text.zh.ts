@@ -173,8 +173,8 @@ export const texts = {
   'kafka.decide.sentence_abort':
     '<n>{node}</n> 中止事务（ID 为 <b>{transaction}</b>）：read_committed 消费者会跳过其中的消息。',
   'kafka.shut-out.sentence': '<n>{node}</n> 被隔离，不能再写入：事务 ID <b>{transaction}</b> 已有较新的纪元。',
-  'kafka.warning.leaderless_one': '{count} 个分区没有领导者',
-  'kafka.warning.leaderless_other': '{count} 个分区没有领导者',
+  'kafka.warning.leaderless_one': '{count} 个分区没有在线的领导者',
+  'kafka.warning.leaderless_other': '{count} 个分区没有在线的领导者',
   'kafka.warning.under-replicated_one': '{count} 个分区副本不足',
   'kafka.warning.under-replicated_other': '{count} 个分区副本不足',
   'kafka.chart.offsets': '日志末端偏移量与各消费者组已提交的偏移量',

@@ -79,6 +79,7 @@ const noWillAfterLeave: Invariant<readonly NodeId[]> = {
   source:
     'MQTT 3.1.1, section 3.14.4, [MQTT-3.14.4-3]: on DISCONNECT the server discards the last will without publishing it',
   sense: 'always',
+  isOff: offUnless(mqtt, ({ willTopic }) => willTopic !== ''),
   on: ['mqtt.gone', 'mqtt.session', 'mqtt.will'],
   initial: [],
   step(value, { effects }, _worldView, broken) {

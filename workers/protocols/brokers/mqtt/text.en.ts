@@ -17,7 +17,7 @@ export const texts = {
     '<n>{node}</n> resumes the session of <n>{client}</n>, and first resends any unacknowledged messages.',
   'mqtt.session.why': '<v>not acknowledged</v>= <b>{unfinished}</b>; <v>waiting</v>= <b>{waiting}</b>',
   'mqtt.gone.sentence': '<n>{node}</n> notices that the connection of <n>{client}</n> has ended.',
-  'mqtt.gone.sentence_left': '<n>{client}</n> has sent DISCONNECT, so <n>{node}</n> does not publish its last will.',
+  'mqtt.gone.sentence_left': '<n>{client}</n> has sent DISCONNECT, so <n>{node}</n> publishes no last will for it.',
   'mqtt.gone.sentence_lost':
     '<n>{node}</n> learns that the connection of <n>{client}</n> has ended without a DISCONNECT.',
   'mqtt.gone.sentence_silent':

@@ -15,7 +15,8 @@ export const texts = {
   'mqtt.session.sentence_resumed': '<n>{node}</n> 恢复 <n>{client}</n> 的会话；如有未确认的消息，先重发它们。',
   'mqtt.session.why': '<v>未确认</v>= <b>{unfinished}</b>；<v>等待中</v>= <b>{waiting}</b>',
   'mqtt.gone.sentence': '<n>{node}</n> 得知 <n>{client}</n> 的连接已结束。',
-  'mqtt.gone.sentence_left': '<n>{client}</n> 发送了 DISCONNECT，属于正常断开，所以 <n>{node}</n> 不发布它的遗嘱消息。',
+  'mqtt.gone.sentence_left':
+    '<n>{client}</n> 发送了 DISCONNECT，属于正常断开，所以 <n>{node}</n> 不会为它发布遗嘱消息。',
   'mqtt.gone.sentence_lost': '<n>{node}</n> 发现 <n>{client}</n> 异常断开：没有收到 DISCONNECT。',
   'mqtt.gone.sentence_silent': '<n>{node}</n> 超过 1.5 倍保活时间没有收到 <n>{client}</n> 的报文，于是断开连接。',
   'mqtt.gone.sentence_refused': '<n>{client}</n> 违反了协议，<n>{node}</n> 关闭它的连接。',

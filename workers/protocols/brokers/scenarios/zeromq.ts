@@ -17,13 +17,13 @@ const slowReader = zeromqScenario({
     en: {
       title: 'ZeroMQ: a slow subscriber hits the high-water mark',
       watch:
-        'The camera publishes 20 pictures a second. The recorder keeps up, but the phone needs 200 ms for each. Its messages pile up: at the phone, in TCP, then at the camera. Once that queue reaches the high-water mark, the camera drops further pictures for the phone.',
+        'The camera publishes 20 pictures a second. The recorder keeps up, but the phone needs 200 ms for each. Its messages pile up: at the phone, in TCP, then at the camera. At the high-water mark of 10 the camera drops further pictures for the phone. It learns of free room only in steps of five, so its queue may look shorter.',
       try: 'Set the pattern to PUSH/PULL: nothing is dropped now, but each picture goes to only one of the two.',
     },
     zh: {
       title: 'ZeroMQ：慢订阅者触及高水位',
       watch:
-        '摄像头每秒发布 20 张图片。录像机跟得上，手机每张要 200 ms。手机的消息越积越多：先在手机上，再在 TCP 里，最后在摄像头上。到了高水位线，摄像头就丢弃后续发给手机的图片。',
+        '摄像头每秒发布 20 张图片。录像机跟得上，手机每张要 200 ms。手机的消息越积越多：先在手机上，再在 TCP 里，最后在摄像头上。到了高水位线（10 条），摄像头就丢弃后续发给手机的图片。队列每腾出五个位置它才得知一次，所以看上去可能还没满。',
       try: '把模式改成 PUSH/PULL：现在不再丢弃，但每张图片只发给其中一方。',
     },
   },

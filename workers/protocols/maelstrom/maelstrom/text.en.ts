@@ -64,10 +64,12 @@ export const texts = {
     '<n>{node}</n> has not answered {type} within {seconds} s; expected is {type}_ok with in_reply_to.',
   'maelstrom.recovery.sentence': 'The operations are over. The nodes get <b>{seconds}</b> s before the final reads.',
   'maelstrom.end.sentence': 'The test of <b>{workload}</b> is over, and its history is judged.',
+  'maelstrom.end.why': 'the verdict stands under “Checks”',
 
   'maelstrom.timer.node.next': 'a timer of {node} expires',
   'maelstrom.timer.operation.next': 'a client begins an operation',
   'maelstrom.timer.limit.next': 'the time limit is reached',
+  'maelstrom.timer.recovery.sentence': 'The time for recovery is over, and the final reads begin.',
   'maelstrom.timer.recovery.next': 'the final reads begin',
   'maelstrom.timer.timeout.next': 'a client gives up',
   'maelstrom.timer.final.next': 'a client makes its final read',

@@ -58,10 +58,12 @@ export const texts = {
     '<n>{node}</n> 在 {seconds} s 内没有回复 {type}；应回复带 in_reply_to 的 {type}_ok。',
   'maelstrom.recovery.sentence': '操作已全部结束。留给节点 <b>{seconds}</b> s 恢复，然后做最终读取。',
   'maelstrom.end.sentence': '<b>{workload}</b> 测试结束，开始检查操作历史。',
+  'maelstrom.end.why': '结论见“检查”',
 
   'maelstrom.timer.node.next': '{node} 的定时器到期',
   'maelstrom.timer.operation.next': '客户端发起一次操作',
   'maelstrom.timer.limit.next': '测试时长已到',
+  'maelstrom.timer.recovery.sentence': '恢复时间已过，开始最终读取。',
   'maelstrom.timer.recovery.next': '开始最终读取',
   'maelstrom.timer.timeout.next': '客户端等待超时',
   'maelstrom.timer.final.next': '客户端做最终读取',
