@@ -173,6 +173,6 @@ export function packetHeadline(protocol: string): Headline<null> {
 }
 
 /** Whether no decision is agreed and none is awaited either, as when some nodes have committed and others aborted. */
-export function hasEndedWithoutOutcome({ agreement, failed, pending, overdue }: HeadlineReading): boolean {
-  return agreement?.on === 'decision' && agreement.value === null && failed > 0 && pending + overdue === 0;
+export function hasEndedWithoutOutcome({ agreement, done, failed, pending, overdue }: HeadlineReading): boolean {
+  return agreement?.on === 'decision' && agreement.value === null && done + failed > 0 && pending + overdue === 0;
 }

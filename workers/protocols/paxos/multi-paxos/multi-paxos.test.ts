@@ -41,6 +41,7 @@ test('commands that are addressed to the crashed leader fail, each at its own ti
   };
   expect(reportAt(400 * MILLISECOND)).toMatchObject({ done: 5, failed: 2 });
   expect(reportAt(multi.horizon)).toMatchObject({ done: 5, failed: 15, reliability: 0.25 });
+  expect(reportAt(multi.horizon).metrics['longestSilenceMs']).toBeGreaterThan(500);
 });
 
 test('a gap: the next leader closes it with a no-op, and all logs are the same', () => {
