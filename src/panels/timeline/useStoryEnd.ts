@@ -8,7 +8,8 @@ import { endOfStory, roomFor } from './axis.ts';
 /** A user who has changed the run writes the story, and may need all of the time. */
 function endOf({ index, info, branches }: SessionState): Nanoseconds {
   const { opening, horizon } = info.scenario;
-  const room = roomFor(index?.marks.at(-1)?.time ?? 0, horizon);
+  // A run is known to be at rest only after several heartbeats.
+  const room = roomFor(index?.marks.findLast(({ kind }) => kind !== 'settled')?.time ?? 0, horizon);
   return branches.length > 1 ? room : Math.min(room, endOfStory(index, opening.time, horizon));
 }
 

@@ -41,7 +41,7 @@ export function hasLeadersAbove(
   const nodesOf = (names: readonly string[]): readonly string[] =>
     processes.filter(({ protocol }) => names.includes(protocol)).flatMap(({ nodes }) => nodes);
   const led = new Set(nodesOf(layers.slice(0, layers.indexOf(layer)).filter(hasLeaders)));
-  return hasLeaders(layer) && nodesOf([layer]).every((node) => led.has(node));
+  return hasLeaders(layer) && (led.has('all') || nodesOf([layer]).every((node) => led.has(node)));
 }
 
 /**

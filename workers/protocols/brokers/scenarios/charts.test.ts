@@ -92,6 +92,19 @@ test('the leaders of Kafka are those of its partitions, and not those of the con
   expect(readingOf(deadLeader, 17).tracks!.map(({ id }) => id)).not.toContain('leader');
 });
 
+test.each([
+  ['quorum', ['b1', 'b2']],
+  ['classic', []],
+])('a RabbitMQ cluster with %s queues has the leaders %j', (type, leaders) => {
+  const cluster = builtinScenarios.find(({ id }) => id === 'broker-rabbitmq-rolling-restart')!;
+  const { kernel: done, events } = run(
+    applySettings(cluster, { set: { default_queue_type: type } }, registry),
+    3 * SECOND,
+  );
+  const marks = events.flatMap((event) => markEvent(event, [], done.setup) ?? []);
+  expect(marks.filter(({ kind }) => kind === 'new-leader').map(({ id }) => id)).toEqual(leaders);
+});
+
 test('a message that two subscribers miss is one message, and two copies', () => {
   const slowJoiner = builtinScenarios.find(({ id }) => id === 'broker-slow-joiner')!;
   expect(readingOf(slowJoiner, 0.001).warnings).toEqual([
