@@ -65,18 +65,7 @@ const pairs: { readonly [scenario: string]: Pair } = {
     ends: 'grpc.handled',
     of: (args, key) => [args[key === 'grpc.send' ? 'node' : 'peer'], args['number']].join(),
   },
-  'application-lost-write': {
-    begins: 'replication.ask',
-    ends: 'replication.done',
-    fails: 'replication.give-up',
-    timesOut: () => true,
-    of: by('node', 'number'),
-  },
-  'application-sensor-fleet': {
-    begins: 'fleet.send',
-    ends: 'fleet.store',
-    of: (args) => [args['from'] ?? args['node'], args['number']].join(),
-  },
+  'application-lost-write': { begins: 'replication.ask', ends: 'replication.done', of: by('node', 'number') },
   'broker-dead-leader': brokers,
   'broker-work-queue': brokers,
   'broker-partitions': brokers,
@@ -241,7 +230,7 @@ test.each([
 test.each([
   ['coordination-lock-delay', 'Consul’s lock waits for gossip and the lock-delay', 8, 18],
   ['coordination-old-leader', 'one client cannot connect while the other is served', 6, 13],
-  ['application-sensor-fleet', 'one gateway is cut off', 10, 20],
+  ['application-sensor-fleet', 'one gateway is cut off, and until its backlog is stored', 10, 22.4],
   ['broker-restart', 'the crash destroys messages that are older than it', 1.75, 5.6],
 ])('%s has an outage while %s', (id, _reason, from, to) => {
   const outage = reportAt(id, to + 3).outages.at(-1)!;

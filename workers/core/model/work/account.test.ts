@@ -260,6 +260,12 @@ test('an outage lasts while its late requests drain, although new ones are in ti
   });
 });
 
+test('an outage lasts until its late requests are answered, even if new ones are in time before the first of them', () => {
+  // Ten requests become overdue from 3 s on, and are answered from 3.3 s to 3.39 s.
+  const requests = steady((at) => (isIn(at, 2, 2.1) ? { end: at + 1300 * MILLISECOND } : null));
+  expect(read(requests, 8 * SECOND, { stated: SECOND }).outages).toMatchObject([{ late: 10, to: 3390 * MILLISECOND }]);
+});
+
 test('an outage of one instant lasts until the next answer, even to an older request', () => {
   const requests: Request[] = [
     { at: 0, end: 8 * MILLISECOND },

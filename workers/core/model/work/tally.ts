@@ -503,9 +503,11 @@ export class TallyDraft {
    */
   #serveLate(trouble: TroubleDraft): void {
     trouble.badUntil = this.#moment.now;
-    const wasDraining = this.#moment.now - (trouble.lateDoneAt ?? -Infinity) <= this.limit;
+    const wasDraining = this.#moment.now - (trouble.lateDoneAt ?? trouble.recovery?.at ?? -Infinity) <= this.limit;
     if (wasDraining || !this.#isOver(trouble)) trouble.lateDoneAt = this.#moment.now;
-    if (trouble.waiting > 0 || trouble.failed > 0 || this.tally.pending.size > 0) return;
+    // Work that has only just begun is no backlog.
+    const oldest = tableFirst(this.tally.pending)?.value.since ?? Infinity;
+    if (trouble.waiting > 0 || trouble.failed > 0 || this.#moment.now - oldest > this.tally.allowance.needs) return;
     trouble.recovery ??= { since: this.#moment.now, at: this.#moment.now };
     trouble.provedSince ??= this.#moment.now;
   }
