@@ -181,9 +181,8 @@ export function figuresOf(
   const period = isEarly ? text('headline.from-start') : lastWindow(window, text);
   const hasWaits = unit !== 'packets' && readings.some(({ failed, overdue }) => failed + overdue > 0);
   const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
-  // A follower's refusal is only a redirection. A failed write is repeated.
-  const scope = unit === 'entries' ? 'not-all' : unit === 'writes' && 'of-attempts';
-  const reliabilityPeriod = scope ? text(`headline.${scope}`, { period }) : period;
+  // A follower's refusal is only a redirection.
+  const reliabilityPeriod = unit === 'entries' ? text('headline.not-all', { period }) : period;
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
       ? [

@@ -10,7 +10,6 @@ export const texts = {
   'headline.not-all': '{period}; not all counted',
   'headline.entries.left-out':
     '{formula}. Not counted: requests to a follower or a crashed server while there is a leader, unless the clients are stuck with that server.',
-  'headline.of-attempts': '{period}, of attempts',
   'headline.now': 'now',
   'headline.delay': 'Delay',
   'headline.none-done': 'none done for {silence}',

@@ -9,7 +9,6 @@ export const texts = {
   'headline.not-all': '{period}；并非全部计入',
   'headline.entries.left-out':
     '{formula}。不计入：有领导者时发给跟随者或已崩溃服务器的请求（除非客户端一直卡在这台服务器上）。',
-  'headline.of-attempts': '{period}，按每次尝试计',
   'headline.now': '当前',
   'headline.delay': '延迟',
   'headline.none-done': '已 {silence} 无进展',

@@ -1,6 +1,6 @@
 import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 
-/** The clients' writes. One that a client gives up has failed, and its repetition is a new request. */
+/** The clients' writes. One that a client gives up has failed: it is not repeated. */
 export const multiPrimaryHeadline = timedByNotes({
   unit: 'writes',
   notes: {
