@@ -59,7 +59,7 @@ type Group = { readonly from: Nanoseconds; readonly delays: DelaySamples };
 
 /**
  * Merges time slices into groups of at least `GROUP_MIN` responses, because percentiles of fewer would jump with every
- * response.
+ * response. The last group takes the rest, which may be the slowest of the run.
  */
 function groupsOf({ step, past, current }: Slices<DelaySamples>): readonly Group[] {
   const groups: Group[] = [];
@@ -72,7 +72,8 @@ function groupsOf({ step, past, current }: Slices<DelaySamples>): readonly Group
     groups.push({ from, delays });
     delays = noDelays;
   }
-  return groups;
+  const last = groups.pop();
+  return last ? [...groups, { from: last.from, delays: addDelays(last.delays, delays) }] : [];
 }
 
 function overTime(slices: Slices<DelaySamples>): Chart {
