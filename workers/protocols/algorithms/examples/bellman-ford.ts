@@ -78,5 +78,6 @@ export default defineProtocol<State, Message>({
       ],
     },
     events: [{ at: '200ms', 'set-link': ['x', 'y'], cost: 60 }],
+    opening: { time: '1ms' },
   },
 });

@@ -90,5 +90,6 @@ export default defineProtocol<State, Message>({
     links: { latency: '20ms' },
     events: [{ at: '1s', crash: 'n5' }],
     until: '5s',
+    opening: { time: '1ms' },
   },
 });

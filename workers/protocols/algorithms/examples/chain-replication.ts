@@ -95,5 +95,6 @@ export default defineProtocol<State, Message>({
     nodes: ['client', 's1', 's2', 's3', 's4'],
     links: { latency: '20ms' },
     events: [{ at: '500ms', crash: 's2' }],
+    opening: { time: '1ms' },
   },
 });

@@ -96,5 +96,6 @@ export default defineProtocol<State, Message>({
     },
     nodes: 3,
     links: { latency: '40ms' },
+    opening: { time: '1ms' },
   },
 });

@@ -79,8 +79,8 @@ export default defineProtocol<State, Message>({
       zh: '{node} 把对 {key} 的查找转发给该键之前最近的指针 {finger}。',
     },
     found: {
-      en: 'Key {key} belongs to node {owner}. The lookup took {hops} hops.',
-      zh: '键 {key} 归节点 {owner} 负责，这次查找用了 {hops} 跳。',
+      en: 'Key {key} belongs to node {owner}. Times that the lookup was forwarded: {hops}.',
+      zh: '键 {key} 归节点 {owner} 负责，这次查找转发了 {hops} 次。',
     },
     'no node lies between a key and its owner': {
       en: 'No node lies between a key and its owner',
@@ -109,5 +109,6 @@ export default defineProtocol<State, Message>({
     },
     nodes: ['N1', 'N8', 'N14', 'N21', 'N32', 'N38', 'N42', 'N48', 'N51', 'N56'],
     links: { shape: 'ring', latency: '10ms' },
+    opening: { time: '1ms' },
   },
 });

@@ -75,7 +75,7 @@ export default defineProtocol<State, Message>({
       zh: 'CRDT 计数器：分区期间照常计数，恢复后自动一致',
     },
     watch: {
-      en: 'Each node counts only its own changes, and merges by the maximum of each entry. n1 is cut off from 100 ms to 1 s, and nothing is lost or counted twice.',
+      en: 'Each node counts only its own changes, and merges by the maximum of each entry. n1 is cut off from 100 ms to 1 s, and no change is lost or counted twice.',
       zh: '每个节点只记录自己的增减，合并时逐项取最大值。n1 在 100 ms 到 1 s 之间与其他节点断开，但没有一次修改丢失或重复。',
     },
     try: {
@@ -92,5 +92,6 @@ export default defineProtocol<State, Message>({
       { at: '100ms', partition: 'n1' },
       { at: '1s', heal: 'all' },
     ],
+    opening: { time: '1ms' },
   },
 });

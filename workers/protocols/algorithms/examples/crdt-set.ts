@@ -84,5 +84,6 @@ export default defineProtocol<State, Message>({
       { at: '100ms', partition: 'n1' },
       { at: '1s', heal: 'all' },
     ],
+    opening: { time: '1ms' },
   },
 });

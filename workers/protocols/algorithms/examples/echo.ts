@@ -18,7 +18,7 @@ export default defineProtocol<State, Message>({
         if (neighbour !== from) self.send(neighbour, { kind: 'Explore', size: 0 }, link);
       }
     }
-    const [heard, size] = [state.heard + 1, state.size + message.size];
+    const [heard, size] = [state.heard + 1, state.size + (state.done ? 0 : message.size)];
     // Exactly one message comes over each link: an explorer or an echo.
     const done = heard >= (self.bug('impatient') ? 1 : self.links.length);
     if (done && !state.done) {
@@ -66,5 +66,6 @@ export default defineProtocol<State, Message>({
     },
     nodes: 9,
     links: { shape: 'grid', latency: '20ms', jitter: '30ms' },
+    opening: { time: '1ms' },
   },
 });

@@ -54,5 +54,6 @@ export default defineProtocol<State, 'Flood'>({
     },
     nodes: 9,
     links: { shape: 'grid', latency: '20ms', jitter: '30ms' },
+    opening: { time: '1ms' },
   },
 });

@@ -55,7 +55,7 @@ export default defineProtocol<State, Message>({
       zh: '{node} 在等分组 {expected}，丢弃分组 {number}。',
     },
     'goes back': {
-      en: 'Timeout: {node} sends all {count} packets from {base} on again.',
+      en: 'Timeout: {node} sends everything from packet {base} on again, {count} in all.',
       zh: '超时：{node} 从分组 {base} 起重发全部 {count} 个分组。',
     },
     'packets are delivered in order, each once': {
@@ -87,5 +87,6 @@ export default defineProtocol<State, Message>({
     ],
     links: { latency: '50ms', loss: '15%' },
     until: '60s',
+    opening: { time: '1ms' },
   },
 });

@@ -59,8 +59,8 @@ export default defineProtocol<State, Message>({
       zh: '消息的接收晚于发送',
     },
     'a message is received after it was sent.violated': {
-      en: 'A receipt is numbered before its sending',
-      zh: '接收的编号排在了发送之前',
+      en: 'A receipt is not numbered after its sending',
+      zh: '接收的编号没有大于发送的编号',
     },
     events: { en: 'Events', zh: '每个节点的事件数' },
   },
@@ -80,5 +80,6 @@ export default defineProtocol<State, Message>({
     },
     nodes: 3,
     links: { latency: '10ms' },
+    opening: { time: '1ms' },
   },
 });

@@ -103,5 +103,6 @@ export default defineProtocol<State, Message>({
     },
     nodes: 4,
     links: { latency: '20ms', jitter: '30ms' },
+    opening: { time: '1ms' },
   },
 });

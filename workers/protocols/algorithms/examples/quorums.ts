@@ -112,5 +112,6 @@ export default defineProtocol<State, Message>({
     nodes: ['client', 'r1', 'r2', 'r3'],
     links: { shape: 'star', latency: '20ms', jitter: '30ms', loss: '20%' },
     until: '60s',
+    opening: { time: '1ms' },
   },
 });

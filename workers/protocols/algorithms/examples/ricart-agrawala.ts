@@ -95,5 +95,6 @@ export default defineProtocol<State, Message>({
     },
     nodes: 3,
     links: { latency: '20ms' },
+    opening: { time: '1ms' },
   },
 });

@@ -66,5 +66,6 @@ export default defineProtocol<State, Message>({
     },
     nodes: 6,
     links: { shape: 'ring', latency: '20ms' },
+    opening: { time: '1ms' },
   },
 });

@@ -110,5 +110,6 @@ export default defineProtocol<State, Message>({
     ],
     links: { latency: '50ms', loss: '15%' },
     until: '60s',
+    opening: { time: '1ms' },
   },
 });

@@ -90,5 +90,6 @@ export default defineProtocol<State, Message>({
     },
     nodes: 3,
     links: { latency: '10ms' },
+    opening: { time: '1ms' },
   },
 });

@@ -25,5 +25,6 @@ parts:
   orders: { is: kafka, brokers: 1, partitions: 2 }
   billing: { is: service, count: 2, work: 12ms, consumes: orders }
 links: { latency: 4ms }
+overdueAfter: 1s
 until: 12s
 opening: { time: 3s, speed: 0.05 }
