@@ -18,6 +18,7 @@ export const texts = {
   'fleet.alarm.why': '<v>took</v>= <b>{took}</b> ms ≤ {deadline}, in batch {number}',
   'fleet.alarm.why_late': '<v>took</v>= <b>{took}</b> ms, past the deadline of {deadline} ms, in batch {number}',
   'fleet.timer.report.next': '{node} receives sensor readings',
+  'fleet.timer.report.sentence': '<n>{node}</n> listens to the next of its sensors.',
   'fleet.timer.linger.next': '{node} stops waiting for a full batch',
   'fleet.timer.again.next': '{node} stops waiting for the log',
   'fleet.timer.alarm.next': 'a sensor at {node} raises an alarm',

@@ -17,6 +17,7 @@ export const texts = {
   'fleet.alarm.why': '<v>用时</v>= <b>{took}</b> ms ≤ {deadline}，在批次 {number} 中',
   'fleet.alarm.why_late': '<v>用时</v>= <b>{took}</b> ms，超过了 {deadline} ms 的时限，在批次 {number} 中',
   'fleet.timer.report.next': '{node} 接收一轮传感器读数',
+  'fleet.timer.report.sentence': '<n>{node}</n> 接收下一轮传感器读数。',
   'fleet.timer.linger.next': '{node} 不再等批次装满',
   'fleet.timer.again.next': '{node} 不再等日志答复',
   'fleet.timer.alarm.next': '{node} 处有传感器发出警报',

@@ -12,7 +12,7 @@ export const texts = {
     '<v>timestamp</v>= <b>{behind}</b> ms behind; <n>{client}</n> is told “saved” all the same',
   'multi-primary.done.sentence': '<n>{node}</n> has been told that item {item} is in the cart.',
   'multi-primary.done.sentence_remove': '<n>{node}</n> has been told that item {item} is removed.',
-  'multi-primary.done.why': '<v>took</v>= <b>{took}</b> ms',
+  'multi-primary.done.why': '<v>read and write took</v>= <b>{took}</b> ms',
   'multi-primary.take.sentence': '<n>{node}</n> applies the changes from <n>{from}</n>.',
   'multi-primary.take.why': '<v>new changes</v>= <b>{new}</b>; <n>{from}</n> knew of everything here',
   'multi-primary.conflict.sentence':
@@ -52,7 +52,7 @@ export const texts = {
   'multi-primary.field.changes': 'changes begun',
   'multi-primary.field.saved': 'confirmed as saved',
   'multi-primary.field.server': 'changes the cart on',
-  'multi-primary.chart.apart': 'Changes not yet replicated',
+  'multi-primary.chart.apart': 'Changes not yet known to be replicated',
   'invariant.multi-primary.kept': 'What was put into the cart stays there',
   'invariant.multi-primary.kept.violated': 'A saved item was lost',
   'invariant.multi-primary.kept.broken':

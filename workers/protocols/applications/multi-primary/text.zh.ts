@@ -10,7 +10,7 @@ export const texts = {
   'multi-primary.too-old.why': '<v>时间戳</v>= 落后 <b>{behind}</b> ms；<n>{client}</n> 照样收到“已保存”',
   'multi-primary.done.sentence': '<n>{node}</n> 得知商品 {item} 已在购物车里。',
   'multi-primary.done.sentence_remove': '<n>{node}</n> 得知商品 {item} 已删除。',
-  'multi-primary.done.why': '<v>用时</v>= <b>{took}</b> ms',
+  'multi-primary.done.why': '<v>读取加写入用时</v>= <b>{took}</b> ms',
   'multi-primary.take.sentence': '<n>{node}</n> 应用来自 <n>{from}</n> 的修改。',
   'multi-primary.take.why': '<v>新修改</v>= <b>{new}</b>；这里有的，<n>{from}</n> 都知道',
   'multi-primary.conflict.sentence':
@@ -47,7 +47,7 @@ export const texts = {
   'multi-primary.field.changes': '已发起的修改',
   'multi-primary.field.saved': '收到“已保存”的',
   'multi-primary.field.server': '所用的数据库',
-  'multi-primary.chart.apart': '尚未复制的修改',
+  'multi-primary.chart.apart': '尚未确认已复制的修改',
   'invariant.multi-primary.kept': '放进购物车的商品一直都在',
   'invariant.multi-primary.kept.violated': '已保存的商品丢失了',
   'invariant.multi-primary.kept.broken':

@@ -61,13 +61,13 @@ export const fleetBroker = scenarioOf(
       en: {
         title: 'IoT over MQTT: alarms wait for TCP’s back-off',
         watch:
-          'The batches of 3,000 sensors go through an MQTT broker over TCP. The log is cut off from 10 s to 14 s, but alarms reach it only after 17.2 s: TCP doubles its timeout after each failed attempt.',
+          'The batches of 3,000 sensors go through an MQTT broker over TCP. The log is cut off from 10 s to 14 s, but alarms reach it only at 17.3 s: TCP doubles its timeout after each failed attempt.',
         try: 'When “arrived late” appears at the top left, click it and follow the causes through the broker and TCP to the cut.',
       },
       zh: {
         title: 'MQTT 物联网：告警卡在 TCP 的退避上',
         watch:
-          '三千个传感器的读数分批通过 TCP 发送，由 MQTT broker 转发。10 s 到 14 s 之间日志服务器断线，警报却过了 17.2 s 才送到：TCP 每重传失败一次，超时时间就加倍。',
+          '三千个传感器的读数分批通过 TCP 发送，由 MQTT broker 转发。10 s 到 14 s 之间日志服务器断线，警报却到 17.3 s 时才送达：TCP 每重传失败一次，超时时间就加倍。',
         try: '等左上角出现“警报超时送达”后点击它，沿着原因经过 broker 和 TCP，一直追到断线。',
       },
     },

@@ -8,7 +8,7 @@ export const herd = balanceScenario({
     en: {
       title: 'Shortest queue: stale counts cause a herd',
       watch:
-        'Four balancers learn the queue lengths every half second. In run A they all pick the queue that was shortest then. In run B each picks two servers at random and takes the one where it has fewer requests in flight.',
+        'Four balancers learn the queue lengths every half second. In run A they all pick among the queues that were shortest then. In run B each picks two servers at random and takes the one where it has fewer requests in flight.',
       try: 'Let the balancers of A ask every 20 ms: with recent queue lengths the herd effect disappears.',
     },
     zh: {
