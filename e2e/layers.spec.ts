@@ -61,3 +61,15 @@ test('compared runs are named by what differs', async ({ page }) => {
   await step(page);
   await expect(button(page, /^Next acks=1/)).toBeVisible();
 });
+
+test('the legend lists only what is drawn: no message inside a segment, and none of an earlier run', async ({
+  page,
+}) => {
+  await openScenario(page, 'message-eavesdropper');
+  const legend = page.getByRole('note', { name: 'Legend' });
+  await expect(legend).toContainText('ClientHello');
+  await page.locator('button.suggestion').click();
+  await expect(legend).not.toContainText('ClientHello');
+  await expect(legend).toContainText('Segment');
+  await expect(legend).not.toContainText('GET');
+});

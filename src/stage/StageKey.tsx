@@ -101,7 +101,7 @@ export function StageKey({
         // In a cluster, requests and replies come in pairs: one line explains all that is hollow.
         .filter(({ glyph }) => !cluster || !glyph.hollow)
         .map((line) => (
-          <span key={JSON.stringify([line.glyph, line.marks])}>
+          <span key={JSON.stringify([line.glyph, line.marks])} data-above={above.includes(line.kinds[0]!)}>
             <Glyph glyph={line.glyph} marks={line.marks} />
             {nameOf(line)}
           </span>
@@ -202,7 +202,8 @@ function useSeen(session: Session, isWanted = true): Seen {
       const chunk = session.player.chunk();
       if (!chunk || chunk === last) return;
       last = chunk;
-      met = withChunk(met, chunk, hidden);
+      // A run that begins again may have other settings, and so other kinds.
+      met = withChunk(chunk.opening.event > 0 ? met : nothing, chunk, hidden);
       // Not by a function of what is seen: React would keep it, and the chunk with it, until this is drawn again.
       setSeen(met);
     };
@@ -237,7 +238,8 @@ function withChunk(before: Seen, chunk: EventChunk, hidden: readonly string[] | 
   };
   for (const { message, process } of chunk.opening.flights) meet(message, process);
   for (const { process, effects } of chunk.events) {
-    for (const effect of effects) if (effect.kind === 'send' && process !== null) meet(effect.message, process);
+    // A message that is handed to a transport is on no link: what is drawn is the packet that carries it.
+    for (const effect of effects) if (effect.kind === 'send' && effect.link !== null) meet(effect.message, process!);
   }
   return kinds.size === before.kinds.size &&
     empty.size === before.empty.size &&

@@ -53,7 +53,10 @@ export class AccessibleNames {
     const text = node.inside ? (name === undefined || name === label ? '' : name) : alone;
     const isShort = distance === undefined && (isDisc || value.length <= SHORT_BADGE);
     // Beside a label, the 0 of the root would read as a part of it.
-    const shown = detail === 'compact' && !isShort && (distance === 0 || !this.appearance.isLookedAt(id)) ? '' : value;
+    const shown =
+      detail === 'compact' && !isShort && (distance === 0 || !this.appearance.isLookedAt(id))
+        ? shortWord(badge)
+        : value;
     return text || shown ? { text, value: shown, block: null } : null;
   }
 
@@ -127,6 +130,11 @@ function strikingRole(at: NodeAt | undefined): string | undefined {
 function onFace(id: NodeId, search: SearchView): NodeWords | null {
   const text = search.tag(id);
   return text ? { text, value: '', block: null } : null;
+}
+
+/** What stays of a badge where the distance has no room. */
+function shortWord(badge = ''): string {
+  return badge.length <= SHORT_BADGE && /^\p{L}/u.test(badge) ? badge : '';
 }
 
 /** A badge that is a word, such as a role, stays beside the distance; a number would read as a second distance. */
