@@ -64,7 +64,7 @@ export function stripOf<Value extends Json>({
   return { length: last, committed, terms };
 }
 
-/** The inspector's panel for a log. @param sign the letter shown before each ballot or view number */
+/** The inspector's panel for a log, gaps included. @param sign the letter shown before each ballot or view number */
 export function logPanel<Value extends Json>(
   { log, last, committed, termOf, commandOf }: ShownLog<Value>,
   title: string,
@@ -73,7 +73,11 @@ export function logPanel<Value extends Json>(
   const entries = [];
   for (let index = last; index > Math.max(0, last - SHOWN); index--) {
     const entry = placeAt(log, index);
-    if (entry !== undefined) entries.push({ index, term: termOf(entry), command: commandOf(entry) });
+    entries.push(
+      entry === undefined
+        ? { index, term: 0, command: '∅' }
+        : { index, term: termOf(entry), command: commandOf(entry) },
+    );
   }
   return {
     kind: 'log',

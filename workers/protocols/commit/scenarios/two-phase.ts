@@ -124,7 +124,7 @@ export const backup = commitScenario({
       try: 'Play it once. Then crash R3 as well, just after the pre-commit has reached it: what do the other two decide?',
     },
     zh: {
-      title: '三阶段提交：备用协调者接手',
+      title: '三阶段提交：后备协调者接手',
       watch: 'TM 在发送预提交的途中崩溃，只有 R3 收到。R1 作为后备协调者接手，从 R3 得知预提交，于是让所有节点提交。',
       try: '先播放一遍。再让 R3 在刚收到预提交时也崩溃：另外两个会怎样决定？',
     },

@@ -121,7 +121,8 @@ export const texts = {
   'zookeeper.store.why_refused':
     '<v>token</v> <b>{token}</b> < <b>{newest}</b>, the newest, so the write changes nothing',
   'zookeeper.store.why': '<v>token</v>= <b>{token}</b>; the newest is <b>{newest}</b>',
-  'zookeeper.fenced.sentence': '<n>{node}</n> learns from <n>{storage}</n> that it no longer holds the lock.',
+  'zookeeper.fenced.sentence':
+    '<n>{node}</n> learns from <n>{storage}</n> that its write was refused: its token is out of date.',
   'zookeeper.fenced.why': '<v>token</v> <b>{token}</b> < <b>{newest}</b>',
   'zookeeper.read-ask.sentence': '<n>{node}</n> reads from <n>{server}</n>, which may not have the latest value.',
   'zookeeper.read-ask.sentence_sync':

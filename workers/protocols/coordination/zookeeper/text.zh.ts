@@ -98,7 +98,7 @@ export const texts = {
   'zookeeper.store.sentence_old': '<n>{node}</n> 不检查隔离令牌，<n>{client}</n> 覆盖了后来的持锁者写入的数据。',
   'zookeeper.store.why_refused': '<v>令牌</v> <b>{token}</b> < 最新令牌 <b>{newest}</b>，所以这次写入不生效',
   'zookeeper.store.why': '<v>令牌</v>= <b>{token}</b>；最新的是 <b>{newest}</b>',
-  'zookeeper.fenced.sentence': '<n>{node}</n> 从 <n>{storage}</n> 得知自己已不再持有锁。',
+  'zookeeper.fenced.sentence': '<n>{node}</n> 从 <n>{storage}</n> 得知写入被拒绝：自己的令牌已经过时。',
   'zookeeper.fenced.why': '<v>令牌</v> <b>{token}</b> < <b>{newest}</b>',
   'zookeeper.read-ask.sentence': '<n>{node}</n> 从 <n>{server}</n> 读取，那里未必有最新的值。',
   'zookeeper.read-ask.sentence_sync': '<n>{node}</n> 先调用 sync，让 <n>{server}</n> 追上领导者，然后再读。',

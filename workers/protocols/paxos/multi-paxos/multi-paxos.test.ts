@@ -12,6 +12,7 @@ import { registry } from '../../registry.ts';
 import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
+import { logPanel } from '../log.ts';
 import { multiPaxosOn } from '../scenarios/build.ts';
 import { besideRaft, chaos, failover, gap, multi } from '../scenarios/multi.ts';
 import { slotsFrom } from './slots.ts';
@@ -42,6 +43,19 @@ test('commands that are addressed to the crashed leader fail, each at its own ti
   expect(reportAt(400 * MILLISECOND)).toMatchObject({ done: 5, failed: 2 });
   expect(reportAt(multi.horizon)).toMatchObject({ done: 5, failed: 15, reliability: 0.25 });
   expect(reportAt(multi.horizon).metrics['longestSilenceMs']).toBeGreaterThan(500);
+});
+
+test('a gap has a row in the inspector', () => {
+  const state = run(gap, 200 * MILLISECOND).kernel.worldView.state('S2', 'multi-paxos') as State;
+  expect(
+    logPanel(
+      { log: state.log, last: state.lastSlot, committed: 0, termOf: ({ ballot }) => ballot, commandOf: () => 'x' },
+      '',
+      'B',
+    ),
+  ).toMatchObject({
+    entries: [{ index: 2 }, { index: 1, command: '∅' }],
+  });
 });
 
 test('a gap: the next leader closes it with a no-op, and all logs are the same', () => {
