@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { NoteArgs, TapeEvent } from '../core/model/event.ts';
 import type { HeadlineFigures } from '../core/model/headline.ts';
+import type { JsonObject } from '../core/util/json.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
 import { builtinScenarios, registry } from './registry.ts';
 import { run } from './routing/testing/run.ts';
@@ -15,6 +16,7 @@ type Pair = {
   /** When the unit began, if before its note. */
   readonly since?: (args: NoteArgs) => number;
   readonly of: (args: NoteArgs, key: string) => string;
+  readonly set?: JsonObject;
 };
 
 const by =
@@ -61,6 +63,8 @@ const pairs: { readonly [scenario: string]: Pair } = {
   'message-page-load': { begins: 'http.get', ends: 'http.done', of: by('path') },
   'application-file-sharing': { begins: 'bittorrent.ask', ends: 'bittorrent.piece', of: by('node', 'piece') },
   'message-stream': {
+    // No note tells when a message begins to wait for the window, so none waits here.
+    set: { window: 65_535 },
     begins: 'grpc.send',
     ends: 'grpc.handled',
     of: (args, key) => [args[key === 'grpc.send' ? 'node' : 'peer'], args['number']].join(),
@@ -108,7 +112,8 @@ function countIn(events: readonly TapeEvent[], { begins, ends, fails, timesOut, 
 
 /** @param overdueAfter default: never */
 function runOf(id: string, until?: number, overdueAfter = 1e15) {
-  const scenario = builtinScenarios.find((candidate) => candidate.id === id)!;
+  const builtin = builtinScenarios.find((candidate) => candidate.id === id)!;
+  const scenario = applySettings(builtin, { set: pairs[id]?.set ?? {} }, registry);
   const { kernel, events } = run({ ...scenario, overdueAfter }, until ?? scenario.horizon);
   return { events, headline: kernel.folds.headline(kernel.world)! };
 }
