@@ -95,7 +95,8 @@ export function outageCounts(outage: RunOutage, text: Translate): string {
 
 function troubleLine({ headline, groups, outages }: WorkReport, text: Translate): string {
   const outage = outages.find(({ to }) => to === null);
-  const suffering = groups.filter(({ state }) => !isWell(state));
+  // The counts include groups that have recovered meanwhile.
+  const suffering = groups.filter(({ name, state }) => !isWell(state) || outage?.groups.includes(name));
   const counts = outage
     ? outageCounts(outage, text)
     : text('headline.growing', {
