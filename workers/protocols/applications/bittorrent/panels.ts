@@ -20,11 +20,7 @@ function cellsOf({ pieces, damaged, links }: State): readonly QueueCell[] {
 function project(state: State): View {
   if (state.role === 'network') return { glyph: 'network', numbers: {} };
   const [have, pieces] = [countOf(state.pieces), state.pieces.length];
-  const damaged = state.damaged.length;
-  const says = {
-    key: damaged > 0 ? 'bittorrent.says.damaged' : 'bittorrent.says.have',
-    args: { have: have - damaged, pieces },
-  };
+  const says = { key: 'bittorrent.says.have', args: { have: have - state.damaged.length, pieces } };
   return {
     glyph: 'sharer',
     queues: [{ name: '', cells: cellsOf(state), length: Math.min(pieces, CELLS), says }],
