@@ -207,12 +207,14 @@ const BOX_LABEL = { beside: 11, besideNarrow: 7, wide: 70, high: 20, low: 11.5 }
 function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark, badge: string): void {
   const group = select(element);
   if (outline === 'frame') {
+    // Where the next frame would cover a name's end, only that end stays: it tells the instances of a part apart.
+    const label = textWidth(spec.label, 13, true) > 2 * box.halfWidth ? spec.label.replace(/.*-/, '…') : spec.label;
     group
       .append('text')
       .attr('class', 'code2')
-      .attr('x', Math.min(12 - box.halfWidth, Math.max(2 - box.halfWidth, -textWidth(spec.label, 13, true) / 2)))
+      .attr('x', Math.min(12 - box.halfWidth, Math.max(2 - box.halfWidth, -textWidth(label, 13, true) / 2)))
       .attr('y', Math.min(4.5, 19 - box.halfHeight))
-      .text(badge === '' ? spec.label : `${spec.label} · ${badge}`);
+      .text(badge === '' ? label : `${label} · ${badge}`);
     return;
   }
   if (outline === 'box') {
