@@ -101,7 +101,7 @@ export function StageKey({
         // In a cluster, requests and replies come in pairs: one line explains all that is hollow.
         .filter(({ glyph }) => !cluster || !glyph.hollow)
         .map((line) => (
-          <span key={JSON.stringify([line.glyph, line.marks])} data-above={above.includes(line.kinds[0]!)}>
+          <span key={JSON.stringify([line.glyph, line.marks])} data-above={line.kinds[0]!.isAbove}>
             <Glyph glyph={line.glyph} marks={line.marks} />
             {nameOf(line)}
           </span>
@@ -183,7 +183,7 @@ const nothing: Seen = { kinds: new Map(), empty: new Set(), replies: new Set(), 
 function useKindsAbove(session: Session): readonly MetKind[] {
   const above = useRuns(session).find((run) => run.letter === 'A' && run.session !== session)?.session;
   const seen = useSeen(above ?? session, above !== undefined);
-  return above ? metKindsOf(above, seen) : [];
+  return above ? metKindsOf(above, seen).map((kind) => ({ ...kind, isAbove: true })) : [];
 }
 
 /** Follows the chunks: a kind that never occurs, or is hidden, needs no line. */

@@ -28,3 +28,8 @@ test('a kind that was met with and without a payload has a line for each', () =>
     { small: true },
   ]);
 });
+
+test('in the legend of two runs, a kind that only run A sends is marked', () => {
+  const [shared, other] = [met('Prepare', { isAbove: true }), met('RequestVote', { isAbove: true })];
+  expect(namesOf(met('Prepare'), shared, other)).toEqual(['Prepare, RequestVote (A)']);
+});

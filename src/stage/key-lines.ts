@@ -9,6 +9,8 @@ export type MetKind = {
   readonly glyph: MessageGlyph;
   readonly isFull: boolean;
   readonly isEmpty: boolean;
+  /** Where two runs share a legend: the kind was met in run A. */
+  readonly isAbove?: true;
 };
 
 /** A look, with all the kinds that have it. */
@@ -38,8 +40,10 @@ export function linesOf(met: readonly MetKind[]): readonly KeyLine[] {
   });
 }
 
-/** The first kinds of a line, and an ellipsis for the others. */
+/** The first kinds of a line, and an ellipsis for the others. A kind that only run A sends says so. */
 export function nameOf({ kinds, marks }: KeyLine): string {
-  const names = [...new Set(kinds.map(({ process, kind }) => (marks.small ? smallName : plainName)(process, kind)))];
+  const named = ({ process, kind }: MetKind): string => (marks.small ? smallName : plainName)(process, kind);
+  const own = new Set(kinds.filter(({ isAbove }) => !isAbove).map(named));
+  const names = [...new Set(kinds.map(named))].map((name) => (own.has(name) ? name : `${name} (A)`));
   return (names.length > NAMES_MAX ? [...names.slice(0, NAMES_MAX), '…'] : names).join(', ');
 }

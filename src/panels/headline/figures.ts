@@ -182,7 +182,7 @@ export function figuresOf(
   const hasWaits = unit !== 'packets' && readings.some(({ failed, overdue }) => failed + overdue > 0);
   const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
   // A follower's refusal is only a redirection.
-  const reliabilityPeriod = unit === 'entries' ? text('headline.not-all', { period }) : period;
+  const reliabilityPeriod = unit === 'entries' ? text('headline.without-redirects', { period }) : period;
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
       ? [

@@ -7,7 +7,7 @@ export const texts = {
   'headline.last': 'last {shortest}–{window}',
   'headline.from-start': 'since the start',
   'headline.with-waits': '{period}, incl. overdue and timeouts',
-  'headline.not-all': '{period}; not all counted',
+  'headline.without-redirects': '{period}, without redirects',
   'headline.entries.left-out':
     '{formula}. Not counted: requests to a follower or a crashed server while there is a leader, unless the clients are stuck with that server.',
   'headline.now': 'now',

@@ -6,7 +6,7 @@ export const texts = {
   'headline.last': '最近 {shortest}–{window}',
   'headline.from-start': '从开始至今',
   'headline.with-waits': '{period}，含逾期和超时',
-  'headline.not-all': '{period}；并非全部计入',
+  'headline.without-redirects': '{period}，不含重定向',
   'headline.entries.left-out':
     '{formula}。不计入：有领导者时发给跟随者或已崩溃服务器的请求（除非客户端一直卡在这台服务器上）。',
   'headline.now': '当前',

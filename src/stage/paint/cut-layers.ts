@@ -37,9 +37,10 @@ function pillsOf(
   const selected = session.selection?.kind === 'link' ? session.selection.id : null;
   return splits.list.flatMap(({ group, crack }, rank) => {
     const chosen = selected !== null && group.links.includes(selected) ? selected : null;
-    // On a small stage only a crack of the whole sheet has its label, a short one.
+    // On a small stage only a partition has its label, a short one.
     const small = scene.detail !== 'full';
-    if (chosen === null && ((small && !crack) || rank >= PILLS_MAX)) return [];
+    const isPartition = crack !== null || (rank === 0 && group.links.length > 1);
+    if (chosen === null && ((small && !isPartition) || rank >= PILLS_MAX)) return [];
     const id = chosen ?? group.links[Math.floor(group.links.length / 2)] ?? '';
     const link = scene.link(id);
     const state = frame.links.find(({ spec }) => spec.id === id)?.state;

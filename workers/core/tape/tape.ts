@@ -7,6 +7,7 @@ import type { TapeEvent } from '../model/event.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../model/intervention.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { BLOCK_EVENTS, Digest } from './digest.ts';
+import type { Invariant } from '../model/invariant.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { keyframeBefore, type Keyframe, type KeyframeStore, type Strip } from './keyframes.ts';
 import { markEvent } from './marks.ts';
@@ -292,12 +293,7 @@ export class Tape {
           broken: world.violations.some((violation) => violation.invariant === name),
           ...(lapsedAt !== null && { lapsedAt }),
           ...(invariant.isOff?.(worldView)
-            ? {
-                offFrom:
-                  configured < 0 || invariant.isOff((this.#unstarted ??= new Kernel(this.setup)).worldView)
-                    ? -1
-                    : configured,
-              }
+            ? { offFrom: configured < 0 || this.#wasOffAtStart(invariant) ? -1 : configured }
             : invariant.isUntried?.(world.folds[at]!) && { offFrom: -1, isUntried: true }),
           ...(why && { undecided: why }),
           ...(invariant.judgedAt && { since: invariant.judgedAt(world.folds[at]!) }),
@@ -307,6 +303,11 @@ export class Tape {
       }),
       problem: halt satisfies Problem | null,
     };
+  }
+
+  #wasOffAtStart(invariant: Invariant): boolean {
+    this.#unstarted ??= new Kernel(this.setup);
+    return invariant.isOff?.(this.#unstarted.worldView) ?? false;
   }
 
   /**
