@@ -73,7 +73,11 @@ export function StageKey({
   const lines = linesOf([...metKindsOf(session, seen), ...above]);
   const ref = useCallback((key: HTMLDivElement) => watchReach(key, measured), [measured]);
   if (lanes) {
-    return <LaneKey ref={ref} lines={lines} refused={seen.refused} {...lanes} />;
+    return (
+      <LaneKey ref={ref} lines={lines} refused={seen.refused} {...lanes}>
+        {hears ? <GossipKey session={session} /> : null}
+      </LaneKey>
+    );
   }
   if (searches) {
     return <SearchKey />;

@@ -51,7 +51,7 @@ export const texts = {
   'drawer.metrics.drops': 'Packets lost',
   'drawer.metrics.no-drops': 'None.',
 
-  'drop.loss': 'random loss on a link',
+  'drop.loss': 'packet loss on a link',
   'drop.cut': 'lost at a cut',
   'drop.queue': 'queue full',
   'drop.no-route': 'no route',

@@ -51,7 +51,7 @@ export const texts = {
   'drawer.metrics.drops': '丢失的数据包',
   'drawer.metrics.no-drops': '没有。',
 
-  'drop.loss': '链路随机丢包',
+  'drop.loss': '链路丢包',
   'drop.cut': '因链路切断而丢失',
   'drop.queue': '队列已满',
   'drop.no-route': '没有路由',

@@ -131,7 +131,7 @@ test('a run in which one of two requests has failed is not healthy', () => {
 
 test('after the last event, a run whose window is empty is idle', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'message-wait-or-send')!;
-  const { folds, world } = run(scenario, 0.22 * SECOND).kernel;
+  const { folds, world } = run(applySettings(scenario, { set: { rate: 50 } }, registry), 0.22 * SECOND).kernel;
   const report = folds.report(world, 0.22 * SECOND)!;
   const titleOf = (isOver: boolean) =>
     verdictOf(report, { outages: [], hasErrors: false, isOver }, folds.subject, translate).title;

@@ -6,7 +6,7 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import { actionText, changeText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { translate, useLanguage } from '../../base/i18n/text.ts';
-import { useRuns } from '../../run/state/runs.ts';
+import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import {
   extentOf,
@@ -78,6 +78,8 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
     zoom: (factor, at) => setSpan(zoomed(kind, span, extent, fromX(span, width, at), factor)),
     move: (by) => setSpan(moved(span, extent, by * (span.end - span.start))),
   });
+  // Along the events of one run there is no place for the outages of another.
+  const runs = useRuns(session).filter((run) => kind === 'time' || run.session === session);
   const names = sessionNames(session);
   const inView = lanes.map((lane) => ({
     branch: lane.branch,
@@ -102,7 +104,9 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
       >
         <rect className="reach" width={width} height={HEIGHT} />
         {index ? <Rates kind={kind} index={index} start={span.start} end={span.end} width={width} y={y - 1} /> : null}
-        {index ? <OutageBands kind={kind} index={index} span={span} width={width} y={y} /> : null}
+        {runs.map((run) => (
+          <OutageBands key={run.letter ?? ''} run={run} kind={kind} span={span} width={width} y={y} />
+        ))}
         {known < width - MARGIN ? <path className="rail unknown" d={`M${known} ${y}H${width - MARGIN}`} /> : null}
         <path className="rail" d={`M${MARGIN} ${y}H${known}`} />
         <Now
@@ -170,12 +174,16 @@ const Rates = memo(function Rates({ kind, index, start, end, width, y }: RatesPr
   return <path className="act" d={silhouette(kind, index, { start, end }, width, y, SILHOUETTE)} />;
 });
 
-type BandsProps = Pick<RatesProps, 'kind' | 'index' | 'width' | 'y'> & { readonly span: Span };
+type BandsProps = Pick<RatesProps, 'kind' | 'width' | 'y'> & { readonly run: RunOnPage; readonly span: Span };
 
 /** An outage is at least this wide (px), so that a short one in a long run is seen. */
 const BAND_MIN = 3;
+const BAND_HEIGHT = 12;
 
-function OutageBands({ kind, index, span, width, y }: BandsProps): ReactNode {
+/** Of two runs, the outages of A lie above the rail and those of B below it. */
+function OutageBands({ run: { session, letter }, kind, span, width, y }: BandsProps): ReactNode {
+  const index = useStore(session.store, (state) => state.index);
+  if (!index) return null;
   const x = (time: number): number => toX(span, width, valueAtTime(kind, index, time));
   return index.outages?.map(({ from, to }) => {
     const [left, right] = [Math.max(MARGIN, x(from)), Math.min(width - MARGIN, x(to ?? Math.max(from, index.time)))];
@@ -185,11 +193,13 @@ function OutageBands({ kind, index, span, width, y }: BandsProps): ReactNode {
         key={from}
         className="m-outage"
         x={left}
-        y={y - 6}
+        y={letter === 'B' ? y : y - BAND_HEIGHT / 2}
         width={Math.max(BAND_MIN, right - left)}
-        height="12"
+        height={letter ? BAND_HEIGHT / 2 : BAND_HEIGHT}
         rx="2"
-      />
+      >
+        {letter ? <title>{translate('timeline.outage', { run: letter })}</title> : null}
+      </rect>
     );
   });
 }

@@ -13,6 +13,7 @@ export const texts = {
   'timeline.speed.auto.means': 'slow for messages, quick through waits',
   'timeline.speed.auto.paused': 'paused',
   'timeline.speed.auto.skips': 'skipping ahead',
+  'timeline.outage': 'Outage in run {run}',
   'timeline.mark.more': 'Later violations of this check are not marked',
   'timeline.mark.routes': 'Routes changed',
   'timeline.mark.new-leader': 'Leader changed: {node}',

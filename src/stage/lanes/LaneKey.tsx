@@ -15,6 +15,7 @@ type Props = LanesDescription & {
   readonly lines: readonly KeyLine[];
   /** The kinds of messages that have been met as refusals. */
   readonly refused: ReadonlySet<string>;
+  readonly children: ReactNode;
   readonly ref: Ref<HTMLDivElement>;
 };
 
@@ -27,6 +28,7 @@ export function LaneKey({
   chooses,
   appearanceAround,
   watches,
+  children,
   ref,
 }: Props): ReactNode {
   const text = useText();
@@ -45,6 +47,7 @@ export function LaneKey({
       : [entryOf(line)];
   return (
     <FoldedLegend ref={ref} className="mapkey row" role="note" aria-label={text('stage.key')}>
+      {children}
       {watches ? (
         <>
           <span>
