@@ -216,6 +216,10 @@ test.each([1.3, 3])('a queue at a load of %d falls behind, and its limit does no
   }
 });
 
+test.each([1, 2, 3])('twenty servers at a load of 1.25 fall behind within 120 service times (seed %i)', (seed) => {
+  expect(read(queue(1.25, 20, SECOND, 4000, 977 * seed), 120 * SECOND, { needs: SECOND }).state).toBe('falling-behind');
+});
+
 test('a request that times out counts in the outage in which it hung, not in a later one', () => {
   const hangs = (at: number): boolean => isIn(at, 1, 1.03) || isIn(at, 2, 2.03);
   const { outages } = read(

@@ -45,9 +45,9 @@ const DEVIATIONS_MIN = 2;
  */
 const AGE_WITHOUT_QUEUE = 1.1;
 /**
- * While the mean age of pending requests is below this multiple of the service time, only steep growth of the backlog
+ * While the wait of pending requests is below this multiple of the service time, only steep growth of the backlog
  * counts as overload. A healthy system of many separate queues at 85% load also builds up a backlog, but slowly, and
- * stays below this age.
+ * stays below this wait.
  */
 const AGE_AT_HIGH_LOAD = 16;
 const STEEP_GROWTH = 0.25;
@@ -74,17 +74,22 @@ export function countArrival(backlog: BacklogDraft, count: number, isSameInstant
 }
 
 /** The mean age of the pending requests or messages, as a multiple of the service time `needs`. */
-export function relativeAge({ size, sinceSum }: Backlog, now: Nanoseconds, needs: Nanoseconds): number {
+function relativeAge({ size, sinceSum }: Backlog, now: Nanoseconds, needs: Nanoseconds): number {
   return size > 0 ? (now - sinceSum / size) / needs : 0;
 }
 
-export function isCalm({ size, calm }: Backlog, age: number): boolean {
-  return size <= calm.size || age <= AGE_WITHOUT_QUEUE;
+export function isCalm(backlog: Backlog, now: Nanoseconds, needs: Nanoseconds): boolean {
+  return backlog.size <= backlog.calm.size || relativeAge(backlog, now, needs) <= AGE_WITHOUT_QUEUE;
 }
 
-export function isGrowing({ size, variance, calm }: Backlog, age: number): boolean {
+export function isGrowing(backlog: Backlog, now: Nanoseconds, needs: Nanoseconds): boolean {
+  const { size, variance, calm } = backlog;
   const [growth, steps] = [size - calm.size, variance - calm.variance];
   const deviation = Math.sqrt(steps);
   const byChance = deviation * Math.max(DEVIATIONS_MIN, DEVIATIONS - SPARE_DRIFT * deviation);
-  return growth > byChance && (growth >= STEEP_GROWTH * steps || age > AGE_AT_HIGH_LOAD);
+  if (growth <= byChance) return false;
+  // Little's law gives the wait of a newcomer. In a growing queue that is twice the mean age, and so shows sooner.
+  const done = (steps - growth) / 2;
+  const wait = ((growth / done) * (now - calm.time)) / needs;
+  return growth >= STEEP_GROWTH * steps || Math.max(wait, relativeAge(backlog, now, needs)) > AGE_AT_HIGH_LOAD;
 }

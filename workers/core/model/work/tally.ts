@@ -10,7 +10,6 @@ import {
   emptyBacklog,
   isCalm,
   isGrowing,
-  relativeAge,
   resizeBacklog,
   type Backlog,
   type BacklogDraft,
@@ -415,13 +414,14 @@ export class TallyDraft {
     return pending.size === 0 && quiet > Math.max(this.#moment.window, gaps * gap);
   }
 
-  get #age(): number {
-    const { allowance, usual, backlog } = this.tally;
-    return usual ? relativeAge(backlog, this.#moment.now, Math.max(allowance.needs, usual.fastest)) : 0;
+  /** The time of a request that waits nowhere. Before the first answer, no wait counts as queueing. */
+  get #serviceTime(): Nanoseconds {
+    const { allowance, usual } = this.tally;
+    return usual ? Math.max(allowance.needs, usual.fastest) : Infinity;
   }
 
   get #isGrowing(): boolean {
-    return isGrowing(this.tally.backlog, this.#age);
+    return isGrowing(this.tally.backlog, this.#moment.now, this.#serviceTime);
   }
 
   /**
@@ -432,7 +432,8 @@ export class TallyDraft {
     const { tally } = this;
     const { backlog, usual } = tally;
     const { size, variance, calm } = backlog;
-    if (isCalm(backlog, this.#age)) backlog.calm = { time: this.#moment.now, size, variance, usual };
+    if (isCalm(backlog, this.#moment.now, this.#serviceTime))
+      backlog.calm = { time: this.#moment.now, size, variance, usual };
     else if (this.#isGrowing) tally.usual = calm.usual ?? usual;
   }
 
