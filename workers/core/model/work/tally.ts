@@ -432,8 +432,8 @@ export class TallyDraft {
     const { tally } = this;
     const { backlog, usual } = tally;
     const { size, variance, calm } = backlog;
-    if (isCalm(backlog, this.#moment.now, this.#serviceTime))
-      backlog.calm = { time: this.#moment.now, size, variance, usual };
+    const { now } = this.#moment;
+    if (isCalm(backlog, now, this.#serviceTime)) backlog.calm = { time: now, size, variance, usual };
     else if (this.#isGrowing) tally.usual = calm.usual ?? usual;
   }
 
