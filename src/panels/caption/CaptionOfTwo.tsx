@@ -81,16 +81,13 @@ function useSpoken(runs: readonly RunOnPage[]): readonly Spoken[] {
   );
 }
 
-/** The focused run, or the other one where only that still goes on. */
+/** The focused run, or the other one where that has gone on while the focused one has had nothing to say. */
 function leadOf(spoken: readonly Spoken[], session: Session): Spoken | undefined {
   const focused = spoken.find(({ run }) => run.session === session);
   const other = spoken.find((each) => each !== focused);
-  const goesOn =
-    focused?.topic.next === null &&
-    other &&
-    other.topic.next !== null &&
-    (other.topic.event?.time ?? 0) > (focused.topic.event?.time ?? 0);
-  return goesOn ? other : focused;
+  if (!focused || !other) return focused;
+  const pause = focused.topic.next ? (session.store.getState().info.subject?.window ?? 0) : 0;
+  return (other.topic.event?.time ?? 0) > (focused.topic.event?.time ?? 0) + pause ? other : focused;
 }
 
 /** What happened in one run, and what the other one made of the same. */
@@ -120,7 +117,7 @@ function spokenLines({ sentences, whys, weight }: PairDescription): Announcement
   return { lines: [...sentences, ...whys], weight };
 }
 
-/** The next event of the run that the caption speaks of. */
+/** The next event of the run that the caption speaks of, or else of the other. */
 function NextOfTwo({
   spoken,
   session,
@@ -133,7 +130,8 @@ function NextOfTwo({
   readonly names: RunNames;
 }): ReactNode {
   const text = useText();
-  const lead = leadOf(spoken, session);
+  const speaking = leadOf(spoken, session);
+  const lead = speaking?.topic.next === null ? (spoken.find((each) => each !== speaking) ?? speaking) : speaking;
   const next = lead?.topic.next;
   if (!lead || next === undefined) return null;
   if (next === null) return <p className="nextb over">{text('caption.next.nothing')}</p>;

@@ -6,7 +6,7 @@ export const texts = {
   'caption.of': '{run}: ',
   'caption.next': 'Next',
   'caption.next.later': 'a later step',
-  'caption.next.hidden': 'Only steps of hidden layers follow',
+  'caption.next.hidden': 'Only background traffic follows',
   'caption.next.nothing': 'Nothing more will happen',
   'caption.broken': '<b>Broken rule: “{name}”.</b>',
   'caption.play-on': 'Play on anyway',

@@ -6,7 +6,7 @@ export const texts = {
   'caption.of': '{run}：',
   'caption.next': '下一步',
   'caption.next.later': '稍后的一步',
-  'caption.next.hidden': '后面只剩隐藏层的步骤',
+  'caption.next.hidden': '后面只剩背景流量',
   'caption.next.nothing': '不会再发生什么了',
   'caption.broken': '<b>不再成立：{name}。</b>',
   'caption.play-on': '仍然继续播放',

@@ -41,7 +41,7 @@ export const texts = {
   'stage.key.route': 'route from {source} to {destination}',
   'stage.key.route.earlier': 'old route',
   'stage.key.tree': 'shortest paths from {root}',
-  'stage.key.fresh': 'has the latest update',
+  'stage.key.fresh': 'has an update that others lack',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

@@ -41,5 +41,5 @@ export const texts = {
   'stage.key.route': '从 {source} 到 {destination} 的路径',
   'stage.key.route.earlier': '原来的路径',
   'stage.key.tree': '以 {root} 为起点的最短路径',
-  'stage.key.fresh': '已收到更新',
+  'stage.key.fresh': '有别人还没收到的更新',
 } as const;

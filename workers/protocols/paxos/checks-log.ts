@@ -128,12 +128,10 @@ export function logMetric({
     name,
     ...counted,
     read(counts, _worldView, work) {
-      // The time since the last commit counts as well, up to the last request unless one is pending or
-      // there is no leader.
+      // The time since the last commit counts as well, but only if a request is pending or an outage is ongoing.
       const { time, groups, outages } = work();
-      const isWanted = groups.some(({ open }) => open.length > 0) || outages.at(-1)?.to === null;
-      const wantedUntil = isWanted ? time : Math.max(0, ...groups.map(({ tally }) => tally.lastOfferedAt));
-      const lasting = wantedUntil - (counts.lastAt ?? 0);
+      const isDown = [outages, ...groups.map((group) => group.outages)].some((each) => each.at(-1)?.to === null);
+      const lasting = isDown || groups.some(({ open }) => open.length > 0) ? time - (counts.lastAt ?? 0) : 0;
       return read({ ...counts, silence: Math.max(counts.silence, lasting) });
     },
   });

@@ -191,3 +191,19 @@ test('milk stays in the set, although the last change to it is a removal on the 
     expect.stringMatching(/^milk n1/),
   ]);
 });
+
+test('without the maximum, Lamport clocks are violated at each early receipt, and at no other event', () => {
+  const correct = family.scenarios.find(({ id }) => id === 'algorithm-lamport-clocks')!;
+  const scenario = applySettings(correct, { bugs: ['no-maximum'] }, registry);
+  const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions: [] });
+  const early: number[] = [];
+  for (let event = kernel.step(scenario.horizon); event; event = kernel.step(scenario.horizon)) {
+    const { input, node } = event;
+    const clockOf = (value: unknown): number => (value as Fields)['clock'];
+    const isEarly =
+      input.kind === 'receive' && clockOf(kernel.worldView.state(node!, 'lamport-clocks')) <= clockOf(input.message);
+    if (isEarly) early.push(event.event);
+  }
+  expect(early).toHaveLength(7);
+  expect(kernel.world.violations.map(({ event }) => event)).toEqual(early);
+});

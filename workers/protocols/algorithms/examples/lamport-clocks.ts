@@ -1,8 +1,8 @@
 /** Logical clocks (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978). */
 import { defineProtocol, MILLISECOND, type Self } from '../own/interface.ts';
 
-/** `sentAt` is the clock of the last message received, at its sending. */
-type State = { readonly clock: number; readonly events: number; readonly sentAt: number };
+/** `early` compares the numbers of the last receipt that was not numbered after its sending. */
+type State = { readonly clock: number; readonly events: number; readonly early: string };
 type Message = { readonly kind: 'Message'; readonly clock: number };
 
 function planEvent(self: Self, events: number): void {
@@ -16,7 +16,7 @@ export default defineProtocol<State, Message>({
   settings: { events: 6 },
   start(self) {
     planEvent(self, 0);
-    return { clock: 0, events: 0, sentAt: -1 };
+    return { clock: 0, events: 0, early: '' };
   },
   expire(self, state) {
     const [clock, events] = [state.clock + 1, state.events + 1];
@@ -34,12 +34,14 @@ export default defineProtocol<State, Message>({
       theirs: message.clock,
       clock,
     });
-    return { ...state, clock, sentAt: message.clock };
+    return { ...state, clock, early: clock > message.clock ? state.early : `${clock} ≤ ${message.clock}` };
   },
   table: ({ clock }) => ({ clock }),
   invariants: {
     'a message is received after it was sent': (states) =>
-      Object.values(states).every(({ clock, sentAt }) => clock > sentAt),
+      Object.entries(states)
+        .flatMap(([node, { early }]) => (early ? `${node}: ${early}` : []))
+        .join(', ') || true,
   },
   bugs: {
     'no-maximum': { en: 'A receiver moves its clock past the message’s', zh: '接收方要把时钟拨到消息的时间戳之后' },

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { emptyTable, tableSet } from '../../../core/util/table.ts';
+import { builtinScenarios } from '../../registry.ts';
+import { run } from '../../routing/testing/run.ts';
 import { deliveries } from './deliveries.ts';
-import { noLedger, type Copy } from './ledger.ts';
+import { noLedger, record, type Copy } from './ledger.ts';
 
 test.each([
   ['crash', 'broker.delivery.lost'],
@@ -27,4 +29,15 @@ test.each([
   };
   const { activity } = deliveries.read({ ...noLedger, done: tableSet(emptyTable(), 'only', copy) }, 2, {} as WorldView);
   expect(activity?.[0]?.says).toMatchObject([{ key }]);
+});
+
+test('a call whose acknowledgement is cut off waits again only from when the broker requeues it', () => {
+  const { events } = run(
+    builtinScenarios.find(({ id }) => id === 'broker-rabbitmq-rpc')!,
+    3.3e9,
+  );
+  const ledger = events.reduce((value, event) => record(value, event), noLedger);
+  const row = deliveries.read(ledger, 3.3e9, {} as WorldView).activity!.find(({ name }) => name === 'caller 3')!;
+  expect(row.spans.findLast(({ kind }) => kind === 'waits')!.from / 1e9).toBeCloseTo(3, 1);
+  expect(row.marks.map(({ at }) => Math.round(at / 1e8))).toEqual([30]);
 });

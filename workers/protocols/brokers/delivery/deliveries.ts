@@ -15,10 +15,14 @@ const DONE_MAX = 5;
 const OTHERS_MAX = 64;
 
 function spansOf({ storedAt, attempts, lost, deadAt, keeper }: Copy): readonly Span[] {
-  const starts = [storedAt, ...attempts.map(({ until }) => until)];
+  // A handled message waits again only once it is requeued.
+  const starts = [
+    storedAt,
+    ...attempts.map(({ end, until, requeuedAt = null }) => (end === 'handled' ? requeuedAt : until)),
+  ];
   const waits = starts.flatMap((from, at): Span[] => {
     const next = attempts[at]?.at ?? lost?.at ?? deadAt;
-    const isOver = at > 0 && at === attempts.length && (keeper === null || attempts.at(-1)!.end === 'handled');
+    const isOver = at > 0 && at === attempts.length && keeper === null;
     return from === null || isOver || next === from ? [] : [{ kind: 'waits', from, until: next, text: '' }];
   });
   return [...waits, ...attempts.flatMap(spansOfAttempt)].toSorted((a, b) => a.from - b.from);
@@ -56,11 +60,10 @@ function saysOf({ attempts, lost, deadAt, group, keeper }: Copy, several: Severa
 
 function rowOf(copy: Copy, several: Several): ActivityRow {
   const { origin, number, attempts, lost } = copy;
-  const failed = attempts.flatMap(({ end, until, node }) =>
-    until !== null && (end === 'returned' || end === 'crashed')
-      ? [{ kind: 'lost', at: until, text: node } as const]
-      : [],
-  );
+  const failed = attempts.flatMap(({ end, until, requeuedAt = null, node }) => {
+    const at = end === 'handled' ? requeuedAt : until;
+    return at === null ? [] : [{ kind: 'lost', at, text: node } as const];
+  });
   return {
     node: joinNames([origin, copy.group]),
     name: several.origins ? `${origin} ${number}` : String(number),

@@ -41,6 +41,8 @@ export type Attempt = {
   readonly workedFrom: Nanoseconds | null;
   readonly until: Nanoseconds | null;
   readonly end: 'handled' | 'returned' | 'crashed' | null;
+  /** When the broker requeued a message that was handled, because the acknowledgement had not come. */
+  readonly requeuedAt?: Nanoseconds;
 };
 
 /** A message for one group. */
@@ -232,7 +234,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
         ? kept(ledger, copyWith(copy, { keeper: null, deadAt: time }))
         : settled(ledger, copy, event);
     case 'broker.return':
-      return kept(ledger, copyWith(copy, { keeper: node, returned: copy.returned + 1 }));
+      return kept(ledger, copyWith(requeued(copy, time), { keeper: node, returned: copy.returned + 1 }));
     default:
       return dropped(landed(landed(ledger, name), withoutGroup(name)), copy, node, time, String(args['form']));
   }
@@ -314,6 +316,12 @@ function tried(copy: Copy, node: NodeId, at: Nanoseconds): Copy {
 function withAttempt(copy: Copy, node: NodeId, change: Partial<Attempt>): Copy {
   const at = copy.attempts.findLastIndex((attempt) => attempt.node === node && attempt.end === null);
   return at < 0 ? copy : copyWith(copy, { attempts: copy.attempts.with(at, attemptWith(copy.attempts[at]!, change)) });
+}
+
+function requeued(copy: Copy, requeuedAt: Nanoseconds): Copy {
+  const last = copy.attempts.at(-1);
+  if (last?.end !== 'handled') return copy;
+  return copyWith(copy, { attempts: [...copy.attempts.slice(0, -1), attemptWith(last, { requeuedAt })] });
 }
 
 /** Whether nothing more can happen to it. */

@@ -42,7 +42,7 @@ test('commands that are addressed to the crashed leader fail, each at its own ti
   };
   expect(reportAt(400 * MILLISECOND)).toMatchObject({ done: 5, failed: 2 });
   expect(reportAt(multi.horizon)).toMatchObject({ done: 5, failed: 15, reliability: 0.25 });
-  expect(reportAt(multi.horizon).metrics['longestSilenceMs']).toBeGreaterThan(500);
+  expect(reportAt(multi.horizon).metrics['longestSilenceMs']).toBeGreaterThan(4500);
 });
 
 test('a gap has a row in the inspector', () => {
