@@ -188,7 +188,8 @@ function drawLed(
     const left = leftOf(shown.filter(({ offset }) => isDone(offset)).length) - GAP / 2;
     const right = leftOf(shown.filter(({ offset = 0 }) => offset < readable).length) - GAP;
     const line = { left, right, middle: middle + (height + LINE) / 2 + 1, height: LINE };
-    drawLag(group.append('g').attr('class', 'lag'), committed, readable, line, row.left - PAD);
+    const mark = { offset: committed, isEarlier: committed < (shown[0]!.offset ?? 0) };
+    drawLag(group.append('g').attr('class', 'lag'), mark, readable, line, row.left - PAD);
   }
   shown.forEach(({ text, state, offset, offsets }, at) => {
     const left = leftOf(at);
@@ -208,8 +209,20 @@ function drawLed(
   });
 }
 
-/** A triangle at the committed offset, and a bracket from there to the last readable record. Words end at `edge`. */
-function drawLag(group: Group, committed: number, end: number, { left, right, middle }: Row, edge: number): void {
+/** `isEarlier`: the offset lies before all cells that are shown. */
+type Committed = { readonly offset: number; readonly isEarlier: boolean };
+
+/**
+ * A triangle that points up at the committed offset, or left towards it, and a bracket from there to the last readable
+ * record. Words end at `edge`.
+ */
+function drawLag(
+  group: Group,
+  { offset: committed, isEarlier }: Committed,
+  end: number,
+  { left, right, middle }: Row,
+  edge: number,
+): void {
   const write = (text: string, x: number, anchor: string) =>
     group
       .append('text')
@@ -220,7 +233,7 @@ function drawLag(group: Group, committed: number, end: number, { left, right, mi
   group
     .append('path')
     .attr('class', 'committed')
-    .attr('d', `M${left} ${middle - 6}l4.5 7h-9z`);
+    .attr('d', isEarlier ? `M${left - 5} ${middle}l8 -4.5v9z` : `M${left} ${middle - 6}l4.5 7h-9z`);
   const words = translate('stage.log.committed', { offset: committed });
   write(left - 8 - textWidth(words, LETTERS) < edge ? String(committed) : words, left - 8, 'end');
   if (committed >= end) return;

@@ -20,7 +20,7 @@ export const texts = {
   'broker.confirm.why': '<v>waited for this confirmation</v> <b>{took}</b> ms',
   'broker.store.sentence':
     '<n>{node}</n> puts message <b>{number}</b> from <n>{origin}</n> into the queue for <b>{group}</b>.',
-  'broker.store.why': '<v>not sent yet</v>= <b>{waiting}</b>, this one included',
+  'broker.store.why': '<v>waiting in the queue</v>= <b>{waiting}</b>, this one included',
   'broker.store.sentence_log': '<n>{node}</n> appends message <b>{number}</b> from <n>{origin}</n> to its log.',
   'broker.store.why_log': '<v>offset</v>= <b>{offset}</b>',
   'broker.deliver.sentence': 'Message <b>{number}</b> from <n>{origin}</n> has reached <n>{node}</n>.',
@@ -47,7 +47,7 @@ export const texts = {
   'broker.forget.why': 'it can be acknowledged only over that connection; the broker delivers it again',
   'broker.settle.sentence':
     '<n>{node}</n> deletes message <b>{number}</b> (sent by <n>{origin}</n>) from the queue for <b>{group}</b>.',
-  'broker.settle.why': '<v>not sent yet</v>= <b>{waiting}</b>',
+  'broker.settle.why': '<v>waiting in the queue</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     'A commit of <b>{group}</b> covers message <b>{number}</b> from <n>{origin}</n>, and any others before the committed offset.',
   'broker.settle.why_log': '<v>offset of this message</v>= <b>{offset}</b>; the broker keeps it all the same',
@@ -101,6 +101,7 @@ export const texts = {
   'broker.delivery.flying': 'in flight',
   'broker.delivery.left': 'left {group} unhandled',
   'broker.delivery.waits': 'queued for {group}',
+  'broker.delivery.waits-at': 'queued at {node}',
   'broker.delivery.waits-again': 'awaits redelivery ({group})',
   'broker.activity.waits': 'waits for delivery',
   'broker.activity.held': 'delivered, waits at a consumer',

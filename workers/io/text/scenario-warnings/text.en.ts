@@ -137,7 +137,7 @@ export const texts = {
   'warning.rabbitmq-priority-ignored':
     'The queue {where} ignores the {what} of messages: a classic queue needs x-max-priority, and a quorum queue RabbitMQ 4.',
   'warning.rabbitmq-priority-clamped': 'The queue {where} treats priorities above its x-max-priority as {what}.',
-  'warning.rabbitmq-no-effect': 'RabbitMQ: in {what}, the first setting has no effect (on {where}).',
+  'warning.rabbitmq-no-effect': 'RabbitMQ: “{what}” has no effect on {where}, because of “{other}”.',
   'warning.rabbitmq-whole-seconds':
     'AMQP agrees on the {what} in whole seconds, so a real client could not use the value of {where}.',
   'warning.rabbitmq-consumer-timeout':

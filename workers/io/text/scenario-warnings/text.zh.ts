@@ -117,7 +117,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.rabbitmq-priority-ignored':
     '队列 {where} 忽略消息的 {what}：经典队列需要设置 x-max-priority，仲裁队列需要 RabbitMQ 4。',
   'warning.rabbitmq-priority-clamped': '队列 {where} 把高于 x-max-priority 的优先级都当作 {what}。',
-  'warning.rabbitmq-no-effect': 'RabbitMQ：{what} 同时使用时，前一项不起作用（位于 {where}）。',
+  'warning.rabbitmq-no-effect': 'RabbitMQ：{where} 设置了“{other}”，因此“{what}”不起作用。',
   'warning.rabbitmq-whole-seconds': 'AMQP 以整秒协商 {what}，真实的客户端无法使用 {where} 的取值。',
   'warning.rabbitmq-consumer-timeout':
     'RabbitMQ 每分钟才检查一次 consumer_timeout，因此关闭信道会比 {where} 按 {what} ms 模拟的更晚。',

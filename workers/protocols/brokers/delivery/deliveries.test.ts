@@ -6,6 +6,26 @@ import { run } from '../../routing/testing/run.ts';
 import { deliveries } from './deliveries.ts';
 import { noLedger, record, type Copy } from './ledger.ts';
 
+const stored: Copy = {
+  origin: 'shop',
+  number: 1,
+  group: 'work',
+  storedAt: 0,
+  keeper: null,
+  home: null,
+  lasting: false,
+  attempts: [],
+  stored: 0,
+  returned: 0,
+  deadAt: null,
+  lost: null,
+};
+
+function saysOf(where: 'open' | 'done', copy: Copy) {
+  const ledger = { ...noLedger, [where]: tableSet(emptyTable(), 'only', copy) };
+  return deliveries.read(ledger, 2, {} as WorldView).activity?.[0]?.says;
+}
+
 test.each([
   ['crash', 'broker.delivery.lost'],
   ['refused', 'broker.delivery.refused'],
@@ -13,22 +33,16 @@ test.each([
   ['abandoned', 'broker.delivery.abandoned'],
   ['aborted', 'broker.delivery.aborted'],
 ])('a message is called lost only if its producer was not told: %s', (reason, key) => {
-  const copy: Copy = {
-    origin: 'shop',
-    number: 1,
-    group: 'work',
-    storedAt: 0,
-    keeper: null,
-    home: null,
-    lasting: false,
-    attempts: [],
-    stored: 0,
-    returned: 0,
-    deadAt: null,
-    lost: { node: 'broker', at: 1, reason },
-  };
-  const { activity } = deliveries.read({ ...noLedger, done: tableSet(emptyTable(), 'only', copy) }, 2, {} as WorldView);
-  expect(activity?.[0]?.says).toMatchObject([{ key }]);
+  expect(saysOf('done', { ...stored, lost: { node: 'broker', at: 1, reason } })).toMatchObject([{ key }]);
+});
+
+test('a message waits for a queue of a broker, or at its sender where there is no broker', () => {
+  expect(saysOf('open', { ...stored, keeper: 'broker' })).toEqual([
+    { key: 'broker.delivery.waits', args: { group: 'work' } },
+  ]);
+  expect(saysOf('open', { ...stored, keeper: 'shop', group: 'PULL' })).toEqual([
+    { key: 'broker.delivery.waits-at', args: { node: 'shop' } },
+  ]);
 });
 
 test('a call whose acknowledgement is cut off waits again only from when the broker requeues it', () => {

@@ -37,7 +37,7 @@ function spansOfAttempt({ node, at, workedFrom, until }: Attempt): readonly Span
 /** What the rows differ in besides their numbers. */
 type Several = { readonly origins: boolean; readonly groups: boolean };
 
-function saysOf({ attempts, lost, deadAt, group, keeper }: Copy, several: Several): readonly TextRef[] {
+function saysOf({ origin, attempts, lost, deadAt, group, keeper }: Copy, several: Several): readonly TextRef[] {
   const handled = attempts.filter(({ end }) => end === 'handled');
   const last = attempts.at(-1);
   if (handled.length > 1) {
@@ -55,6 +55,8 @@ function saysOf({ attempts, lost, deadAt, group, keeper }: Copy, several: Severa
   if (last?.end === null) return [{ key: 'broker.delivery.at', args: { node: last.node } }];
   if (!last && keeper === null) return [{ key: 'broker.delivery.flying' }];
   if (keeper === null) return [{ key: 'broker.delivery.left', args: { group } }];
+  // Without a broker the queue has no name, and the only group is a type of socket.
+  if (keeper === origin && !several.groups) return [{ key: 'broker.delivery.waits-at', args: { node: keeper } }];
   return [{ key: last ? 'broker.delivery.waits-again' : 'broker.delivery.waits', args: { group } }];
 }
 

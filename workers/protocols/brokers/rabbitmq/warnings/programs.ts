@@ -11,7 +11,7 @@ import { DEFAULT_VHOST, qualified } from '../definitions/names.ts';
 import { misshapenHeader, withSelectedKeys } from '../headers.ts';
 import { route } from '../routing.ts';
 import type { Config, Request } from '../state.ts';
-import { findingIf, type Finding } from './finding.ts';
+import { findingIf, noEffectIf, type Finding } from './finding.ts';
 
 export type Program = { readonly node: NodeId; readonly config: Config; readonly requests: readonly Request[] };
 /** `broker`: the settings of the first one. */
@@ -48,7 +48,8 @@ function ofSettings({ node, config }: Program, { broker }: Cluster): readonly Fi
   const [produces, consumes] = [config.producers.includes(node), config.consumers.includes(node)];
   const headers: readonly Json[] = Array.isArray(config.headers) ? config.headers : [config.headers];
   const misshapen = produces ? headers.find((each) => !isObject(each) || misshapenHeader(each)) : undefined;
-  const idle = (condition: boolean, what: string) => findingIf(consumes && condition, 'no-effect', what, node);
+  const idle = (condition: boolean, what: string, other: string) =>
+    noEffectIf(consumes && condition, what, other, node);
   return [
     ...findingIf(
       produces && config.messageBytes > largestMessage(broker),
@@ -61,9 +62,13 @@ function ofSettings({ node, config }: Program, { broker }: Cluster): readonly Fi
     ...config.addresses.flatMap((address) =>
       findingIf(!broker.brokers.includes(address), 'no-such-broker', address, node),
     ),
-    ...idle(config['no-ack'] && config.prefetch > 0, 'prefetch + no-ack'),
-    ...idle(config.acknowledge === 'after-confirm' && !config.confirms, 'acknowledge: after-confirm + confirms: false'),
-    ...idle(config.acknowledge === 'after-confirm' && config['no-ack'], 'acknowledge: after-confirm + no-ack'),
+    ...idle(config['no-ack'] && config.prefetch > 0, 'prefetch', 'no-ack'),
+    ...idle(
+      config.acknowledge === 'after-confirm' && !config.confirms,
+      'acknowledge: after-confirm',
+      'confirms: false',
+    ),
+    ...idle(config.acknowledge === 'after-confirm' && config['no-ack'], 'acknowledge: after-confirm', 'no-ack'),
   ];
 }
 

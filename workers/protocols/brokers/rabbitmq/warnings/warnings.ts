@@ -8,7 +8,7 @@ import { definitionsOf, type Definitions } from '../definitions/definitions.ts';
 import { rabbitmqSettings } from '../settings.ts';
 import type { Request } from '../state.ts';
 import { findingsInFile } from './file.ts';
-import { findingIf, warningsFrom, type Finding } from './finding.ts';
+import { findingIf, noEffectIf, warningsFrom, type Finding } from './finding.ts';
 import { findingsInPrograms, type Program } from './programs.ts';
 
 const PROTOCOL = 'rabbitmq';
@@ -44,7 +44,7 @@ function ofBroker(scenario: Scenario, { node, config }: Program, { queues }: Def
   return [
     ...findingIf(hasQuorum && config.brokers.length > 1 && !hasRaft, 'no-raft', 'raft', node),
     ...findingIf(timeout > 0 && timeout < 60 * SECOND, 'consumer-timeout', String(timeout / MILLISECOND), node),
-    ...findingIf(limit !== 0 && !hasQuorum, 'no-effect', 'delivery-limit + x-queue-type: classic', node),
+    ...noEffectIf(limit !== 0 && !hasQuorum, 'delivery-limit', 'x-queue-type: classic', node),
     ...findingIf(limit < 0 && config.version === '3.13', 'refused', `delivery-limit: ${limit}`, node),
   ];
 }
