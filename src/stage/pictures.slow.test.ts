@@ -66,7 +66,7 @@ const noLayers = {
   nodes: null,
 };
 
-async function arrange(scenario: Scenario, frame: Frame, size: Size) {
+async function arrange(scenario: Scenario, frame: Frame, size: Size, showsLatency = false) {
   const camera = createCamera(size, { moving() {}, moved() {} });
   const sheet = { positions: new Map(), places: null, stretch: 1, lanes: null, moved: false, fillsStage: false };
   let complete = (): void => {};
@@ -91,7 +91,7 @@ async function arrange(scenario: Scenario, frame: Frame, size: Size) {
   const appearance = new Appearance();
   appearance.blockPainter = blockPainter;
   lanes?.update(frame, scene);
-  appearance.update(frame, { ...appearance.attention, lanes, search, isPaused: true });
+  appearance.update(frame, { ...appearance.attention, lanes, search, showsLatency, isPaused: true });
   const covered = [...coveredBy(size, scene.detail), ...(lanes?.covered(scene) ?? [])];
   return { scene, named: appearance.named, labels: labelPlacer(appearance)(scene, 0, size, covered, []) };
 }
@@ -185,4 +185,10 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
       expect(state).toMatchObject({ commitIndex: underlined });
     }
   });
+});
+
+test('among regions, a link of the default latency has a label too', async () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'system-raft-regions')!;
+  const { labels } = await arrange(scenario, takeFrames(scenario)[0]!, stages[0]!, true);
+  expect(new Set(labels.costs.map(({ text }) => text))).toEqual(new Set(['1 ms', '80 ms']));
 });

@@ -75,7 +75,7 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
         />
       </InspectorHeader>
       {session.store.getState().info.scenario.runs ? <RoleSection session={session} only={spec.id} /> : null}
-      {session.store.getState().info.activity ? <MeasuredPanels session={session} node={node} /> : null}
+      <MeasuredPanels session={session} node={node} />
       {panels.filter(isDrawing).map(({ id, panel }) => (
         <PanelView key={id} session={session} panel={panel} />
       ))}

@@ -72,6 +72,7 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
     return state ? [{ link, state }] : [];
   });
   const allAlike = states.every(({ state }) => state.directions.every((direction) => direction.cost === 1));
+  const hasRegions = scene.nodes.some(({ spec }) => spec.region);
   return states.flatMap(({ link, state }) => {
     // A cut link costs nothing, and what is being tried has its cost in the sum.
     if (cutOf(state)?.oneWay === null || appearance.search?.classOfLink(link.spec.id) === 'trying') return [];
@@ -80,7 +81,7 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
       appearance.relationOn(link.spec),
       appearance.search?.sumOf(link.spec, state.directions) ??
         (allAlike ? '' : costText(state.directions.map((direction) => direction.cost))),
-      appearance.attention.showsLatency && !appearance.search ? latencyText(state.directions) : '',
+      appearance.attention.showsLatency && !appearance.search ? latencyText(state.directions, hasRegions) : '',
       loss > 0 ? `${Math.round(loss * 100)}%` : '',
     ];
     // The link shows through the halo of a middle dot, which would make a range of "4 · 20 ms".
@@ -89,9 +90,12 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
   });
 }
 
-/** `80 ms`, `20–50 ms` with jitter, or `80 ms / 5 ms` where the directions differ. The default goes without saying. */
-function latencyText(directions: readonly LinkDirection[]): string {
-  if (directions.every(({ latency }) => latency === defaultDirection.latency)) return '';
+/**
+ * `80 ms`, `20–50 ms` with jitter, or `80 ms / 5 ms` where the directions differ. The default goes without saying,
+ * except among regions: there a link without a label would seem to have that of a long link which crosses it.
+ */
+function latencyText(directions: readonly LinkDirection[], hasRegions: boolean): string {
+  if (!hasRegions && directions.every(({ latency }) => latency === defaultDirection.latency)) return '';
   const spans = directions.map(({ latency, jitter }) => {
     const [least, most] = [formatDuration(latency), formatDuration(latency + jitter)];
     // A common unit is written once.

@@ -349,3 +349,13 @@ test('the utilisation of a crashed part is drawn up to its last report, and char
   expect(lineOf('utilisation').until).toBe(2 * SECOND);
   expect(lineOf('outcomes').until).toBe(later - (later % SECOND));
 });
+
+test("the inspector's utilisation falls while an idle instance has no events", () => {
+  const system = systemOf({ users: users({ calls: ['api'], requests: 20 }), api: fixed(10) });
+  const { folds, world, worldView } = runOf(system, [], 'all').kernel;
+  const percentAt = (time: number) => {
+    const { panel } = folds.chartReading(world, worldView, time).panels!.find(({ node }) => node === 'api')!;
+    return panel.kind === 'fields' ? parseInt(panel.fields[0]!.value as string) : NaN;
+  };
+  expect(percentAt(world.time + 5 * SECOND)).toBeLessThan(percentAt(world.time));
+});

@@ -310,10 +310,7 @@ export type ChartReading = {
    * depends only on the settings; if it is the same in two compared runs, it is shown only once.
    */
   readonly sums?: readonly (TextRef & { readonly fixed?: true })[];
-  /**
-   * Extra panels that the inspector shows above a node's own. Only used if the reducer also produces the activity
-   * timeline (`ChartFold.activity`).
-   */
+  /** Extra panels that the inspector shows above a node's own, for values that also change between its events. */
   readonly panels?: readonly NodePanel[];
   readonly tracks?: readonly Track[];
   readonly delays?: Delays;

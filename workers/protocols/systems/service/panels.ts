@@ -4,7 +4,6 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Field, Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, TextRef, View } from '../../../core/model/presentation/view.ts';
 import { balancerPanels, balancerView } from '../../balancing/balance/panels.ts';
-import { utilisationOf } from './load/utilisation.ts';
 import type { Cache, InstanceState, Message, State } from './state.ts';
 import { serviceAppearance } from './view.ts';
 
@@ -68,7 +67,6 @@ function fieldsOf(state: InstanceState): readonly Field[] {
     ];
   }
   const working = [
-    { name: 'service.field.utilisation', value: `${Math.round(100 * utilisationOf(state.load))}%` },
     {
       name: role === 'database' ? 'service.field.connections' : 'service.field.workers',
       value: `${busy.size} / ${workers}`,

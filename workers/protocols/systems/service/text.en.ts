@@ -146,6 +146,7 @@ export const texts = {
   'service.says.held': 'connections: {held}',
   'service.says.hits': '{hits}% hits',
   'service.says.waiting': '{busy} busy, {waiting} waiting',
+  'service.panel.load': 'Load',
   'service.field.utilisation': 'Utilisation, last ≤60 s',
   'service.field.connections': 'Connections in use',
   'service.field.workers': 'Busy workers',

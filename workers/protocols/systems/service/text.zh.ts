@@ -134,6 +134,7 @@ export const texts = {
   'service.says.held': '已建连接 {held}',
   'service.says.hits': '命中率 {hits}%',
   'service.says.waiting': '处理中 {busy}，排队 {waiting}',
+  'service.panel.load': '负载',
   'service.field.utilisation': '利用率（至多最近 60 s）',
   'service.field.connections': '占用的连接',
   'service.field.workers': '忙碌的工作线程',

@@ -1,11 +1,11 @@
 /** Utilisation and queue of each part over time. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
-import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
+import type { Chart, ChartFold, NodePanel } from '../../../../core/model/presentation/chart.ts';
 import { SECOND } from '../../../../core/model/time.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
 import { withPoint, type Curve } from '../../../shared/charts/curves.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
-import { busiestInstances } from './parts.ts';
+import { busiestInstances, instanceLoads, type InstanceLoad } from './parts.ts';
 
 /** The reports of a part's instances in one second, and its curves before that second. */
 type Reports = {
@@ -48,6 +48,12 @@ function reported(parts: Table<Reports>, event: TapeEvent): Table<Reports> {
   });
 }
 
+/** Utilisation changes between an instance's events, so it is measured and is not among the instance's own panels. */
+function loadPanel({ node, utilisation }: InstanceLoad): NodePanel {
+  const fields = [{ name: 'service.field.utilisation', value: `${Math.round(100 * utilisation)}%` }];
+  return { node, panel: { kind: 'fields', id: 'load', title: { key: 'service.panel.load' }, fields } };
+}
+
 export const loadCharts: ChartFold<Table<Reports>> = {
   name: 'service.loads',
   on: ['service.load'],
@@ -81,6 +87,6 @@ export const loadCharts: ChartFold<Table<Reports>> = {
       },
       { kind: 'lines', id: 'queues', title: { key: 'service.chart.queues' }, unit: 'count', lines: linesOf(1, 1) },
     ];
-    return { charts, warnings: [] };
+    return { charts, warnings: [], panels: instanceLoads(worldView, time).map(loadPanel) };
   },
 };

@@ -31,12 +31,11 @@ export function workingInstances(worldView: WorldView, nodes = worldView.nodes):
   });
 }
 
-/** For each part that is up, its busiest instance with its utilisation in the 60 s before `time`; the busiest first. */
-export function busiestInstances(
-  worldView: WorldView,
-  time: Nanoseconds,
-): readonly { node: NodeId; utilisation: number }[] {
-  const all = worldView.nodes
+export type InstanceLoad = { readonly node: NodeId; readonly part: string; readonly utilisation: number };
+
+/** Each working instance with its utilisation in the 60 s before `time`; the busiest first. */
+export function instanceLoads(worldView: WorldView, time: Nanoseconds): readonly InstanceLoad[] {
+  return worldView.nodes
     .flatMap((node) =>
       workingInstances(worldView, [node]).map((state) => ({
         node,
@@ -45,6 +44,11 @@ export function busiestInstances(
       })),
     )
     .sort((a, b) => b.utilisation - a.utilisation);
+}
+
+/** For each part that is up, its busiest instance; the busiest first. */
+export function busiestInstances(worldView: WorldView, time: Nanoseconds): readonly InstanceLoad[] {
+  const all = instanceLoads(worldView, time);
   return all.filter((instance) => all.find(({ part }) => part === instance.part) === instance);
 }
 
