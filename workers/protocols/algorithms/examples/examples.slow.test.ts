@@ -207,3 +207,15 @@ test('without the maximum, Lamport clocks are violated at each early receipt, an
   expect(early).toHaveLength(7);
   expect(kernel.world.violations.map(({ event }) => event)).toEqual(early);
 });
+
+test('a node that floods a second time still points to the neighbour that it first heard from', () => {
+  const { messages, state } = example('flooding', { bugs: ['forgets'] });
+  const firsts = messages.filter(({ to }, at) => to !== 'n1' && messages.findIndex((each) => each.to === to) === at);
+  expect(firsts.map(({ to }) => state(to!)['from'])).toEqual(firsts.map(({ from }) => from));
+});
+
+test('a receiver without a buffer does not say that it buffers', () => {
+  const saysSo = (bugs: readonly string[]) =>
+    JSON.stringify(example('selective-repeat', { bugs }).notes).includes('buffers');
+  expect([saysSo([]), saysSo(['no-buffer'])]).toEqual([true, false]);
+});

@@ -17,7 +17,7 @@ export default defineProtocol<State, 'Flood'>({
       return state;
     }
     for (const { neighbour, link } of self.links) if (neighbour !== from) self.send(neighbour, message, link);
-    return { from, forwarded: state.forwarded + 1 };
+    return { from: state.from ?? from, forwarded: state.forwarded + 1 };
   },
   role: ({ from }) => (from === null ? null : 'informed'),
   roles: { informed: 'teal' },

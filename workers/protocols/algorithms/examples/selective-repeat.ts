@@ -44,7 +44,7 @@ export default defineProtocol<State, Message>({
     }
     // Also an old packet is acknowledged: its first acknowledgement may have been lost.
     self.send(from, { kind: 'Ack', number });
-    if (number > state.base) self.note('buffers', { number, base: state.base });
+    if (number > state.base && !self.bug('no-buffer')) self.note('buffers', { number, base: state.base });
     const ready = self.bug('no-buffer')
       ? [number]
       : Array.from({ length: after.base - state.base }, (_packet, at) => state.base + at);
