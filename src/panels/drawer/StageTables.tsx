@@ -6,7 +6,7 @@ import type { DisplayNames } from '../../base/i18n/names.ts';
 import { describeDrawn } from '../../stage/scene/node-status.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { linkStateKey } from '../inspector/LinkInspector.tsx';
+import { linkStateKey } from '../inspector/link-state.ts';
 import { Pages } from '../inspector/Pages.tsx';
 import { Glyph } from '../../base/protocols/Glyph.tsx';
 import { Tabs } from '../../base/ui/Tabs.tsx';
@@ -142,7 +142,7 @@ function Links({ session, frame }: Props): ReactNode {
     >
       {(link) => {
         const { spec, state } = link;
-        const key = linkStateKey(link);
+        const key = linkStateKey(link, frame);
         const name = names.link(spec.id);
         return (
           <tr key={spec.id}>

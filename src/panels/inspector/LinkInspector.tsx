@@ -11,6 +11,7 @@ import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { glyphOf, messageName } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, Session } from '../../run/state/types.ts';
 import { ActionButtons, InspectorHeader } from '../shared/InspectorHeader.tsx';
+import { linkStateKey } from './link-state.ts';
 import { Pages } from './Pages.tsx';
 import { quantities, setLinks } from './quantities.ts';
 import { QuantityField } from './QuantityField.tsx';
@@ -24,28 +25,23 @@ const LinkDelays = lazyComponent(
 
 type Props = { readonly session: Session; readonly frame: Frame; readonly link: LinkAt };
 
-/** How a link stands, by its key: both ways carry, one does, or none. */
-export function linkStateKey({ state }: LinkAt): 'link.up' | 'link.cut' | 'link.cut-one-way' {
-  const cuts = state.cut.filter((place) => place !== null).length;
-  return cuts === 0 ? 'link.up' : cuts === 2 ? 'link.cut' : 'link.cut-one-way';
-}
-
 /** A link: whether it carries, its parameters in each direction, and who is on it. */
 export function LinkInspector({ session, frame, link }: Props): ReactNode {
   const text = useText();
   const names = sessionNames(session);
-  const key = linkStateKey(link);
+  const key = linkStateKey(link, frame);
+  const isCut = key.startsWith('link.cut');
   const { id, ends } = link.spec;
   return (
     <>
       <InspectorHeader
         session={session}
-        picture={<LinkPicture cut={key !== 'link.up'} />}
+        picture={<LinkPicture cut={isCut} />}
         title={names.link(id)}
         subtitle={text('inspector.link.subtitle', { state: text(key), a: ends[0], b: ends[1] }, names)}
       >
         <ActionButtons session={session} actions={actionsOnLink(link)} only={['cut', 'restore']} />
-        {key === 'link.up' ? <CutOneWay session={session} link={link} /> : null}
+        {isCut ? null : <CutOneWay session={session} link={link} />}
       </InspectorHeader>
       <Parameters session={session} frame={frame} link={link} />
       <Section title={text('inspector.link.delay')}>

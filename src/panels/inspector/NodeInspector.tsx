@@ -11,10 +11,10 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
-import { cutOf } from '../../run/frames/connection.ts';
 import type { Frame, NodeAt, Session } from '../../run/state/types.ts';
 import { ClockSection } from './ClockSection.tsx';
 import { ActionButtons, InspectorHeader } from '../shared/InspectorHeader.tsx';
+import { linkStateKey } from './link-state.ts';
 import { NodePicture } from './NodePicture.tsx';
 import { Pages } from './Pages.tsx';
 import { PanelView } from './PanelView.tsx';
@@ -136,9 +136,10 @@ function Links({ session, frame, node }: Props): ReactNode {
           </tr>
         </thead>
         <Pages rows={links} columns={3}>
-          {({ spec, state }) => {
+          {(link) => {
+            const { spec, state } = link;
             const side = spec.ends[0] === node.spec.id ? 0 : 1;
-            const cut = cutOf(state) !== null;
+            const key = linkStateKey(link, frame);
             return (
               <tr key={spec.id}>
                 <td>
@@ -146,7 +147,7 @@ function Links({ session, frame, node }: Props): ReactNode {
                     {names.long(otherEnd(spec, node.spec.id))}
                   </LinkButton>
                 </td>
-                <td className={cut ? 'handtext' : undefined}>{text(cut ? 'link.cut' : 'link.up')}</td>
+                <td className={key === 'link.up' ? undefined : 'handtext'}>{text(key)}</td>
                 <td className="n">
                   {priced ? state.directions[side].cost : formatDuration(state.directions[side].latency)}
                 </td>
