@@ -28,5 +28,5 @@ export const pipelining = webScenario({
   },
   parameters: ['version', 'pipelined', 'making', 'fileBytes'],
   horizon: SECOND,
-  opening: { time: 102 * MILLISECOND, speed: 0.02, beside: { version: '2' } },
+  opening: { time: 102 * MILLISECOND, speed: 0.02, beside: { version: '2', pipelined: false } },
 });
