@@ -21,7 +21,7 @@ export const texts = {
   'routing.converged.sum': '<v>收敛</v> 首次变化 {first} + 后续更新 {rest} = <b>{time} ms</b>',
   'routing.converged.first': '到第一条路由变化',
   'routing.converged.rest': '此后到最后一条路由变化',
-  'routing.unchanged': '本次收敛还没有路由变化',
+  'routing.unchanged': '还没有路由变化（如有干预，从最近一次算起）',
   'routing.converged.spent': '<v>本次收敛的开销</v> <b>{messages}</b> 条消息，共 <b>{bytes}</b> 字节',
   'routing.converged.messages': '本次收敛的路由消息，不含 Hello',
   'routing.converged.bytes': '这些消息的字节数',
