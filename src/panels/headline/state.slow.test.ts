@@ -49,6 +49,10 @@ test('a run recovers while its backlog drains in time, and not once nothing is l
   expect(verdictAt('broker-mqtt-shutdown', 17.3, 45)).toBe('Healthy: outage from 1.25 s to 12.6 s');
 });
 
+test('a broadcast storm is not over when its senders stop', () => {
+  expect(verdictAt('message-storm', 1.5)).toBe('Last work failed: 129 failed · no work is offered now');
+});
+
 test('trouble does not build up in a lull of an outage that has already shown', () => {
   expect(verdictAt('broker-same-job', 9.5, 21)).toMatch(/^In trouble/);
 });

@@ -362,8 +362,9 @@ export class TallyDraft {
     if (this.#isStalled(trouble) && trouble.waiting > 0) trouble.isOutage = true;
     const isForgotten = trouble.goodInARow >= GOOD_TO_FORGET && this.#isOver(trouble);
     // The group has gone idle, so no successes will come to prove a recovery. End the streak of failures anyway, unless
-    // it is an outage and nothing was answered after its last failure.
-    const hasRunOut = this.#isIdle && trouble.waiting === 0 && (!trouble.isOutage || trouble.unanswered === 0);
+    // it is an outage and nothing was answered after its last failure, or only other copies of a failed message.
+    const endsBadly = trouble.unanswered > 0 || (trouble.late === 0 && trouble.recovery?.since === trouble.badSince);
+    const hasRunOut = this.#isIdle && trouble.waiting === 0 && !(trouble.isOutage && endsBadly);
     if (isForgotten || hasRunOut) this.#endTrouble(trouble);
   }
 
