@@ -27,6 +27,13 @@ test('Kafka marks the committed offset and the lag in each partition that has re
   await expect(network(page).locator('.lag text')).toHaveText(['committed 20', 'lag 8', /^(committed )?30$/, 'lag 12']);
 });
 
+test('"Why?" is about the step in the caption, although events of hidden layers have followed it', async ({ page }) => {
+  await openScenario(page, 'broker-session', '9 s');
+  await button(page, 'Why?').click();
+  await settle(page);
+  await expect(page.locator('.reasons li').first()).toContainText('broker deletes message 29');
+});
+
 test('a broadcast shows who has the latest message, and the tree by which it came', async ({ page }) => {
   await openScenario(page, 'message-broadcast', '0.09 s');
   await expect(page.getByText('8 of 8 have the latest message')).toHaveCount(2);

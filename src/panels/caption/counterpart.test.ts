@@ -104,6 +104,17 @@ describe('what is said of two runs', () => {
     expect(describeBoth(both).sentences[2]?.line.key).toBe('balance.pick.each.power-of-two.alone');
   });
 
+  test('is said once where only the reasons differ', () => {
+    const confirmed = (took: number): TapeEvent => ({
+      ...picked(0, 7),
+      process: 'rabbitmq',
+      effects: [{ kind: 'note', key: 'broker.confirm', args: { node: 'shop', number: 12, took } }],
+    });
+    const { sentences, whys } = describeBoth([told('A', confirmed(10)), told('B', confirmed(20))]);
+    expect(sentences).toMatchObject([{ run: null, line: { key: 'broker.confirm.sentence' } }]);
+    expect(whys.map(({ run }) => run)).toEqual(['A', 'B']);
+  });
+
   test('is said once where it is the same, and of one run where it happened in one', () => {
     expect(describeBoth([told('A', crashed(3)), told('B', crashed(4))]).sentences).toMatchObject([
       { run: null, line: { key: 'caption.did.crash' } },

@@ -4,7 +4,7 @@ import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
 import { describe, type CaptionContext } from './describe.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { heaviestNote } from './notes.ts';
-import { hasText } from '../../base/i18n/text.ts';
+import { hasText, translate } from '../../base/i18n/text.ts';
 import { noteKindOf } from '../../base/protocols/appearance.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
@@ -69,20 +69,27 @@ export function describeBoth(told: readonly EventOfRun[]): PairDescription {
   const whys = (run: boolean): readonly CaptionLine[] =>
     spoken.flatMap((each) => (each.why ? [{ run: run ? each.run : null, line: each.why }] : []));
   if (!first) return { sentences: [], whys: [], weight };
-  if (spoken.length > 1 && spoken.every((each) => saysTheSame(each.sentence, first.sentence))) {
-    const same = spoken.every((each) => each.why !== null && first.why !== null && saysTheSame(each.why, first.why));
+  const phrases = spoken.length > 1 ? spoken.flatMap(({ run, event }) => phraseOf(run, event) ?? []) : [];
+  // Phrases can tell apart what the sentence leaves out.
+  const isAlike = phrases.length < spoken.length ? readsTheSame : saysTheSame;
+  if (spoken.length > 1 && spoken.every((each) => isAlike(each.sentence, first.sentence))) {
+    const same = spoken.every((each) => each.why !== null && first.why !== null && readsTheSame(each.why, first.why));
     return {
       sentences: [{ run: null, line: first.sentence }],
       whys: same ? whys(false).slice(0, 1) : whys(true),
       weight,
     };
   }
-  const phrases = spoken.length > 1 ? spoken.flatMap(({ run, event }) => phraseOf(run, event) ?? []) : [];
-  if (phrases.length < spoken.length || phrases.length === 0) {
+  if (phrases.length < spoken.length) {
     return { sentences: spoken.map(({ run, sentence }) => ({ run, line: sentence })), whys: whys(true), weight };
   }
   const about: Sentence = { key: runtimeKey(`${heaviestNote(first.event)?.note.key}.both`), args: first.sentence.args };
   return { sentences: [about, ...phrases].map((line) => ({ run: null, line })), whys: whys(true), weight };
+}
+
+/** A sentence has all arguments of its note, also those that its words leave out. */
+function readsTheSame(a: Sentence, b: Sentence): boolean {
+  return translate(a.key, a.args) === translate(b.key, b.args);
 }
 
 function saysTheSame(a: Sentence, b: Sentence): boolean {

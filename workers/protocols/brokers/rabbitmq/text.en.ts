@@ -1,7 +1,7 @@
 /** What is said of RabbitMQ. */
 export const texts = {
   'rabbitmq.gone.sentence':
-    'The channel of <n>{from}</n> is closed. Its unacknowledged messages go back to the queue: <b>{numbers}</b>',
+    'The channel of <n>{from}</n> is closed. Its unacknowledged messages (no. <b>{numbers}</b>) go back to the queue.',
   'rabbitmq.gone.sentence_elsewhere':
     'The channel of <n>{from}</n> is closed, with <b>{messages}</b> {messages:message|messages} unacknowledged.',
   'rabbitmq.gone.why': '<v>unacknowledged</v>= <b>{messages}</b>; they are marked as redelivered',

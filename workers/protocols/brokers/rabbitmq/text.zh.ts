@@ -1,6 +1,6 @@
 /** 关于 RabbitMQ 的说法。 */
 export const texts = {
-  'rabbitmq.gone.sentence': '<n>{from}</n> 的信道已关闭，它未确认的消息回到队列：<b>{numbers}</b>',
+  'rabbitmq.gone.sentence': '<n>{from}</n> 的信道已关闭，它未确认的消息 <b>{numbers}</b> 回到队列。',
   'rabbitmq.gone.sentence_elsewhere': '<n>{from}</n> 的信道已关闭，有 <b>{messages}</b> 条消息未确认。',
   'rabbitmq.gone.why': '<v>未确认</v>= <b>{messages}</b>，都标记为重新投递',
   'rabbitmq.silent.sentence': '<n>{node}</n> 连续两个心跳间隔没有收到 <n>{from}</n> 的任何数据，于是关闭连接。',
