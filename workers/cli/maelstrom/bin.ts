@@ -2,7 +2,7 @@
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { addressOf, isWebAssembly } from '../../io/maelstrom/nodes/go/address.ts';
-import { InputError } from '../../io/text/input-error.ts';
+import { fileError } from '../../io/text/file-error.ts';
 import { CommandError } from '../system/terminal.ts';
 import { gather } from './gather.ts';
 import type { Command } from './process.ts';
@@ -17,7 +17,7 @@ function headOf(file: string): Buffer {
     closeSync(descriptor);
     return head.subarray(0, read);
   } catch {
-    throw new InputError('node.no-bin', { file });
+    throw fileError('node.no-bin', { file });
   }
 }
 

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { exports as exportsOf, imports as importsOf, type Package } from 'resolve.exports';
 import { bundle, isBundle, type BundledFile } from '../../io/maelstrom/nodes/javascript/bundle.ts';
 import { moduleOf } from '../../io/maelstrom/nodes/javascript/module.ts';
+import { fileError } from '../../io/text/file-error.ts';
 import { InputError } from '../../io/text/input-error.ts';
 
 const ENDINGS = ['', '.js', '.ts', '.json', '.mjs', '.cjs', '.mts', '.cts'];
@@ -82,7 +83,7 @@ export function gather(main: string, args: readonly string[]): string {
     const imports = module.imports.flatMap(({ specifier, line, isCertain }) => {
       if (isBuiltin(specifier)) return [];
       const target = resolve(specifier, file, module.isEsModule);
-      if (!target && isCertain) throw new InputError('node.import', { place: `${name}:${line}`, specifier });
+      if (!target && isCertain) throw fileError('node.import', { place: `${name}:${line}`, specifier });
       // An addon is left out, so the sandbox says that it lacks it.
       if (!target || target.endsWith('.node')) return [];
       found.add(realpathSync(target));

@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { decoderOf, encodingOf, placeAt, type TextPlace } from '../../io/text/decode.ts';
 import { isGzip, unpacked } from '../../io/text/gzip.ts';
-import { InputError } from '../../io/text/input-error.ts';
+import { fileError } from '../../io/text/file-error.ts';
 import { CommandError } from './terminal.ts';
 
 /** Characters of a line: longer than any of a tape. A file without line ends is something else. */
@@ -49,7 +49,7 @@ function* textsOf(file: string): Generator<string> {
     try {
       strict.decode(piece, { stream: true });
     } catch {
-      throw new InputError('file.encoding-broken', {
+      throw fileError('file.encoding-broken', {
         encoding: encoding.toUpperCase(),
         ...beyond(place, text, text.indexOf('\uFFFD')),
       });

@@ -10,6 +10,7 @@ import revisions from '../../protocols/revisions/current.json' with { type: 'jso
 import { drawn } from '../scenarios/drawn.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { registryFor, secondRegistryFor } from '../scenarios/needs.ts';
+import { fileError } from '../text/file-error.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { recordingSchema } from './recording-schema.ts';
 import { handWrittenInterventionsSchema } from '../scenarios/scenario-schema.ts';
@@ -67,7 +68,7 @@ function migratedRun(document: JsonObject): JsonObject {
     const version = now['netsplit'];
     if (version === undefined || version === RECORDING_VERSION) return now;
     const step = typeof version === 'number' && Object.hasOwn(migrations, version) ? migrations[version] : undefined;
-    if (!step) throw new InputError('recording.version', { found: shown(version), expected: RECORDING_VERSION });
+    if (!step) throw fileError('recording.version', { found: shown(version), expected: RECORDING_VERSION });
     now = step(now);
   }
 }
@@ -117,7 +118,7 @@ function assertUniqueIds(interventions: readonly AddressedIntervention[], root: 
 /** No recording from outside keeps its reader waiting for ever. */
 function checkLimits({ events, branches, scenario }: Written, root: string): void {
   if (events > EVENTS_MAX) {
-    throw new InputError('recording.events', { path: `${root}events`, found: events, maximum: EVENTS_MAX });
+    throw fileError('recording.events', { path: `${root}events`, found: events, maximum: EVENTS_MAX });
   }
   if (branches.length > BRANCHES_MAX) {
     throw new InputError('value.too-many', { path: `${root}branches`, count: branches.length, maximum: BRANCHES_MAX });
@@ -125,7 +126,7 @@ function checkLimits({ events, branches, scenario }: Written, root: string): voi
   const latest = HORIZONS_MAX * scenario.horizon;
   branches.forEach(({ edit }, at) => {
     if (edit.kind !== 'add' || edit.at.time <= latest) return;
-    throw new InputError('recording.late', {
+    throw fileError('recording.late', {
       path: `${root}branches[${at}].edit.at.time`,
       found: edit.at.time,
       maximum: latest,
@@ -135,7 +136,7 @@ function checkLimits({ events, branches, scenario }: Written, root: string): voi
 
 function checkLength({ events, playhead }: Pick<OneRun, 'events' | 'playhead'>, root: string): void {
   if (playhead >= Math.max(events, 1)) {
-    throw new InputError('recording.events', { path: `${root}playhead`, found: playhead, maximum: events - 1 });
+    throw fileError('recording.events', { path: `${root}playhead`, found: playhead, maximum: events - 1 });
   }
 }
 
@@ -157,7 +158,7 @@ function checkBranches(
   branches.forEach(({ parent, edit }, at) => {
     const [before, begun] = [lists[parent], scenarios[parent]];
     if (!before || !begun) {
-      throw new InputError('recording.parent', { path: `${root}branches[${at}].parent`, found: parent, maximum: at });
+      throw fileError('recording.parent', { path: `${root}branches[${at}].parent`, found: parent, maximum: at });
     }
     scenarios.push(edit.kind === 'draw' ? drawn(begun, edit.do, registry) : begun);
     if (edit.kind === 'draw') {
@@ -176,7 +177,7 @@ function checkBranches(
     lists.push(after);
   });
   if (branch > branches.length) {
-    throw new InputError('recording.branch', { path: `${root}branch`, found: branch, maximum: branches.length });
+    throw fileError('recording.branch', { path: `${root}branch`, found: branch, maximum: branches.length });
   }
 }
 

@@ -10,6 +10,7 @@ import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { joined } from '../../wire/joined.ts';
 import { withAttachments } from './attached.ts';
 import { canonicalText } from '../../core/util/canonical.ts';
+import { fileError } from '../text/file-error.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { parseJson } from '../text/json-text.ts';
 import { impliedRevision, loadRecording } from './recording.ts';
@@ -57,7 +58,7 @@ function merged(base: JsonObject, changes: JsonObject): JsonObject {
  */
 export async function readLink(link: string, catalog: Catalog): Promise<Recording> {
   const code = /#\/[^?#]*\?(?:.*&)?r=([^&#]*)$/.exec(link.trim())?.[1];
-  if (code === undefined || code === '') throw new InputError('link.none');
+  if (code === undefined || code === '') throw fileError('link.none');
   const document = parseJson(new TextDecoder().decode(await unpacked(fromText(code))));
   // No link holds an attachment.
   return withAttachments(await loadRecording(await completed(document, catalog), catalog), async () => null);
@@ -67,14 +68,14 @@ export async function readLink(link: string, catalog: Catalog): Promise<Recordin
 async function completed(document: Json, catalog: Catalog): Promise<Json> {
   const changes = isObject(document) ? document['scenario'] : undefined;
   if (!isObject(document) || !isObject(changes) || typeof changes['id'] !== 'string') {
-    throw new InputError('link.document');
+    throw fileError('link.document');
   }
   const { base: named, ...recording } = document;
   const revision = named ?? impliedRevision(document['netsplit']);
   const builtin = await catalog.scenario(changes['id']);
   const base = builtin && typeof revision === 'number' ? await definitionAt(builtin, revision) : null;
   if (named !== undefined && !base) {
-    throw new InputError('link.revision', { id: shown(changes['id']), revision: shown(named) });
+    throw fileError('link.revision', { id: shown(changes['id']), revision: shown(named) });
   }
   const scenario = merged(base ?? {}, changes);
   const { beside } = recording;
@@ -92,9 +93,9 @@ function toText(bytes: Uint8Array): string {
 
 function fromText(code: string): Uint8Array<ArrayBuffer> {
   const foreign = /[^A-Za-z0-9_-]/u.exec(code);
-  if (foreign) throw new InputError('link.alphabet', { position: foreign.index + 1, found: shown(foreign[0]) });
+  if (foreign) throw fileError('link.alphabet', { position: foreign.index + 1, found: shown(foreign[0]) });
   // No number of bytes is written in 4n + 1 characters.
-  if (code.length % 4 === 1) throw new InputError('link.damaged');
+  if (code.length % 4 === 1) throw fileError('link.damaged');
   return Uint8Array.from(atob(code.replaceAll('-', '+').replaceAll('_', '/')), (character) => character.charCodeAt(0));
 }
 
@@ -114,11 +115,11 @@ async function unpacked(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
     for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
       pieces.push(piece.value);
       length += piece.value.length;
-      if (length > UNPACKED_MAX) throw new InputError('link.too-large', { maximum: UNPACKED_MAX });
+      if (length > UNPACKED_MAX) throw fileError('link.too-large', { maximum: UNPACKED_MAX });
     }
   } catch (error) {
     await reader.cancel().catch(() => undefined);
-    throw error instanceof InputError ? error : new InputError('link.damaged');
+    throw error instanceof InputError ? error : fileError('link.damaged');
   }
   return joined(pieces);
 }

@@ -1,4 +1,5 @@
 import { lastAtMost } from '../../core/util/binary-search.ts';
+import { fileError } from './file-error.ts';
 import { InputError, shown } from './input-error.ts';
 
 /** More than any network that can be looked at needs, and little enough for a phone. */
@@ -61,7 +62,7 @@ const packings: readonly (readonly [start: RegExp, format: string])[] = [
 export function encodingOf(start: Uint8Array): string {
   const first = Array.from(start.subarray(0, 4), (byte) => byte.toString(16).padStart(2, '0')).join('');
   const packing = packings.find(([pattern]) => pattern.test(first));
-  if (packing) throw new InputError('file.packed', { format: packing[1] });
+  if (packing) throw fileError('file.packed', { format: packing[1] });
   const signature = signatures.find(([pattern]) => pattern.test(first));
   if (signature) return signature[1];
   const declared = /^\s*<\?xml[^>]*?\sencoding\s*=\s*["']([^"'>]*)["']/.exec(
@@ -76,7 +77,7 @@ export function decoderOf(encoding: string, options: TextDecoderOptions = {}): T
   try {
     return new TextDecoder(encoding, options);
   } catch {
-    throw new InputError('file.encoding-unknown', { encoding: shown(encoding) });
+    throw fileError('file.encoding-unknown', { encoding: shown(encoding) });
   }
 }
 
@@ -98,7 +99,7 @@ function assertWellFormed(bytes: Uint8Array, encoding: string, text: string): vo
   try {
     decoderOf(encoding, { fatal: true }).decode(bytes);
   } catch {
-    throw new InputError('file.encoding-broken', {
+    throw fileError('file.encoding-broken', {
       encoding: encoding.toUpperCase(),
       ...placeAt(text, text.indexOf('\uFFFD')),
     });

@@ -53,21 +53,10 @@ export const texts = {
   'warning.code-unportable':
     'Line {line} calls {what}, whose result differs between JavaScript engines: a module and the sandbox may give different digests.',
   'node.recorded': 'This run was recorded from real processes: it can be stepped through, but not changed or branched.',
-  'node.bundle': '{place}: this comment says where a file of the program ends, and is damaged.',
-  'node.import': '{place}: “{specifier}” was not found; a package must be installed beside the program (npm install).',
-  'node.no-bin': '--bin {file}: there is no such file, or it cannot be read.',
-  'node.module-size': 'The WebAssembly module has more than {maximum} MB.',
-  'node.module-damaged': 'The WebAssembly module is damaged or cut short.',
-  'node.module-not-go':
-    'Only a module from “GOOS=wasip1 GOARCH=wasm go build” runs in virtual time; on the command line, any native program runs as a real process.',
   'explore.clients':
     'Clients and their timeouts have no end of states; use hunt, or leave them out with --set clients=0.',
   'explore.one-protocol': 'explore takes scenarios of one protocol; {id} has {names}',
   'file.empty': 'The file is empty.',
-  'file.encoding-unknown': 'The file says that its encoding is {encoding}, which is not supported; save it as UTF-8.',
-  'file.encoding-broken':
-    'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',
-  'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
   'compared.name': 'Endpoint: recorded | simulated',
   'compared.predict': 'Compare and predict',
   'compared.count': 'Requests',
@@ -138,14 +127,6 @@ export const texts = {
   'scenario.transport': '{path}: {protocol} cannot send reliable messages; let tcp carry it.',
   'scenario.not-running': '{path}: {process} does not run on {node}.',
   'scenario.not-end': '{path} is {found}, which is not an end of the link {link}.',
-  'link.none': 'This address holds no recording; a share link looks like #/SCENARIO?r=….',
-  'link.alphabet': 'The recording in the link: character {position} is {found}, which no such link holds.',
-  'link.damaged': 'The recording in the link is incomplete or was changed.',
-  'link.too-large':
-    'The recording in the link holds more than {maximum} bytes when it is unpacked; that much is not read.',
-  'link.document': 'The recording in the link does not say which scenario it is of.',
-  'link.revision':
-    'The link is based on revision {revision} of the scenario {id}, which this version of Netsplit does not have; a newer one is needed.',
   'warning.protocols-changed':
     'These protocols have changed since the recording, so the run may differ from it: {protocols}.',
   'warning.second-run-ignored': 'The recording holds two runs side by side; only the first is run.',
@@ -156,12 +137,6 @@ export const texts = {
   'replay.scenario-changed': 'The built-in scenario {id} has changed since; this run keeps the recorded one.',
   'suggestion.none': 'The scenario has no "suggestion".',
   'suggestion.never': 'The moment that the suggestion waits for never comes in this run.',
-  'recording.version': 'netsplit is {found}; this program reads recordings of version {expected}.',
-  'recording.events': '{path} is {found}; a recording is run again up to event {maximum} at most.',
-  'recording.late': '{path} is {found}; a branch leaves at most {maximum} ns after the start.',
-  'recording.parent':
-    '{path} is {found}; a branch leaves one that was made before it: a whole number up to {maximum} is expected.',
-  'recording.branch': '{path} is {found}; the recording has branches 0 to {maximum}.',
 
   'trace.fields': 'Line {line}: {found} fields; as many as there are columns are expected, {expected}.',
 

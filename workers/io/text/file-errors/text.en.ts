@@ -178,6 +178,31 @@ const plain = {
   'lesson.setting-max': '{name} may be at most {maximum}.',
   'lesson.code': 'This task does not allow changing the code.',
   'lesson.code-name': 'The algorithm must keep its name, {name}.',
+  'node.bundle': '{place}: this comment says where a file of the program ends, and is damaged.',
+  'node.import': '{place}: “{specifier}” was not found; a package must be installed beside the program (npm install).',
+  'node.no-bin': '--bin {file}: there is no such file, or it cannot be read.',
+  'node.module-size': 'The WebAssembly module has more than {maximum} MB.',
+  'node.module-damaged': 'The WebAssembly module is damaged or cut short.',
+  'node.module-not-go':
+    'Only a module from “GOOS=wasip1 GOARCH=wasm go build” runs in virtual time; on the command line, any native program runs as a real process.',
+  'file.encoding-unknown': 'The file says that its encoding is {encoding}, which is not supported; save it as UTF-8.',
+  'file.encoding-broken':
+    'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',
+  'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
+  'link.none': 'This address holds no recording; a share link looks like #/SCENARIO?r=….',
+  'link.alphabet': 'The recording in the link: character {position} is {found}, which no such link holds.',
+  'link.damaged': 'The recording in the link is incomplete or was changed.',
+  'link.too-large':
+    'The recording in the link holds more than {maximum} bytes when it is unpacked; that much is not read.',
+  'link.document': 'The recording in the link does not say which scenario it is of.',
+  'link.revision':
+    'The link is based on revision {revision} of the scenario {id}, which this version of Netsplit does not have; a newer one is needed.',
+  'recording.version': 'netsplit is {found}; this program reads recordings of version {expected}.',
+  'recording.events': '{path} is {found}; a recording is run again up to event {maximum} at most.',
+  'recording.late': '{path} is {found}; a branch leaves at most {maximum} ns after the start.',
+  'recording.parent':
+    '{path} is {found}; a branch leaves one that was made before it: a whole number up to {maximum} is expected.',
+  'recording.branch': '{path} is {found}; the recording has branches 0 to {maximum}.',
   'sweep.settings': 'One setting to vary is expected, or two different ones.',
   'sweep.range':
     '{name} is {found}; a rising range FROM..TO:STEP is expected, such as 10ms..100ms:10ms or 50%..95%:5%.',

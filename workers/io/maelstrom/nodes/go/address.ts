@@ -3,11 +3,12 @@ import { gunzipSync, gzipSync } from 'fflate';
 import * as v from 'valibot';
 import { SERVICES } from '../../../../protocols/maelstrom/services.ts';
 import { bytesOf } from '../../../code/data-address.ts';
+import { fileError } from '../../../text/file-error.ts';
 import { InputError } from '../../../text/input-error.ts';
 
 /** Bytes of a module. Go's have 3 to 10 million. */
 const MODULE_MAX = 32_000_000;
-const tooLarge = (): InputError => new InputError('node.module-size', { maximum: MODULE_MAX / 1_000_000 });
+const tooLarge = (): InputError => fileError('node.module-size', { maximum: MODULE_MAX / 1_000_000 });
 
 export const isWebAssembly = (bytes: Uint8Array): boolean => String.fromCharCode(...bytes.subarray(0, 4)) === '\0asm';
 
@@ -42,6 +43,6 @@ export function moduleAt(address: string): { readonly module: Uint8Array<ArrayBu
     gunzipSync(packed, { out: module });
     return { module, args: v.parse(v.array(v.string()), JSON.parse(args)) };
   } catch (error) {
-    throw error instanceof InputError ? error : new InputError('node.module-damaged');
+    throw error instanceof InputError ? error : fileError('node.module-damaged');
   }
 }

@@ -21,7 +21,7 @@ import {
   sized,
   WasmModule,
 } from '../../../code/wasm.ts';
-import { InputError } from '../../../text/input-error.ts';
+import { fileError } from '../../../text/file-error.ts';
 
 export const GO_MEMORY_MAX = 256 * 1024 * 1024;
 
@@ -53,7 +53,7 @@ function isBuiltByGo({ sections, customSections }: WasmModule): boolean {
  */
 export function instrument(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const module = new WasmModule(bytes);
-  if (!isBuiltByGo(module)) throw new InputError('node.module-not-go');
+  if (!isBuiltByGo(module)) throw fileError('node.module-not-go');
 
   const type = module.append(SECTION.type, [0x60, 0, 0]);
   const resume = module.read(SECTION.import).number() + module.append(SECTION.function, leb(type));

@@ -9,7 +9,7 @@ import type {
 import { CodeStopped } from '../../../../core/model/fault.ts';
 import { Watchdog } from '../../../code/watchdog.ts';
 import { withWatchdog } from '../../../code/watched-module.ts';
-import { InputError } from '../../../text/input-error.ts';
+import { fileError } from '../../../text/file-error.ts';
 import { moduleAt } from './address.ts';
 import { GO_MEMORY_MAX, instrument } from './instrument.ts';
 import { LEAVE, Wasi, type Poll } from './wasi.ts';
@@ -114,7 +114,7 @@ function resume(wasi: Wasi, { stackPointer, resume: run }: Exports, poll: Poll):
 /** @throws InputError */
 export async function goProgram(address: string, file: string): Promise<NodeProgram> {
   const { module: bytes, args } = moduleAt(address);
-  if (!WebAssembly.validate(bytes)) throw new InputError('node.module-damaged');
+  if (!WebAssembly.validate(bytes)) throw fileError('node.module-damaged');
   try {
     const module = await WebAssembly.compile(withWatchdog(instrument(bytes)));
     const watchdog = new Watchdog(address, file);
@@ -123,6 +123,6 @@ export async function goProgram(address: string, file: string): Promise<NodeProg
     program.create(0).dispose();
     return program;
   } catch {
-    throw new InputError('node.module-not-go');
+    throw fileError('node.module-not-go');
   }
 }

@@ -3,7 +3,7 @@
  * where its imports lead. So the main file's lines keep their numbers, and a text without such a comment is one file.
  */
 import * as v from 'valibot';
-import { InputError } from '../../../text/input-error.ts';
+import { fileError } from '../../../text/file-error.ts';
 
 const MARK = '//# end of file ';
 const Trailer = v.object({
@@ -26,7 +26,7 @@ function trailerOf(json: string, file: string, line: number): v.InferOutput<type
   try {
     return v.parse(Trailer, JSON.parse(json));
   } catch {
-    throw new InputError('node.bundle', { place: `${file}:${line}`, line });
+    throw fileError('node.bundle', { place: `${file}:${line}`, line });
   }
 }
 
