@@ -5,7 +5,7 @@ export const texts = {
   'charts.median': 'median',
   'charts.failed': 'failed',
   'charts.table': 'Table: {title}',
-  'charts.capacity': 'share of capacity',
+  'charts.capacity': 'share of capacity now',
   'charts.not-loaded': 'not loaded yet',
   'charts.more-in-table': '{count} more in the table',
   'charts.others': 'Other charts',
@@ -38,7 +38,7 @@ export const texts = {
   'charts.summary.readers':
     'Of the committed offsets, that of {reader} in {log} is furthest from the log’s end: {count} behind.',
   'charts.summary.shares': '{top} got the largest share: {part}.',
-  'charts.summary.shares.capacity': '{top} got the largest share, {part}, and has {capacity} of the capacity.',
+  'charts.summary.shares.capacity': '{top} got the largest share, {part}, and now has {capacity} of the capacity.',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

@@ -5,7 +5,7 @@ export const texts = {
   'charts.median': '中位数',
   'charts.failed': '失败',
   'charts.table': '表格：{title}',
-  'charts.capacity': '处理能力占比',
+  'charts.capacity': '当前处理能力占比',
   'charts.not-loaded': '尚未加载',
   'charts.more-in-table': '表格里还有 {count} 项',
   'charts.others': '其他图表',
@@ -37,5 +37,5 @@ export const texts = {
   'charts.offset-unknown': '已提交的偏移量未知',
   'charts.summary.readers': '已提交的偏移量中，{reader} 在 {log} 的那个离日志末尾最远：还差 {count} 条。',
   'charts.summary.shares': '{top} 得到的最多，占 {part}。',
-  'charts.summary.shares.capacity': '{top} 得到的最多，占 {part}，而它的处理能力占 {capacity}。',
+  'charts.summary.shares.capacity': '{top} 得到的最多，占 {part}，而它当前的处理能力占 {capacity}。',
 } as const;
