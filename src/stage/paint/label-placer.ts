@@ -243,13 +243,13 @@ function writeFew(
     places,
     shortened: new Map(),
     costs: [],
-    obstacles: { boxes: [...room.taken], segments: [], width: room.width, height: room.height },
+    obstacles: { boxes: room.taken, segments: [], ...room },
   };
 }
 
 function segmentsOf({ curve }: LinkMark): (readonly [Point, Point])[] {
   const points = chords(curve);
-  return points.slice(1).map((point, at) => [points[at] ?? point, point] as const);
+  return points.slice(1).map((point, at) => [points[at]!, point] as const);
 }
 
 function padded(box: Box, by: number): Box {

@@ -284,3 +284,11 @@ test('of a cut and a repair at one instant, the cut is the cause of an outage', 
   expect(causeOfTrouble([cut, repair], 2 * SECOND, 3 * SECOND)).toBe(cut);
   expect(causeOfTrouble([{ ...cut, time: 0 }, repair], 2 * SECOND, 3 * SECOND)).toBe(repair);
 });
+
+test('a failure long after a recovery does not reopen the outage, however few requests lie between', () => {
+  const requests = Array.from({ length: 20 }, (_, number): Request => {
+    const at = 2 * number * SECOND;
+    return { at, end: at + 5 * MILLISECOND, ...((isIn(at, 4, 10) || isIn(at, 30, 31)) && { how: 'fail' }) };
+  });
+  expect(read(requests, 39 * SECOND).outages[0]).toMatchObject({ failed: 3, to: 10_005 * MILLISECOND });
+});

@@ -25,6 +25,7 @@ import {
   goodToRecover,
   isUnanswered,
   outageOfTrouble,
+  WINDOWS_TO_FORGET,
   type Fault,
   type Outage,
   type Trouble,
@@ -360,7 +361,10 @@ export class TallyDraft {
 
   #judgeTrouble(trouble: TroubleDraft): void {
     if (this.#isStalled(trouble) && trouble.waiting > 0) trouble.isOutage = true;
-    const isForgotten = trouble.goodInARow >= GOOD_TO_FORGET && this.#isOver(trouble);
+    const isForgotten =
+      (trouble.goodInARow >= GOOD_TO_FORGET ||
+        this.#moment.now - trouble.badUntil > WINDOWS_TO_FORGET * this.#moment.window) &&
+      this.#isOver(trouble);
     // The group has gone idle, so no successes will come to prove a recovery. End the streak of failures anyway, unless
     // it is an outage and nothing was answered after its last failure, or only other copies of a failed message.
     const endsBadly = trouble.unanswered > 0 || (trouble.late === 0 && trouble.recovery?.since === trouble.badSince);

@@ -75,6 +75,8 @@ export const EVIDENCE = 3;
  * one.
  */
 export const GOOD_TO_FORGET = 50;
+/** The same after a recovery of this many sliding windows, for a group with few requests. */
+export const WINDOWS_TO_FORGET = 10;
 /**
  * A run of consecutive successes or failures is significant once it is this many times its expected length. The
  * probability of such a run by chance is about 1 in 22,000.
