@@ -229,13 +229,30 @@ function putSnapshot(
   return { ...follower, snapshotOffset: message.offset, probing: true };
 }
 
+type Dated = Pick<Reply, 'term' | 'round'>;
+
+/** Why a reply of the current term is of no use. */
+function latenessOf(state: State, from: NodeId, { round }: Dated): string {
+  if (state.role !== 'leader') return 'deposed';
+  if (round === 0) return 'earlier';
+  return state.progress.some(({ server }) => server === from) ? 'overtaken' : 'removed';
+}
+
+export function noteLateReply(self: Process, state: State, from: NodeId, reply: Dated): void {
+  const args = { node: self.id, from, term: reply.term, currentTerm: state.currentTerm };
+  self.note(
+    'raft.reply-late',
+    reply.term < state.currentTerm ? args : { ...args, form: latenessOf(state, from, reply) },
+  );
+}
+
 export function receiveAppendEntriesReply(self: Process, state: State, from: NodeId, reply: Reply): State {
   const place = placeOf(state, from);
   const known = state.progress[place];
   // The reply is ignored if it is stale. Round 0 marks the answer to a message that this server sent in an older term,
   // which proves nothing about leadership or logs.
   if (state.role !== 'leader' || reply.term < state.currentTerm || !known || reply.round === 0) {
-    self.note('raft.reply-late', { node: self.id, from, term: reply.term, currentTerm: state.currentTerm });
+    noteLateReply(self, state, from, reply);
     return state;
   }
   return reply.success
@@ -294,12 +311,7 @@ function onAppendRefused(self: Process, state: State, place: number, known: Prog
   const prevLogIndex = reply.matchIndex;
   const isNews = heard.probing ? prevLogIndex === heard.nextIndex - 1 : prevLogIndex >= heard.matchIndex;
   if (!isNews) {
-    self.note('raft.reply-late', {
-      node: self.id,
-      from: heard.server,
-      term: reply.term,
-      currentTerm: state.currentTerm,
-    });
+    noteLateReply(self, state, heard.server, reply);
     return withProgress(state, place, heard);
   }
   const matchIndex = heard.probing ? Math.min(heard.matchIndex, reply.conflictIndex - 1) : heard.matchIndex;

@@ -80,3 +80,25 @@ test('with a rule turned off, what is said is what happens then', () => {
     'S1 deleted all entries after those that S2 sent, though none of them conflicted.',
   );
 });
+
+describe('S1 calls a reply outdated', () => {
+  function reasons(server: Lone, from: string, reply: Parameters<Lone['reply']>[1]): string[] {
+    server.takeSentences();
+    server.reply(from, reply);
+    return server.takeSentences('why');
+  }
+  const leader = (): Lone => new Lone({ terms: [1, 1] }).elect();
+  test('because of its term', () => {
+    expect(reasons(leader(), 'S2', { term: 1 })).toEqual(['term of the answer= 1; currentTerm = 2']);
+  });
+  test('for another reason where the terms are equal', () => {
+    expect(reasons(new Lone({ currentTerm: 1 }), 'S2', {})).toEqual(['S1 is no longer the leader']);
+    expect(reasons(leader(), 'S2', { round: 0 })).toEqual(['it answers a message from before term 2']);
+    expect(reasons(leader(), 'S6', {})).toEqual(['S6 is no longer in the configuration']);
+    const ahead = leader();
+    ahead.reply('S2', { matchIndex: 2 });
+    expect(reasons(ahead, 'S2', { success: false, matchIndex: 1 })).toEqual([
+      'S1 already knows as much about the log of S2',
+    ]);
+  });
+});

@@ -161,6 +161,10 @@ export const texts = {
   'raft.reply-late.sentence':
     '<n>{node}</n> received an outdated reply from <n>{from}</n>, which changes nothing in its log.',
   'raft.reply-late.why': '<v>term of the answer</v>= <b>{term}</b>; currentTerm = <b>{currentTerm}</b>',
+  'raft.reply-late.why_deposed': '<n>{node}</n> is no longer the leader',
+  'raft.reply-late.why_earlier': 'it answers a message from before term <b>{currentTerm}</b>',
+  'raft.reply-late.why_overtaken': '<n>{node}</n> already knows as much about the log of <n>{from}</n>',
+  'raft.reply-late.why_removed': '<n>{from}</n> is no longer in the configuration',
   'raft.commit.sentence': '<n>{node}</n> committed entry {index}: it knows that {count} of {servers} servers store it.',
   'raft.commit.sentence_joint':
     '<n>{node}</n> committed entry {index}: a majority of the old and a majority of the new voters store it.',

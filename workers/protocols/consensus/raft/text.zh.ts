@@ -127,6 +127,10 @@ export const texts = {
   'raft.answered.why': '<v>matchIndex</v>= <b>{index}</b>；任期 <b>{term}</b>',
   'raft.reply-late.sentence': '<n>{node}</n> 收到 <n>{from}</n> 的过期答复，日志不受影响。',
   'raft.reply-late.why': '<v>答复的任期</v>= <b>{term}</b>；currentTerm = <b>{currentTerm}</b>',
+  'raft.reply-late.why_deposed': '<n>{node}</n> 已不是领导者',
+  'raft.reply-late.why_earlier': '它答复的是任期 <b>{currentTerm}</b> 之前的消息',
+  'raft.reply-late.why_overtaken': '<n>{from}</n> 日志的这一情况，<n>{node}</n> 已经知道',
+  'raft.reply-late.why_removed': '<n>{from}</n> 已不在配置中',
   'raft.commit.sentence': '<n>{node}</n> 提交了条目 {index}：据它所知，{servers} 台服务器中已有 {count} 台存下它。',
   'raft.commit.sentence_joint': '<n>{node}</n> 提交了条目 {index}：新旧两个配置各自的多数派都已存下它。',
   'raft.commit.why':

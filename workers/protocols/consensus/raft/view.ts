@@ -135,7 +135,11 @@ export const raftAppearance: ProtocolAppearance<Message> = {
     'raft.matched': { weight: 40, slots: ['node', 'from', 'index', 'was', 'lastIndex', 'behind'] },
     'raft.answered': { weight: 4, slots: ['node', 'from', 'term', 'index', 'round'] },
     'raft.synced': { weight: 20, slots: ['node', 'messages', 'delay'] },
-    'raft.reply-late': { weight: 16, slots: ['node', 'from', 'term', 'currentTerm'] },
+    'raft.reply-late': {
+      weight: 16,
+      slots: ['node', 'from', 'term', 'currentTerm'],
+      forms: { deposed: [], earlier: [], overtaken: [], removed: [] },
+    },
     'raft.commit': { weight: 79, slots: ['node', 'index', 'term', 'was', 'currentTerm', ...tally], forms: joint },
     'raft.commit-waits': { weight: 78, slots: ['node', 'index', 'term', 'was', 'currentTerm', ...tally], forms: joint },
     'raft.commit-learned': {

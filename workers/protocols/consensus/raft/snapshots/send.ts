@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Process } from '../persistence.ts';
-import { sendTo } from '../replication.ts';
+import { noteLateReply, sendTo } from '../replication.ts';
 import { snapshotLength } from './compaction.ts';
 import { stateWith, type Message, type Progress, type Snapshot, type State } from '../state.ts';
 
@@ -15,7 +15,7 @@ export function receiveInstallSnapshotReply(self: Process, state: State, from: N
   const isMine = state.role === 'leader' && reply.term === state.currentTerm && reply.round > 0;
   const { snapshot } = state;
   if (!isMine || !known || !snapshot || !isNews(snapshot, known, reply)) {
-    self.note('raft.reply-late', { node: self.id, from, term: reply.term, currentTerm: state.currentTerm });
+    noteLateReply(self, state, from, reply);
     return isMine && known ? withProgress(state, heard(self, known, reply)) : state;
   }
   const follower = heard(self, known, reply);

@@ -82,10 +82,10 @@ export class Lone {
   takeNotes(): string[] {
     return this.#notes.splice(0).map(({ key }) => key);
   }
-  /** What its notes say in English. */
-  takeSentences(): string[] {
+  /** What its notes say in English: their sentences, or the reasons below them. */
+  takeSentences(part: 'sentence' | 'why' = 'sentence'): string[] {
     return this.#notes.splice(0).map(({ key, args }) => {
-      const text = known[`${key}.sentence_${String(args['form'])}`] ?? known[`${key}.sentence`] ?? key;
+      const text = known[`${key}.${part}_${String(args['form'])}`] ?? known[`${key}.${part}`] ?? key;
       return text.replaceAll(/<\/?\w>/g, '').replaceAll(/\{(\w+)\}/g, (_slot, name: string) => String(args[name]));
     });
   }
