@@ -35,9 +35,9 @@ export const texts = {
   'kv.answer.sentence': '<n>{node}</n> answers request <b>{sequence}</b> of <n>{client}</n>.',
   'kv.query.sentence':
     '<n>{node}</n> received a read of <b>{key}</b> from <n>{client}</n>. It can be served without a log entry.',
-  'kv.query.why': '<v>sequence</v>= <b>{sequence}</b>, counted by this client',
+  'kv.query.why': '<v>sequence</v>= <b>{sequence}</b>, which also counts requests for a session',
   'kv.proposed.sentence': 'The request of <n>{client}</n> is now entry {index} in the log of <n>{node}</n>.',
-  'kv.proposed.why': '<v>term</v>= <b>{term}</b>; sequence <b>{sequence}</b>',
+  'kv.proposed.why': '<v>sequence</v>= <b>{sequence}</b>, which also counts requests for a session',
   'kv.no-leader.sentence':
     '<n>{node}</n> is not the leader and does not know who is, so <n>{client}</n> has to ask again.',
   'kv.not-leader.sentence': '<n>{node}</n> is not the leader, and tells <n>{client}</n> to ask <n>{leader}</n>.',
