@@ -173,16 +173,16 @@ export const chaos = paxosScenario({
   id: 'paxos-chaos',
   text: {
     en: {
-      title: 'Multi-Paxos: a linearizable store under faults',
+      title: 'Multi-Paxos: try to break a linearizable store',
       watch:
         'Three clients read and write two keys, replicated on five servers by Multi-Paxos. Whichever servers and links fail, the clients must see one consistent store.',
-      try: 'Crash the leader, and see how long the clients wait. Then open the Raft scenario “Raft: a linearizable store under faults” and do the same.',
+      try: 'Crash the leader, and see how long the clients wait. Then open the Raft scenario “Raft: try to break a linearizable store” and do the same.',
     },
     zh: {
-      title: 'Multi-Paxos：故障下依然线性一致的存储',
+      title: 'Multi-Paxos：试着破坏线性一致的存储',
       watch:
         '三个客户端读写两个键，数据由 Multi-Paxos 复制到五台服务器。无论哪些服务器或链路出故障，客户端看到的数据都必须一致。',
-      try: '让领导者崩溃，看客户端要等多久。然后打开 Raft 的“Raft：故障下依然线性一致的存储”，做同样的事。',
+      try: '让领导者崩溃，看客户端要等多久。然后打开 Raft 的“Raft：试着破坏线性一致的存储”，做同样的事。',
     },
   },
   suggestion: {
