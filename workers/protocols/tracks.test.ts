@@ -76,6 +76,25 @@ describe.each([
   });
 });
 
+test('while there is no leader, the parts of an earlier gap are not told', () => {
+  const { finding, sums } = told('raft-leader-crash', 2.1 * SECOND).track('leader');
+  expect([finding.key, sums]).toEqual(['leadership.none', []]);
+});
+
+test('a transfer has no silence: the election is under way when the leader steps down', () => {
+  expect(told('raft-transfer', 3 * SECOND).track('leader').sums[0]!.args).toEqual({
+    silence: 0,
+    election: 18.1,
+    gap: 18.1,
+  });
+});
+
+test('a leader that is replaced behind a partition leaves no gap, and that of the first election is not told for it', () => {
+  const { finding, sums } = told('raft-lease', 2 * SECOND).track('leader');
+  expect(finding).toEqual({ key: 'leadership.replaced', args: { node: 'S3', replaced: 'S1' } });
+  expect(sums).toEqual([]);
+});
+
 test('after a crash: silence until somebody stands, and the election, are the time without a leader', () => {
   const { events, track } = told('raft-leader-crash', 3.5 * SECOND);
   const crash = events.find(({ input }) => input.kind === 'intervention')!.time;

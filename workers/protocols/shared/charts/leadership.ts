@@ -38,7 +38,10 @@ type Seen = {
   /** Since when nobody leads, and when somebody first stood for it. */
   readonly lostAt: Nanoseconds | null;
   readonly stoodAt: Nanoseconds | null;
-  /** The last period without a leader: the time until the first candidacy, and from then until the election was won. */
+  /**
+   * The period without a leader before the last election: the time until the first candidacy, and from then until the
+   * election was won. Null if the previous leader still acted as one.
+   */
   readonly gap: { readonly silence: Nanoseconds; readonly election: Nanoseconds } | null;
   readonly elected: number;
   readonly without: Nanoseconds;
@@ -91,8 +94,9 @@ function lead(before: Seen, node: NodeId, term: number, time: Nanoseconds): Seen
   // The previous leader may not know yet that it was replaced.
   const seen = leave(before, time);
   const lostAt = seen.lostAt ?? time;
-  const stoodAt = Math.max(lostAt, seen.stoodAt ?? before.stoodAt ?? time);
-  const gap = time === lostAt ? seen.gap : { silence: stoodAt - lostAt, election: time - stoodAt };
+  // Without a candidacy since then, the winner's own has ended the last term.
+  const stoodAt = seen.stoodAt ?? lostAt;
+  const gap = time === lostAt ? null : { silence: stoodAt - lostAt, election: time - stoodAt };
   return {
     ...seen,
     leader: { node, term, from: time, until: null },
@@ -169,13 +173,15 @@ function leaderTrack(seen: Seen, now: Nanoseconds, { term }: Election): Track {
   const sofar = lostAt === null ? without : without + now - lostAt;
   const parts = gap && { silence: millisecondsOf(gap.silence), election: millisecondsOf(gap.election) };
   const whole = parts ? Math.round(10 * (parts.silence + parts.election)) / 10 : 0;
+  const replaced = gap ? undefined : known.at(-2);
+  const found: Track['finding'] =
+    leader && replaced
+      ? { key: 'leadership.replaced', args: { node: leader.node, replaced: replaced.node } }
+      : { key: 'leadership.found', args: { gap: whole } };
   return {
     id: 'leader',
-    finding:
-      lostAt === null
-        ? { key: 'leadership.found', args: { gap: whole } }
-        : { key: 'leadership.none', args: { gap: millisecondsOf(now - lostAt) } },
-    sums: parts ? [{ key: 'leadership.gap', args: { ...parts, gap: whole } }] : [],
+    finding: lostAt === null ? found : { key: 'leadership.none', args: { gap: millisecondsOf(now - lostAt) } },
+    sums: parts && leader ? [{ key: 'leadership.gap', args: { ...parts, gap: whole } }] : [],
     lanes: [{ kind: 'spans', name: { key: 'leadership.lane.leader' }, spans }],
     figures: [
       { name: { key: 'leadership.elected' }, value: elected, unit: 'count' },
