@@ -144,20 +144,21 @@ export interface Invariant<Value extends Json = Json> {
 }
 
 /**
- * Builds an invariant that depends only on the current simulation state, not on earlier events.
+ * Builds an invariant that depends only on the current simulation state, not on earlier events. The violation is
+ * reported at the event that makes the state wrong, not again at those that leave it so.
  * @param statement its `wrong` returns the details of a violation, or null
  */
 export function ofState(
   statement: Pick<Invariant, 'name' | 'source' | 'on'> & Required<Pick<Invariant, 'wrong'>>,
-): Invariant<null> {
+): Invariant<boolean> {
   return {
     ...statement,
     sense: 'always',
-    initial: null,
-    step(value, _event, worldView, broken) {
+    initial: false,
+    step(wasWrong, _event, worldView, broken) {
       const wrong = statement.wrong(worldView);
-      if (wrong) broken(wrong);
-      return value;
+      if (wrong && !wasWrong) broken(wrong);
+      return !!wrong;
     },
   };
 }

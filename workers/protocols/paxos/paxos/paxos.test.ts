@@ -60,6 +60,9 @@ describe('section 2.2', () => {
     // S2 only learns the second value: it is no acceptor.
     const accepting = world.violations.filter(({ invariant }) => invariant === 'paxos.chosen-stays');
     expect(accepting.map(({ args }) => args['node'])).toEqual(['S4', 'S5']);
+    // The disagreement lasts, but only one event has made it.
+    const learning = world.violations.filter(({ invariant }) => invariant === 'paxos.agreement');
+    expect(learning.map(({ args }) => args['other'])).toEqual(['S2']);
     expect(folds.chartReading(world, worldView).charts).toMatchObject([
       { findings: [{ args: { value: 'tea' } }, { args: { value: 'coffee' } }, { key: 'paxos.chart.overlap' }] },
     ]);
