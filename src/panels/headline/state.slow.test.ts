@@ -39,6 +39,29 @@ test('a moment before the crash is not in trouble, although the only transaction
   expect(verdictAt('commit-blocked', 0.048, 2)).toMatch(/^In progress/);
 });
 
+test('servers in their first election are not idle, although no work is offered', () => {
+  expect(verdictAt('raft-split-vote', 0.5)).toBe('In progress: no leader backed by a majority since 0 s');
+});
+
+test('a replica that is recovering gives the primary no majority', () => {
+  const amnesia = builtinScenarios.find(({ id }) => id === 'paxos-amnesia')!;
+  const interventions = amnesia.interventions.toSpliced(
+    1,
+    0,
+    happens('second', 0.47 * SECOND, { kind: 'crash', node: 'S2' }),
+  );
+  const { folds, world } = run({ ...amnesia, interventions }, SECOND).kernel;
+  const { title, detail } = verdictOf(
+    folds.report(world, SECOND)!,
+    { outages: [], hasErrors: false },
+    folds.subject,
+    translate,
+  );
+  expect(`${title}: ${detail}`.replaceAll(/\s/gu, ' ')).toBe(
+    'Stalled since 0.47 s: no leader backed by a majority since 0.47 s',
+  );
+});
+
 test('a moment after an outage is not failing, although too little has been done since to prove it', () => {
   expect(verdictAt('coordination-old-leader', 13.3, 16)).toBe('Recovering: outage from 6.04 s to 13.2 s');
   expect(verdictAt('raft-lease', 8, 9)).not.toMatch(/^Recovering/);

@@ -63,7 +63,8 @@ const lookOf = (work: Parameters<typeof nameOf>[0]): WorkState =>
 function stateTitle(report: WorkReport, { unit }: HeadlineSubject, text: Translate): string {
   const { state, since, pending, overdue, done, agreement } = report.headline;
   if (unit === 'packets') return text('headline.no-users');
-  if (isWell(state) && state !== 'healthy' && pending > 0 && done === 0) return text('headline.state.begins');
+  const isAwaited = pending > 0 || agreement?.value === null;
+  if (isWell(state) && state !== 'healthy' && isAwaited && done === 0) return text('headline.state.begins');
   if (state === 'idle' && overdue > 0) return text('headline.state.unfinished');
   if (isWell(state) || since === null) return text(`headline.state.${state}`);
   // Without work nothing fails or stalls, and nothing proves a recovery.

@@ -1,6 +1,7 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { findConflicts } from '../../shared/scenarios/conflicts.ts';
 import { timingConflicts } from '../../shared/scenarios/election-timing.ts';
+import { stateOf } from '../../shared/folds/access.ts';
 import { logHeadline } from '../../shared/folds/log-headline.ts';
 import { viewstampedBugs } from './bugs.ts';
 import { viewstampedBytes } from './bytes.ts';
@@ -20,7 +21,13 @@ export const viewstampedDefinition = defineEntry({
   metrics: viewstampedMetrics,
   charts: viewstampedCharts,
   bytes: viewstampedBytes,
-  headline: logHeadline({ protocol: 'viewstamped', words: viewstampedElection, refuses: ['viewstamped.refused'] }),
+  headline: logHeadline({
+    protocol: 'viewstamped',
+    words: viewstampedElection,
+    refuses: ['viewstamped.refused'],
+    takesPart: (worldView, server) => (stateOf(viewstamped, worldView, server)?.role ?? 'recovering') !== 'recovering',
+    reconfigures: ['viewstamped.recovered'],
+  }),
   keyMetric: 'longestSilenceMs',
   bugs: viewstampedBugs,
   placements: [viewstampedPlacement],

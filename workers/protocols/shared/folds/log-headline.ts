@@ -17,7 +17,9 @@ type Cluster = {
   readonly hasRisingTerms?: true;
   /** The sets of servers of each of which a leader needs a majority. Default: all that run the protocol. */
   readonly voters?: (worldView: WorldView, leader: NodeId) => readonly (readonly NodeId[])[];
-  /** The notes by which a leader tells that these sets have changed. */
+  /** Whether a server that is up takes part in decisions. Default: each does. */
+  readonly takesPart?: (worldView: WorldView, server: NodeId) => boolean;
+  /** The notes that tell of a change in `voters` or `takesPart`. */
   readonly reconfigures?: readonly string[];
 };
 
@@ -30,10 +32,11 @@ type Memory = { readonly leader: Leader; readonly proposer: NodeId | null };
 /** The first election may take this many election timeouts before the cluster counts as stalled. */
 const FIRST_ELECTION_TIMEOUTS = 10;
 
-function hasMajority({ protocol, voters }: Cluster, worldView: WorldView, leader: NodeId): boolean {
+function hasMajority({ protocol, voters, takesPart }: Cluster, worldView: WorldView, leader: NodeId): boolean {
   const all = worldView.nodes.filter((node) => worldView.config(node, protocol) !== undefined);
   const reached = reachableNodes(worldView)(leader);
-  const answers = (server: NodeId): boolean => reached.has(server) && !worldView.isPaused(server);
+  const answers = (server: NodeId): boolean =>
+    reached.has(server) && !worldView.isPaused(server) && (takesPart?.(worldView, server) ?? true);
   const sets = voters?.(worldView, leader) ?? [all];
   return answers(leader) && sets.every((servers) => 2 * servers.filter(answers).length > servers.length);
 }
@@ -54,7 +57,11 @@ function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }
   }
   if (leader.node !== null && worldView.state(leader.node, protocol) === undefined) leader = { ...leader, node: null };
   const hasNewVoters = event.effects.some((effect) => effect.kind === 'note' && reconfigures.includes(effect.key));
-  if (leader !== before || hasNewVoters || (work.agreement && event.process === null)) {
+  if (
+    leader !== before ||
+    hasNewVoters ||
+    (work.agreement && (event.process === null || event.input.kind === 'start'))
+  ) {
     work.agree('leader', leader.node !== null && hasMajority(cluster, worldView, leader.node) ? leader.node : null, 0);
   }
   return leader;
