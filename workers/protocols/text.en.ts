@@ -10,7 +10,7 @@ export const texts = {
   'role.leader': 'Leader',
   'role.non-member': 'Non-member',
   'leadership.found': '{gap} ms without a leader',
-  'leadership.replaced': '{node} took over while {replaced} still acted as leader',
+  'leadership.replaced': 'A new leader while the old one still led',
   'leadership.none': 'No leader for {gap} ms so far',
   'leadership.gap': '<v>gap</v> = {silence} of silence + {election} of election = <b>{gap} ms</b>',
   'leadership.term': '{node}, term {term}',

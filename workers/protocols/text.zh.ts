@@ -10,7 +10,7 @@ export const texts = {
   'role.leader': '领导者',
   'role.non-member': '非成员',
   'leadership.found': '有 {gap} ms 没有领导者',
-  'leadership.replaced': '{node} 接任时，{replaced} 仍自认为是领导者',
+  'leadership.replaced': '新领导者当选时，旧领导者尚未退位',
   'leadership.none': '已经 {gap} ms 没有领导者',
   'leadership.gap': '<v>空缺</v> = 静默 {silence} + 选举 {election} = <b>{gap} ms</b>',
   'leadership.term': '{node}，任期 {term}',

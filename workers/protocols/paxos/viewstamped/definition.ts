@@ -1,3 +1,5 @@
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { findConflicts } from '../../shared/scenarios/conflicts.ts';
 import { timingConflicts } from '../../shared/scenarios/election-timing.ts';
@@ -12,6 +14,13 @@ import { viewstamped } from './protocol.ts';
 import { viewstampedPlacement } from './placement.ts';
 import { viewstampedRequests, viewstampedSettings } from './settings.ts';
 
+/** A replica takes no part from its restart until it has recovered. */
+function votersOf(worldView: WorldView): readonly (NodeId | null)[] {
+  return worldView.nodes
+    .filter((node) => worldView.config(node, viewstamped.name) !== undefined)
+    .map((node) => ((stateOf(viewstamped, worldView, node)?.role ?? 'recovering') === 'recovering' ? null : node));
+}
+
 export const viewstampedDefinition = defineEntry({
   protocol: viewstamped,
   view: viewstampedView,
@@ -25,7 +34,7 @@ export const viewstampedDefinition = defineEntry({
     protocol: 'viewstamped',
     words: viewstampedElection,
     refuses: ['viewstamped.refused'],
-    takesPart: (worldView, server) => (stateOf(viewstamped, worldView, server)?.role ?? 'recovering') !== 'recovering',
+    voters: (worldView) => [votersOf(worldView)],
     reconfigures: ['viewstamped.recovered'],
   }),
   keyMetric: 'longestSilenceMs',

@@ -173,14 +173,12 @@ function leaderTrack(seen: Seen, now: Nanoseconds, { term }: Election): Track {
   const sofar = lostAt === null ? without : without + now - lostAt;
   const parts = gap && { silence: millisecondsOf(gap.silence), election: millisecondsOf(gap.election) };
   const whole = parts ? Math.round(10 * (parts.silence + parts.election)) / 10 : 0;
-  const replaced = gap ? undefined : known.at(-2);
-  const found: Track['finding'] =
-    leader && replaced
-      ? { key: 'leadership.replaced', args: { node: leader.node, replaced: replaced.node } }
-      : { key: 'leadership.found', args: { gap: whole } };
   return {
     id: 'leader',
-    finding: lostAt === null ? found : { key: 'leadership.none', args: { gap: millisecondsOf(now - lostAt) } },
+    finding:
+      lostAt === null
+        ? { key: gap || elected < 2 ? 'leadership.found' : 'leadership.replaced', args: { gap: whole } }
+        : { key: 'leadership.none', args: { gap: millisecondsOf(now - lostAt) } },
     sums: parts && leader ? [{ key: 'leadership.gap', args: { ...parts, gap: whole } }] : [],
     lanes: [{ kind: 'spans', name: { key: 'leadership.lane.leader' }, spans }],
     figures: [

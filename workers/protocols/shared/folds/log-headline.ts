@@ -15,11 +15,12 @@ type Cluster = {
   readonly refuses: readonly string[];
   /** Where a log's terms never fall, an applied entry dooms the open entries of earlier terms behind it too. */
   readonly hasRisingTerms?: true;
-  /** The sets of servers of each of which a leader needs a majority. Default: all that run the protocol. */
-  readonly voters?: (worldView: WorldView, leader: NodeId) => readonly (readonly NodeId[])[];
-  /** Whether a server that is up takes part in decisions. Default: each does. */
-  readonly takesPart?: (worldView: WorldView, server: NodeId) => boolean;
-  /** The notes that tell of a change in `voters` or `takesPart`. */
+  /**
+   * The sets of servers of each of which a leader needs a majority. Default: all that run the protocol. Null stands for
+   * a server that counts towards the size of its set, but takes no part in decisions.
+   */
+  readonly voters?: (worldView: WorldView, leader: NodeId) => readonly (readonly (NodeId | null)[])[];
+  /** The notes that tell of a change in these sets. */
   readonly reconfigures?: readonly string[];
 };
 
@@ -32,11 +33,10 @@ type Memory = { readonly leader: Leader; readonly proposer: NodeId | null };
 /** The first election may take this many election timeouts before the cluster counts as stalled. */
 const FIRST_ELECTION_TIMEOUTS = 10;
 
-function hasMajority({ protocol, voters, takesPart }: Cluster, worldView: WorldView, leader: NodeId): boolean {
+function hasMajority({ protocol, voters }: Cluster, worldView: WorldView, leader: NodeId): boolean {
   const all = worldView.nodes.filter((node) => worldView.config(node, protocol) !== undefined);
   const reached = reachableNodes(worldView)(leader);
-  const answers = (server: NodeId): boolean =>
-    reached.has(server) && !worldView.isPaused(server) && (takesPart?.(worldView, server) ?? true);
+  const answers = (server: NodeId | null): boolean => reached.has(server!) && !worldView.isPaused(server!);
   const sets = voters?.(worldView, leader) ?? [all];
   return answers(leader) && sets.every((servers) => 2 * servers.filter(answers).length > servers.length);
 }
