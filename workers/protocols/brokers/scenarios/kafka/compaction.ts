@@ -30,6 +30,8 @@ export const compaction = kafkaScenario({
     // Some rooms report more often than others, which leaves gaps between the survivors.
     messageKeys: ['loft', 'hall', 'bath', 'hall', 'den', 'hall', 'bath', 'shed', 'hall'],
     handling: [5 * MILLISECOND],
+    // Lag is counted from the committed offset: with 5 s it would grow until the horizon.
+    'auto.commit.interval.ms': 1000,
     'log.cleanup.policy': 'compact',
     'log.segment.bytes': 250,
     'log.cleaner.backoff.ms': 500,
