@@ -39,7 +39,7 @@ export const texts = {
   'caption.wait.timer': 'A timer expires on <n>{node}</n>, which is paused and does not notice yet.',
   'caption.wait.other': '<n>{node}</n> is paused, so an input waits.',
   'caption.pause-over': '<n>{node}</n> resumes, unaware of its pause, and handles what has waited.',
-  'caption.exit': '<n>{node}</n> has shut down, with all its writes on disk.',
+  'caption.exit': '<n>{node}</n> has shut down gracefully.',
   'caption.exit.killed': '<n>{node}</n> has not shut down within 30 s, and is killed.',
   'caption.told': 'On <n>{node}</n>, {layer} notifies {process}: {data}',
   'caption.told.unnamed': 'On <n>{node}</n>, {layer} hands a message to {process}.',

@@ -37,7 +37,7 @@ export const texts = {
   'caption.wait.timer': '<n>{node}</n> 的一个定时器到期了，但它正暂停着，还不知道。',
   'caption.wait.other': '<n>{node}</n> 正暂停着，这个输入要等它恢复后再处理。',
   'caption.pause-over': '<n>{node}</n> 恢复运行。它不知道自己停过，开始处理积压的输入。',
-  'caption.exit': '<n>{node}</n> 已停机，写入的内容全部落盘。',
+  'caption.exit': '<n>{node}</n> 已正常停机。',
   'caption.exit.killed': '<n>{node}</n> 没能在 30 秒内停机，被强制终止。',
   'caption.told': '<n>{node}</n> 上的 {layer} 通知 {process}：{data}',
   'caption.told.unnamed': '<n>{node}</n> 上的 {layer} 把一条消息交给 {process}。',

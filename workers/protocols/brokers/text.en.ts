@@ -21,6 +21,7 @@ export const texts = {
   'broker.store.sentence':
     '<n>{node}</n> puts message <b>{number}</b> from <n>{origin}</n> into the queue for <b>{group}</b>.',
   'broker.store.why': '<v>waiting in the queue</v>= <b>{waiting}</b>, this one included',
+  'broker.store.why_shared': '<v>waiting in the queue of its member {member}</v>= <b>{waiting}</b>, this one included',
   'broker.store.sentence_log': '<n>{node}</n> appends message <b>{number}</b> from <n>{origin}</n> to its log.',
   'broker.store.why_log': '<v>offset</v>= <b>{offset}</b>',
   'broker.deliver.sentence': 'Message <b>{number}</b> from <n>{origin}</n> has reached <n>{node}</n>.',
@@ -48,6 +49,7 @@ export const texts = {
   'broker.settle.sentence':
     '<n>{node}</n> deletes message <b>{number}</b> (sent by <n>{origin}</n>) from the queue for <b>{group}</b>.',
   'broker.settle.why': '<v>waiting in the queue</v>= <b>{waiting}</b>',
+  'broker.settle.why_shared': '<v>waiting in the queue of its member {member}</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     'A commit of <b>{group}</b> covers message <b>{number}</b> from <n>{origin}</n>, and any others before the committed offset.',
   'broker.settle.why_log': '<v>offset of this message</v>= <b>{offset}</b>; the broker keeps it all the same',

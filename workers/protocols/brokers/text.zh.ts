@@ -15,6 +15,7 @@ export const texts = {
   'broker.confirm.why': '<v>等待这次确认</v> <b>{took}</b> ms',
   'broker.store.sentence': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 放入 <b>{group}</b> 的队列。',
   'broker.store.why': '<v>队列中等待的消息</v>= <b>{waiting}</b>，含这一条',
+  'broker.store.why_shared': '<v>成员 {member} 的队列中等待的消息</v>= <b>{waiting}</b>，含这一条',
   'broker.store.sentence_log': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 写入日志。',
   'broker.store.why_log': '<v>偏移量</v>= <b>{offset}</b>',
   'broker.deliver.sentence': '<n>{origin}</n> 的消息 <b>{number}</b> 到达 <n>{node}</n>。',
@@ -38,6 +39,7 @@ export const texts = {
   'broker.forget.why': '只有经由原来的连接才能确认它；broker 会重新投递',
   'broker.settle.sentence': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 从 <b>{group}</b> 的队列中删除。',
   'broker.settle.why': '<v>队列中等待的消息</v>= <b>{waiting}</b>',
+  'broker.settle.why_shared': '<v>成员 {member} 的队列中等待的消息</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     '<b>{group}</b> 的这次提交涵盖 <n>{origin}</n> 的消息 <b>{number}</b>，以及所提交偏移量之前的其他消息。',
   'broker.settle.why_log': '<v>这条消息的偏移量</v>= <b>{offset}</b>；broker 照样保留它',

@@ -53,7 +53,12 @@ export const deliveryNotes: { readonly [key: string]: NoteKind } = {
   'broker.send': { weight: 44, slots: ['node', 'number', 'to'], about: ['node', 'number'] },
   'broker.repeat': { weight: 56, slots: ['node', 'number', 'to'], about: ['node', 'number'] },
   'broker.confirm': { weight: 32, slots: ['node', 'number', 'took'], about: ['node', 'number'] },
-  'broker.store': { weight: 40, slots: [...copy, 'lasting', 'waiting'], about, forms: { log: ['offset'] } },
+  'broker.store': {
+    weight: 40,
+    slots: [...copy, 'lasting', 'waiting'],
+    about,
+    forms: { log: ['offset'], shared: ['member'] },
+  },
   'broker.deliver': {
     weight: 45,
     slots: [...copy, 'attempt', 'waiting'],
@@ -69,7 +74,7 @@ export const deliveryNotes: { readonly [key: string]: NoteKind } = {
   'broker.handle': { weight: 58, slots: [...copy, 'attempt', 'waiting'], about, forms: { log: ['uncommitted'] } },
   'broker.reject': { weight: 82, slots: [...copy, 'attempt'], about, forms: { requeue: [] } },
   'broker.forget': { weight: 42, slots: copy, about },
-  'broker.settle': { weight: 30, slots: [...copy, 'waiting'], about, forms: { log: ['offset'] } },
+  'broker.settle': { weight: 30, slots: [...copy, 'waiting'], about, forms: { log: ['offset'], shared: ['member'] } },
   'broker.return': { weight: 80, slots: [...copy, 'from', 'attempt'], about },
   'broker.skip': {
     weight: 85,

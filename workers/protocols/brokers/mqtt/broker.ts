@@ -6,7 +6,7 @@ import { emptyTable, tableGet, tableRemove, tableSet, tableValues } from '../../
 import { SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { ConnectionEnded, SocketCall } from '../../shared/layers/socket.ts';
-import { fill, wayOf } from './copies.ts';
+import { aboutQueued, fill, isCounted, wayOf } from './copies.ts';
 import { acknowledged, forget, ignore, keep, noteDropped, released, say } from './flow.ts';
 import { isTopic, subscriptionOf } from './filters.ts';
 import { planExpiries, planSave, save } from './persistence.ts';
@@ -109,16 +109,7 @@ function acknowledge(
 ): Session {
   const { sending, done } = acknowledged(self, wayOf(session), session.sending, packet);
   if (!done) return { ...session, sending };
-  const { content, group, retain } = done;
-  if (content.number > 0 && !retain) {
-    self.note('broker.settle', {
-      node: self.id,
-      origin: content.origin,
-      number: content.number,
-      group,
-      waiting: session.queue.size,
-    });
-  }
+  if (isCounted(done)) self.note('broker.settle', aboutQueued(self, session, done, session.queue.size));
   return fill(self, { ...session, sending });
 }
 

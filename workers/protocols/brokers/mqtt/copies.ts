@@ -18,6 +18,11 @@ export function aboutOf(self: Process, { content, group }: Copy) {
   return { node: self.id, origin: content.origin, number: content.number, group };
 }
 
+/** The members of a shared subscription have a queue each, so a length says whose it is. */
+export function aboutQueued(self: Process, { node }: Session, copy: Copy, waiting: number) {
+  return extended(aboutOf(self, copy), copy.group === node ? { waiting } : { waiting, form: 'shared', member: node });
+}
+
 /** What counts against `max_queued_messages`. Against its manual, mosquitto leaves out messages with QoS 0. */
 function lengthOf({ config }: Process, { queue }: Session): number {
   const isQuirk = config.mosquittoQuirks && config.queue_qos0_messages;
@@ -38,9 +43,9 @@ export function offer(self: Process, session: Session, copy: Copy): Session {
       self.note('broker.lose', { ...aboutOf(self, copy), form: 'away' });
       return session;
     }
-    self.note('broker.store', { ...aboutOf(self, copy), lasting: false, waiting: queue.size });
+    self.note('broker.store', { ...aboutQueued(self, session, copy, queue.size), lasting: false });
     publish(self, wayOf(session), sending, copy);
-    self.note('broker.settle', { ...aboutOf(self, copy), waiting: queue.size });
+    self.note('broker.settle', aboutQueued(self, session, copy, queue.size));
     return session;
   }
   const most = config.max_queued_messages;
@@ -51,7 +56,7 @@ export function offer(self: Process, session: Session, copy: Copy): Session {
   }
   const queued = session.queued + 1;
   if (isCounted(copy)) {
-    self.note('broker.store', extended(aboutOf(self, copy), { lasting: false, waiting: queue.size + 1 }));
+    self.note('broker.store', extended(aboutQueued(self, session, copy, queue.size + 1), { lasting: false }));
   }
   return fill(self, { ...session, queued, queue: tableSet(queue, numberKey(queued), copy) });
 }
@@ -65,7 +70,7 @@ export function fill(self: Process, session: Session): Session {
     const { key, value: copy } = (self.bug('mqtt-newest-first') ? tableLast(queue) : tableFirst(queue))!;
     sending = publish(self, wayOf(session), sending, copy);
     queue = tableRemove(queue, key);
-    if (copy.qos === 0 && isCounted(copy)) self.note('broker.settle', { ...aboutOf(self, copy), waiting: queue.size });
+    if (copy.qos === 0 && isCounted(copy)) self.note('broker.settle', aboutQueued(self, session, copy, queue.size));
   }
   return { ...session, queue, sending };
 }

@@ -5,7 +5,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { markEvent } from '../../../core/tape/marks.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
-import { metric, run, violations } from '../../routing/testing/run.ts';
+import { metric, notes, run, violations } from '../../routing/testing/run.ts';
 import type { BrokerState } from '../rabbitmq/state.ts';
 import { compaction } from './kafka/compaction.ts';
 import { deadLeader } from './kafka/dead-leader.ts';
@@ -15,6 +15,7 @@ import { topics } from './kafka/topics.ts';
 import { unclean } from './kafka/unclean.ts';
 import { sameJob } from './same-job.ts';
 import { session } from './mqtt/session.ts';
+import { sharedSubscription } from './mqtt/shared-subscription.ts';
 import { unroutable } from './rabbitmq/unroutable.ts';
 import { workQueue } from './rabbitmq/work-queue.ts';
 
@@ -170,4 +171,13 @@ test('what MQTT loses below another protocol is counted, and not warned of', () 
   };
   expect(metric(run(layers, 2 * SECOND), 'messagesLost')).toBeGreaterThan(0);
   expect(readingOf(layers, 2).warnings).toEqual([]);
+});
+
+test('the length of a queue in a shared subscription names the member whose queue it is', () => {
+  const stored = notes(run(sharedSubscription, 4 * SECOND), 'broker.store').slice(-3);
+  expect(stored).toMatchObject([
+    { args: { member: 'w1', waiting: 1 } },
+    { args: { member: 'w2', waiting: 2 } },
+    { args: { member: 'w3', waiting: 1 } },
+  ]);
 });
