@@ -245,3 +245,13 @@ test('an entry that is committed after all, as broken rules allow, has not faile
   const { folds, world } = run(applySettings(scenario, { bugs: ['commit-old-terms'] }, registry), 3 * SECOND).kernel;
   expect(folds.headline(world, 3 * SECOND)).toMatchObject({ done: 2, failed: 0 });
 });
+
+test('messages that move to another group are not offered anew', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'broker-zeromq-linger')!;
+  const headlineAt = (time: number) => {
+    const { folds, world } = run(scenario, time).kernel;
+    return folds.headline(world, time)!;
+  };
+  const [before, after] = [headlineAt(1.4 * SECOND), headlineAt(2.375 * SECOND)];
+  expect(after.recent.offered).toBe(after.offered - before.offered);
+});

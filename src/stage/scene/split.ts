@@ -299,7 +299,9 @@ export function islandNotes(
   if (!crack || cracks.length > 1 || counts.length !== 2 || endsAtKey(crack, pill, key, height)) {
     const below = counts.map((count) => {
       const foot = footOf(count.island, scene);
-      return note(count, foot.x, foot.y + 22, 'middle');
+      // The legend would cover the "no" of "no majority".
+      const leftmost = foot.y + 32 > height - key.height ? key.width + roomOf(count) / 2 : 0;
+      return note(count, Math.max(foot.x, leftmost), foot.y + 22, 'middle');
     });
     return sideBySide(below, roomOf, width);
   }

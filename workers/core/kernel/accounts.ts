@@ -200,9 +200,10 @@ export function createAccounts(
 function recentFigures(groups: readonly GroupReading[], span: Nanoseconds): RecentFigures {
   const outcomes = sumOutcomes(groups.map(({ recent }) => recent));
   const overdue = groups.reduce((sum, { recent }) => sum + recent.overdue, 0);
-  const { offered, done, failed } = outcomes;
+  const { done, failed } = outcomes;
+  const offered = Math.max(0, outcomes.offered);
   const offeredPerS = span === 0 ? 0 : (offered * SECOND) / span;
-  return { ...computeFigures(outcomes, span, overdue), offered, done, failed, overdue, offeredPerS };
+  return { ...computeFigures({ ...outcomes, offered }, span, overdue), offered, done, failed, overdue, offeredPerS };
 }
 
 type Circumstances = {

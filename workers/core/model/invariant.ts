@@ -145,20 +145,21 @@ export interface Invariant<Value extends Json = Json> {
 
 /**
  * Builds an invariant that depends only on the current simulation state, not on earlier events. The violation is
- * reported at the event that makes the state wrong, not again at those that leave it so.
+ * reported at the event that makes the state wrong, and again only when the `reason` among its details changes.
  * @param statement its `wrong` returns the details of a violation, or null
  */
 export function ofState(
-  statement: Pick<Invariant, 'name' | 'source' | 'on'> & Required<Pick<Invariant, 'wrong'>>,
-): Invariant<boolean> {
+  statement: Pick<Invariant, 'name' | 'source' | 'on' | 'explain'> & Required<Pick<Invariant, 'wrong'>>,
+): Invariant<string | null> {
   return {
     ...statement,
     sense: 'always',
-    initial: false,
-    step(wasWrong, _event, worldView, broken) {
+    initial: null,
+    step(before, _event, worldView, broken) {
       const wrong = statement.wrong(worldView);
-      if (wrong && !wasWrong) broken(wrong);
-      return !!wrong;
+      const reason = wrong && String(wrong['reason'] ?? '');
+      if (wrong && reason !== before) broken(wrong);
+      return reason;
     },
   };
 }

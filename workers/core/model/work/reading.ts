@@ -120,10 +120,10 @@ function readGroup(
 }
 
 export function totalsBetween(first: Totals, last: Totals): Totals {
-  // The difference of two running totals can be negative, so clamp at 0: a message counted as lost may arrive after
-  // all, or a message may move to another group of consumers.
+  // A message counted as lost may arrive after all. `offered` stays negative where messages have moved to another
+  // group, so that a sum over the groups does not count them anew.
   return {
-    offered: Math.max(0, last.offered - first.offered),
+    offered: last.offered - first.offered,
     done: last.done - first.done,
     failed: Math.max(0, last.failed - first.failed),
     delays: subtractDelays(last.delays, first.delays),

@@ -1,6 +1,13 @@
 /** An algorithm's invariants and metrics, which are functions of all nodes' states. */
 import type { NoteArgs } from '../../../core/model/event.ts';
-import { eventually, sometimes, type Invariant, type Metric, type WorldView } from '../../../core/model/invariant.ts';
+import {
+  eventually,
+  ofState,
+  sometimes,
+  type Invariant,
+  type Metric,
+  type WorldView,
+} from '../../../core/model/invariant.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import { valueOf, type Program } from './program.ts';
@@ -60,26 +67,6 @@ function haveStarted({ name }: Program, worldView: WorldView): boolean {
   );
 }
 
-/**
- * A state that stays wrong is one violation, at the event that made it so, until its reason changes. The check's value
- * is the current reason.
- */
-function onceForEachReason(
-  check: Pick<Invariant, 'name' | 'source' | 'on' | 'explain'> & Required<Pick<Invariant, 'wrong'>>,
-): Invariant<string | null> {
-  return {
-    ...check,
-    sense: 'always',
-    initial: null,
-    step(before, _event, worldView, broken) {
-      const wrong = check.wrong(worldView);
-      const reason = wrong && String(wrong['reason']);
-      if (wrong && reason !== before) broken(wrong);
-      return reason;
-    },
-  };
-}
-
 export function invariantsOf(program: Program): readonly Invariant[] {
   const [always, live, ever] = [
     readerOf(program, 'invariants'),
@@ -91,7 +78,7 @@ export function invariantsOf(program: Program): readonly Invariant[] {
   const isTrue = (result: Json | Error): boolean => result !== null && violationOf(result) === null;
   return [
     ...program.invariants.map((name) =>
-      onceForEachReason({
+      ofState({
         ...common,
         name,
         explain,

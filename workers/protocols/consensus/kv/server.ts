@@ -139,7 +139,7 @@ function proposed(self: Process, state: ServerState, ref: string, index: number,
   const place = state.proposals.findIndex((proposal) => proposal.ref === ref);
   const proposal = state.proposals[place];
   if (!proposal) return state;
-  self.note('kv.proposed', { node: self.id, client: proposal.client, sequence: proposal.sequence, index });
+  self.note('kv.proposed', { node: self.id, client: proposal.client, sequence: proposal.sequence, index, term });
   const { client, sequence, attempt } = proposal;
   const after = serverDraft(state);
   after.proposals = state.proposals.with(place, { ref, client, sequence, attempt, index, term });

@@ -82,7 +82,7 @@ export const kvAppearance: ProtocolAppearance<Message> = {
     'kv.request': { weight: 36, slots: ['node', 'client', 'sequence', 'attempt', 'text'] },
     'kv.answer': { weight: 30, slots: ['node', 'client', 'sequence'] },
     'kv.query': { weight: 35, slots: ['node', 'client', 'sequence', 'key'] },
-    'kv.proposed': { weight: 22, slots: ['node', 'client', 'sequence', 'index'] },
+    'kv.proposed': { weight: 22, slots: ['node', 'client', 'sequence', 'index', 'term'] },
     'kv.no-leader': { weight: 37, slots: ['node', 'client', 'leader'] },
     'kv.not-leader': { weight: 37, slots: ['node', 'client', 'leader'], forms: { transfer: [] } },
     'kv.session': { weight: 31, slots: ['node', 'client', 'sequence', 'index'] },
