@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
+import { link } from '../../../workers/protocols/shared/scenarios/topology.ts';
 import type { LinkAt, NodeAt } from '../../run/state/types.ts';
 import { linkStateKey } from './link-state.ts';
 
 function keyOfAB(cut: readonly (number | null)[], down: string): string {
   const nodes = ['A', 'B', 'C'].map((id) => ({ spec: { id }, up: id !== down }) as NodeAt);
-  return linkStateKey({ spec: { ends: ['A', 'B'] }, state: { cut } } as unknown as LinkAt, { nodes });
+  return linkStateKey({ spec: link('A', 'B'), state: { cut } } as LinkAt, { nodes });
 }
 
 test('a link is not up while a node at either end is down', () => {

@@ -40,7 +40,10 @@ export const progress: Fold<Progress> = {
 
 /** When each download ended whose file is intact now. */
 export function intactDownloads({ downloads }: Progress): readonly Nanoseconds[] {
-  return Object.values(downloads).flatMap(({ damaged, completeAt }) => (damaged > 0 ? [] : (completeAt ?? [])));
+  return Object.keys(downloads)
+    .sort()
+    .map((peer) => downloads[peer]!)
+    .flatMap(({ damaged, completeAt }) => (damaged > 0 ? [] : (completeAt ?? [])));
 }
 
 const progressChart: ChartFold<Progress> = {

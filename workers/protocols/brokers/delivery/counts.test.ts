@@ -5,7 +5,8 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { scenarioOf } from '../../../dev/testing/small.ts';
-import { notes } from '../../routing/testing/run.ts';
+import { builtinScenarios } from '../../registry.ts';
+import { notes, run } from '../../routing/testing/run.ts';
 import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import { counts, deployment, quorum, runFor } from '../rabbitmq/testing/deployment.ts';
 
@@ -89,4 +90,10 @@ test('without confirms, a message that waited for its connection is lost with it
   const { time } = notes(runFor(scenario, 1), 'broker.send')[0]!;
   const done = runFor(scenario, 400, [(time + 1) / SECOND, { kind: 'crash', node: 'broker' }]);
   expect(counts(done, 'Lost')).toEqual([1]);
+});
+
+test('a message in the Raft logs of a quorum queue is stored, although no follower has applied it', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'broker-quorum-queue')!;
+  const { folds, world } = run(scenario, 2.8 * SECOND).kernel;
+  expect(folds.metricValues(world)['messagesStored']).toBe(4);
 });

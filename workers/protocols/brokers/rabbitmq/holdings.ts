@@ -73,7 +73,7 @@ function inLog(node: NodeId, worldView: WorldView): readonly Holding[] {
   if (disk === undefined) return [];
   const own = appliedOnDisk(worldView.disk(node, rabbitmq.name));
   const entries = commandsOnDisk(disk, Math.max(own, appliedAnywhere(worldView))).filter(isEntry);
-  return entries.flatMap(({ command }) => inCommand(command));
+  return entries.flatMap(({ command }) => inCommand(command)).map((holding) => ({ ...holding, isStored: true }));
 }
 
 function inBroker(state: BrokerState, node: NodeId, worldView: WorldView): readonly Holding[] {

@@ -68,8 +68,8 @@ export const allOrNothing: CourseLesson = {
     {
       when: { facts: [{ kind: 'roles', role: 'aborted', from: 4 }] },
       says: {
-        en: 'TM finds no decision to commit, so all abort. In short: two-phase commit never lets the participants disagree, but if the coordinator crashes after their yes and before any has heard the decision, they are blocked until it is back.',
-        zh: '磁盘上没有提交的决定，于是全部中止。小结：两阶段提交保证参与者的结果一致，但如果大家都投了赞成票、还没人收到决定时协调者崩溃，就只能等它回来。',
+        en: 'TM finds no decision to commit, so all abort. In short: two-phase commit never lets the participants disagree, but if the coordinator crashes after their yes and before it has sent the decision, they are blocked until it is back.',
+        zh: '磁盘上没有提交的决定，于是全部中止。小结：两阶段提交保证参与者的结果一致，但如果大家都投了赞成票、决定还没发出时协调者崩溃，就只能等它回来。',
       },
     },
   ],

@@ -65,8 +65,8 @@ export const whatSurvives: CourseLesson = {
         ],
         reveal: { note: 'raft.leader' },
         explains: {
-          en: 'A request for a vote says how up to date the candidate’s log is.',
-          zh: '请求投票时，候选者要说明自己的日志有多新。',
+          en: 'A request for a vote says how up to date the candidate’s log is, and one without the entry gets no majority.',
+          zh: '请求投票时，候选者要说明自己的日志有多新；缺了这个条目，就得不到过半的票。',
         },
       },
     },

@@ -58,7 +58,10 @@ export const pseudocode: Pseudocode = {
           variables: { term: '{term}' },
         },
         {
-          code: { en: 'on AppendEntries: reset the timer', zh: 'on AppendEntries: 重置选举计时器' },
+          code: {
+            en: 'on AppendEntries or InstallSnapshot: reset the timer',
+            zh: 'on AppendEntries 或 InstallSnapshot: 重置选举计时器',
+          },
           notes: ['raft.follow', 'raft.concede', 'raft.heartbeat'],
           variables: { leader: '<n>{leader}</n>', term: '{term}' },
         },

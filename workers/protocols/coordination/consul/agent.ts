@@ -24,6 +24,7 @@ export function startAgent(self: Process): AgentState {
     number: 0,
     asking: null,
     tasks: [],
+    asked: null,
     found: [],
     works: true,
     passing: self.config.checkStatus === 'passing',
@@ -132,7 +133,7 @@ function giveUp(self: Process, before: AgentState): AgentState {
   const { asking } = before;
   if (asking === null) return before;
   const state = { ...before, asking: null, server: before.server + 1 };
-  self.note('consul.timeout', { node: self.id, server: serverOf(self, before), next: serverOf(self, state) });
+  self.note('consul.timeout', { node: self.id, server: before.asked, next: serverOf(self, state) });
   if (isMode(asking)) return ask(self, found(self, state, { mode: asking, status: 'SILENCE', nodes: [], index: 0 }));
   return next(self, state.phase === 'running' ? { ...state, tasks: [asking, ...state.tasks] } : state);
 }

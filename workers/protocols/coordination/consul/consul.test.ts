@@ -6,6 +6,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, notes, received, run, violations, type Run } from '../../routing/testing/run.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { consulStop } from '../scenarios/graceful-stop.ts';
 import { lockDelay } from '../scenarios/lock-delay.ts';
 import { serviceGone } from '../scenarios/service-gone.ts';
@@ -178,4 +179,17 @@ test('each rule that is turned off is missed by a check', () => {
     'consul.consistent',
   ]);
   expect(broken(lockDelay, 'consul-no-lock-delay')).toEqual(['consul.lock-delay']);
+});
+
+test('a timeout names the server that was asked, although gossip has changed the list since', () => {
+  const cuts = ['S1-db2', 'S2-db2', 'S3-db2', 'db1-db2'].map((link) => ({ link }));
+  const interventions = [...lockDelay.interventions, happens('apart', 20 * SECOND, { kind: 'partition', cuts })];
+  const { events } = run({ ...lockDelay, interventions }, 60 * SECOND);
+  const timeouts = events.flatMap(({ effects, cause }) =>
+    effects.flatMap((each) => (each.kind === 'note' && each.key === 'consul.timeout' ? [{ ...each, cause }] : [])),
+  );
+  expect(timeouts.length).toBeGreaterThan(5);
+  for (const { args, cause } of timeouts) {
+    expect(events[cause!]!.effects).toContainEqual(expect.objectContaining({ kind: 'send', to: args['server'] }));
+  }
 });

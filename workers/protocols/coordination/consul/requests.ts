@@ -7,14 +7,16 @@ export function ask(self: Process, state: AgentState, ...tasks: readonly Task[])
   const line = [...state.tasks, ...tasks.filter((task) => !state.tasks.includes(task) && state.asking !== task)];
   const [first, ...rest] = line;
   if (state.asking !== null || first === undefined) return { ...state, tasks: line };
+  const asked = serverOf(self, state);
   const after: AgentState = {
     ...state,
     number: state.number + 1,
     tasks: rest,
     asking: first,
+    asked,
     registered: first === 'register' ? state.passing : state.registered,
   };
-  self.send(serverOf(self, state), messageOf(self, after, first));
+  self.send(asked, messageOf(self, after, first));
   self.setTimer('timeout', self.config.timeout);
   return after;
 }

@@ -125,6 +125,8 @@ export type AgentState = {
   /** What it has asked, and what it will ask then. */
   readonly asking: Task | null;
   readonly tasks: readonly Task[];
+  /** The server that it has asked last. Gossip may have changed the list of servers since. */
+  readonly asked: NodeId | null;
   readonly found: readonly Found[];
   /** Whether the program works, what the agent's check says of it, and what the catalogue was told last. */
   readonly works: boolean;

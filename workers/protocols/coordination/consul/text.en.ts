@@ -60,7 +60,7 @@ export const texts = {
   'consul.timer.check.next': '{node} runs its health check',
   'consul.timer.sync.next': '{node} syncs its services with the catalogue',
   'consul.timer.look.next': '{node} looks the service up',
-  'consul.timer.timeout.next': '{node} turns to another server',
+  'consul.timer.timeout.next': 'the request of {node} times out',
   'consul.timer.retry.next': '{node} tries again',
   'consul.timer.lock.next': '{node} renews its session',
   'consul.timer.session.next': '{node} asks for a session again',

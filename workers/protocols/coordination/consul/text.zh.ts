@@ -47,7 +47,7 @@ export const texts = {
   'consul.timer.check.next': '{node} 执行健康检查',
   'consul.timer.sync.next': '{node} 与服务目录同步',
   'consul.timer.look.next': '{node} 查询服务',
-  'consul.timer.timeout.next': '{node} 改问另一台服务器',
+  'consul.timer.timeout.next': '{node} 的请求超时',
   'consul.timer.retry.next': '{node} 再试一次',
   'consul.timer.lock.next': '{node} 续期自己的会话',
   'consul.timer.session.next': '{node} 再次申请会话',

@@ -8,13 +8,13 @@ export const quorumQueue = clusterScenario({
     en: {
       title: 'RabbitMQ: a quorum queue loses its leader',
       watch:
-        'Three brokers have a copy of one queue. The shop gets a publisher confirm once two of them have stored its message. The leader b1 crashes and stays down. Another broker takes over, with every message that was confirmed.',
+        'Three brokers have a copy of one queue. The shop gets a publisher confirm once two of them have stored its message; a follower shows it when it learns of the commit. The leader b1 crashes and stays down. Another broker takes over, with every message that was confirmed.',
       try: 'Crash a second broker as well. Why does the shop get no more confirms, although one copy is left?',
     },
     zh: {
       title: 'RabbitMQ：仲裁队列失去领导者',
       watch:
-        '三个节点各有一份队列 work 的副本。消息写入其中两个节点后，商店才收到确认。领导者 b1 崩溃后不再恢复，另一个节点接手，已确认的消息一条不少。',
+        '三个节点各有一份队列 work 的副本。消息写入其中两个节点后，商店才收到确认；跟随者得知已提交后才显示这条消息。领导者 b1 崩溃后不再恢复，另一个节点接手，已确认的消息一条不少。',
       try: '再让第二个节点崩溃。明明还有一份副本，为什么商店收不到确认了？',
     },
   },
