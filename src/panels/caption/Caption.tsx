@@ -235,12 +235,13 @@ type NextProps = {
 function Next({ session, topic, scene, lost }: NextProps): ReactNode {
   const text = useText();
   const playing = useStore(session.store, (state) => state.playing);
-  // The number of steps grows while the run is computed.
-  useStore(session.store, (state) => state.index?.steps);
+  const index = useStore(session.store, (state) => state.index);
   if (!topic || !scene) return null;
   if (topic.next === null) return <p className="nextb over">{text('caption.next.nothing')}</p>;
   const { step, last, layers } = stepCountOf(session);
-  if (!topic.next && layers && step >= last) return <p className="nextb over">{text('caption.next.hidden')}</p>;
+  if (!topic.next && layers && step >= last && !index?.computing) {
+    return <p className="nextb over">{text('caption.next.hidden')}</p>;
+  }
   const line: Sentence = topic.next ? describeNext(topic.next, scene) : { key: 'caption.next.later', args: {} };
   const go = (): void => {
     session.player.pause();

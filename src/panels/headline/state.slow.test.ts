@@ -142,7 +142,7 @@ test.each([
   ['application-layers', 5, /^Healthy: no outage so far$/],
   ['commit-three-phase', 2, /^Last work failed: outage from 0.052 s to 0.67 s · outcome known at .*abort/],
   ['paxos-gap', 0.27, /^Just recovered: outage from 0.065 s to 0.258 s/],
-  ['application-sensor-fleet', 13, /^In trouble since 10 s: port: 1 overdue/],
+  ['application-sensor-fleet', 13, /^In trouble since 10\.1 s: port: 1 overdue/],
   ['system-metastable', 5.4, /^Stalled since 3.77 s: 1 late, \d+ overdue since 3.08 s$/],
   ['raft-lease', 8, /^Last work failed: 1 failed · no work is offered now$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {

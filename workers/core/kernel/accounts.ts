@@ -127,9 +127,7 @@ export class AccountFold implements Fold<Kept> {
         needs: Math.max(NEEDS_MIN, needs(group), longestRoundTrip(scenario)),
         isKnown: needs(group) > 0,
         startup: headline.startsAtOnce?.(scenario) ? 0 : STARTUP,
-        stated: headline.isUnread?.(scenario, group)
-          ? TIME_MAX
-          : (scenario.overdueAfter ?? headline.overdueAfter?.(scenario) ?? null),
+        stated: headline.isUnread?.(scenario, group) ? TIME_MAX : (scenario.overdueAfter ?? null),
       }),
     };
   }

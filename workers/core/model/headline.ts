@@ -71,8 +71,6 @@ export interface Headline<Memory extends Json = Json> {
    * The default, and the minimum, is one round trip over a link.
    */
   readonly needs?: (scenario: Scenario, group: string) => Nanoseconds;
-  /** Replaces the adaptive limit for overdue work, where a planned wait would stretch that limit too far. */
-  readonly overdueAfter?: (scenario: Scenario) => Nanoseconds;
   /**
    * Whether the protocol can serve requests from time 0. By default, extra time is allowed at the start for elections,
    * connections and subscriptions.

@@ -155,12 +155,13 @@ export class AccountDraft {
 
   /**
    * Records that a request or message was completed at the current node, however late. A duplicate delivery is ignored.
+   * @param planned a wait before the start that belongs to the delay, but says nothing about health
    */
-  deliver(key: string): void {
+  deliver(key: string, planned = 0): void {
     const open = this.#find(key);
     const units = open ?? tableGet(this.#account.lost, key);
     if (!units || units.had.includes(this.#node!)) return;
-    if (open) this.#tally(units.group).complete(units);
+    if (open) this.#tally(units.group).complete(units, planned);
     else this.#tally(units.group).revive(units, 1, true);
     const table = open ? 'open' : 'lost';
     this.#account[table] =
@@ -224,6 +225,14 @@ export class AccountDraft {
     else if (lost) this.#tally(lost.group).revive(lost, lost.count, false);
     this.#account.open = tableRemove(this.#account.open, key);
     this.#account.lost = tableRemove(this.#account.lost, key);
+  }
+
+  /** Goes on tracking an unfinished request or message under another key. */
+  rename(from: string, key: string): void {
+    const units = this.#find(from);
+    if (!units || this.isOpen(key)) return this.withdraw(from);
+    this.#tally(units.group).rename(units, key);
+    this.#account.open = tableSet(tableRemove(this.#account.open, from), key, { ...units, key });
   }
 
   /** The keys of a client's unfinished requests; with `client` null, the keys of all undelivered messages. */

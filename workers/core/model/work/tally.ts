@@ -247,10 +247,16 @@ export class TallyDraft {
   /**
    * Records the completion of one request or message out of `units`, such as the delivery to one of several receivers.
    */
-  complete(units: Units): void {
+  complete(units: Units, planned: Nanoseconds): void {
     this.#close(units, 1);
-    this.#countDone(units.since);
+    this.#countDone(units.since - planned);
     this.#serve(units);
+  }
+
+  rename(units: Units, key: string): void {
+    if (units.bad) return;
+    const renamed = { key, since: units.since, count: units.count, bad: null };
+    this.tally.pending = tableSet(tableRemove(this.tally.pending, placeInLine(units)), placeInLine(renamed), renamed);
   }
 
   /**

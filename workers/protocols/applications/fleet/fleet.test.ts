@@ -7,6 +7,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { run } from '../../routing/testing/run.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { fleetBroker, sensorFleet } from '../scenarios/fleet.ts';
 import type { GatewayState, LogState } from './state.ts';
 
@@ -72,4 +73,12 @@ test('a batch counts once, and not again as the messages in which a broker carri
   const { headline, groups, outages } = kernel.folds.report(kernel.world, 13 * SECOND)!;
   expect(groups.reduce((sum, { offered }) => sum + offered, 0)).toBe(headline.offered);
   expect(outages.map(({ overdue }) => overdue)).toEqual([headline.overdue]);
+});
+
+test('a longer linger set during the run raises the delay, and is no outage', () => {
+  const longer = happens('linger', SECOND, { kind: 'configure', process: 'fleet', set: { linger: 5 * SECOND } });
+  const { kernel } = run({ ...sensorFleet, interventions: [longer] }, 20 * SECOND);
+  const { headline, outages } = kernel.folds.report(kernel.world, 20 * SECOND)!;
+  expect(headline.delayP99Ms).toBeGreaterThan(4000);
+  expect(outages).toEqual([]);
 });

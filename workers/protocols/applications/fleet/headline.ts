@@ -1,56 +1,44 @@
 import type { Headline } from '../../../core/model/headline.ts';
-import { SECOND } from '../../../core/model/time.ts';
-import { lookUp } from '../../../core/util/names.ts';
-import { configOf, stateOf } from '../../shared/folds/access.ts';
-import { keyOf, longestSetting } from '../../shared/folds/headline.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
+import { configOf, isEventOf, stateOf } from '../../shared/folds/access.ts';
+import { keyOf } from '../../shared/folds/headline.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { fleet } from './protocol.ts';
-import { fleetSettings } from './settings.ts';
 
 /**
- * A batch gets its number only when it leaves, so those in a buffer are known by their turn. `turns`: how many have
- * left each gateway's buffer. `underWay`: their keys, by gateway and number.
+ * `begun`: by gateway, when each batch in its buffer got its first reading. `lingered`: for each batch under way, the
+ * planned part of its wait in the buffer.
  */
-type Batches = {
-  readonly turns: { readonly [gateway: string]: number };
-  readonly underWay: { readonly [batch: string]: string };
-};
-
-const linger = longestSetting('fleet', fleetSettings, 'linger');
-const deadline = longestSetting('fleet', fleetSettings, 'deadline');
+type Batches = { readonly begun: Table<readonly Nanoseconds[]>; readonly lingered: Table<Nanoseconds> };
 
 /**
- * The gateways' batches, from their first reading to the log, which includes the wait in the buffer. Each gateway is a
- * group: one may be cut off alone.
+ * The gateways' batches, from their first reading to the log. The planned wait for more readings counts in the delay,
+ * but makes no batch overdue. Each gateway is a group: one may be cut off alone.
  */
 export const fleetHeadline: Headline<Batches> = {
   unit: 'batches',
-  needs: linger,
-  overdueAfter: (scenario) => linger(scenario) + Math.max(SECOND, deadline(scenario)),
-  on: ['fleet.send', 'fleet.store', 'timer'],
-  initial: { turns: {}, underWay: {} },
-  observe(work, { event, worldView }, batches) {
-    let { turns, underWay } = batches;
+  on: ['fleet.send', 'fleet.store', 'timer', 'start'],
+  initial: { begun: emptyTable(), lingered: emptyTable() },
+  observe(work, { event, worldView }, { begun, lingered }) {
     for (const { from, number } of notesOf(event, 'fleet.store')) {
-      const { [keyOf(from, number)]: key = keyOf(from, number), ...others } = underWay;
-      work.deliver(key);
-      underWay = others;
+      work.deliver(keyOf(from, number), tableGet(lingered, keyOf(from, number)));
+      lingered = tableRemove(lingered, keyOf(from, number));
     }
-    const { node } = event;
-    const state = node === null ? undefined : stateOf(fleet, worldView, node);
-    if (node === null || state?.role !== 'gateway') return { turns, underWay };
-    let turn = lookUp(turns, node) ?? 0;
+    if (!isEventOf(fleet, event)) return { begun, lingered };
+    const { node, time } = event;
+    const state = stateOf(fleet, worldView, node);
+    if (state?.role !== 'gateway') return { begun, lingered };
+    const { linger, batchSize } = configOf(fleet, worldView, node)!;
+    const buffered = [...(tableGet(begun, node) ?? [])];
     const isUrgent = notesOf(event, 'fleet.hear').some(({ form }) => form === 'first');
     for (const { number } of notesOf(event, 'fleet.send')) {
-      const key = isUrgent ? keyOf(node, number) : keyOf(node, 'turn', turn++);
-      work.send(key, 1, node);
-      underWay = { ...underWay, [keyOf(node, number)]: key };
-      turns = { ...turns, [node]: turn };
+      const first = isUrgent ? time : (buffered.shift() ?? time);
+      const due = Math.min(time, first + linger);
+      work.send(keyOf(node, number), 1, node, due);
+      lingered = tableSet(lingered, keyOf(node, number), due - first);
     }
-    const waiting = Math.ceil(state.waiting / configOf(fleet, worldView, node)!.batchSize);
-    for (let last = turn + waiting - 1; last >= turn && !work.isOpen(keyOf(node, 'turn', last)); last--) {
-      work.send(keyOf(node, 'turn', last), 1, node);
-    }
-    return { turns, underWay };
+    const waiting = Array.from({ length: Math.ceil(state.waiting / batchSize) }, (_batch, at) => buffered[at] ?? time);
+    return { begun: tableSet(begun, node, waiting), lingered };
   },
 };

@@ -32,6 +32,16 @@ test.each([
   expect(headline).toMatchObject({ offered: 5, done: 5 - failed, failed });
 });
 
+test('a sender that keeps sending into a cut is stalled: leaving its queue is no answer', () => {
+  const config = { ...stopAndWait, messages: 0, rate: 50 };
+  expect(reportOf(['a-b'], config, [at(200, { kind: 'cut', link: 'a-b' })]).headline.state).toBe('stalled');
+});
+
+test('at most once: what waits at a sender fails when the sender crashes', () => {
+  const { headline } = reportOf(['a-b'], stopAndWait, [at(12, { kind: 'crash', node: 'a' })]);
+  expect(headline).toMatchObject({ offered: 5, done: 2, failed: 3 });
+});
+
 test('at most once: what waits at a receiver fails when the receiver crashes', () => {
   const { headline } = reportOf(['a-b'], { ...stopAndWait, manner: 'asynchronous' }, [
     at(12, { kind: 'crash', node: 'b' }),

@@ -5,7 +5,6 @@
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
-import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import {
@@ -28,8 +27,8 @@ import { patternsSettings } from './settings.ts';
 import type { Message, Request, State } from './state.ts';
 import { originalOf, tallied, type Tally } from './tally.ts';
 
-/** A message that its sender may not send yet. It has no name so far, and is counted under `keys`. */
-type Unsent = { readonly since: Nanoseconds; readonly keys: readonly string[] };
+/** The keys of a message that its sender may not send yet, and that has no name so far: one for each receiver. */
+type Unsent = readonly string[];
 
 /** `unsent`: by sender, and by the place in its workload. */
 type Memory = { readonly tally: Tally; readonly unsent: Table<Table<Unsent>> };
@@ -37,12 +36,8 @@ type Memory = { readonly tally: Tally; readonly unsent: Table<Table<Unsent>> };
 const messageIn = (args: NoteArgs, origin: 'node' | 'origin'): string =>
   messageKey({ origin: String(args[origin]), topic: String(args['topic']), number: Number(args['number']) });
 
-const isPublished = (worldView: WorldView, node: NodeId): boolean =>
-  configOf(patterns, worldView, node)?.pattern === 'publish-subscribe';
-
-/** The key under which a receiver's copy of a message is counted. */
-const keyAt = (worldView: WorldView, receiver: NodeId, message: string): string =>
-  isPublished(worldView, receiver) ? keyOf(message, receiver) : message;
+const isForgetful = (worldView: WorldView, node: NodeId): boolean =>
+  configOf(patterns, worldView, node)?.delivery === 'at-most-once';
 
 export const patternsHeadline: Headline<Memory> = {
   unit: 'messages',
@@ -51,17 +46,19 @@ export const patternsHeadline: Headline<Memory> = {
   initial: { tally: tallied.initial, unsent: emptyTable() },
   observe(work, { event, worldView }, before) {
     const tally = tallied.step(before.tally, event);
-    const unsent = isEventOf(patterns, event) ? followSender(work, event, worldView, before.unsent) : before.unsent;
+    let unsent = isEventOf(patterns, event) ? followSender(work, event, worldView, before.unsent) : before.unsent;
     for (const { key, args } of notesIn(event)) {
       if (key === 'patterns.lost') loseRest(work, worldView, tally, messageIn(args, 'origin'));
-      else if (key === 'patterns.handled') work.deliver(keyAt(worldView, event.node!, messageIn(args, 'origin')));
+      else if (key === 'patterns.handled') work.deliver(keyOf(messageIn(args, 'origin'), event.node));
     }
     for (const effect of event.effects) {
-      if (effect.kind === 'node' && !effect.up) loseQueue(work, worldView, effect.node);
+      if (effect.kind !== 'node' || effect.up || !isForgetful(worldView, effect.node)) continue;
+      loseQueue(work, worldView, effect.node);
+      failAll(work, tableGet(unsent, effect.node) ?? emptyTable());
+      unsent = tableRemove(unsent, effect.node);
     }
     tableDifferences(before.tally.open, tally.open, (key, _was, is) => {
-      const isFinal = is && configOf(patterns, worldView, is.origin)?.delivery === 'at-most-once';
-      if (isFinal) loseRest(work, worldView, tally, key);
+      if (is && isForgetful(worldView, is.origin)) loseRest(work, worldView, tally, key);
     });
     return { tally, unsent };
   },
@@ -74,8 +71,7 @@ function followSender(
   worldView: WorldView,
   all: Memory['unsent'],
 ): Memory['unsent'] {
-  const { node, time } = event;
-  const config = configOf(patterns, worldView, node)!;
+  const { node } = event;
   const { due = 0, begun = 0 } = stateOf(patterns, worldView, node) ?? {};
   const before = tableGet(all, node) ?? emptyTable<Unsent>();
   let unsent = before;
@@ -83,55 +79,63 @@ function followSender(
     if (key !== 'patterns.send' && key !== 'patterns.reply') continue;
     const oldest = key === 'patterns.send' ? tableFirst(unsent) : undefined;
     if (oldest) unsent = tableRemove(unsent, oldest.key);
-    for (const each of oldest?.value.keys ?? []) work.passOn(each);
-    offer(work, worldView, node, messageIn(args, 'node'), String(args['topic']), oldest?.value.since ?? time);
+    offer(work, copiesOf(worldView, node, messageIn(args, 'node'), String(args['topic'])), oldest?.value);
   }
-  // A restart has forgotten the workload.
+  // A sender that has lost its disk has forgotten its workload.
   if (due === begun && unsent.size > 0) {
-    for (const key of tableValues(unsent).flatMap(({ keys }) => keys)) work.fail(key);
+    failAll(work, unsent);
     unsent = emptyTable();
   }
   if (due - begun > unsent.size) {
-    const keys = offer(work, worldView, node, keyOf('unsent', node, due), topicAt(config, due - 1), time);
-    unsent = tableSet(unsent, numberKey(due), { since: time, keys });
+    const topic = topicAt(configOf(patterns, worldView, node)!, due - 1);
+    const copies = copiesOf(worldView, node, keyOf('unsent', node, due), topic);
+    offer(work, copies);
+    unsent = tableSet(
+      unsent,
+      numberKey(due),
+      copies.map(({ key }) => key),
+    );
   }
   return unsent === before ? all : tableSet(all, node, unsent);
 }
 
-/** Counts a message once for each receiver. @returns its keys in the account */
-function offer(
-  work: AccountDraft,
-  worldView: WorldView,
-  id: NodeId,
-  key: string,
-  topic: string,
-  since: Nanoseconds,
-): readonly string[] {
+type Copy = { readonly key: string; readonly group: string };
+
+/** A message counts once for each receiver. */
+function copiesOf(worldView: WorldView, id: NodeId, message: string, topic: string): readonly Copy[] {
   const config = configOf(patterns, worldView, id)!;
   const peers =
     config.pattern === 'broadcast' ? worldView.nodes.filter((node) => configOf(patterns, worldView, node)) : [];
-  const receivers = receiversOf({ id, config, peers }, topic);
-  if (!isPublished(worldView, id)) {
-    work.send(key, receivers.length, '', since);
-    return [key];
+  return receiversOf({ id, config, peers }, topic).map((receiver) => ({
+    key: keyOf(message, receiver),
+    group: config.pattern === 'publish-subscribe' ? receiver : '',
+  }));
+}
+
+/** @param waited the keys under which the copies have waited at their sender */
+function offer(work: AccountDraft, copies: readonly Copy[], waited: Unsent = []): void {
+  for (const [at, { key, group }] of copies.entries()) {
+    if (at < waited.length) work.rename(waited[at]!, key);
+    else work.send(key, 1, group);
   }
-  for (const receiver of receivers) work.send(keyOf(key, receiver), 1, receiver, since);
-  return receivers.map((receiver) => keyOf(key, receiver));
+  for (const key of waited.slice(copies.length)) work.withdraw(key);
+}
+
+function failAll(work: AccountDraft, unsent: Table<Unsent>): void {
+  for (const key of tableValues(unsent).flat()) work.fail(key);
 }
 
 /** Those who have not got a message will not get it, once none of its packets is left. */
 function loseRest(work: AccountDraft, worldView: WorldView, tally: Tally, key: string): void {
   const open = tableGet(tally.open, key);
   if (open?.packets !== 0) return;
-  if (!isPublished(worldView, open.origin)) return work.lose(key, open.receivers - open.got.length);
-  const { receivers } = configOf(patterns, worldView, open.origin)!;
-  for (const receiver of receivers) if (!open.got.includes(receiver)) work.lose(keyOf(key, receiver));
+  for (const node of worldView.nodes) if (!open.got.includes(node)) work.lose(keyOf(key, node));
 }
 
 /** Under "at most once", a receiver that goes down forgets what it has not handled. */
 function loseQueue(work: AccountDraft, worldView: WorldView, node: NodeId): void {
   const state = worldView.disk(node, patterns.name) as State | undefined;
-  if (!state || configOf(patterns, worldView, node)?.delivery !== 'at-most-once') return;
+  if (!state) return;
   const jobs = [...tableValues(state.held), ...tableValues(state.line), ...(state.working ? [state.working.job] : [])];
-  for (const { data } of jobs) work.lose(keyAt(worldView, node, messageKey(originalOf(data))), 1);
+  for (const { data } of jobs) work.lose(keyOf(messageKey(originalOf(data)), node));
 }
