@@ -22,7 +22,8 @@ export const texts = {
   'routing.converged.first': 'until the first route changed',
   'routing.converged.rest': 'from then until the last route changed',
   'routing.unchanged': 'No route change yet (counted from the last intervention, if any)',
-  'routing.converged.spent': '<v>sent in this convergence</v> <b>{messages}</b> {messages:message|messages}, <b>{bytes}</b> bytes',
+  'routing.converged.spent':
+    '<v>sent in this convergence</v> <b>{messages}</b> {messages:message|messages}, <b>{bytes}</b> bytes',
   'routing.converged.messages': 'routing messages in this convergence, without Hellos',
   'routing.converged.bytes': 'bytes of these messages',
   'routing.lane.messages': 'messages',
