@@ -105,7 +105,7 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
         <rect className="reach" width={width} height={HEIGHT} />
         {index ? <Rates kind={kind} index={index} start={span.start} end={span.end} width={width} y={y - 1} /> : null}
         {runs.map((run) => (
-          <OutageBands key={run.letter ?? ''} run={run} kind={kind} span={span} width={width} y={y} />
+          <OutageBands key={run.letter ?? ''} run={run} kind={kind} span={span} width={width} y={y} known={known} />
         ))}
         {known < width - MARGIN ? <path className="rail unknown" d={`M${known} ${y}H${width - MARGIN}`} /> : null}
         <path className="rail" d={`M${MARGIN} ${y}H${known}`} />
@@ -174,19 +174,27 @@ const Rates = memo(function Rates({ kind, index, start, end, width, y }: RatesPr
   return <path className="act" d={silhouette(kind, index, { start, end }, width, y, SILHOUETTE)} />;
 });
 
-type BandsProps = Pick<RatesProps, 'kind' | 'width' | 'y'> & { readonly run: RunOnPage; readonly span: Span };
+type BandsProps = Pick<RatesProps, 'kind' | 'width' | 'y'> & {
+  readonly run: RunOnPage;
+  readonly span: Span;
+  readonly known: number;
+};
 
 /** An outage is at least this wide (px), so that a short one in a long run is seen. */
 const BAND_MIN = 3;
 const BAND_HEIGHT = 12;
 
-/** Of two runs, the outages of A lie above the rail and those of B below it. */
-function OutageBands({ run: { session, letter }, kind, span, width, y }: BandsProps): ReactNode {
+/**
+ * Of two runs, the outages of A lie above the rail and those of B below it. A lasting one reaches the `known` end of the
+ * rail (px): one run may be computed less far than the other, and a band that stopped there would read as a recovery.
+ */
+function OutageBands({ run: { session, letter }, kind, span, width, y, known }: BandsProps): ReactNode {
   const index = useStore(session.store, (state) => state.index);
   if (!index) return null;
   const x = (time: number): number => toX(span, width, valueAtTime(kind, index, time));
   return index.outages?.map(({ from, to }) => {
-    const [left, right] = [Math.max(MARGIN, x(from)), Math.min(width - MARGIN, x(to ?? Math.max(from, index.time)))];
+    const end = to === null ? Math.max(known, x(Math.max(from, index.time))) : x(to);
+    const [left, right] = [Math.max(MARGIN, x(from)), Math.min(width - MARGIN, end)];
     if (right < left) return null;
     return (
       <rect

@@ -47,7 +47,7 @@ export const texts = {
   'patterns.timer.handled.next': '{node} 处理完一条消息',
   'patterns.timer.gap.next': '{node} 不再等待缺少的消息',
   'patterns.says.waits': '等待中',
-  'patterns.says.unsent': '等待中，积压 {messages} 条',
+  'patterns.says.unsent': '积压 {messages} 条',
   'patterns.says.holds': '暂存 {messages} 条',
   'patterns.sum.waiting': '<v>在接收方等待</v> = {sum} ms ÷ {begun} 条 = <b>{mean} ms</b>',
   'patterns.sum.delay':
