@@ -63,8 +63,10 @@ async function runOf(attempt: Attempt, { allow = [] }: Task, judging: Judging): 
   return { scenario, registry };
 }
 
+const isAwaitedNote = (fact: Fact): boolean => fact.kind === 'notes' && !isTotal(fact);
+
 /**
- * @returns where the goal is reached
+ * @returns where the goal is reached. If only the end tells: where the notes that it asks for were written, or the end
  * @throws InputError that says why the attempt does not count
  */
 function* reach(run: LessonRun, task: Task, start: TaskStart, attempt: Attempt): Steps<Place> {
@@ -75,8 +77,11 @@ function* reach(run: LessonRun, task: Task, start: TaskStart, attempt: Attempt):
   yield* runTo(kernel, start.at);
   const watch = new FactWatch(kernel, goal);
   const waitsForEnd = goal.some(isTotal);
+  const awaited = goal.some(({ kind }) => kind === 'metric') ? [] : goal.filter(isAwaitedNote);
+  let happened: Place | undefined;
   const isReached = yield* runUntil(kernel, deadline, (event) => {
     watch.see(event);
+    if (!happened && watch.allHold(awaited)) happened = placeOf(kernel);
     return !waitsForEnd && watch.allHold(goal);
   });
   // What a learner tries out after the goal takes nothing back.
@@ -86,7 +91,7 @@ function* reach(run: LessonRun, task: Task, start: TaskStart, attempt: Attempt):
   if (isReached) return placeOf(kernel);
   if (kernel.halt) throw fileError('lesson.halted');
   if (!watch.allHold(goal)) throw watch.shortfall(goal, deadline);
-  const place = placeOf(kernel, Math.max(deadline, kernel.world.time));
+  const place = happened ?? placeOf(kernel, Math.max(deadline, kernel.world.time));
   if (waitsForEnd && task.deadline === undefined) yield* checkLasting(kernel, watch, goal, attempt);
   return place;
 }

@@ -36,9 +36,9 @@ async function rehearse(lesson: CourseLesson) {
   const scenario = (await catalog.scenario(lesson.scenario))!;
   const judging: Judging = { scenario, registry, catalog, perform: async (work) => finish(work) };
   const plan = finish(planLesson(judging, lesson));
-  const solves = async (step: number, attempt: Attempt): Promise<boolean> =>
-    (await judgeTask(judging, lesson.steps[step]!.task!, plan[step]!, attempt)).done !== null;
-  return { scenario, plan, solves };
+  const judge = (step: number, attempt: Attempt) => judgeTask(judging, lesson.steps[step]!.task!, plan[step]!, attempt);
+  const solves = async (step: number, attempt: Attempt): Promise<boolean> => (await judge(step, attempt)).done !== null;
+  return { scenario, plan, judge, solves };
 }
 
 function attemptWith(...actions: readonly (readonly [Nanoseconds, Intervention])[]): Attempt {
@@ -123,4 +123,12 @@ test('"for good" takes a lost majority, however late, and also with an election 
   expect(await solves(8, attemptWith(crash(5.75, 'S5'), crash(5.875, 'S2')))).toBe(true);
   const leaderThenNext = ['S1', 'S3', 'S5'].map((next) => solves(8, attemptWith(crash(2, 'S2'), crash(4, next))));
   expect(await Promise.all(leaderThenNext)).toContain(true);
+});
+
+test('a task that is judged at the end is shown where its goal happens', async () => {
+  const { scenario, plan, judge } = await rehearse(course.find(({ id }) => id === 'whose-lock')!);
+  const { done } = await judge(3, { interventions: plan[3]!.solution! });
+  // The next step of the lesson stands at the expiry of the session.
+  expect(done!.event).toBe(plan[4]!.event);
+  expect(done!.at.time).toBeLessThan(scenario.horizon);
 });

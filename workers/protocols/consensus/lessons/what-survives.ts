@@ -65,8 +65,8 @@ export const whatSurvives: CourseLesson = {
         ],
         reveal: { note: 'raft.leader' },
         explains: {
-          en: 'A request for a vote says how up to date the candidate’s log is, and one without the entry gets no majority.',
-          zh: '请求投票时，候选者要说明自己的日志有多新；缺了这个条目，就得不到过半的票。',
+          en: 'A majority has the entry, and none of them votes for a candidate without it.',
+          zh: '过半的服务器有这个条目，它们都不会把票投给缺了它的候选者。',
         },
       },
     },

@@ -55,8 +55,8 @@ export const lostSegment: CourseLesson = {
     {
       when: { note: 'tcp.mended' },
       says: {
-        en: 'The gap is closed. C takes a loss as a sign of an overloaded network, and has halved its window to {window}.',
-        zh: '缺口补上了。C 把丢包看作网络拥塞的信号，已经把窗口减半到 {window}。',
+        en: 'The gap is closed. C takes a loss as a sign of an overloaded network, and has halved the window that it had by then, to {window}.',
+        zh: '缺口补上了。C 把丢包看作网络拥塞的信号，已经把当时的窗口减半，降到 {window}。',
       },
     },
     {
