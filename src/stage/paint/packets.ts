@@ -290,9 +290,9 @@ function shifter(scene: Scene): Shifter {
     const before = waitingAt.get(line) ?? 0;
     waitingAt.set(line, before + 1);
     if (scene.lanes || spread) return { back: 0, aside: asideInLine(before, scene.glyphRadius, scene, from) };
-    // In a mesh the labels stand between the links, so the line keeps close to its own.
+    // In a mesh the next link is near, so a waiting packet still touches its own.
     const step = Math.min(2 * scene.glyphRadius + 2, lengthOf(scene.link(link)!.curve) / (3 * IN_LINE));
-    return { back: -step * Math.min(before, IN_LINE - 1), aside: scene.glyphRadius + 2 };
+    return { back: -step * Math.min(before, IN_LINE - 1), aside: scene.glyphRadius / 2 };
   };
 }
 
