@@ -48,7 +48,7 @@ test('under an algorithm, a cut is told by the messages that it costs, not by th
   const flooding = builtinScenarios.find(({ id }) => id === 'algorithm-flooding')!;
   expect(follow(flooding, [0.03, cut('n2-n5')])).toMatchObject({
     rerouting: null,
-    said: '2 messages have been lost since.',
+    said: expect.stringMatching(/^2 messages were lost from 0\.03 s to \S+ s\.$/),
   });
 });
 
@@ -140,6 +140,15 @@ describe('a system', () => {
     const { said } = follow(scenario, [3, { kind: 'crash', node: 'api' }]);
     expect(said).toMatch(/^The outage began at 3\S* s and was not over by \S+ s \(requests up to \S+ s: \d+ failed/);
   });
+});
+
+test('the good times between several outages do not count as an outage', () => {
+  const parts = { users: { is: 'clients', rate: '20/s', calls: 'api' }, api: { is: 'service', work: '5ms' } };
+  const { scenario } = expandShort({ parts, until: '10s' }, registry);
+  const once = follow(scenario, [3, { kind: 'pause', node: 'api', for: 2 * SECOND }]);
+  expect([once.outages, once.said]).toEqual([1, expect.stringMatching(/^The outage lasted/)]);
+  const [line] = summarise({ ...once, outages: 3 }, 'requests', plainNames, null).main;
+  expect(translate(line!.key, line!.args)).toMatch(/^There were 3 outages from \S+ s to \S+ s\.$/);
 });
 
 describe('Auto', () => {

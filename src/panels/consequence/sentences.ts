@@ -28,10 +28,14 @@ function pathText({ nodes }: Path, names: DisplayNames): string {
   return (labels.length > PATH_MAX ? [...labels.slice(0, 4), '…', ...labels.slice(-3)] : labels).join(' → ');
 }
 
-function tellOutage(outage: RunOutage, units: string, { followedUntil, leader, end }: Consequence): Sentence {
+function tellOutage(outage: RunOutage, units: string, { followedUntil, leader, end, outages }: Consequence): Sentence {
   const { from, to, failed, late, overdue } = outage;
   const kind = failed + late + overdue > 0 ? 'outage' : leader ? 'leaderless' : 'locked';
   const args = { units, counts: outageCounts(outage, translate), counted: shortInstant(end.time) };
+  if (outages > 1) {
+    const period = { count: outages, since: shortInstant(from), until: shortInstant(to ?? end.time) };
+    return { key: to === null ? 'consequence.outages.last' : 'consequence.outages', args: period };
+  }
   if (to !== null) return { key: `consequence.${kind}`, args: { ...args, span: formatSpan(to - from) } };
   if (followedUntil === null && failed > 0 && overdue === 0) return { key: 'consequence.outage.last', args };
   const lasting = { ...args, since: shortInstant(from), until: shortInstant(followedUntil ?? from) };
@@ -101,10 +105,11 @@ function tellDelay(
   return { key: 'consequence.delay', args: { ...args, window: formatSpan(window), until: shortInstant(end.time) } };
 }
 
-function tellPackets({ done, failed }: Consequence, unit: HeadlineUnit): Sentence {
-  if (unit !== 'packets') return { key: 'consequence.no-work', args: {} };
-  if (done + failed === 0) return { key: 'consequence.packets.idle', args: {} };
-  return { key: failed > 0 ? 'consequence.packets' : 'consequence.packets.none', args: { count: failed } };
+function tellPackets({ done, failed, fault, end }: Consequence, unit: HeadlineUnit): Sentence {
+  const args = { count: failed, since: shortInstant(fault.time), until: shortInstant(end.time) };
+  if (unit !== 'packets') return { key: 'consequence.no-work', args };
+  if (done + failed === 0) return { key: 'consequence.packets.idle', args };
+  return { key: failed > 0 ? 'consequence.packets' : 'consequence.packets.none', args };
 }
 
 /** What is wrong, or else the key event, each with its time. */

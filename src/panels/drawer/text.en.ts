@@ -62,7 +62,7 @@ export const texts = {
   'drop.removed': 'link or node removed',
   'drop.checksum': 'wrong checksum',
   'drop.connection': 'connection refused or broken',
-  'drop.hand': 'dropped by you',
+  'drop.hand': 'dropped on purpose',
 
   'stage-table.title': 'The network as tables',
   'stage-table.nodes': 'Nodes',

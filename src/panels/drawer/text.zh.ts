@@ -62,7 +62,7 @@ export const texts = {
   'drop.removed': '链路或节点被移除',
   'drop.checksum': '校验和不符',
   'drop.connection': '连接被拒绝或中断',
-  'drop.hand': '被你丢弃',
+  'drop.hand': '人为丢弃',
 
   'stage-table.title': '网络的表格视图',
   'stage-table.nodes': '节点',

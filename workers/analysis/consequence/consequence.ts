@@ -27,9 +27,13 @@ function readWork(kernel: Kernel): Reading {
   return { event: world.event - 1, time: world.time, work: folds.report(world, kernel.readingTime())! };
 }
 
+function outagesSince({ work }: Reading, fault: Nanoseconds): readonly RunOutage[] {
+  return work.outages.filter(({ to }) => to === null || to > fault);
+}
+
 /** The outages that end after the fault, as one. */
-function outageSince({ work }: Reading, fault: Nanoseconds): RunOutage | null {
-  const outages = work.outages.filter(({ to }) => to === null || to > fault);
+function outageSince(reading: Reading, fault: Nanoseconds): RunOutage | null {
+  const outages = outagesSince(reading, fault);
   return outages.length === 0 ? null : outages.reduce(joinOutages);
 }
 
@@ -133,6 +137,7 @@ export function* findConsequence(tape: Tape, event: number): Steps<Consequence |
     isOvertaken: !outage && nextFaultTime(kernel, fault) < end.time + folds.subject.window,
     waits: news.waits(time, end.event),
     outage,
+    outages: outagesSince(result, time).length,
     state: is.state,
     done: is.done - was.done,
     failed: Math.max(0, is.failed - was.failed),

@@ -81,6 +81,8 @@ export type Consequence = {
   readonly waits: readonly Wait[];
   /** All outages between the fault and the end of the analysed period, merged into one. */
   readonly outage: RunOutage | null;
+  /** How many they are. */
+  readonly outages: number;
   readonly state: WorkState;
   /**
    * How many requests or messages succeeded (`done`) and `failed` since the fault. Counts packets instead if the
