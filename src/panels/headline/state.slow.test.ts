@@ -134,6 +134,7 @@ test('a long backlog at one server of four does not become the median of the las
 });
 
 test.each([
+  ['message-cancellation', 0.085, /^No client waits: nothing done or failed so far$/],
   ['broker-poison', 6, /^Idle: 1 failed, no outage$/],
   ['broker-topic-exchange', 7, /^Idle: 36 waiting, no outage$/],
   ['balance-slow-start', 2.5, /^Just recovered: \d+ still overdue · outage from 1 s/],

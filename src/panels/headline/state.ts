@@ -66,6 +66,8 @@ function stateTitle(report: WorkReport, { unit }: HeadlineSubject, text: Transla
   const isAwaited = pending > 0 || agreement?.value === null;
   if (isWell(state) && state !== 'healthy' && isAwaited && done === 0) return text('headline.state.begins');
   if (state === 'idle' && overdue > 0) return text('headline.state.unfinished');
+  // Servers may still be at work on requests that their clients have cancelled.
+  if (state === 'idle' && unit === 'requests' && report.headline.offered === 0) return text('headline.state.no-client');
   if (isWell(state) || since === null) return text(`headline.state.${state}`);
   // Without work nothing fails or stalls, and nothing proves a recovery.
   if (agreement?.value !== null && hasRunOut(report)) {

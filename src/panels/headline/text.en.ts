@@ -37,6 +37,7 @@ export const texts = {
   'headline.state.failing': 'Failing',
   'headline.state.stalled': 'Stalled',
   'headline.state.idle': 'Idle',
+  'headline.state.no-client': 'No client waits',
   'headline.state.begun': 'Trouble building up',
   'headline.begun': 'in hindsight, an outage from {time}',
   'headline.state.trouble': 'In trouble',

@@ -36,6 +36,7 @@ export const texts = {
   'headline.state.failing': '部分失败',
   'headline.state.stalled': '中断',
   'headline.state.idle': '空闲',
+  'headline.state.no-client': '无客户端等待',
   'headline.state.begun': '问题正在酝酿',
   'headline.begun': '事后看，故障始于 {time}',
   'headline.state.trouble': '出现异常',

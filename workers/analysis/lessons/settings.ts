@@ -42,7 +42,9 @@ function checkLimit(parameter: Parameter, value: Json, max: number): void {
   if (value === null) throw fileError('lesson.setting-needed', { name, maximum });
   if (value === 0 && isBandwidth(parameter)) throw fileError('lesson.setting-unlimited', { name, maximum });
   const amount = Array.isArray(value) ? value.length : value;
-  if (typeof amount !== 'number' || amount > max) throw fileError('lesson.setting-max', { name, maximum });
+  if (typeof amount !== 'number' || amount > max) {
+    throw fileError(Array.isArray(value) ? 'lesson.setting-entries' : 'lesson.setting-max', { name, maximum });
+  }
 }
 
 const settingsOf = (allow: readonly Permission[]) => allow.filter((permission) => permission.kind === 'setting');

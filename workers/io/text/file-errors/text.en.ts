@@ -176,6 +176,7 @@ const plain = {
   'lesson.setting-needed': '{name} needs a value of at most {maximum}.',
   'lesson.setting-unlimited': '{name} may be at most {maximum}, and 0 means unlimited.',
   'lesson.setting-max': '{name} may be at most {maximum}.',
+  'lesson.setting-entries': '{name} may have at most {maximum} {maximum:entry|entries}.',
   'lesson.code': 'This task does not allow changing the code.',
   'lesson.code-name': 'The algorithm must keep its name, {name}.',
   'node.bundle': '{place}: this comment says where a file of the program ends, and is damaged.',

@@ -154,6 +154,7 @@ const plain: Plain = {
   'lesson.setting-needed': '请填写 {name}，最大为 {maximum}。',
   'lesson.setting-unlimited': '{name} 最大为 {maximum}，而 0 表示不限。',
   'lesson.setting-max': '{name} 最大为 {maximum}。',
+  'lesson.setting-entries': '{name} 最多只能有 {maximum} 项。',
   'lesson.code': '这个任务不允许修改代码。',
   'lesson.code-name': '算法的名称必须仍是 {name}。',
   'node.bundle': '{place}：这行注释标记程序中一个文件的结尾，但已损坏。',

@@ -8,6 +8,7 @@ import { registry } from '../../registry.ts';
 import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { cancellation, deadline } from '../scenarios/web/calls.ts';
 import { sizeOf } from './bytes.ts';
+import { callsCharts } from './charts.ts';
 
 function called(
   scenario: typeof deadline,
@@ -123,4 +124,17 @@ test('a cancellation takes 13 bytes, as it was recorded', () => {
   expect(sizeOf({ kind: 'Call', call: 1, timeout: 150 * MILLISECOND })).toBeGreaterThan(
     sizeOf({ kind: 'Call', call: 1, timeout: null }),
   );
+});
+
+test('a cancellation counts as ignored at once, while its handler is still busy', () => {
+  const scenario = applySettings(cancellation, { set: { heeds: false } }, registry);
+  expect(metric(run(scenario, 100 * MILLISECOND), 'handlersInVain')).toBe(1);
+});
+
+test('the bar of a service ends when it crashes', () => {
+  const { events, kernel } = run(deadline, 50 * MILLISECOND, [at(10 * MILLISECOND, { kind: 'crash', node: 'cart' })]);
+  const chart = callsCharts[0]!;
+  const value = events.reduce((before, event) => chart.step(before, event, kernel.worldView), chart.initial);
+  const [, cart] = chart.read(value, 50 * MILLISECOND, kernel.worldView).activity!;
+  expect(cart!.spans).toMatchObject([{ kind: 'works', until: 10 * MILLISECOND }]);
 });

@@ -2,7 +2,7 @@
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Span } from '../../shared/charts/spans.ts';
-import { configOf } from '../../shared/folds/access.ts';
+import { configOf, downedBy } from '../../shared/folds/access.ts';
 import { calls } from './protocol.ts';
 
 type Rows = readonly { readonly node: NodeId; readonly spans: readonly Span[] }[];
@@ -25,10 +25,14 @@ function withSpans(rows: Rows, node: NodeId, change: (spans: readonly Span[]) =>
 const activityChart: ChartFold<Rows> = {
   name: 'calls.activity',
   activity: true,
-  on: ['calls.call', 'calls.begin', 'calls.pass', 'calls.answer', 'calls.end', 'calls.stop', 'calls.vain'],
+  on: ['calls.call', 'calls.begin', ...ends, 'intervention', 'exit'],
   initial: [],
-  step(value, { node, time, effects }) {
+  step(value, event) {
+    const { node, time, effects } = event;
     let rows = value;
+    for (const down of downedBy(event)) {
+      rows = withSpans(rows, down, (spans) => spans.map((span) => ({ ...span, until: span.until ?? time })));
+    }
     for (const effect of effects) {
       if (effect.kind !== 'note' || node === null) continue;
       const text = String(effect.args['call']);

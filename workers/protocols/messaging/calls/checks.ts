@@ -1,7 +1,7 @@
 /** What must hold of calls, and what is measured. */
 import type { Invariant, Metric, Fold } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
-import { configOf } from '../../shared/folds/access.ts';
+import { configOf, triedBy } from '../../shared/folds/access.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { calls } from './protocol.ts';
 
@@ -46,13 +46,16 @@ const shrinks: Invariant = {
   },
 };
 
-export const callsInvariants: readonly Invariant[] = [oneStatus, shrinks];
+export const callsInvariants: readonly Invariant[] = [
+  oneStatus,
+  triedBy((event) => notesOf(event, 'calls.pass').some(({ timeout }) => timeout !== null), shrinks),
+];
 
 /** How calls ended, and how many handlers worked for a call that nobody waited for any more. */
 type Counts = { readonly ok: number; readonly failed: number; readonly vain: number };
 
 const counted: Fold<Counts> = {
-  on: ['calls.end', 'calls.vain'],
+  on: ['calls.end', 'calls.unheeded'],
   initial: { ok: 0, failed: 0, vain: 0 },
   step(value, event) {
     let { ok, failed, vain } = value;
@@ -60,7 +63,7 @@ const counted: Fold<Counts> = {
       if (status === 'OK') ok++;
       else failed++;
     }
-    vain += notesOf(event, 'calls.vain').length;
+    vain += notesOf(event, 'calls.unheeded').length;
     return { ok, failed, vain };
   },
 };

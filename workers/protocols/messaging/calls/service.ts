@@ -58,7 +58,8 @@ function worked(self: Process, state: ServiceState, task: Task): ServiceState {
   const to = nextOf(self);
   if (to === null) return answer(self, state, task, 'OK');
   const { call, timeout } = task;
-  const elapsed = self.bug('elapsed-not-deducted') ? 0 : self.monotonic - task.begunAt;
+  const isWhole = self.bug('elapsed-not-deducted');
+  const elapsed = isWhole ? 0 : self.monotonic - task.begunAt;
   // A deadline that has passed is sent as 0: the next service begins all the same.
   const left = timeout === null || !self.config.propagates ? null : Math.max(0, timeout - elapsed);
   const told = {
@@ -66,7 +67,8 @@ function worked(self: Process, state: ServiceState, task: Task): ServiceState {
     was: timeout === null ? null : millisecondsOf(timeout),
     elapsed: millisecondsOf(self.monotonic - task.begunAt),
   };
-  self.note('calls.pass', { node: self.id, to, call, ...told, ...(left === null && patient) });
+  const form = left === null ? patient : isWhole ? { form: 'whole' } : left === 0 && { form: 'spent' };
+  self.note('calls.pass', { node: self.id, to, call, ...told, ...form });
   self.send(to, { kind: 'Call', call, timeout: left });
   if (left !== null) self.setTimer(`below:${call}`, left);
   return { ...state, tasks: state.tasks.map((each) => (each === task ? { ...task, stage: 'waits' } : each)) };

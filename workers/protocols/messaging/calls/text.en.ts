@@ -9,8 +9,12 @@ export const texts = {
   'calls.begin.sentence_patient': '<n>{node}</n> starts handling a call from <n>{from}</n>. The call has no deadline.',
   'calls.begin.why': '<v>work</v>= <b>{work}</b> ms for call {call}',
   'calls.pass.sentence': '<n>{node}</n> now calls <n>{to}</n>, and passes on the time left until the deadline.',
+  'calls.pass.sentence_whole':
+    '<n>{node}</n> now calls <n>{to}</n>, and passes on the whole timeout that it was given.',
   'calls.pass.sentence_patient': '<n>{node}</n> now calls <n>{to}</n>, without a deadline.',
   'calls.pass.why': '<v>grpc-timeout</v>= {was} − {elapsed} = <b>{timeout}</b> ms',
+  'calls.pass.why_whole': '<v>grpc-timeout</v>= <b>{timeout}</b> ms, though {elapsed} ms have elapsed',
+  'calls.pass.why_spent': '<v>grpc-timeout</v>= <b>0</b> ms: {elapsed} ms have elapsed, and it had {was}',
   'calls.pass.why_patient': '<v>elapsed</v>= <b>{elapsed}</b> ms',
   'calls.answer.sentence': '<n>{node}</n> answers <n>{to}</n> with status {status}.',
   'calls.answer.why': '<v>took</v>= <b>{took}</b> ms for call {call}',
@@ -27,13 +31,12 @@ export const texts = {
   'calls.stop.sentence': '<n>{node}</n> learns that call {call} was cancelled, and stops working on it.',
   'calls.stop.sentence_expired': 'The deadline of call {call} has passed, and <n>{node}</n> stops working on it.',
   'calls.stop.why': '<v>worked or waited</v>= <b>{took}</b> ms',
-  'calls.unheeded.sentence':
-    'Call {call} was cancelled, but the handler on <n>{node}</n> does not check, and keeps working.',
+  'calls.unheeded.sentence': 'Call {call} was cancelled, but the handler on <n>{node}</n> does not check, and goes on.',
   'calls.unheeded.sentence_expired':
-    'The deadline of call {call} has passed, but the handler on <n>{node}</n> does not check, and keeps working.',
+    'The deadline of call {call} has passed, but the handler on <n>{node}</n> does not check, and goes on.',
   'calls.unheeded.why': '<v>so far</v>= <b>{took}</b> ms',
   'calls.vain.sentence':
-    '<n>{node}</n> has finished call {call}, but <n>{from}</n> is no longer waiting: the work was wasted.',
+    '<n>{node}</n> ends call {call}, for which <n>{from}</n> no longer waits: the work was wasted.',
   'calls.vain.why': '<v>took</v>= <b>{took}</b> ms',
   'calls.timer.next.next': '{node} makes the next call',
   'calls.timer.deadline.next': 'the deadline of {node} passes',
@@ -46,7 +49,7 @@ export const texts = {
   'calls.says.idle': 'idle',
   'role.handling': 'works',
   'calls.says.waits': 'waits for the next',
-  'role.wasting': 'works for nobody',
+  'role.wasting': 'busy for nobody',
   'calls.panel.calls': 'Calls',
   'calls.panel.tasks': 'Calls in progress',
   'calls.column.call': 'call',
@@ -66,7 +69,7 @@ export const texts = {
   'invariant.calls.deadline-shrinks.broken':
     '<n>{node}</n> passed on a timeout of {timeout} ms, though {elapsed} of its {was} ms had elapsed.',
   'metric.callsOk': 'Calls answered',
-  'metric.callsFailed': 'Calls given up',
+  'metric.callsFailed': 'Calls cancelled or failed',
   'metric.handlersInVain': 'Ignored cancellations',
   'rule.elapsed-not-deducted': 'The elapsed time is deducted before a deadline is passed on',
   'rule.late-reply-taken': 'An answer after the end of a call is ignored',

@@ -16,7 +16,11 @@ export const callsAppearance: ProtocolAppearance<Message> = {
   notes: {
     'calls.call': { weight: 82, slots: ['node', 'to', 'call', 'timeout'], forms: { patient: [] } },
     'calls.begin': { weight: 62, slots: ['node', 'from', 'call', 'work', 'timeout'], forms: { patient: [] } },
-    'calls.pass': { weight: 80, slots: ['node', 'to', 'call', 'timeout', 'was', 'elapsed'], forms: { patient: [] } },
+    'calls.pass': {
+      weight: 80,
+      slots: ['node', 'to', 'call', 'timeout', 'was', 'elapsed'],
+      forms: { patient: [], whole: [], spent: [] },
+    },
     'calls.answer': { weight: 60, slots: ['node', 'to', 'call', 'status', 'took'] },
     'calls.end': {
       weight: 92,

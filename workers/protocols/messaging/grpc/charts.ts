@@ -3,7 +3,7 @@ import type { ActivityRow, ChartFold } from '../../../core/model/presentation/ch
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { Span } from '../../shared/charts/spans.ts';
-import { configOf } from '../../shared/folds/access.ts';
+import { configOf, downedBy } from '../../shared/folds/access.ts';
 import { lengthOf } from './bytes.ts';
 import { grpc } from './protocol.ts';
 
@@ -39,6 +39,12 @@ function doingAfter(key: string, args: NoteArgs): Span['kind'] | null | undefine
   }
 }
 
+/** How many messages wait to be handled after a note; null: as before. A call that fails leaves none. */
+function waitingAfter(key: string, args: NoteArgs): number | null {
+  if (key === 'grpc.got' || key === 'grpc.handled') return Number(args['waiting']);
+  return key === 'grpc.stop' || (key === 'grpc.end' && args['status'] !== 'OK') ? 0 : null;
+}
+
 function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
   const doing = doingAfter(key, args);
   const last = row.spans.at(-1);
@@ -47,7 +53,7 @@ function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
   const spans = goesOn
     ? row.spans
     : [...ended, ...(doing === null ? [] : [{ kind: doing, from: time, until: null, text: '' }])].slice(-KEPT);
-  const waiting = key === 'grpc.got' || key === 'grpc.handled' ? Number(args['waiting']) : null;
+  const waiting = waitingAfter(key, args);
   return {
     ...row,
     spans,
@@ -76,10 +82,15 @@ const on = [
 const activityChart: ChartFold<readonly Row[]> = {
   name: 'grpc.activity',
   activity: true,
-  on,
+  on: [...on, 'intervention', 'exit'],
   initial: [],
-  step(value, { node, time, effects }) {
-    let rows = value;
+  step(value, event) {
+    const { node, time, effects } = event;
+    const down = downedBy(event);
+    let rows =
+      down.length === 0
+        ? value
+        : value.map((row) => (down.includes(row.node) ? after(row, 'grpc.stop', {}, time) : row));
     for (const effect of effects) {
       if (effect.kind !== 'note' || node === null || !on.includes(effect.key)) continue;
       const at = rows.findIndex((row) => row.node === node);

@@ -2,8 +2,8 @@ import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
-import { configOf } from '../../shared/folds/access.ts';
-import { counter } from '../../shared/folds/notes.ts';
+import { configOf, triedBy } from '../../shared/folds/access.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 import { grpc } from './protocol.ts';
 import { USUAL_WINDOW } from './settings.ts';
 import { countOf } from './state.ts';
@@ -76,11 +76,36 @@ const stops: Invariant<readonly string[]> = {
   },
 };
 
-export const grpcInvariants: readonly Invariant[] = [inWindow, isWhole, stops];
+export const grpcInvariants: readonly Invariant[] = [
+  inWindow,
+  triedBy((event) => notesOf(event, 'grpc.end').some(({ status }) => status === 'OK'), isWhole),
+  triedBy((event) => notesOf(event, 'grpc.stop').length > 0, stops),
+];
+
+/**
+ * Counts the messages of streams, without the single request or answer of the other side.
+ * @param sender the slot of the note that names the message's sender
+ */
+function streamed(name: string, key: string, sender: 'node' | 'peer'): Metric<{ readonly [sender: string]: number }> {
+  return {
+    name,
+    on: [key],
+    initial: {},
+    step: (counts, event) =>
+      notesOf(event, key)
+        .map((args) => String(args[sender]))
+        .reduce((all, node) => ({ ...all, [node]: (lookUp(all, node) ?? 0) + 1 }), counts),
+    read: (counts, worldView) =>
+      Object.entries(counts).reduce((sum, [node, count]) => {
+        const config = configOf(grpc, worldView, node);
+        return config && (config.streams === 'both' || config[config.streams] === node) ? sum + count : sum;
+      }, 0),
+  };
+}
 
 export const grpcMetrics: readonly Metric[] = [
-  counter('streamedMessages', 'grpc.send'),
-  counter('handledMessages', 'grpc.handled'),
+  streamed('streamedMessages', 'grpc.send', 'node'),
+  streamed('handledMessages', 'grpc.handled', 'peer'),
 ];
 
 export const grpcBugs: readonly BugSwitch[] = [

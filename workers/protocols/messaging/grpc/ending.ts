@@ -51,14 +51,16 @@ export function stop(self: Process, state: State, status: Status): State {
     peer,
     outgoing: { made, sent },
   } = state;
+  const goesOn = self.bug('cancellation-ignored');
   self.note('grpc.stop', {
     node: self.id,
     peer,
     sent,
     unsent: made - sent,
     ...(status !== 'CANCELLED' && { form: status === 'UNAVAILABLE' ? 'broken' : 'expired' }),
+    ...(goesOn && { form: 'ignored' }),
   });
-  if (self.bug('cancellation-ignored')) return state;
+  if (goesOn) return state;
   for (const timer of ['make', 'handle', 'deadline'] as const) self.clearTimer(timer);
   return { ...state, phase: 'over', status };
 }

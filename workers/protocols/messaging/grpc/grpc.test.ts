@@ -7,7 +7,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { encode } from '../../../wire/codec.ts';
 import { grpc as grpcWire } from '../../../wire/codecs/web/grpc.ts';
 import { registry } from '../../registry.ts';
-import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { stream } from '../scenarios/stream.ts';
 import { grpcStreamBytes, sizeOf } from './bytes.ts';
 import type { Data } from './state.ts';
@@ -95,4 +95,13 @@ test('the delay of a message includes its wait for the window, so a small window
     return kernel.folds.headline(kernel.world)!;
   });
   expect(small!.delayMeanMs).toBeCloseTo(large!.delayMeanMs!, 0);
+});
+
+test.each([
+  ['server', 40],
+  ['client', 40],
+  ['both', 80],
+])('the metrics count the messages of the stream of the %s, and no single request or answer', (streams, count) => {
+  const done = streamed({ streams });
+  expect([metric(done, 'streamedMessages'), metric(done, 'handledMessages')]).toEqual([count, count]);
 });

@@ -21,8 +21,8 @@ export const grpcHeadline = timedByNotes({
     'grpc.end'(work, { status }) {
       if (status !== 'OK') endOpenMessages(work, status === 'CANCELLED');
     },
-    // The server sends on until it learns of the end. Its note has a form unless the client has cancelled.
-    'grpc.stop': (work, { form }) => endOpenMessages(work, form === undefined),
+    // The server sends on until it learns of the end. Only a cancellation comes as a message.
+    'grpc.stop': (work, _args, { event }) => endOpenMessages(work, event.input.kind === 'receive'),
   },
   on: ['timer'],
   observe(work, { event, worldView }) {

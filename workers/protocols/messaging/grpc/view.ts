@@ -7,6 +7,7 @@ const about = ['node', 'peer', 'number'];
 export const grpcAppearance: ProtocolAppearance<Message> = {
   spelling: 'gRPC',
   nodes: { disc: { name: 'grpc.node.program', outline: 'disc' } },
+  roles: { caller: { look: 'open', hue: 'slate' }, callee: { look: 'open', hue: 'slate' } },
   glyphs: {
     HEADERS: { shape: 'diamond', hue: 'orange' },
     SETTINGS: { shape: 'dot', hue: 'slate' },
@@ -27,7 +28,11 @@ export const grpcAppearance: ProtocolAppearance<Message> = {
     'grpc.update': { weight: 72, slots: ['node', 'peer', 'increment'] },
     'grpc.finish': { weight: 84, slots: ['node', 'peer', 'status', 'sent'] },
     'grpc.end': { weight: 94, slots: ['node', 'status', 'got', 'took'], forms: { failed: [] } },
-    'grpc.stop': { weight: 88, slots: ['node', 'peer', 'sent', 'unsent'], forms: { expired: [], broken: [] } },
+    'grpc.stop': {
+      weight: 88,
+      slots: ['node', 'peer', 'sent', 'unsent'],
+      forms: { expired: [], broken: [], ignored: [] },
+    },
     'grpc.late': { weight: 50, slots: ['node', 'number'] },
   },
 };

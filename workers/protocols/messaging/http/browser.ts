@@ -109,7 +109,8 @@ export function reconnect(
     const isUnknown = file.path === ORDERS && !self.bug('post-repeated');
     const lost = isUnknown ? { form: 'unknown' } : file.again && { form: 'given-up' };
     const failure = certificateError === undefined ? lost : { form: 'certificate', error: certificateError };
-    self.note('http.broken', { node: self.id, server, path: file.path, read: file.read, ...failure });
+    const form = failure ?? (file.path === ORDERS && { form: 'post' });
+    self.note('http.broken', { node: self.id, server, path: file.path, read: file.read, ...form });
     return failure
       ? askNext(self, { ...before, failed: before.failed + 1 }, connection)
       : get(self, before, file.path, connection, file);
@@ -157,7 +158,8 @@ export function receiveAtBrowser(self: Process, state: BrowserState, from: strin
     worked: millisecondsOf(worked, 100),
     way: millisecondsOf(took - worked, 100),
   };
-  self.note('http.done', { node: self.id, path: file.path, of, took: millisecondsOf(took, 100), ...parts });
+  const lookup = file.path === PAGE && state.lookedUpAt !== undefined && { form: 'looked-up' };
+  self.note('http.done', { node: self.id, path: file.path, of, took: millisecondsOf(took, 100), ...lookup, ...parts });
   return outcome ? after : goOn(self, after, file);
 }
 
@@ -217,6 +219,7 @@ export function leave(self: Process, state: BrowserState, last: number): Browser
   const refused = state.files.filter(isUnanswered);
   const args = { node: self.id, last, again: refused.length };
   if (!hasSpare(self)) self.note('http.told-away', { ...args, form: 'alone' });
+  else if (refused.some(({ stream }) => stream <= last)) self.note('http.told-away', { ...args, form: 'all' });
   else if (last === LARGEST) self.note('http.told-away', { ...args, form: 'notice' });
   else self.note('http.told-away', refused.length === 0 ? { ...args, form: 'none' } : args);
   const after: BrowserState = { ...state, leaves: true, files: state.files.filter((file) => !refused.includes(file)) };

@@ -2,7 +2,8 @@ import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import { configOf, isEventOf, stateOf } from '../../shared/folds/access.ts';
+import { configOf, isEventOf, stateOf, triedBy } from '../../shared/folds/access.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 import { http } from './protocol.ts';
 import { USUAL_WINDOW } from './settings.ts';
 import type { Data } from './state.ts';
@@ -176,7 +177,21 @@ const orderedOnce: Invariant<Ordered> = {
   },
 };
 
-export const httpInvariants: readonly Invariant[] = [inOrder, inTurn, isWhole, inWindow, once, orderedOnce];
+export const httpInvariants: readonly Invariant[] = [
+  inOrder,
+  triedBy((event) => dataOf(event)?.data.version === '1.1', inTurn),
+  triedBy((event) => dataOf(event)?.data.chunk !== undefined, isWhole),
+  triedBy(
+    (event, worldView) => dataOf(event) !== null && windowsOf(configOf(http, worldView, event.node!)!) !== null,
+    inWindow,
+  ),
+  triedBy(
+    (event, worldView) =>
+      notesOf(event, 'http.answer').length > 0 && configOf(http, worldView, event.node!)!.server !== event.node,
+    once,
+  ),
+  triedBy((event) => notesOf(event, 'http.answer').some(({ form }) => form === 'created'), orderedOnce),
+];
 
 /** The newest value of a note's argument. */
 function noted(name: string, key: string, argument: string): Metric<number | null> {

@@ -5,7 +5,7 @@ import { http } from './protocol.ts';
 
 /**
  * From when the browser wants a file to its last byte, with the wait for a free connection. A broken request has a
- * `form` unless it is repeated.
+ * `form` unless it is a GET that is repeated.
  */
 export const httpHeadline = timedByNotes({
   unit: 'requests',
@@ -20,7 +20,7 @@ export const httpHeadline = timedByNotes({
     },
     'http.unresolved': (work, { node, path }) => work.fail(keyOf(node, path)),
     'http.broken': (work, { node, path, form }) => {
-      if (form === undefined) return;
+      if (form === undefined || form === 'post') return;
       work.request(keyOf(node, path));
       work.fail(keyOf(node, path));
     },

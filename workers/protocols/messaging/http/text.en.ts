@@ -9,7 +9,7 @@ export const texts = {
   'http.get.why_post':
     '<v>Content-Length</v>= <b>{length}</b>: so <n>{server}</n> knows where the body ends; connection {connection}',
   'http.answer.sentence': '<n>{node}</n> begins to answer the request for <b>{path}</b>.',
-  'http.answer.why': '<v>length</v>= <b>{of}</b> {of:byte|bytes}; connection <b>{connection}</b>',
+  'http.answer.why': '<v>connection</v>= <b>{connection}</b>',
   'http.answer.sentence_created': '<n>{node}</n> has stored the order, and its answer will be <b>201 Created</b>.',
   'http.answer.why_created': '<v>Location</v>= <b>{location}</b>: the address of the new order',
   'http.answer.sentence_refused':
@@ -55,6 +55,8 @@ export const texts = {
     '<v>GOAWAY</v>= last stream <b>{last}</b>, the highest possible: no request is refused yet',
   'http.told-away.sentence':
     '<n>{node}</n> sends <b>{again}</b> {again:request|requests} to another server: this one will not process {again:it|them}.',
+  'http.told-away.sentence_all':
+    '<n>{node}</n> sends every unanswered request to another server, whether or not this one processes it.',
   'http.told-away.sentence_notice':
     '<n>{node}</n> learns that the server will shut down: its next requests go to another one.',
   'http.told-away.sentence_none':
@@ -68,11 +70,15 @@ export const texts = {
     '<n>{node}</n> ignores the request for <b>{path}</b>, which the client sent before it got the GOAWAY.',
   'http.ignore.why': '<v>stream</v>= <b>{stream}</b> > last stream {last}',
   'http.done.sentence': '<n>{node}</n> has received the whole response for <b>{path}</b>, {took} ms after its request.',
+  'http.done.sentence_looked-up':
+    '<n>{node}</n> has received the whole response for <b>{path}</b>, {took} ms after its DNS query.',
   'http.done.why': '<v>length</v>= <b>{of}</b> {of:byte|bytes}',
-  'http.broken.sentence': '<n>{node}</n> has lost its connection to <n>{server}</n>, and requests <b>{path}</b> again.',
+  'http.broken.sentence':
+    'The connection to <n>{server}</n> has failed, and <n>{node}</n> requests <b>{path}</b> again.',
   'http.broken.sentence_given-up':
-    '<n>{node}</n> has lost its connection to <n>{server}</n> again, and gives up on <b>{path}</b>.',
+    'The connection to <n>{server}</n> has failed again, and <n>{node}</n> gives up on <b>{path}</b>.',
   'http.broken.why': '<v>discarded</v>= {read} {read:byte|bytes}; GET is idempotent, so a retry is safe',
+  'http.broken.why_post': '<v>POST</v>is not idempotent: the retry can place the order twice',
   'http.broken.why_given-up': '<v>tries</v>= <b>2</b>: a failed retry is not retried automatically',
   'http.broken.sentence_certificate':
     'The request of <n>{node}</n> for <b>{path}</b> fails: a certificate was refused in the TLS handshake with <n>{server}</n>.',
@@ -93,17 +99,17 @@ export const texts = {
   'http.broken.sentence_unknown':
     'The connection to <n>{server}</n> is broken, and <n>{node}</n> does not know whether its order was accepted.',
   'http.broken.why_unknown': '<v>POST</v>is not retried automatically: that could place the order twice',
-  'http.complete.sentence': '<n>{node}</n> has loaded the whole page, {took} ms after its first request.',
-  'http.complete.why': '<v>files</v>= <b>{files}</b> over HTTP/<b>{version}</b>',
+  'http.complete.sentence': '<n>{node}</n> has loaded the whole page, {took} ms after it began.',
+  'http.complete.why': '<v>files</v>= <b>{files}</b>, the page included',
   'http.timer.write.next': '{node} writes the next piece',
   'http.timer.make.next': '{node} has prepared a response',
   'http.timer.find.next': '{node} finds the next file in the page',
-  'http.timer.take.next': 'the program on {node} continues reading',
-  'http.timer.away.next': '{node} shuts down',
+  'http.timer.take.next': 'the program on {node} begins to read a file',
+  'http.timer.away.next': '{node} sends a GOAWAY',
   'http.node.program': 'program',
-  'http.says.files': 'files complete: {done} of {of}',
+  'http.says.files': 'responses: {done} of {of}',
   'http.says.leaves': 'shutting down',
-  'http.says.answers': '{ready} of {of} ready',
+  'http.says.answers': '{ready} of {of} ready to send',
   'role.server': 'server',
   'http.panel.answers': 'Responses in progress',
   'http.panel.window': 'window of the connection: {window}',
@@ -157,7 +163,7 @@ export const texts = {
   'metric.pageCompleteMs': 'Page complete (ms)',
   'setting.http.looksUp': 'DNS lookup first',
   'setting.http.version': 'HTTP version',
-  'setting.http.connections': 'HTTP/1.1 connections',
+  'setting.http.connections': 'connections (HTTP/2 always uses one)',
   'setting.http.fileBytes': 'bytes of the files',
   'setting.http.pageBytes': 'bytes of the page',
   'setting.http.posts': 'order to post (JSON)',

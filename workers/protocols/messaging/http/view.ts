@@ -43,17 +43,25 @@ export const httpAppearance: ProtocolAppearance<Message> = {
       forms: { connection: [] },
     },
     'http.go-away': { weight: 88, slots: ['node', 'last'], forms: { notice: [] } },
-    'http.told-away': { weight: 86, slots: ['node', 'last', 'again'], forms: { notice: [], none: [], alone: [] } },
+    'http.told-away': {
+      weight: 86,
+      slots: ['node', 'last', 'again'],
+      forms: { notice: [], none: [], alone: [], all: [] },
+    },
     'http.ignore': { weight: 83, slots: ['node', 'path', 'stream', 'last'] },
     'http.done': {
       weight: 78,
       slots: ['node', 'path', 'of', 'took'],
-      forms: { created: [...outcomes.created, 'worked', 'way'], refused: [...outcomes.refused, 'worked', 'way'] },
+      forms: {
+        'looked-up': [],
+        created: [...outcomes.created, 'worked', 'way'],
+        refused: [...outcomes.refused, 'worked', 'way'],
+      },
     },
     'http.broken': {
       weight: 88,
       slots: ['node', 'server', 'path', 'read'],
-      forms: { 'given-up': [], unknown: [], certificate: ['error'], gone: [] },
+      forms: { post: [], 'given-up': [], unknown: [], certificate: ['error'], gone: [] },
     },
     'http.drop': { weight: 87, slots: ['node', 'browser', 'path', 'left'] },
     'http.complete': { weight: 92, slots: ['node', 'version', 'files', 'took'] },

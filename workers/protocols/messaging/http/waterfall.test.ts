@@ -105,3 +105,10 @@ test('an order that the server refuses shows the status, and is not called done'
     { key: 'http.activity.refused', args: { refusal: '400 Bad Request' } },
   ]);
 });
+
+test('a browser that has crashed waits for nothing', () => {
+  const interventions = [happens('crash', 60 * MILLISECOND, { kind: 'crash', node: 'C' })];
+  const [page] = rowsOf({ ...chunks, interventions });
+  expect(page!.spans.at(-1)!.until).toBe(60 * MILLISECOND);
+  expect(page!.says).toEqual([{ key: 'http.activity.failed' }]);
+});

@@ -9,7 +9,7 @@ import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Span } from '../../shared/charts/spans.ts';
-import { configOf, isEventOf, isMessageOf } from '../../shared/folds/access.ts';
+import { configOf, downedBy, isEventOf, isMessageOf } from '../../shared/folds/access.ts';
 import { quic } from '../quic/protocol.ts';
 import { tcp } from '../tcp/protocol.ts';
 import { tls } from '../tls/protocol.ts';
@@ -225,13 +225,17 @@ const others: readonly string[] = [
 export const waterfall: ChartFold<Value> = {
   name: 'http.waterfall',
   activity: true,
-  on: [...own, ...others, 'start'],
+  on: [...own, ...others, 'start', 'intervention', 'exit'],
   initial: { browser: '', rows: [], opening: [] },
   step(before, event, worldView) {
     let value = before;
     const { effects, time, node } = event;
     // A browser that starts again loads the page anew.
     if (event.input.kind === 'start' && event.process === 'http' && node === value.browser) value = waterfall.initial;
+    if (downedBy(event).includes(value.browser)) {
+      const rows = value.rows.map((row) => (row.took === null ? after(row, 'http.broken', {}, time) : row));
+      return { ...value, rows };
+    }
     for (const effect of effects) {
       if (effect.kind !== 'note') continue;
       const { key, args } = effect;

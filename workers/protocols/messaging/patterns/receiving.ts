@@ -135,7 +135,7 @@ export function putInLine(self: Process, state: State, job: Job): State {
     arrived: state.arrived + 1,
     line: tableSet(state.line, numberKey(state.arrived + 1), job),
   });
-  if (after.working === null) return startNext(self, after);
+  if (after.working === null) return startNext(self, after, true);
   const name = job.data.of ?? job.data;
   self.note('patterns.wait', {
     node: self.id,
@@ -147,8 +147,11 @@ export function putInLine(self: Process, state: State, job: Job): State {
   return after;
 }
 
-/** Begins to handle the first one in the line. */
-function startNext(self: Process, state: State): State {
+/**
+ * Begins to handle the first one in the line.
+ * @param isNew whether it has joined the line in this event
+ */
+function startNext(self: Process, state: State, isNew = false): State {
   const first = tableFirst(state.line);
   if (!first) return changed(state, { working: null });
   const { key, value: job } = first;
@@ -160,7 +163,7 @@ function startNext(self: Process, state: State): State {
     working: { job, startedAt: self.now, until: self.now + takes },
   });
   const waited = (self.monotonic - job.since) / MILLISECOND;
-  self.note(waited === 0 ? 'patterns.handle' : 'patterns.next', {
+  self.note(isNew && waited === 0 ? 'patterns.handle' : 'patterns.next', {
     node: self.id,
     origin: name.origin,
     message: labelOf(name),

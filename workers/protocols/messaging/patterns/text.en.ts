@@ -10,10 +10,9 @@ export const texts = {
   'patterns.blocked.why': '<v>not answered yet</v>= <b>{underway}</b>; waiting to be sent <b>{waiting}</b>',
   'patterns.answered.sentence': '<n>{node}</n> receives the answer to message <b>{message}</b> and stops waiting.',
   'patterns.answered.why':
-    '<v>waited</v>= round trip to the next node <b>{way}</b> + until it answered <b>{spent}</b> = <b>{took}</b> ms; unanswered: <b>{underway}</b>',
-  'patterns.acknowledged.sentence': '<n>{node}</n> knows that message <b>{message}</b> has arrived.',
-  'patterns.acknowledged.why':
-    '<v>took</v>= round trip <b>{way}</b> + at the receiver <b>{spent}</b> = <b>{took}</b> ms; in flight: <b>{underway}</b>',
+    '<v>waited</v>= round trip (and any retries) <b>{way}</b> + until the next node answered <b>{spent}</b> = <b>{took}</b> ms; unanswered: <b>{underway}</b>',
+  'patterns.acknowledged.sentence': '<n>{node}</n> receives the acknowledgement of message <b>{message}</b>.',
+  'patterns.acknowledged.why': '<v>took</v>= <b>{took}</b> ms since it was first sent; in flight: <b>{underway}</b>',
   'patterns.again.sentence':
     '<n>{node}</n> has no acknowledgement from <n>{to}</n>, and resends message <b>{message}</b> of <n>{origin}</n>.',
   'patterns.again.why': '<v>waited</v>= <b>{waited}</b> ms; attempt <b>{attempt}</b> of <b>{tries}</b>',
@@ -39,7 +38,7 @@ export const texts = {
     '<n>{node}</n> stops waiting for missing messages, and goes on with message <b>{message}</b> from <n>{origin}</n>.',
   'patterns.skip.why': '<v>waited</v>= <b>{waited}</b> ms: the missing ones count as lost',
   'patterns.late.sentence':
-    'Message <b>{message}</b> from <n>{origin}</n> reaches <n>{node}</n> too late: it has already been skipped.',
+    'Message <b>{message}</b> from <n>{origin}</n> reaches <n>{node}</n> after its turn in the order, and is discarded.',
   'patterns.known.sentence':
     '<n>{node}</n> already has message <b>{message}</b> from <n>{origin}</n>, and discards this copy.',
   'patterns.known.why': '<v>this copy</v> came from <n>{from}</n>',
@@ -57,13 +56,13 @@ export const texts = {
   'patterns.says.waits': 'waits',
   'patterns.says.unsent': 'waits, {messages} unsent',
   'patterns.says.holds': 'holds back {messages}',
-  'patterns.sum.waiting': '<v>wait at the receiver</v> = {sum} ms ÷ {begun} messages = <b>{mean} ms</b>',
+  'patterns.sum.waiting': '<v>mean wait at receivers</v> <b>{mean} ms</b>',
   'patterns.sum.delay':
     '<v>mean network delay</v> = queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
   'patterns.sum.delay_retries':
     '<v>mean network delay</v> = queueing and retries {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
   'patterns.sum.throughput': '<v>throughput</v> {bytes} B ÷ {time} ms = <b>{rate} kB/s</b>',
-  'patterns.sum.reliability': '<v>network reliability</v> {delivered} ÷ {sent} = <b>{part} %</b>',
+  'patterns.sum.reliability': '<v>delivered</v> {delivered} ÷ {sent} = <b>{part} %</b>',
   'patterns.sum.retrying': '<v>delivered so far</v> {delivered} ÷ {sent} = <b>{part} %</b>, {waiting} awaiting a retry',
   'patterns.sum.copies':
     '<v>cost</v> {copies} {copies:copy|copies} ÷ {wanted} {wanted:delivery|deliveries} due = <b>{each}</b>',
@@ -76,6 +75,7 @@ export const texts = {
   'patterns.activity.waiting': '{messages} queued',
   'patterns.activity.held-back': '{messages} held back',
   'patterns.activity.missing': '{messages} dropped',
+
   'patterns.node.publisher': 'publisher',
   'patterns.node.broker': 'broker',
   'patterns.node.subscriber': 'subscriber',
@@ -86,11 +86,11 @@ export const texts = {
   'patterns.panel.underway': 'Not answered yet',
   'patterns.panel.line': 'Queue',
   'patterns.panel.order': 'Vector clock: last message of each sender',
-  'patterns.field.due': 'to send',
+  'patterns.field.due': 'due so far',
   'patterns.field.begun': 'sent',
   'patterns.field.stream': '<n>{stream}</n>',
   'patterns.field.underway': 'in flight',
-  'patterns.field.waits': 'waits for an answer to',
+  'patterns.field.waits': 'answers awaited',
   'patterns.column.place': 'place',
   'patterns.column.message': 'message',
   'patterns.column.origin': 'sender',
@@ -107,11 +107,11 @@ export const texts = {
   'setting.spread': 'spread of broadcasts',
   'setting.spread.group.spread': 'A node passes a broadcast on …',
   'setting.spread.flood': 'Flood',
-  'setting.spread.flood.how': 'to all its neighbours, the first time it gets it',
+  'setting.spread.flood.how': 'to all its other neighbours, the first time it gets it',
   'setting.spread.tree': 'Tree',
   'setting.spread.tree.how': 'only over links that have brought something new',
   'setting.spread.blind': 'Blind copies',
-  'setting.spread.blind.how': 'to all its neighbours, every time it gets it',
+  'setting.spread.blind.how': 'to all its other neighbours, every time it gets it',
   'setting.delivery': 'delivery guarantee',
   'setting.delivery.group.delivery': 'A message is handled …',
   'setting.delivery.at-most-once': 'At most once',

@@ -13,13 +13,13 @@ export const texts = {
   'quic.gap.sentence': 'Stream <b>{stream}</b> has a gap at <n>{node}</n>, but the other streams can still be read.',
   'quic.gap.why': '<v>missing from byte</v>= <b>{missing}</b>; datagrams that wait for it: <b>{waiting}</b>',
   'quic.lost.sentence':
-    '<n>{node}</n> declares datagram <b>{number}</b> lost, and retransmits its data for stream <b>{stream}</b>.',
+    '<n>{node}</n> declares datagram <b>{number}</b> lost: its data for stream <b>{stream}</b> has to be sent again.',
   'quic.lost.why': '<v>acknowledged</v>= <b>{largest}</b>, which left later than {number}',
   'quic.probe.sentence':
     '<n>{node}</n> has received no acknowledgement from <n>{peer}</n> in time, and retransmits as a probe.',
   'quic.probe.why': '<v>waited</v>= <b>{waited}</b> ms; try {tries}',
   'quic.reset.sentence': '<n>{peer}</n> no longer has any state for this connection, so <n>{node}</n> closes it.',
-  'quic.timer.probe.next': '{node} sends a probe',
+  'quic.timer.probe.next': 'the probe timer of {node} expires',
   'quic.timer.acknowledge.next': '{node} sends a delayed ACK',
   'quic.timer.late.next': '{node} declares a late datagram lost',
   'quic.node.host': 'host',

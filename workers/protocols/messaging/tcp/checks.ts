@@ -6,7 +6,7 @@ import { joinNames } from '../../../core/util/names.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
-import { stateOf, configOf } from '../../shared/folds/access.ts';
+import { stateOf, configOf, triedBy } from '../../shared/folds/access.ts';
 import { endOf, firstMissing, onSegments, received, sent, withArrival, type Arrivals } from './checks/arrivals.ts';
 import { isOfPeer } from './initial.ts';
 import { connectionKey } from './connection-key.ts';
@@ -146,4 +146,10 @@ const readAsWritten: Invariant<Read> = {
   },
 };
 
-export const tcpInvariants: readonly Invariant[] = [readAsWritten, acknowledgedArrived, windowRespected];
+const bringsData = (event: TapeEvent): boolean => (received(event)?.segment.length ?? 0) > 0;
+
+export const tcpInvariants: readonly Invariant[] = [
+  triedBy(bringsData, readAsWritten),
+  triedBy(bringsData, acknowledgedArrived),
+  triedBy((event) => sent(event).some(({ segment }) => segment.length > 0), windowRespected),
+];

@@ -59,14 +59,17 @@ export function close(draft: Draft, effects: ConnectionEffects): void {
   send(draft, effects);
 }
 
-/** Sends what may be sent now. */
-export function send(draft: Draft, effects: ConnectionEffects): void {
+/**
+ * Sends what may be sent now.
+ * @param closes whether the program closes next, which releases a small segment
+ */
+export function send(draft: Draft, effects: ConnectionEffects, closes = false): void {
   if (isOpening(draft)) return;
   const { sending } = draft;
   const from = sending.next;
   const outcome = transmit(draft, effects);
   keepWaiting(draft, effects, outcome);
-  noteSent(draft, effects, from, outcome);
+  if (outcome.fresh > 0 || !closes) noteSent(draft, effects, from, outcome);
 }
 
 /** A segment has come. */

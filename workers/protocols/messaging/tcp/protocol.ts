@@ -203,7 +203,7 @@ function say(
   return change(self, ready, tableGet(ready.speaking, socket)!, (draft, effects) => {
     if (bytes > 0) write(draft, bytes, content);
     // As with a socket, the FIN joins only data that still waits when the program closes.
-    send(draft, effects);
+    send(draft, effects, isLast);
     if (isLast) close(draft, effects);
   });
 }

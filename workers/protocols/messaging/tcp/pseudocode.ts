@@ -59,8 +59,8 @@ export const pseudocode: Pseudocode = {
         },
         {
           code: {
-            en: '  after recovery: cwnd = ssthresh (Tahoe: 1, at once)',
-            zh: '  恢复后 cwnd = ssthresh（Tahoe: 立即降为 1）',
+            en: '  after recovery: cwnd = ssthresh (timeout, Tahoe: from 1)',
+            zh: '  恢复后 cwnd = ssthresh（超时或 Tahoe: 从 1 增长）',
           },
           notes: ['tcp.mended'],
           variables: { cwnd: '{window}', ssthresh: '{threshold}' },

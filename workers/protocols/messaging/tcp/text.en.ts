@@ -70,7 +70,7 @@ export const texts = {
   'tcp.acknowledged-steadily.sentence':
     '<n>{peer}</n> has everything up to byte {until}. <n>{node}</n> is in congestion avoidance.',
   'tcp.acknowledged-steadily.why':
-    '<v>window</v><b>{was}</b> → <b>{window}</b> {window:segment|segments}: at or above the threshold of <b>{threshold}</b>, one more each round trip',
+    '<v>window</v><b>{was}</b> → <b>{window}</b> {window:segment|segments}: at or above the threshold of <b>{threshold}</b>, at most one more each round trip',
   'tcp.acknowledged-steadily.why_cubic':
     '<v>window</v><b>{was}</b> → <b>{window}</b> {window:segment|segments}: at or above the threshold of <b>{threshold}</b>, it follows CUBIC’s curve',
   'tcp.duplicate.sentence': '<n>{node}</n> gets a duplicate ACK: <n>{peer}</n> is still waiting for byte {ack}.',
@@ -101,7 +101,7 @@ export const texts = {
   'tcp.mended.sentence':
     '<n>{node}</n> leaves loss recovery: everything sent before the loss was noticed is acknowledged.',
   'tcp.mended.why': '<v>window</v>= <b>{window}</b> {window:segment|segments}; slow start threshold <b>{threshold}</b>',
-  'tcp.undo.sentence': 'The segment was late, not lost: <n>{node}</n> restores its congestion window.',
+  'tcp.undo.sentence': 'The segment was not lost after all: <n>{node}</n> restores its congestion window.',
   'tcp.undo.why':
     '<v>window</v>= <b>{window}</b> {window:segment|segments}; the ACK echoes a timestamp from before the retransmission',
   'tcp.timeout.sentence':

@@ -55,7 +55,7 @@ export const texts = {
   'tcp.acknowledged.why_threshold': '<v>窗口</v><b>{was}</b> → <b>{window}</b> 段：已达到阈值 <b>{threshold}</b>',
   'tcp.acknowledged-steadily.sentence': '<n>{peer}</n> 已收齐前 {until} 字节，<n>{node}</n> 处于拥塞避免阶段。',
   'tcp.acknowledged-steadily.why':
-    '<v>窗口</v><b>{was}</b> → <b>{window}</b> 段：达到 <b>{threshold}</b> 之后，每个往返只加一段',
+    '<v>窗口</v><b>{was}</b> → <b>{window}</b> 段：达到 <b>{threshold}</b> 之后，每个往返最多加一段',
   'tcp.acknowledged-steadily.why_cubic':
     '<v>窗口</v><b>{was}</b> → <b>{window}</b> 段：达到 <b>{threshold}</b> 之后，按 CUBIC 的曲线增长',
   'tcp.duplicate.sentence': '<n>{node}</n> 收到重复确认：<n>{peer}</n> 仍在等待第 {ack} 字节。',
@@ -79,7 +79,7 @@ export const texts = {
   'tcp.again.why': '<v>在途</v>= <b>{flying}</b> ≤ 窗口 <b>{window}</b>',
   'tcp.mended.sentence': '发现丢包之前发出的数据都已确认，<n>{node}</n> 退出丢包恢复。',
   'tcp.mended.why': '<v>窗口</v>= <b>{window}</b> 段；慢启动阈值 <b>{threshold}</b>',
-  'tcp.undo.sentence': '报文段只是迟到，并未丢失：<n>{node}</n> 恢复原来的拥塞窗口。',
+  'tcp.undo.sentence': '报文段其实没有丢失：<n>{node}</n> 恢复原来的拥塞窗口。',
   'tcp.undo.why': '<v>窗口</v>= <b>{window}</b> 段；确认回显的时间戳早于重传',
   'tcp.timeout.sentence': '<n>{node}</n> 的重传定时器到期：从第 {seq} 字节起重传，拥塞窗口降为一段。',
   'tcp.timeout.why':

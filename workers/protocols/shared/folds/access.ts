@@ -77,6 +77,11 @@ export function isMessageOf<Config, State, Message extends Json, Timer extends s
   return carried.process === protocol.name;
 }
 
+/** The nodes that go down at the event. */
+export function downedBy({ effects }: TapeEvent): readonly NodeId[] {
+  return effects.flatMap((effect) => (effect.kind === 'node' && !effect.up ? [effect.node] : []));
+}
+
 /** The node whose disk the event destroys; null if there is none. */
 export function diskLostBy({ input }: TapeEvent): NodeId | null {
   const action = input.kind === 'intervention' ? input.intervention.do : null;

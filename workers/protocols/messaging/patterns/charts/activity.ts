@@ -8,7 +8,7 @@ import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
-import { stateOf } from '../../../shared/folds/access.ts';
+import { downedBy, stateOf } from '../../../shared/folds/access.ts';
 import { patterns } from '../protocol.ts';
 import { bandsOf, ladderAfter, type Ladder } from './ladder.ts';
 import { commonConfig } from './sums.ts';
@@ -136,9 +136,10 @@ function hear(doings: Draft, key: string, args: NoteArgs, time: Nanoseconds): bo
 }
 
 /** The nodes that go down or start at this event: their open spans end, and their queues are gone. */
-function fallen({ input, node, effects }: TapeEvent): readonly NodeId[] {
+function fallen(event: TapeEvent): readonly NodeId[] {
+  const { input, node } = event;
   if (input.kind === 'start') return node === null ? [] : [node];
-  return effects.flatMap((effect) => (effect.kind === 'node' && !effect.up ? [effect.node] : []));
+  return downedBy(event);
 }
 
 /** How many senders are shown, and how many others; where there are more of those, the busiest alone. */

@@ -19,7 +19,7 @@ export const patternsWaiting: ChartFold<Waits> = {
       .filter(({ key }) => begins.includes(key))
       .reduce(({ begun, sum }, { args }) => ({ begun: begun + 1, sum: sum + Number(args['waited']) }), waits),
   read({ begun, sum }) {
-    const args = { sum: round(sum), begun, mean: round(sum / Math.max(1, begun)) };
+    const args = { mean: round(sum / Math.max(1, begun)) };
     return { charts: [], warnings: [], sums: sum === 0 ? [] : [{ key: 'patterns.sum.waiting', args }] };
   },
 };

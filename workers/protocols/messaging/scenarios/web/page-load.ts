@@ -55,7 +55,7 @@ export const pageLoad = scenarioOf(
       },
     ],
     horizon: 5 * SECOND,
-    opening: { time: 238 * MILLISECOND, speed: 0.01, beside: { version: '2' } },
+    opening: { time: 238 * MILLISECOND, speed: 0.01, beside: { version: '2', connections: 1 } },
   },
   { http: httpSettings, tcp: tcpSettings },
 );
