@@ -53,7 +53,9 @@ export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode 
     return what !== null && event <= now ? [{ time, event, kind: action ? 'hand' : 'note', what }] : [];
   });
   const isOfLock = report?.headline.agreement?.on === 'lock';
-  const lines = [...actions, ...(report?.outages ?? []).flatMap((outage) => outageLines(outage, isOfLock, text))];
+  // The name of an only group tells nothing, and may be one that the page shows nowhere else.
+  const outages = (report?.outages ?? []).map((each) => (report!.groups.length > 1 ? each : { ...each, groups: [] }));
+  const lines = [...actions, ...outages.flatMap((outage) => outageLines(outage, isOfLock, text))];
   const { player } = session;
   // The report learns of an outage later than the strip and the rail do.
   const isUneventful = report?.outages.length === 0 && !run.outages.some(({ from }) => from < report.headline.time);

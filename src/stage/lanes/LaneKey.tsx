@@ -6,10 +6,13 @@ import type { LanesDescription } from '../scene/description.ts';
 import { RingKey } from '../RingKey.tsx';
 import { SHADES } from './slots.ts';
 import { FoldedLegend } from '../../base/ui/FoldedLegend.tsx';
+import './logs.css';
 
 /** One slot for each shade, and how far apart (px). */
 const shades = [2, 3, 4, 5, 6];
 const PITCH = 9;
+
+const logMarks = ['follower', 'out', 'held', 'done', 'same'] as const;
 
 type Props = LanesDescription & {
   readonly lines: readonly KeyLine[];
@@ -28,6 +31,7 @@ export function LaneKey({
   chooses,
   appearanceAround,
   watches,
+  hasLogs,
   children,
   ref,
 }: Props): ReactNode {
@@ -45,6 +49,14 @@ export function LaneKey({
     line.kinds.some(({ kind }) => refused.has(kind))
       ? [entryOf(line), entryOf({ ...line, marks: { refused: true } })]
       : [entryOf(line)];
+  const logEntries = (hasLogs ? logMarks : []).map((mark) => (
+    <span key={mark}>
+      <i className={`logmark ${mark} k-blue`} aria-hidden="true">
+        {mark === 'follower' || mark === 'out' ? 'P0 7' : null}
+      </i>
+      {text(`stage.key.log.${mark}`)}
+    </span>
+  ));
   return (
     <FoldedLegend ref={ref} className="mapkey row" role="note" aria-label={text('stage.key')}>
       {children}
@@ -60,6 +72,7 @@ export function LaneKey({
           <RingKey />
         </>
       ) : null}
+      {logEntries.slice(0, 2)}
       {lines.filter((line) => !laterAnswers.includes(line)).flatMap(entriesOf)}
       {waits ? (
         <>
@@ -101,6 +114,7 @@ export function LaneKey({
           {text('stage.key.cand')}
         </span>
       ) : null}
+      {logEntries.slice(2)}
       {laterAnswers.flatMap(entriesOf)}
     </FoldedLegend>
   );

@@ -87,6 +87,9 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
     get hasRates() {
       return nodes.some((node) => lineOf(node)?.rate);
     },
+    get hasLogs() {
+      return nodes.some(({ processes }) => processes.some(({ view }) => view.queues?.some(({ isLog }) => isLog)));
+    },
     get chooses() {
       return choices.balancers > 0;
     },

@@ -31,6 +31,8 @@ export type LanesDescription = {
   readonly appearanceAround: boolean;
   /** Somebody watches a ticket. */
   readonly watches: boolean;
+  /** Nodes show replicated logs. */
+  readonly hasLogs: boolean;
 };
 
 /** Tells what is drawn whenever that has changed. What was once to be seen on the lanes stays explained. */
@@ -47,7 +49,14 @@ export function describer(
     watches ||= lanes?.watches ?? false;
     const description: StageDescription = {
       ...seen,
-      lanes: lanes && { waits: lanes.waits, hasRates: lanes.hasRates, chooses, appearanceAround, watches },
+      lanes: lanes && {
+        waits: lanes.waits,
+        hasRates: lanes.hasRates,
+        hasLogs: lanes.hasLogs,
+        chooses,
+        appearanceAround,
+        watches,
+      },
     };
     const next = JSON.stringify(description);
     if (next === last) return;

@@ -30,6 +30,7 @@ export type LaneView = {
   readonly waits: boolean;
   readonly hasRates: boolean;
   readonly watches: boolean;
+  readonly hasLogs: boolean;
   /** Nodes stand in rows below a line of tickets. */
   readonly hasBand: boolean;
   /** A server's weight, and why it gets nothing; empty where neither is said. */

@@ -11,6 +11,8 @@ export const texts = {
   'broker.publish.sentence_hashed':
     '<n>{node}</n> sends message <b>{number}</b> to <b>{to}</b>, like every message with the key <b>{key}</b>.',
   'broker.publish.why_hashed': '<v>murmur2({key}) mod partitions</v>= {hash} mod {partitions} = <b>{index}</b>',
+  'broker.publish.sentence_queued':
+    '<n>{node}</n> queues message <b>{number}</b> for <n>{to}</n>: it cannot leave yet.',
   'broker.send.sentence':
     '<n>{node}</n> sends message <b>{number}</b> to <n>{to}</n>, and will not learn whether it arrives.',
   'broker.repeat.sentence':
@@ -37,7 +39,7 @@ export const texts = {
   'broker.handle.sentence': '<n>{node}</n> has finished handling message <b>{number}</b> from <n>{origin}</n>.',
   'broker.handle.why': '<v>delivery</v>= <b>{attempt}</b>; still waiting at <n>{node}</n>: <b>{waiting}</b>',
   'broker.handle.why_log':
-    '<v>done and not committed</v>= <b>{uncommitted}</b>: if <n>{node}</n> dies now, these are handled again',
+    '<v>done and not committed</v>= <b>{uncommitted}</b>: if <n>{node}</n> dies before a commit, these are handled again',
   'broker.reject.sentence':
     '<n>{node}</n> cannot handle message <b>{number}</b> from <n>{origin}</n>, and rejects it without requeueing.',
   'broker.reject.sentence_requeue':
@@ -52,6 +54,8 @@ export const texts = {
   'broker.settle.why_shared': '<v>waiting in the queue of its member {member}</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     'A commit of <b>{group}</b> covers message <b>{number}</b> from <n>{origin}</n>, and any others before the committed offset.',
+  'broker.settle.sentence_sent':
+    '<n>{node}</n> passes its message <b>{number}</b> from the queue on to TCP, and keeps no copy.',
   'broker.settle.why_log': '<v>offset of this message</v>= <b>{offset}</b>; the broker keeps it all the same',
   'broker.return.sentence':
     'Message <b>{number}</b> from <n>{origin}</n> is back in the queue for <b>{group}</b>: <n>{from}</n> has not acknowledged it.',
@@ -65,6 +69,14 @@ export const texts = {
   'broker.lose.sentence_crash': 'Message <b>{number}</b> from <n>{origin}</n> was lost when <n>{node}</n> crashed.',
   'broker.lose.sentence_truncated':
     '<n>{node}</n> truncates its log and loses message <b>{number}</b> from <n>{origin}</n>: the new leader does not have it.',
+  'broker.lose.sentence_overrun':
+    '<n>{node}</n> drops its message <b>{number}</b> for <b>{group}</b>, whose queue has reached the high-water mark.',
+  'broker.lose.sentence_unwanted':
+    '<n>{node}</n> drops its message <b>{number}</b>: it holds no subscription that matches it.',
+  'broker.lose.sentence_unserved':
+    '<n>{node}</n> does not send its message <b>{number}</b> to <b>{group}</b>, from which it holds no matching subscription.',
+  'broker.lose.sentence_closed':
+    '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: its socket or its connection is closed.',
   'broker.lose.sentence_aborted':
     'The transaction of message <b>{number}</b> from <n>{origin}</n> is aborted: <b>{group}</b> will skip the message.',
   'broker.lose.sentence_abandoned': '<n>{node}</n> gives up on message <b>{number}</b>: no broker has confirmed it.',

@@ -8,6 +8,8 @@ export const texts = {
   'broker.publish.sentence_hashed':
     '<n>{node}</n> 把消息 <b>{number}</b> 发往 <b>{to}</b>：键为 <b>{key}</b> 的消息都进这个分区。',
   'broker.publish.why_hashed': '<v>murmur2({key}) mod 分区数</v>= {hash} mod {partitions} = <b>{index}</b>',
+  'broker.publish.sentence_queued':
+    '消息 <b>{number}</b> 暂时发不出去，<n>{node}</n> 把它排入发往 <n>{to}</n> 的队列。',
   'broker.send.sentence': '<n>{node}</n> 把消息 <b>{number}</b> 发给 <n>{to}</n>，但无法得知它是否送达。',
   'broker.repeat.sentence': '<n>{node}</n> 没有收到消息 <b>{number}</b> 的确认，再次把它发给 <n>{to}</n>。',
   'broker.repeat.why': '如果 broker 已经收到过这条消息，现在就有两份',
@@ -30,7 +32,8 @@ export const texts = {
     '{group} 组里只有一个消费者读 {partition}，并且按偏移量依次读，所以键为 <b>{key}</b> 的消息保持日志里的顺序',
   'broker.handle.sentence': '<n>{node}</n> 处理完 <n>{origin}</n> 的消息 <b>{number}</b>。',
   'broker.handle.why': '<v>投递次数</v>= <b>{attempt}</b>；<n>{node}</n> 处还有 <b>{waiting}</b> 条在等',
-  'broker.handle.why_log': '<v>处理过未提交</v>= <b>{uncommitted}</b> 条：<n>{node}</n> 若此时崩溃，这些消息会重复处理',
+  'broker.handle.why_log':
+    '<v>处理过但没有提交</v>= <b>{uncommitted}</b> 条：<n>{node}</n> 若在提交前崩溃，它们会再处理一遍',
   'broker.reject.sentence': '<n>{node}</n> 处理不了 <n>{origin}</n> 的消息 <b>{number}</b>，拒绝它且不重新入队。',
   'broker.reject.sentence_requeue':
     '<n>{node}</n> 处理不了 <n>{origin}</n> 的消息 <b>{number}</b>，请求 broker 将它重新入队。',
@@ -42,6 +45,7 @@ export const texts = {
   'broker.settle.why_shared': '<v>成员 {member} 的队列中等待的消息</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     '<b>{group}</b> 的这次提交涵盖 <n>{origin}</n> 的消息 <b>{number}</b>，以及所提交偏移量之前的其他消息。',
+  'broker.settle.sentence_sent': '<n>{node}</n> 把队列里的消息 <b>{number}</b> 交给 TCP，自己不留副本。',
   'broker.settle.why_log': '<v>这条消息的偏移量</v>= <b>{offset}</b>；broker 照样保留它',
   'broker.return.sentence':
     '<n>{from}</n> 没有确认 <n>{origin}</n> 的消息 <b>{number}</b>，消息回到 <b>{group}</b> 的队列。',
@@ -54,6 +58,12 @@ export const texts = {
   'broker.lose.sentence_crash': '<n>{node}</n> 崩溃时丢失了 <n>{origin}</n> 的消息 <b>{number}</b>。',
   'broker.lose.sentence_truncated':
     '<n>{node}</n> 截断日志，<n>{origin}</n> 的消息 <b>{number}</b> 随之丢失：新领导者没有这条消息。',
+  'broker.lose.sentence_overrun':
+    '发往 <b>{group}</b> 的队列达到了高水位线，<n>{node}</n> 丢弃给它的消息 <b>{number}</b>。',
+  'broker.lose.sentence_unwanted': '<n>{node}</n> 手里没有匹配的订阅，丢弃自己的消息 <b>{number}</b>。',
+  'broker.lose.sentence_unserved':
+    '<n>{node}</n> 手里没有 <b>{group}</b> 的匹配订阅，不把消息 <b>{number}</b> 发给它。',
+  'broker.lose.sentence_closed': '套接字或连接已关闭，<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>。',
   'broker.lose.sentence_aborted': '<n>{origin}</n> 的消息 <b>{number}</b> 所在的事务已中止，<b>{group}</b> 会跳过它。',
   'broker.lose.sentence_abandoned': '<n>{node}</n> 一直没有收到确认，放弃发送消息 <b>{number}</b>。',
   'broker.lose.sentence_misdirected':

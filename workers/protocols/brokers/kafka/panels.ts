@@ -4,7 +4,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import { offsetKey, replicatedOffset } from './broker/offsets.ts';
-import { registrationOf } from './metadata.ts';
+import { isRegistered, registrationOf } from './metadata.ts';
 import { isInternal, topicOf } from './topics.ts';
 import type { Message } from './messages.ts';
 import type { BrokerState, ClientState, ConsumerState, Partition, Replica, State, Taken } from './state.ts';
@@ -68,7 +68,8 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
   tableForEach(state.metadata.partitions, (partition, name) => {
     const replica = tableGet(state.replicas, name);
     if (isInternal(name) || !replica || !partition.replicas.includes(state.id)) return;
-    const how = standing(state.id, partition);
+    // Until it is registered, a restarted broker replays old metadata, and serves nobody.
+    const how = isRegistered(state) ? standing(state.id, partition) : 'out';
     const cells = how === 'leads' ? newestRecords(replica) : [];
     rows.push({
       name,
@@ -140,7 +141,8 @@ function brokerPanels(state: BrokerState): readonly Panel[] {
       cells: [{ value: name }, { value: log.start }, { value: highWatermark }, { value: log.end }],
     })),
   };
-  return [...(own.length > 0 ? [partitions, offsets] : []), ...groupPanels(state)];
+  const tables = isRegistered(state) ? [partitions, offsets] : [offsets];
+  return [...(own.length > 0 ? tables : []), ...groupPanels(state)];
 }
 
 /** The groups that this broker coordinates. */

@@ -97,7 +97,15 @@ const duplicates = counting<Duplicates>(
 
 // ── Partitions in which a new group began behind records that it has never read ──
 
-const skipped = counting({ count: 0 }, { 'kafka.latest': ({ count }) => ({ count: count + 1 }) });
+const skipped = counting<{ readonly partitions: Table<true>; readonly count: number }>(
+  { partitions: emptyTable(), count: 0 },
+  {
+    'kafka.latest'(value, { partition }) {
+      const partitions = tableSet(value.partitions, String(partition), true);
+      return { partitions, count: partitions.size };
+    },
+  },
+);
 
 export const surpriseMetrics: readonly Metric[] = [
   metricOf('messagesMissingFromLog', missing),

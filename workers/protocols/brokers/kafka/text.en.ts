@@ -14,13 +14,12 @@ export const texts = {
   'kafka.append.sentence_keyed':
     '<n>{node}</n> appends message <b>{number}</b> (key <b>{key}</b>) to the end of <b>{partition}</b>, behind all earlier ones.',
   'kafka.append.why_keyed': '<v>offset</v>= <b>{offset}</b>; in-sync replicas <b>{inSync}</b>',
-  'kafka.known.sentence':
-    '<n>{node}</n> already has this batch for <b>{partition}</b>, and confirms it without appending it again.',
+  'kafka.known.sentence': '<n>{node}</n> already has this batch for <b>{partition}</b>, and does not append it again.',
   'kafka.known.why': '<v>sequence number</v>= <b>{sequence}</b>, already at offset <b>{offset}</b>',
   'kafka.too-few.sentence': '<n>{node}</n> refuses to write to <b>{partition}</b>: too few replicas are in sync.',
   'kafka.too-few.why': '<v>in sync</v>= <b>{inSync}</b> &lt; min.insync.replicas = <b>{needed}</b>',
   'kafka.truncate.sentence':
-    '<n>{node}</n> truncates <b>{partition}</b> at offset <b>{from}</b>: the leader does not have the records from there on.',
+    '<n>{node}</n> truncates <b>{partition}</b> at offset <b>{from}</b>, deleting records that the leader does not have.',
   'kafka.truncate.why': '<v>offsets deleted</v>= <b>{records}</b>; high watermark <b>{highWatermark}</b>',
   'kafka.lead.sentence': '<n>{node}</n> is now the leader of <b>{partition}</b>.',
   'kafka.lead.why': '<v>leader epoch</v>= <b>{epoch}</b>; in-sync replicas <b>{inSync}</b>; led before by <n>{was}</n>',
@@ -28,15 +27,15 @@ export const texts = {
     '<n>{node}</n> becomes the leader of <b>{partition}</b> although it was out of sync: any messages that it lacks are lost.',
   'kafka.slow.sentence':
     '<n>{node}</n> asks the controller to remove lagging followers from the in-sync replicas of <b>{partition}</b>: <n>{followers}</n>.',
-  'kafka.slow.why': '<v>not caught up for</v> <b>{limit}</b> ms; left in sync <b>{inSync}</b>',
+  'kafka.slow.why': '<v>not caught up for over</v> <b>{limit}</b> ms; left in sync <b>{inSync}</b>',
   'kafka.back.sentence':
     'Having caught up, <n>{followers}</n> can rejoin the in-sync replicas of <b>{partition}</b> if the controller agrees.',
-  'kafka.back.why': '<v>in-sync replicas</v>= <b>{inSync}</b>',
+  'kafka.back.why': '<v>in-sync replicas then</v>= <b>{inSync}</b>',
   'kafka.controller.sentence': '<n>{node}</n> is the controller: it chooses the leader of each partition.',
-  'kafka.controller.why': '<v>brokers</v>= <b>{brokers}</b>; it leads their Raft quorum',
+  'kafka.controller.why': '<v>brokers</v>= <b>{brokers}</b>; it leads the Raft quorum of the controllers',
   'kafka.fence.sentence':
     'The controller <n>{controller}</n> gets no heartbeats from <n>{node}</n> and fences it: it may not lead any partition.',
-  'kafka.fence.why': '<v>silent for</v> <b>{silent}</b> ms',
+  'kafka.fence.why': '<v>silent for at least</v> <b>{silent}</b> ms',
   'kafka.retention.sentence':
     '<n>{node}</n> deletes the oldest segments of <b>{partition}</b>, whether they were read or not.',
   'kafka.retention.why':
@@ -53,9 +52,9 @@ export const texts = {
     'A new member joins <b>{group}</b> and starts a rebalance: all members have to rejoin.',
   'kafka.rebalance.sentence_again': 'A member rejoins <b>{group}</b> and starts a rebalance.',
   'kafka.rebalance.sentence_left':
-    'A member has left <b>{group}</b>: a rebalance assigns its partitions to the others.',
+    'A member has left <b>{group}</b>: a rebalance assigns its partitions to any remaining members.',
   'kafka.rebalance.sentence_silent':
-    'The session of a member of <b>{group}</b> has timed out: a rebalance assigns its partitions to the others.',
+    'A member’s session in <b>{group}</b> has timed out: a rebalance assigns its partitions to any remaining members.',
   'kafka.generation.sentence':
     'Generation <b>{generation}</b> of <b>{group}</b> begins: the group leader now assigns the partitions.',
   'kafka.generation.why': '<v>members</v>= <b>{members}</b>',
@@ -66,38 +65,41 @@ export const texts = {
   'kafka.assigned.sentence_none': '<n>{node}</n> is a member of <b>{group}</b>, but has no partition to read.',
   'kafka.assigned.why': '<v>new to it</v>= <b>{added}</b>; generation <b>{generation}</b>',
   'kafka.revoke.sentence':
-    '<n>{node}</n> gives up <b>{partitions}</b>: nobody in <b>{group}</b> reads {partitions:it|them} until the next assignment.',
+    '<n>{node}</n> gives up <b>{partitions}</b>, and stops reading {partitions:it|them} for <b>{group}</b>.',
   'kafka.revoke.why': '<v>fetched messages discarded</v>= <b>{fetched}</b>',
   'kafka.resume.sentence':
     '<n>{node}</n> resumes reading <b>{partition}</b> at offset <b>{offset}</b>, which <b>{group}</b> has committed.',
   'kafka.commit.sentence': '<n>{node}</n> commits the offsets of <b>{group}</b> for <b>{partitions}</b>.',
-  'kafka.commit.why': '<v>next offset</v>= <b>{offsets}</b>; messages done since the last commit <b>{records}</b>',
-  'kafka.seek.sentence': '<n>{node}</n> reads its partitions again from offset <b>{offset}</b> on.',
+  'kafka.commit.why':
+    '<v>next offset</v>= <b>{offsets}</b>, valid once the coordinator confirms; messages done since the last commit <b>{records}</b>',
+  'kafka.seek.sentence':
+    '<n>{node}</n> reads its partitions from offset <b>{offset}</b> on, or from the end of one that is shorter.',
   'kafka.seek.why': '<v>partitions</v>= <b>{partitions}</b>; nothing changes for other groups',
   'kafka.fenced.sentence':
     '<n>{node}</n> is no longer a member of <b>{group}</b>: its partitions may belong to others by now.',
-  'kafka.fenced.why': '<v>done but not committed</v>= <b>{uncommitted}</b>: the others handle these again',
+  'kafka.fenced.why': '<v>done but not committed</v>= <b>{uncommitted}</b>: the next owners handle these again',
   'kafka.too-slow.sentence': '<n>{node}</n> has not polled within max.poll.interval.ms, and leaves <b>{group}</b>.',
   'kafka.too-slow.why': '<v>since the last poll</v> <b>{waited}</b> ms; messages it still has <b>{records}</b>',
   'kafka.preferred.sentence': 'The controller <n>{node}</n> gives partitions back to their preferred leaders.',
-  'kafka.preferred.why': '<v>partitions</v>= <b>{count}</b>; the first replica of each is in sync again',
+  'kafka.preferred.why':
+    '<v>partitions</v>= <b>{count}</b>, internal ones included; the first replica of each is in sync again',
   'kafka.shutdown.sentence':
     '<n>{node}</n> begins a controlled shutdown: it asks the controller to move its partitions to other leaders.',
-  'kafka.shutdown.why': '<v>partitions that it leads</v>= <b>{count}</b>',
+  'kafka.shutdown.why': '<v>partitions that it leads</v>= <b>{count}</b>, internal ones included',
   'kafka.too-large.sentence': '<n>{node}</n> does not send message <b>{number}</b>: RecordTooLargeException.',
   'kafka.too-large.why': '<v>bytes</v>= <b>{bytes}</b> &gt; max.request.size = <b>{limit}</b>',
   'kafka.diverged.sentence':
-    'The leader of <b>{partition}</b> lacks records that <n>{node}</n> has read: it goes back to offset <b>{offset}</b>, where the logs diverge.',
+    '<n>{node}</n> has read records that the leader of <b>{partition}</b> lacks, and goes back to offset <b>{offset}</b>, where the logs diverge.',
   'kafka.diverged.why': '<v>its position was</v> <b>{was}</b>',
   'kafka.static.sentence':
     '<n>{member}</n> is back in <b>{group}</b> within its session, and gets its partitions again without a rebalance.',
   'kafka.static.why': '<v>group.instance.id</v>= <b>{instance}</b>',
   'kafka.group-epoch.sentence':
-    '<n>{member}</n> joins <b>{group}</b>: the coordinator <n>{node}</n> computes a new assignment, and the others keep reading.',
+    '<n>{member}</n> joins <b>{group}</b>: the coordinator <n>{node}</n> computes a new assignment without stopping the group.',
   'kafka.group-epoch.sentence_left':
-    '<n>{member}</n> has left <b>{group}</b>: the others get its partitions with their next heartbeats.',
+    '<n>{member}</n> has left <b>{group}</b>: any others get its partitions with their next heartbeats.',
   'kafka.group-epoch.sentence_silent':
-    'The session of <n>{member}</n> in <b>{group}</b> has timed out: the others get its partitions with their next heartbeats.',
+    'The session of <n>{member}</n> in <b>{group}</b> has timed out: any others get its partitions with their next heartbeats.',
   'kafka.group-epoch.why': '<v>group epoch</v>= <b>{generation}</b>; members <b>{members}</b>',
   'kafka.failed.sentence':
     '<b>{group}</b> refuses <n>{node}</n> with <b>{error}</b>. The error is fatal: it reads nothing until it is restarted.',
@@ -129,7 +131,7 @@ export const texts = {
   'kafka.column.committed-offset': 'committed',
   'kafka.column.uncommitted': 'done, not committed',
   'kafka.column.fetched': 'fetched, not done',
-  'kafka.column.lag': 'lag',
+  'kafka.column.lag': 'known lag',
   'kafka.column.messages': 'messages',
   'kafka.column.sequence': 'sequence',
   'kafka.column.attempt': 'attempt',
@@ -138,11 +140,11 @@ export const texts = {
   'kafka.timer.linger.next': '{node} sends a batch that has waited long enough',
   'kafka.timer.delivery.next': 'the delivery timeout of a batch of {node} expires',
   'kafka.timer.handled.next': '{node} is done with a message',
-  'kafka.timer.heartbeat.next': '{node} sends a heartbeat to its coordinator',
-  'kafka.timer.join.next': '{node} tries again to join its group',
+  'kafka.timer.heartbeat.next': 'a heartbeat of {node} to its coordinator is due',
+  'kafka.timer.join.next': '{node} tries again to reach the coordinator of its group',
   'kafka.timer.refresh.next': '{node} refreshes its metadata',
-  'kafka.timer.patience.next': 'a request of {node} times out',
-  'kafka.timer.beat.next': '{node} sends a heartbeat to the controller',
+  'kafka.timer.patience.next': '{node} checks for requests that have timed out',
+  'kafka.timer.beat.next': '{node} checks who the controller is',
   'kafka.timer.lag.next': '{node} looks for followers that are too slow',
   'kafka.timer.follow.next': '{node} asks the leaders for records again',
   'kafka.timer.retention.next': '{node} looks for old messages',
@@ -215,7 +217,7 @@ export const texts = {
   'invariant.kafka.same-log.broken':
     '<n>{node}</n> and its leader <n>{leader}</n> hold different messages at offset {offset} of {partition}.',
   'invariant.kafka.once': 'With transactions, each input message produces its output once',
-  'invariant.kafka.once.violated': 'An output is missing or repeated',
+  'invariant.kafka.once.violated': 'An output was repeated',
   'invariant.kafka.once.broken': '<n>{node}</n> has read the output for message {number} from <n>{origin}</n> twice.',
   'setting.auto.offset.reset': 'where a group without an offset begins (auto.offset.reset)',
   'setting.enable.auto.commit': 'automatic commits, not one after each poll (enable.auto.commit)',

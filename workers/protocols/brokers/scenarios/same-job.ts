@@ -9,13 +9,13 @@ export const sameJob = kafkaScenario({
     en: {
       title: 'Kafka vs RabbitMQ: the same worker crashes',
       watch:
-        'Two workers handle the same orders, and w1 crashes. In A (Kafka) nobody reads its partition until its session has timed out; then w2 repeats all that w1 had not committed. In B (RabbitMQ) the queue takes any unacknowledged orders back as soon as the connection is gone, and w2 goes on at once.',
+        'Two workers share the orders, and w1 crashes. In A (Kafka) nobody reads its partition until its session has timed out; then w2 repeats all that w1 had not committed. In B (RabbitMQ) the queue takes any unacknowledged orders back as soon as the connection is gone, and w2 goes on at once.',
       try: 'Compare in both runs: how long does an order wait, and which are handled twice? A shorter session timeout helps Kafka only in part.',
     },
     zh: {
       title: 'Kafka 与 RabbitMQ：同一个消费者崩溃',
       watch:
-        '两个消费者处理同样的订单，w1 崩溃了。A（Kafka）里，会话到期之前没有消费者读它的分区，之后 w2 把 w1 没有提交的全部重做一遍。B（RabbitMQ）里连接一断，未确认的订单（如果有）就回到队列，w2 马上接着处理。',
+        '两个消费者分担订单，w1 崩溃了。A（Kafka）里，会话到期之前没有消费者读它的分区，之后 w2 把 w1 没有提交的全部重做一遍。B（RabbitMQ）里连接一断，未确认的订单（如果有）就回到队列，w2 马上接着处理。',
       try: '比较两次运行：订单要等多久，哪些处理了两次？缩短会话超时，对 Kafka 也只能缓解一部分。',
     },
   },

@@ -89,7 +89,9 @@ export function flush(self: Process, before: Pipe): Pipe {
     queue = tableRemove(queue, oldest.key);
     credit -= sizeOf(message);
     read++;
-    if (kind === 'Message') self.note('broker.settle', { node: self.id, origin, number, group, waiting: queue.size });
+    if (kind === 'Message') {
+      self.note('broker.settle', { node: self.id, origin, number, group, waiting: queue.size, form: 'sent' });
+    }
   }
   if (credit <= 0 && !asked) {
     tellTcp(self, { kind: 'room', peer, connection, below: Math.ceil((before.buffer * 2) / 3) });
@@ -101,10 +103,10 @@ export function flush(self: Process, before: Pipe): Pipe {
 
 /** A message is dropped because its socket or its connection is gone. */
 export function noteDropped(self: Process, { kind, origin, number, group }: Outgoing): void {
-  if (kind === 'Message') self.note('broker.lose', { node: self.id, origin, number, group, form: 'away' });
+  if (kind === 'Message') self.note('broker.lose', { node: self.id, origin, number, group, form: 'closed' });
 }
 
 /** A message that was delivered is dropped before the program has handled it. */
 export function noteUnread(self: Process, { origin, number, group }: Outgoing): void {
-  self.note('broker.lose', { node: self.id, origin, number, group, from: self.id, form: 'away' });
+  self.note('broker.lose', { node: self.id, origin, number, group, from: self.id, form: 'closed' });
 }

@@ -25,10 +25,11 @@ export function send(self: Process, before: State, key: string): State {
   return state;
 }
 
-/** @param to none: a PUB sends to whoever has subscribed */
-function note(self: Process, { number, bytes }: Content, to?: NodeId): void {
-  const args = { node: self.id, number, to: to ?? self.id, bytes, sure: false };
-  self.note('broker.publish', to === undefined ? extended(args, { form: 'subscribers' }) : args);
+/** @param pipe as it was before the message; none: a PUB sends to whoever has subscribed */
+function note(self: Process, { number, bytes }: Content, pipe?: Pipe): void {
+  const args = { node: self.id, number, to: pipe?.peer ?? self.id, bytes, sure: false };
+  const leaves = pipe?.isOpen && pipe.credit > 0;
+  self.note('broker.publish', leaves ? args : extended(args, { form: pipe ? 'queued' : 'subscribers' }));
 }
 
 /** A worker is done with a message only when its result has left, so a full queue holds up the stages before it. */
@@ -47,7 +48,7 @@ export function sendBlocked(self: Process, before: State): State {
     const next = state.blocked[0]!;
     const { origin, number } = next;
     const { state: turned, pipe } = sendInTurn(self, state, next);
-    if (pipe) note(self, next, pipe.peer);
+    if (pipe) note(self, next, pipe);
     else if (self.bug('zeromq-push-drops')) {
       self.note('broker.lose', { node: self.id, origin, number, group: groupOf(self.config, self.id), form: 'full' });
     } else return turned;

@@ -218,7 +218,7 @@ function noteMissed(
     const config = self.peerConfig?.(node);
     return config && readsFrom(config, node, self.id) && key.startsWith(entryOf(config.SUBSCRIBE, config, node));
   });
-  const form = served.length === 0 ? 'unroutable' : 'away';
+  const form = served.length === 0 ? 'unwanted' : 'unserved';
   for (const group of served.length + missed.length === 0 ? [key || 'SUB'] : missed) {
     self.note('broker.lose', { node: self.id, origin, number, group, form });
   }
@@ -236,7 +236,7 @@ export function publish(self: Process, state: State, content: Content): State {
       origin: content.origin,
       number: content.number,
       group: pipe.peer,
-      form: 'full',
+      form: 'overrun',
     });
     return pipe;
   });

@@ -8,18 +8,18 @@ export const texts = {
   'zeromq.subscribed.why': '<v>messages that begin with</v> “<b>{prefix}</b>”',
   'zeromq.subscribed.why_all': '<v>prefix</v>= “”, which matches every message',
   'zeromq.lost.sentence':
-    '<n>{node}</n> has lost its connection to <n>{peer}</n>, and discards the messages queued for it.',
+    '<n>{node}</n> has lost its connection to <n>{peer}</n>, and discards any messages queued for it.',
   'zeromq.lost.sentence_reconnects':
     '<n>{node}</n> has lost its connection to <n>{peer}</n> and reconnects. The messages queued for it are kept.',
   'zeromq.lost.sentence_unreached': '<n>{node}</n> cannot connect to <n>{peer}</n>, and will try again.',
   'zeromq.lost.why': '<v>queued</v>= <b>{waiting}</b>; messages in flight are not sent again',
   'zeromq.blocked.sentence':
-    '<n>{node}</n> blocks on message <b>{number}</b>: it has no peer whose queue is below the high-water mark.',
+    '<n>{node}</n> blocks on message <b>{number}</b>: it knows of no peer whose queue has room.',
   'zeromq.blocked.sentence_answer':
     '<n>{node}</n> cannot send request <b>{number}</b>: it is still waiting for the answer to the previous one.',
   'zeromq.answered.sentence': '<n>{node}</n> receives the answer to request <b>{number}</b> from <n>{from}</n>.',
   'zeromq.answered.why': '<v>it took</v> <b>{took}</b> ms',
-  'zeromq.answered.why_unawaited': '<v>DEALER</v>sends its next requests without waiting for this answer',
+  'zeromq.answered.why_unawaited': '<v>DEALER</v> sends its next requests without waiting for this answer',
   'zeromq.unanswered.sentence':
     '<n>{node}</n> silently drops its answer to request <b>{number}</b>: the connection to <n>{peer}</n> is gone.',
   'zeromq.unanswered.sentence_full':
@@ -30,7 +30,7 @@ export const texts = {
     '<n>{node}</n> drops the answer to request <b>{number}</b> from <n>{from}</n>, for which it no longer waits.',
   'zeromq.mismatched.sentence':
     '<n>{node}</n> takes the answer to request <b>{number}</b> from <n>{from}</n> for the answer to request <b>{awaited}</b>.',
-  'zeromq.mismatched.why': '<v>REQ_CORRELATE</v>is off, so nothing tells the two apart',
+  'zeromq.mismatched.why': '<v>REQ_CORRELATE</v> is off, so nothing tells the two apart',
   'zeromq.close.sentence': '<n>{node}</n> closes its socket, in which nothing waits to be sent, and exits.',
   'zeromq.close.sentence_endless':
     '<n>{node}</n> closes its socket, and exits only when its queued messages have left.',
@@ -43,14 +43,14 @@ export const texts = {
   'zeromq.timer.linger.next': '{node} stops waiting for its queued messages',
   'zeromq.timer.publish.next': '{node} has a message to send',
   'zeromq.timer.handled.next': '{node} is done with a message',
-  'zeromq.timer.connect.next': '{node} connects again',
+  'zeromq.timer.connect.next': '{node} tries again to connect',
   'zeromq.timer.open.next': '{node} opens its socket',
   'zeromq.says.unconnected': '{peer} not connected, {count} queued',
   'zeromq.says.queued': '{count} queued for {peer}',
   'zeromq.says.awaits': 'awaits answer {number} from {from}',
   'zeromq.says.blocked': '{count} cannot be sent',
   'zeromq.panel.pipes': 'Peers of this {socket}',
-  'zeromq.panel.line': 'Not read yet',
+  'zeromq.panel.line': 'Received, not yet handled',
   'zeromq.column.peer': 'Peer',
   'zeromq.column.connected': 'online',
   'zeromq.column.subscriptions': 'prefixes',

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { emptyLog, lastEpoch, read } from '../log.ts';
 import { hangUp, nextRequest } from '../connections.ts';
 import { isRegistered, registrationOf } from '../metadata.ts';
-import { topicOf, topicSetting } from '../topics.ts';
+import { isInternal, topicOf, topicSetting } from '../topics.ts';
 import { noteLost, readersOf } from '../readers.ts';
 import { emptyReplica, truncated, withBatch } from './replica.ts';
 import type { ResponseBody, Fetched, FetchOf } from '../messages.ts';
@@ -62,7 +62,11 @@ export function replicate(
   if (!state.fetchers.some((fetcher) => fetcher.leader === from && fetcher.id === id)) return state;
   let { replicas } = state;
   let isChanged = false;
-  for (const fetched of partitions) {
+  // The caption tells an event's first truncation, which should be that of a topic on the stage.
+  const ordered = partitions.some(({ diverging }) => diverging)
+    ? partitions.toSorted((a, b) => Number(isInternal(a.partition)) - Number(isInternal(b.partition)))
+    : partitions;
+  for (const fetched of ordered) {
     const was = tableGet(replicas, fetched.partition);
     if (!was || tableGet(state.metadata.partitions, fetched.partition)?.leader !== from) continue;
     const is = copied(self, was, fetched);

@@ -9,13 +9,13 @@ export const consumerProtocol = kafkaScenario({
     en: {
       title: 'Kafka consumer protocol (KIP-848): the group keeps reading',
       watch:
-        'c3 joins while the slow c2 is in the middle of a long batch. In A (classic) c1 gives up all its partitions, and nothing is assigned until c2 has rejoined. In B (group.protocol=consumer) the coordinator moves each partition by itself: c1 keeps reading, and c3 starts as soon as c1 has released one.',
+        'c3 joins while the slow c2 is in the middle of a long batch. In A (classic) c1 gives up all its partitions, and nothing is assigned until c2 has rejoined. In B (group.protocol=consumer) the coordinator moves each partition by itself: c1 keeps reading, and releases one, which c3 gets with its next heartbeat.',
       try: 'Compare when c3 handles its first order. Which partition still has to wait for c2 in B?',
     },
     zh: {
       title: 'Kafka consumer 协议（KIP-848）：再均衡时全组不用停',
       watch:
-        'c3 加入时，较慢的 c2 正在处理一大批消息。A（classic）里 c1 交出全部分区，c2 重新加入之前谁也分不到。B（group.protocol=consumer）里协调者逐个转移分区：c1 照常读取，它一交出分区，c3 就能开工。',
+        'c3 加入时，较慢的 c2 正在处理一大批消息。A（classic）里 c1 交出全部分区，c2 重新加入之前谁也分不到。B（group.protocol=consumer）里协调者逐个转移分区：c1 照常读取，只交出一个分区，c3 在下一次心跳时接手。',
       try: '比较两边的 c3 何时处理第一份订单。B 里还有哪个分区要等 c2？',
     },
   },

@@ -9,13 +9,13 @@ export const rebalance = kafkaScenario({
     en: {
       title: 'Kafka: a new consumer causes a rebalance',
       watch:
-        'c1 and c2 share six partitions, and c3 joins. The rebalance has to wait until the slow c2 has handled the messages of its last poll. In A (eager) c1 gives up all its partitions, and is idle meanwhile. In B (cooperative) it keeps reading: only the partitions for c3 move, in a second round.',
+        'c1 and c2 share six partitions, and c3 joins. The rebalance has to wait until the slow c2 has handled the messages of its last poll. In A (eager) c1 gives up all its partitions, and is idle meanwhile. In B (cooperative) it keeps reading: only the partitions for c3 move, in a second round, and their uncommitted orders are handled again.',
       try: 'Compare what c1 handles in A and in B. Then crash c3: what happens at once, and what only when its session ends?',
     },
     zh: {
       title: 'Kafka：新消费者引发再均衡',
       watch:
-        'c1 和 c2 分担六个分区，c3 加入。再均衡要等较慢的 c2 处理完这次 poll 的消息。A（急切式）里 c1 交出全部分区，只能空等。B（协作式）里它照常读取：只有分给 c3 的分区需要转移，分两轮完成。',
+        'c1 和 c2 分担六个分区，c3 加入。再均衡要等较慢的 c2 处理完这次 poll 的消息。A（急切式）里 c1 交出全部分区，只能空等。B（协作式）里它照常读取：只有分给 c3 的分区需要转移，分两轮完成，其中尚未提交的订单会再处理一遍。',
       try: '比较 c1 在 A 和 B 里的处理速率。再让 c3 崩溃：哪些立刻发生，哪些要等它的会话到期？',
     },
   },

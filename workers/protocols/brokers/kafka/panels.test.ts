@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { SECOND } from '../../../core/model/time.ts';
+import { notes, run } from '../../routing/testing/run.ts';
+import { deadLeader } from '../scenarios/kafka/dead-leader.ts';
+import { kafkaView } from './panels.ts';
+import type { State } from './state.ts';
+
+const done = run(deadLeader, 21 * SECOND);
+
+test('a restarted broker is shown out of sync, whatever the old metadata that it begins with says', () => {
+  const looks = [0, 20].map((seconds) => {
+    const { kernel } = run(deadLeader, seconds * SECOND + 1);
+    return kafkaView.project(kernel.worldView.state('b1', 'kafka') as State).queues?.map(({ look }) => look);
+  });
+  expect(looks).toEqual([['solid'], ['hatched']]);
+});
+
+test('the truncation of a topic is told before that of an internal partition', () => {
+  expect(notes(done, 'kafka.truncate').map(({ args }) => args['partition'])).toEqual([
+    'orders-0',
+    '__consumer_offsets-0',
+  ]);
+});
