@@ -17,7 +17,7 @@ test('with the Figure 8 rule switched off, the page shows where a committed entr
   await settle(page);
   await button(page, 'Go to the first wrong step').click();
   await settle(page);
-  await expect(caption(page)).toContainText('Broken rule: “A leader has every committed entry”.');
+  await expect(caption(page)).toContainText('Broken rule: “A leader has every entry committed before its term”.');
   await expect(network(page)).toHaveClass(/wrong/);
   await button(page, 'Play on anyway').click();
   await expect(button(page, 'Pause')).toBeVisible();

@@ -116,7 +116,7 @@ export function StageKey({
           {text('stage.key.reply')}
         </span>
       ) : null}
-      {cluster ? <NodeKey /> : null}
+      {cluster ? <NodeKey session={session} /> : null}
       {spreads ? (
         <>
           <span>
@@ -156,8 +156,11 @@ function watchReach(key: HTMLElement, measured: (size: Size) => void): () => voi
 }
 
 /** What is around and beside the servers of a cluster. */
-function NodeKey(): ReactNode {
+function NodeKey({ session }: Pick<Props, 'session'>): ReactNode {
   const text = useText();
+  const hasSnapshot = useStore(session.store, ({ frame }) =>
+    Boolean(frame?.nodes.some(({ processes }) => processes.some(({ view }) => view.strip?.snapshot))),
+  );
   return (
     <>
       <RingKey />
@@ -167,6 +170,14 @@ function NodeKey(): ReactNode {
         </svg>
         {text('stage.key.strip')}
       </span>
+      {hasSnapshot ? (
+        <span>
+          <svg className="ig" width="21" height="10" aria-hidden="true">
+            <rect className="cell snapshot" x="1" y="1" width="19" height="8" rx="2" />
+          </svg>
+          {text('stage.key.snapshot')}
+        </span>
+      ) : null}
     </>
   );
 }

@@ -43,6 +43,13 @@ test.each([
   expect([isUntried({}), isUntried(set)]).toEqual([true, undefined]);
 });
 
+test('that a leader has the entries of earlier terms is judged from the second leader on', () => {
+  const isUntried = (until: number) =>
+    indexOf('raft-leader-crash', {}, [], until).invariants.find(({ name }) => name === 'raft.leader-completeness')!
+      .isUntried;
+  expect([isUntried(SECOND), isUntried(3 * SECOND)]).toEqual([true, undefined]);
+});
+
 test('a check that is switched off during a run is off from that event', () => {
   const change = at(SECOND / 2, { kind: 'configure', process: 'patterns', set: { order: 'none' } });
   const { invariants, marks } = indexOf('message-causal-order', { order: 'causal' }, [change]);

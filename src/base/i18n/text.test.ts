@@ -34,7 +34,7 @@ describe('a text', () => {
 
   test('never makes markup of what stands in a slot', () => {
     expect(translate('caption.request', { node: '<b>x</b>', request: '<h>{node}</h>' })).toBe(
-      '<b>x</b> receives a client request: <h>{node}</h>.',
+      '<b>x</b> receives a request: <h>{node}</h>.',
     );
   });
 

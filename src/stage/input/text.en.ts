@@ -28,6 +28,7 @@ export const texts = {
   'stage.key.fewer': 'fewer symbols',
   'stage.key.reply': 'hollow: reply',
   'stage.key.ring': 'timer running out',
+  'stage.key.snapshot': 'entries in a snapshot',
   'stage.key.strip': 'committed; digits: term or ballot',
   'stage.key.watch': 'watch',
   'stage.key.refused': 'refusal',

@@ -76,10 +76,11 @@ function drawStrip(group: Group, strip: Strip, anchor: Anchor): void {
   const [last, committed] = [parts.at(-1), parts.findLast(({ isCommitted }) => isCommitted)];
   if (!last) return;
   group.attr('transform', `translate(${leftEdge(anchor, last.x + last.width).toFixed(1)} ${STRIP_Y})`);
-  for (const { term, text, isCommitted, x, width } of parts) {
-    const shade = isCommitted ? `t${(((term ?? 1) - 1) % SHADES) + 1}` : 'open';
+  for (const { first, term, text, isCommitted, x, width } of parts) {
+    const isSnapshot = first === 1 && strip.snapshot !== undefined;
+    const shade = isSnapshot ? 'snapshot' : isCommitted ? `t${(((term ?? 1) - 1) % SHADES) + 1}` : 'open';
     const air = term === null ? 2 : 0;
-    const hasBox = term !== null || !isCommitted;
+    const hasBox = term !== null || !isCommitted || isSnapshot;
     if (hasBox) addBox(group, `cell ${shade}`, x - air, 0, width + 2 * air, STRIP_HEIGHT).attr('rx', 2);
     addText(group, term === null ? 'folded' : term < 10 ? 'term' : 'term long', x + width / 2, 10.8, 'middle', text);
   }

@@ -22,3 +22,8 @@ test('every entry is shown once, and as committed exactly if it is', () => {
     }
   }
 });
+
+test('a snapshot is a range of its own, apart from the entries that are only folded', () => {
+  const parts = layOutStrip({ length: 59, committed: 59, terms: [1, 1, 1, 1, 1, 1], snapshot: { index: 40, term: 1 } });
+  expect(parts.filter(({ term }) => term === null).map(({ text }) => text)).toEqual(['1–40', '41–55']);
+});

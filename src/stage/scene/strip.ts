@@ -18,22 +18,28 @@ const CELLS = 6;
 const CELL = 13;
 const GAP = { cell: 1, term: 4, range: 5 };
 
-/** The commit index divides what is folded, so that each part is committed either wholly or not at all. */
-export function layOutStrip({ length, committed, terms }: Strip): readonly StripPart[] {
-  const isDivided = committed > 0 && committed < length - CELLS;
-  const shown = terms.slice(isDivided ? 2 - CELLS : -CELLS);
+/**
+ * The snapshot's end and the commit index divide what is folded, so that each part is compacted, and committed, either
+ * wholly or not at all. Each division costs the room of two cells.
+ */
+export function layOutStrip({ length, committed, terms, snapshot }: Strip): readonly StripPart[] {
+  const compacted = snapshot?.index ?? 0;
+  const divisions = new Set([compacted, committed].filter((index) => index > 0 && index < length - CELLS));
+  const shown = terms.slice(2 * divisions.size - CELLS);
   const folded = length - shown.length;
   const settled = Math.min(committed, folded);
   const parts: StripPart[] = [];
   let x = 0;
   const add = (first: number, last: number, term: number | null, gap: number): void => {
     if (last < first) return;
-    const text = term === null ? (first === last ? `${first}` : `${first}–${last}`) : `${term || ''}`;
+    // A bare index would read as a term.
+    const text = term === null ? (first === last ? `#${first}` : `${first}–${last}`) : `${term || ''}`;
     const width = term === null ? textWidth(text, 11) : CELL;
     parts.push({ first, last, term, text, isCommitted: last <= committed, x, width });
     x += width + gap;
   };
-  add(1, settled, null, GAP.range);
+  add(1, compacted, null, GAP.range);
+  add(compacted + 1, settled, null, GAP.range);
   add(settled + 1, folded, null, GAP.range);
   shown.forEach((term, at) =>
     add(folded + at + 1, folded + at + 1, term, shown[at + 1] === term ? GAP.cell : GAP.term),

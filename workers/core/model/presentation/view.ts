@@ -112,7 +112,13 @@ export type Ring = { readonly from: Nanoseconds; readonly until: Nanoseconds };
  * A summary of a log: the number of entries, the number of committed entries, and the terms of the newest entries (at
  * most 8, oldest first).
  */
-export type Strip = { readonly length: number; readonly committed: number; readonly terms: readonly number[] };
+export type Strip = {
+  readonly length: number;
+  readonly committed: number;
+  readonly terms: readonly number[];
+  /** The last entry that a snapshot has replaced. */
+  readonly snapshot?: { readonly index: number; readonly term: number };
+};
 
 /**
  * A server's queue of requests, and its workers. Times are in the node's monotonic time (`ownTime` in clock.ts). The

@@ -6,9 +6,9 @@ export const texts = {
   'client.ok.sentence': '<n>{client}</n> received its answer from <n>{server}</n>: <b>{text}</b>.',
   'client.ok.why': '<v>took</v>= <b>{took}</b> ms, attempts <b>{attempt}</b>',
   'client.fail.sentence':
-    '<n>{client}</n> learns that <b>{text}</b> was not carried out: the key does not hold the expected value.',
+    '<n>{client}</n> is told that <b>{text}</b> was not carried out: the key does not hold the expected value.',
   'client.fail.sentence_expired':
-    '<n>{client}</n> learns that <b>{text}</b> was not carried out: the servers do not know its session.',
+    '<n>{client}</n> is told that <b>{text}</b> was not carried out: the servers do not know its session.',
   'client.fail.sentence_unanswered':
     '<n>{client}</n> gives up on the read <b>{text}</b>: no server has returned a value.',
   'client.fail.why': '<v>took</v>= <b>{took}</b> ms, attempts <b>{attempt}</b>',
@@ -23,6 +23,7 @@ export const texts = {
     '<n>{server}</n> cannot answer <b>{text}</b>, so <n>{client}</n> waits for its timeout to expire.',
   'client.register.sentence':
     '<n>{client}</n> asks <n>{server}</n> for a session, which lets servers recognise repeated requests.',
+  'client.register.soon': '{node} asks for a session',
   'client.registered.sentence':
     '<n>{client}</n> has a session: from now on, the servers recognise requests that it repeats.',
   'client.registered.why': '<v>clientId</v>= <b>{clientId}</b>, the index of the entry that registered it',
@@ -39,7 +40,7 @@ export const texts = {
   'kv.proposed.sentence': 'The request of <n>{client}</n> is now entry {index} in the log of <n>{node}</n>.',
   'kv.proposed.why': '<v>sequence</v>= <b>{sequence}</b>, which also counts requests for a session',
   'kv.no-leader.sentence':
-    '<n>{node}</n> is not the leader and does not know who is, so <n>{client}</n> has to ask again.',
+    '<n>{node}</n> cannot serve the request and names no leader, so <n>{client}</n> has to ask again.',
   'kv.not-leader.sentence': '<n>{node}</n> is not the leader, and tells <n>{client}</n> to ask <n>{leader}</n>.',
   'kv.not-leader.sentence_transfer': '<n>{node}</n> is handing leadership over, so <n>{client}</n> has to ask again.',
   'kv.session.sentence':
@@ -68,7 +69,7 @@ export const texts = {
   'kv.abandon.sentence':
     '<n>{node}</n> can no longer answer the waiting clients, and tells them to try another server.',
   'kv.abandon.why': '<v>requests</v>= <b>{requests}</b>; what is in the log may still be committed by the next leader',
-  'kv.nobody-waits.sentence': '<n>{node}</n> is no longer the leader, and no client was waiting for its answer.',
+  'kv.nobody-waits.sentence': '<n>{node}</n> is no longer the leader, and has no request left to answer.',
   'kv.snapshot.sentence': '<n>{node}</n> saved its store and sessions in a snapshot, so that the log can be shortened.',
   'kv.snapshot.why': '<v>snapshot</v>= up to entry <b>{index}</b>: keys <b>{keys}</b>, sessions <b>{sessions}</b>',
   'kv.restore.sentence': '<n>{node}</n> loaded its store and sessions from a snapshot.',
@@ -107,12 +108,12 @@ export const texts = {
   'invariant.clients-answered': 'After the faults, clients are answered again',
   'invariant.clients-answered.violated': 'Clients get no answers',
   'invariant.clients-answered.broken': 'Everything is repaired, but no client gets its requests carried out.',
-  'metric.operationsOk': 'Operations answered',
-  'metric.operationsFailed': 'Operations without effect',
+  'metric.operationsOk': 'Operations that succeeded',
+  'metric.operationsFailed': 'Operations that failed',
   'metric.operationsUnknown': 'Operations of unknown outcome',
   'metric.operationLatencyMeanMs': 'Mean latency of operations (ms)',
   'metric.operationGapMaxMs': 'Longest gap in answers (ms)',
   'metric.operationLatencyP99Ms': '99th percentile of latency (ms)',
-  'metric.operationRetries': 'Requests asked again',
+  'metric.operationRetries': 'Retries after a timeout',
   'metric.linearizabilityUnknown': 'Keys that the linearizability check could not decide',
 } as const;

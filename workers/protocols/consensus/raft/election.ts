@@ -122,7 +122,9 @@ export function receiveRequestVoteReply(
   const asked = message.preVote ? 'pre-candidate' : 'candidate';
   const term = message.preVote && message.voteGranted ? state.currentTerm + 1 : state.currentTerm;
   if (state.role !== asked || message.term !== term) {
-    self.note('raft.vote-late', { node: self.id, from, term: message.term });
+    // A voter that refuses may stay in its earlier term, so such a refusal need not be late.
+    const isBehind = state.role === asked && !message.voteGranted;
+    self.note('raft.vote-late', { node: self.id, from, term: message.term, ...(isBehind && { form: 'behind' }) });
     return state;
   }
   const after = withVote(state, from, message.voteGranted);

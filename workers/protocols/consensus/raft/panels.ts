@@ -31,25 +31,31 @@ function newestTerms(log: Log): readonly number[] {
 }
 
 function stripOf({ log, commitIndex }: State): Strip {
-  return { length: log.lastIndex, committed: Math.min(commitIndex, log.lastIndex), terms: newestTerms(log) };
+  const strip = { length: log.lastIndex, committed: Math.min(commitIndex, log.lastIndex), terms: newestTerms(log) };
+  return log.snapshotIndex === 0 ? strip : { ...strip, snapshot: { index: log.snapshotIndex, term: log.snapshotTerm } };
 }
 
 const rules = { bug: () => false };
 
 function saysOf(state: State): TextRef | null {
   if (state.role === 'leader') return hearsMajority(state) ? null : { key: 'raft.says.alone' };
-  return state.role === 'follower' ? null : { key: 'raft.says.votes', args: votesOf(rules, state) };
+  if (state.role === 'follower') return null;
+  return { key: state.role === 'candidate' ? 'raft.says.votes' : 'raft.says.pre-votes', args: votesOf(rules, state) };
 }
 
-/** Whether enough voters have answered one of the last rounds of heartbeats. */
-function hearsMajority({ progress, round, configuration, leaderId }: State): boolean {
-  if (round <= ROUNDS_MISSED) return true;
-  const since = round - ROUNDS_MISSED;
+/**
+ * Whether enough voters have answered during the last rounds of heartbeats. The rounds of waiting reads do not count,
+ * because any number of them can begin within one round trip.
+ */
+function hearsMajority({ progress, round, rounds, reads, configuration, leaderId }: State): boolean {
+  const since = round - ROUNDS_MISSED - new Set(reads.map((read) => read.round).filter(Boolean)).size;
+  if (since <= 0) return true;
+  const sinceAt = rounds.find((begun) => begun.round > since)?.at ?? Infinity;
+  const isHeard = (follower: Progress): boolean => follower.round > since || follower.heardAt > sinceAt;
   return isQuorum(
     rules,
     configuration,
-    (server) =>
-      server === leaderId || progress.some((follower) => follower.server === server && follower.round > since),
+    (server) => server === leaderId || progress.some((follower) => follower.server === server && isHeard(follower)),
   );
 }
 
@@ -104,7 +110,7 @@ function passingFields({
   }
   if (transferTo !== null) fields.push(named('transferTo', transferTo));
   if (catchingUp) fields.push(named('catchingUp', catchingUp.server));
-  if (reads.length > 0) fields.push({ name: 'readIndex', value: reads.map(({ index }) => index).join(', ') });
+  if (reads.length > 0) fields.push({ name: 'readIndex', value: reads.map(({ index }) => index || '…').join(', ') });
   return fields;
 }
 
@@ -135,7 +141,7 @@ function logPanel({ log, commitIndex, lastApplied }: State): Panel {
     kind: 'log',
     id: 'log',
     title: { key: 'raft.panel.log' },
-    aside: { key: 'raft.panel.log.size', args: { entries: log.lastIndex } },
+    aside: { key: 'raft.panel.log.size', args: { entries: log.lastIndex - log.snapshotIndex } },
     entries,
     commitIndex,
     lastApplied,

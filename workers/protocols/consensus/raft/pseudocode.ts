@@ -7,13 +7,16 @@ export const pseudocode: Pseudocode = {
       title: { en: 'Leader election', zh: '领导者选举' },
       lines: [
         {
-          code: { en: 'on timeout: term += 1, ask for votes', zh: 'on 选举超时: term += 1，请求投票' },
+          code: {
+            en: 'on timeout or when told: term += 1, ask for votes',
+            zh: 'on 选举超时或收到指令: term += 1，请求投票',
+          },
           notes: ['raft.election'],
           variables: { term: '{term}' },
         },
         { code: 'on RequestVote:' },
         {
-          code: { en: '  if old term or voted: refuse', zh: '  if 任期过时或已投票: 拒绝' },
+          code: { en: '  if old term or voted for another: refuse', zh: '  if 任期过时或已投给别人: 拒绝' },
           notes: ['raft.vote-refused-term', 'raft.vote-refused-voted', 'raft.vote-refused-itself'],
           variables: { term: '{currentTerm}', votedFor: '<n>{votedFor}</n>' },
         },
@@ -57,17 +60,20 @@ export const pseudocode: Pseudocode = {
           notes: ['raft.heartbeat-sent'],
           variables: { term: '{term}' },
         },
+        { code: { en: 'on AppendEntries or InstallSnapshot:', zh: 'on AppendEntries 或 InstallSnapshot:' } },
         {
-          code: {
-            en: 'on AppendEntries or InstallSnapshot: reset the timer',
-            zh: 'on AppendEntries 或 InstallSnapshot: 重置选举计时器',
-          },
+          code: { en: '  if old term: refuse', zh: '  if 任期过时: 拒绝' },
+          notes: ['raft.append-refused-term', 'raft.snapshot-refused-term'],
+          variables: { leader: '<n>{leader}</n>', term: '{term}' },
+        },
+        {
+          code: { en: '  reset the election timer', zh: '  重置选举计时器' },
           notes: ['raft.follow', 'raft.concede', 'raft.heartbeat'],
           variables: { leader: '<n>{leader}</n>', term: '{term}' },
         },
         {
-          code: { en: '  if old term or mismatch: refuse', zh: '  if 任期过时或前一条不符: 拒绝' },
-          notes: ['raft.append-refused-term', 'raft.append-refused-gap', 'raft.append-refused-term-differs'],
+          code: { en: '  if the logs mismatch: refuse', zh: '  if 前一条不符: 拒绝' },
+          notes: ['raft.append-refused-gap', 'raft.append-refused-term-differs'],
           variables: { leader: '<n>{leader}</n>' },
         },
         {
@@ -128,7 +134,6 @@ export const pseudocode: Pseudocode = {
     'raft.snapshot-repeated',
     'raft.snapshot-older',
     'raft.snapshot-known',
-    'raft.snapshot-refused-term',
     'raft.snapshot-installed',
     // Events without a line of pseudocode: membership changes.
     'raft.change-refused-follower',

@@ -74,6 +74,14 @@ describe('S1 refuses its vote', () => {
   });
 });
 
+test('a refusal by a server that stays in an earlier term is not called late', () => {
+  const server = new Lone({ currentTerm: 1 });
+  server.expire('election');
+  expect(said(server, () => server.vote('S2', { term: 1, voteGranted: false }))).toEqual([
+    'S1 ignores a refusal from S2, because it carries an earlier term than its own.',
+  ]);
+});
+
 test('with a rule turned off, what is said is what happens then', () => {
   const server = new Lone({ terms: [1, 1] }, {}, ['truncate-on-stale-append']);
   expect(said(server, () => server.appendEntries('S2', { prevLogIndex: 1, prevLogTerm: 1 })).at(-1)).toBe(
@@ -94,7 +102,7 @@ describe('S1 calls a reply outdated', () => {
   test('for another reason where the terms are equal', () => {
     expect(reasons(new Lone({ currentTerm: 1 }), 'S2', {})).toEqual(['S1 is no longer the leader']);
     expect(reasons(leader(), 'S2', { round: 0 })).toEqual(['it answers a message from before term 2']);
-    expect(reasons(leader(), 'S6', {})).toEqual(['S6 is no longer in the configuration']);
+    expect(reasons(leader(), 'S6', {})).toEqual(['S6 is not in the configuration']);
     const ahead = leader();
     ahead.reply('S2', { matchIndex: 2 });
     expect(reasons(ahead, 'S2', { success: false, matchIndex: 1 })).toEqual([

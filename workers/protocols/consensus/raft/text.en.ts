@@ -89,17 +89,21 @@ export const texts = {
   'raft.vote-denied.why_joint':
     '<v>votes</v>= <b>{countOld}</b> of {serversOld} old and <b>{count}</b> of {servers} new voters; needed <b>{majorityOld}</b> and <b>{majority}</b>',
   'raft.vote-late.sentence': '<n>{from}</n> answered the vote request of <n>{node}</n> too late to count.',
+  'raft.vote-late.sentence_behind':
+    '<n>{node}</n> ignores a refusal from <n>{from}</n>, because it carries an earlier term than its own.',
   'raft.vote-late.why': '<v>term of the answer</v>= <b>{term}</b>',
   'raft.step-down.sentence':
     '<n>{node}</n> learned from <n>{from}</n> that term {term} has begun, so it stepped down as leader.',
   'raft.step-down.why': '<v>currentTerm</v>= <b>{was}</b> < <b>{term}</b>, so it becomes a follower in term {term}',
   'raft.give-up.sentence':
-    '<n>{node}</n> learned from <n>{from}</n> that term {term} has begun, so it gave up its election.',
+    '<n>{node}</n> learned from <n>{from}</n> that term {term} has begun, so it stopped asking for votes.',
   'raft.give-up.why': '<v>currentTerm</v>= <b>{was}</b> < <b>{term}</b>, so it becomes a follower in term {term}',
   'raft.term.sentence': '<n>{node}</n> learned from <n>{from}</n> that term {term} has begun, and moved on to it.',
   'raft.term.why': '<v>currentTerm</v>= <b>{was}</b> < <b>{term}</b>; it has not voted in term {term} yet',
   'raft.quorum-lost.sentence':
     '<n>{node}</n> has not heard from a majority for a whole election timeout, so it stepped down as leader.',
+  'raft.quorum-lost.sentence_joint':
+    '<n>{node}</n> has not heard from both majorities for a whole election timeout, so it stepped down as leader.',
   'raft.quorum-lost.soon': '{node} steps down',
   'raft.quorum-lost.why':
     '<v>heard from</v>= <b>{count}</b> of <b>{servers}</b> in <b>{timeout}</b> ms, itself included; majority = <b>{majority}</b>',
@@ -108,7 +112,7 @@ export const texts = {
   'raft.follow.sentence': '<n>{node}</n> heard from <n>{leader}</n>, the leader of term {term}, and now follows it.',
   'raft.follow.why': '<v>election timeout</v>= random({min}, {max}) = <b>{timeout}</b> ms',
   'raft.concede.sentence':
-    '<n>{leader}</n> is the leader of term {term}, so <n>{node}</n> gave up its own election and became a follower.',
+    '<n>{leader}</n> is the leader of term {term}, so <n>{node}</n> stopped asking for votes and became a follower.',
   'raft.concede.sentence_leader':
     '<n>{leader}</n> is also a leader of term {term}, so <n>{node}</n> stepped down and became a follower.',
   'raft.concede.why': '<v>election timeout</v>= random({min}, {max}) = <b>{timeout}</b> ms',
@@ -125,7 +129,7 @@ export const texts = {
   'raft.propose-refused.sentence': '<n>{node}</n> cannot take the request: it is not the leader.',
   'raft.propose-refused.why': '<v>currentTerm</v>= <b>{term}</b>; only the leader appends requests to its log',
   'raft.propose-refused-transfer.sentence':
-    '<n>{node}</n> takes no requests while it hands leadership over to <n>{to}</n>.',
+    '<n>{node}</n> appends no requests to its log while it hands leadership over to <n>{to}</n>.',
   'raft.propose-refused-transfer.why': '<v>currentTerm</v>= <b>{term}</b>; a new entry would delay the transfer',
   'raft.append.sentence':
     '<n>{node}</n> appended the entries from <n>{leader}</n>, because their logs match before the first new entry.',
@@ -164,7 +168,7 @@ export const texts = {
   'raft.reply-late.why_deposed': '<n>{node}</n> is no longer the leader',
   'raft.reply-late.why_earlier': 'it answers a message from before term <b>{currentTerm}</b>',
   'raft.reply-late.why_overtaken': '<n>{node}</n> already knows as much about the log of <n>{from}</n>',
-  'raft.reply-late.why_removed': '<n>{from}</n> is no longer in the configuration',
+  'raft.reply-late.why_removed': '<n>{from}</n> is not in the configuration',
   'raft.commit.sentence': '<n>{node}</n> committed entry {index}: it knows that {count} of {servers} servers store it.',
   'raft.commit.sentence_joint':
     '<n>{node}</n> committed entry {index}: a majority of the old and a majority of the new voters store it.',
@@ -238,7 +242,7 @@ export const texts = {
   'raft.change-refused-follower.why': '<v>currentTerm</v>= <b>{term}</b>; only the leader appends a configuration',
   'raft.change-refused-busy.sentence': '<n>{node}</n> refused the membership change: another change is still pending.',
   'raft.change-refused-busy.why':
-    '<v>newest configuration</v> at index <b>{index}</b>; commitIndex = <b>{commitIndex}</b>; one change at a time',
+    '<v>one change at a time</v> from the catching up of its new servers until its last entry is committed',
   'raft.change-refused-transfer.sentence':
     '<n>{node}</n> refuses membership changes while it hands leadership over to <n>{to}</n>.',
   'raft.change-refused-transfer.why': '<v>currentTerm</v>= <b>{term}</b>; a new entry would delay the transfer',
@@ -293,7 +297,7 @@ export const texts = {
   'raft.removed.why':
     '<v>C_new</v>= entry <b>{index}</b>, now committed, with <b>{servers}</b> {servers:voter|voters}; term <b>{term}</b>',
   'raft.transfer.sentence':
-    '<n>{node}</n> hands leadership over to <n>{to}</n>, and takes no requests until that is done.',
+    '<n>{node}</n> hands leadership over to <n>{to}</n>, and appends no requests to its log until that is done.',
   'raft.transfer.why':
     '<v>behind</v>= <b>{lastIndex}</b> − <b>{matchIndex}</b> = <b>{behind}</b> {behind:entry|entries}; given up after <b>{limit}</b> ms',
   'raft.transfer-refused.sentence':
@@ -330,7 +334,7 @@ export const texts = {
   'raft.stalled.why': '<v>acknowledgements</v>do not reach {from}',
   'raft.timer.stop.next': '{node} stops waiting for a successor',
   'raft.read-refused.sentence': '<n>{node}</n> cannot answer the read: it is not the leader.',
-  'raft.read-refused.why': '<v>currentTerm</v>= <b>{term}</b>; what another server has may be out of date',
+  'raft.read-refused.why': '<v>currentTerm</v>= <b>{term}</b>; its own state may be out of date',
   'raft.read-waits.sentence': '<n>{node}</n> delays the read: it does not know yet which entries are committed.',
   'raft.read-waits.why':
     '<v>term at commitIndex {commitIndex}</v>= <b>{committedTerm}</b> ≠ currentTerm = <b>{term}</b>',
@@ -354,6 +358,8 @@ export const texts = {
   'raft.says.alone': 'hears from no majority',
   'raft.says.votes': '{count} of {servers} votes',
   'raft.says.votes_joint': '{countOld} of {serversOld} old, {count} of {servers} new votes',
+  'raft.says.pre-votes': '{count} of {servers} pre-votes',
+  'raft.says.pre-votes_joint': 'pre-votes: {countOld} of {serversOld} old, {count} of {servers} new',
   'role.pre-candidate': 'Pre-candidate',
   'raft.two-leaders': 'Have two leaders elected in one term.',
   'raft.two-leaders.answer':
@@ -394,7 +400,7 @@ export const texts = {
   'invariant.raft.term-monotonic': 'Terms never go back',
   'invariant.raft.term-monotonic.violated': 'A term went back',
   'invariant.raft.term-monotonic.broken': '<n>{node}</n> went back from term {was} to term {term}.',
-  'invariant.raft.commit-monotonic': 'A commit index never goes back, nor past the end of the log',
+  'invariant.raft.commit-monotonic': 'A running server’s commit index never goes back, nor past its log',
   'invariant.raft.commit-monotonic.violated': 'A commit index went back, or past the log',
   'invariant.raft.commit-monotonic.broken': 'The commit index of <n>{node}</n> went back from {was} to {index}.',
   'invariant.raft.commit-monotonic.broken_beyond':
@@ -407,7 +413,7 @@ export const texts = {
   'invariant.raft.log-matching.violated': 'Logs differ before a common entry',
   'invariant.raft.log-matching.broken':
     '<n>{node}</n> and <n>{other}</n> both have entry {index} of term {term}, but their logs differ at or before it.',
-  'invariant.raft.leader-completeness': 'A leader has every committed entry',
+  'invariant.raft.leader-completeness': 'A leader has every entry committed before its term',
   'invariant.raft.leader-completeness.violated': 'A leader lacks a committed entry',
   'invariant.raft.leader-completeness.broken':
     '<n>{node}</n> is the leader of term {term}, but lacks the committed entry {index} of term {entryTerm}.',
@@ -415,10 +421,10 @@ export const texts = {
   'invariant.raft.state-machine-safety.violated': 'Servers applied different entries',
   'invariant.raft.state-machine-safety.broken':
     'At index {index}, <n>{node}</n> applied an entry of term {term}, but <n>{other}</n> applied a different one, of term {otherTerm}.',
-  'invariant.raft.commit-replicated': 'A committed entry is stored on a majority',
+  'invariant.raft.commit-replicated': 'An entry is on a majority when it is committed',
   'invariant.raft.commit-replicated.violated': 'A committed entry is on no majority',
   'invariant.raft.commit-replicated.broken':
-    '<n>{node}</n> committed entry {index}, which is stored on {holding} of {servers} servers; a majority is {majority}.',
+    '<n>{node}</n> committed entry {index}, which is stored on at most {holding} of {servers} servers; a majority is {majority}.',
   'invariant.raft.followers-catch-up': 'A follower that answers its leader catches up',
   'invariant.raft.followers-catch-up.violated': 'A follower does not catch up',
   'invariant.raft.followers-catch-up.broken':

@@ -69,14 +69,16 @@ export const texts = {
   'raft.vote-denied.why_joint':
     '<v>得票</v>= 旧配置 {serversOld} 票中的 <b>{countOld}</b> 票，新配置 {servers} 票中的 <b>{count}</b> 票；各需 <b>{majorityOld}</b> 票和 <b>{majority}</b> 票',
   'raft.vote-late.sentence': '<n>{from}</n> 对 <n>{node}</n> 投票请求的答复来得太晚，不计入票数。',
+  'raft.vote-late.sentence_behind': '<n>{from}</n> 拒绝投票，但答复里的任期较旧，<n>{node}</n> 不予理会。',
   'raft.vote-late.why': '<v>答复的任期</v>= <b>{term}</b>',
   'raft.step-down.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知任期 {term} 已经开始，不再是领导者。',
   'raft.step-down.why': '<v>currentTerm</v>= <b>{was}</b> < <b>{term}</b>，于是在任期 {term} 成为跟随者',
-  'raft.give-up.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知任期 {term} 已经开始，放弃了自己的选举。',
+  'raft.give-up.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知任期 {term} 已经开始，不再请求投票。',
   'raft.give-up.why': '<v>currentTerm</v>= <b>{was}</b> < <b>{term}</b>，于是在任期 {term} 成为跟随者',
   'raft.term.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知任期 {term} 已经开始，随即进入该任期。',
   'raft.term.why': '<v>currentTerm</v>= <b>{was}</b> < <b>{term}</b>；它在任期 {term} 还没有投票',
   'raft.quorum-lost.sentence': '<n>{node}</n> 在整个选举超时内没有得到多数派的回应，于是退位。',
+  'raft.quorum-lost.sentence_joint': '<n>{node}</n> 在整个选举超时内没能同时得到新旧两个多数派的回应，于是退位。',
   'raft.quorum-lost.soon': '{node} 退位',
   'raft.quorum-lost.why':
     '<v>有回应的</v>= <b>{servers}</b> 台中的 <b>{count}</b> 台（含自己），在 <b>{timeout}</b> ms 内；多数派 = <b>{majority}</b>',
@@ -84,7 +86,7 @@ export const texts = {
     '<v>有回应的</v>= 旧配置 {serversOld} 台中的 <b>{countOld}</b> 台，新配置 {servers} 台中的 <b>{count}</b> 台，在 {timeout} ms 内；各需 <b>{majorityOld}</b> 台和 <b>{majority}</b> 台',
   'raft.follow.sentence': '<n>{node}</n> 收到任期 {term} 的领导者 <n>{leader}</n> 的消息，开始跟随它。',
   'raft.follow.why': '<v>选举超时</v>= random({min}, {max}) = <b>{timeout}</b> ms',
-  'raft.concede.sentence': '任期 {term} 已有领导者 <n>{leader}</n>，<n>{node}</n> 放弃选举，转为跟随者。',
+  'raft.concede.sentence': '任期 {term} 已有领导者 <n>{leader}</n>，<n>{node}</n> 不再请求投票，转为跟随者。',
   'raft.concede.sentence_leader': '<n>{leader}</n> 也是任期 {term} 的领导者，<n>{node}</n> 退位，转为跟随者。',
   'raft.concede.why': '<v>选举超时</v>= random({min}, {max}) = <b>{timeout}</b> ms',
   'raft.heartbeat.sentence': '<n>{node}</n> 收到领导者 <n>{leader}</n> 的消息，重新开始选举计时。',
@@ -98,7 +100,7 @@ export const texts = {
     '<v>term</v>= <b>{term}</b>；旧配置 {serversOld} 台中的 <b>{majorityOld}</b> 台和新配置 {servers} 台中的 <b>{majority}</b> 台都存下该条目，才可以提交',
   'raft.propose-refused.sentence': '<n>{node}</n> 不能接受请求：它不是领导者。',
   'raft.propose-refused.why': '<v>currentTerm</v>= <b>{term}</b>；只有领导者能把请求写入日志',
-  'raft.propose-refused-transfer.sentence': '<n>{node}</n> 正在把领导权移交给 <n>{to}</n>，其间不接受请求。',
+  'raft.propose-refused-transfer.sentence': '<n>{node}</n> 正在把领导权移交给 <n>{to}</n>，其间不把请求写入日志。',
   'raft.propose-refused-transfer.why': '<v>currentTerm</v>= <b>{term}</b>；新条目会推迟移交',
   'raft.append.sentence': '两份日志此前的部分一致，<n>{node}</n> 追加了 <n>{leader}</n> 发来的条目。',
   'raft.append.why':
@@ -130,7 +132,7 @@ export const texts = {
   'raft.reply-late.why_deposed': '<n>{node}</n> 已不是领导者',
   'raft.reply-late.why_earlier': '它答复的是任期 <b>{currentTerm}</b> 之前的消息',
   'raft.reply-late.why_overtaken': '<n>{from}</n> 日志的这一情况，<n>{node}</n> 已经知道',
-  'raft.reply-late.why_removed': '<n>{from}</n> 已不在配置中',
+  'raft.reply-late.why_removed': '<n>{from}</n> 不在配置中',
   'raft.commit.sentence': '<n>{node}</n> 提交了条目 {index}：据它所知，{servers} 台服务器中已有 {count} 台存下它。',
   'raft.commit.sentence_joint': '<n>{node}</n> 提交了条目 {index}：新旧两个配置各自的多数派都已存下它。',
   'raft.commit.why':
@@ -185,8 +187,7 @@ export const texts = {
   'raft.change-refused-follower.sentence': '<n>{node}</n> 不能变更集群成员：它不是领导者。',
   'raft.change-refused-follower.why': '<v>currentTerm</v>= <b>{term}</b>；只有领导者能追加配置条目',
   'raft.change-refused-busy.sentence': '<n>{node}</n> 拒绝了成员变更：上一次变更还没有完成。',
-  'raft.change-refused-busy.why':
-    '<v>最新配置</v>位于索引 <b>{index}</b>；commitIndex = <b>{commitIndex}</b>；一次只能进行一项变更',
+  'raft.change-refused-busy.why': '<v>一次一项变更</v>从新服务器追赶日志开始，到最后一个配置条目提交为止',
   'raft.change-refused-transfer.sentence': '<n>{node}</n> 正在把领导权移交给 <n>{to}</n>，其间不变更成员。',
   'raft.change-refused-transfer.why': '<v>currentTerm</v>= <b>{term}</b>；新条目会推迟移交',
   'raft.change-refused-term.sentence': '<n>{node}</n> 还不能变更成员：本任期还没有任何条目提交。',
@@ -225,7 +226,7 @@ export const texts = {
     '<v>投票者</v>= {voters}；多数派 = <b>{servers}</b> 台中的 <b>{majority}</b> 台；位于索引 <b>{index}</b>，原为 <b>{was}</b>',
   'raft.removed.sentence': '已提交的配置里没有 <n>{node}</n>，它随即退位。',
   'raft.removed.why': '<v>C_new</v>= 条目 <b>{index}</b>，已提交，有 <b>{servers}</b> 个投票者；任期 <b>{term}</b>',
-  'raft.transfer.sentence': '<n>{node}</n> 开始把领导权移交给 <n>{to}</n>，其间不接受请求。',
+  'raft.transfer.sentence': '<n>{node}</n> 开始把领导权移交给 <n>{to}</n>，其间不把请求写入日志。',
   'raft.transfer.why':
     '<v>落后</v>= <b>{lastIndex}</b> − <b>{matchIndex}</b> = <b>{behind}</b> 条；<b>{limit}</b> ms 后放弃',
   'raft.transfer-refused.sentence': '<n>{node}</n> 不是领导者，不能把领导权移交给 <n>{to}</n>。',
@@ -253,7 +254,7 @@ export const texts = {
   'raft.stalled.why': '<v>确认</v>到不了 {from}',
   'raft.timer.stop.next': '{node} 不再等待继任者',
   'raft.read-refused.sentence': '<n>{node}</n> 不能答复读请求：它不是领导者。',
-  'raft.read-refused.why': '<v>currentTerm</v>= <b>{term}</b>；其他服务器上的数据可能是旧的',
+  'raft.read-refused.why': '<v>currentTerm</v>= <b>{term}</b>；它自己的数据可能是旧的',
   'raft.read-waits.sentence': '<n>{node}</n> 暂缓处理读请求：它还不知道哪些条目已经提交。',
   'raft.read-waits.why':
     '<v>commitIndex {commitIndex} 处的任期</v>= <b>{committedTerm}</b> ≠ currentTerm = <b>{term}</b>',
@@ -274,6 +275,8 @@ export const texts = {
   'raft.says.alone': '未收到多数派回应',
   'raft.says.votes': '{servers} 票中得 {count} 票',
   'raft.says.votes_joint': '旧 {serversOld} 票中得 {countOld} 票，新 {servers} 票中得 {count} 票',
+  'raft.says.pre-votes': '预投票 {count}/{servers}',
+  'raft.says.pre-votes_joint': '预投票：旧 {countOld}/{serversOld}，新 {count}/{servers}',
   'role.pre-candidate': '预候选者',
   'raft.two-leaders': '让同一任期选出两个领导者。',
   'raft.two-leaders.answer':
@@ -313,7 +316,7 @@ export const texts = {
   'invariant.raft.term-monotonic': '任期从不倒退',
   'invariant.raft.term-monotonic.violated': '任期倒退',
   'invariant.raft.term-monotonic.broken': '<n>{node}</n> 从任期 {was} 退回到了任期 {term}。',
-  'invariant.raft.commit-monotonic': '提交索引从不倒退，也不超出日志',
+  'invariant.raft.commit-monotonic': '服务器运行期间，提交索引不倒退，也不超出日志',
   'invariant.raft.commit-monotonic.violated': '提交索引倒退或越过日志末尾',
   'invariant.raft.commit-monotonic.broken': '<n>{node}</n> 的提交索引从 {was} 倒退到 {index}。',
   'invariant.raft.commit-monotonic.broken_beyond': '<n>{node}</n> 的提交索引是 {index}，但日志只到 {was}。',
@@ -325,7 +328,7 @@ export const texts = {
   'invariant.raft.log-matching.violated': '日志在共同条目之前不一致',
   'invariant.raft.log-matching.broken':
     '<n>{node}</n> 和 <n>{other}</n> 都有任期 {term} 的条目 {index}，但两份日志在此处或此前不一致。',
-  'invariant.raft.leader-completeness': '领导者拥有所有已提交的条目',
+  'invariant.raft.leader-completeness': '领导者拥有其任期之前提交的所有条目',
   'invariant.raft.leader-completeness.violated': '领导者缺少已提交的条目',
   'invariant.raft.leader-completeness.broken':
     '<n>{node}</n> 是任期 {term} 的领导者，却缺少已提交的条目 {index}（任期 {entryTerm}）。',
@@ -333,10 +336,10 @@ export const texts = {
   'invariant.raft.state-machine-safety.violated': '各服务器应用了不同的条目',
   'invariant.raft.state-machine-safety.broken':
     '在索引 {index} 处，<n>{node}</n> 应用的条目属于任期 {term}，<n>{other}</n> 应用的却是另一条，属于任期 {otherTerm}。',
-  'invariant.raft.commit-replicated': '已提交的条目都存于多数派',
+  'invariant.raft.commit-replicated': '条目提交时已存于多数派',
   'invariant.raft.commit-replicated.violated': '已提交的条目不在多数派上',
   'invariant.raft.commit-replicated.broken':
-    '<n>{node}</n> 提交了条目 {index}，但 {servers} 台中只有 {holding} 台存有它，多数派是 {majority} 台。',
+    '<n>{node}</n> 提交了条目 {index}，但 {servers} 台中至多 {holding} 台存有它，多数派是 {majority} 台。',
   'invariant.raft.followers-catch-up': '能回应领导者的跟随者总会追上进度',
   'invariant.raft.followers-catch-up.violated': '跟随者追不上领导者',
   'invariant.raft.followers-catch-up.broken':

@@ -58,6 +58,25 @@ describe('beside the node', () => {
     server.reply('S3', { round: 5 });
     expect(raftView.project(server.state).says).toBeUndefined();
   });
+
+  test('a burst of reads does not make a leader say that no majority answers', () => {
+    const server = new Lone({}, { noOp: true }).elect();
+    for (const follower of ['S2', 'S3']) server.reply(follower, { matchIndex: 1, round: 1 });
+    for (const ref of 'abcde') server.request({ kind: 'read', ref });
+    expect(raftView.project(server.state).says).toBeUndefined();
+    for (let beat = 0; beat < 3; beat++) server.expire('heartbeat');
+    expect(raftView.project(server.state).says).toEqual({ key: 'raft.says.alone' });
+  });
+
+  test('what a snapshot replaces is not counted as entries, and still gives the last term', () => {
+    const server = new Lone({ terms: [1, 2] });
+    server.appendEntries('S2', { prevLogIndex: 2, prevLogTerm: 2, leaderCommit: 2 });
+    server.request({ kind: 'snapshot', index: 2, data: 'x' });
+    const view = raftView.project(server.state);
+    expect(view.strip).toEqual({ length: 2, committed: 2, terms: [], snapshot: { index: 2, term: 2 } });
+    expect(raftView.compares?.['lastLogTerm']?.(view)).toBe(2);
+    expect(panel(server, 'log')?.aside?.args).toEqual({ entries: 0 });
+  });
 });
 
 describe('in the inspector', () => {

@@ -50,7 +50,7 @@ export const raftAppearance: ProtocolAppearance<Message> = {
   compares: {
     term: ({ numbers }) => numbers['currentTerm'],
     lastLogIndex: ({ numbers }) => numbers['lastIndex'],
-    lastLogTerm: ({ strip }) => strip?.terms.at(-1) ?? 0,
+    lastLogTerm: ({ strip }) => strip?.terms.at(-1) ?? strip?.snapshot?.term ?? 0,
     prevLogIndex: ({ numbers }) => numbers['lastIndex'],
     leaderCommit: ({ numbers }) => numbers['commitIndex'],
   },
@@ -88,7 +88,7 @@ export const raftAppearance: ProtocolAppearance<Message> = {
     'raft.vote-received': { weight: 62, slots: ['node', 'from', 'term', ...tally], forms: joint },
     'raft.pre-vote-received': { weight: 58, slots: ['node', 'from', 'term', ...tally], forms: joint },
     'raft.vote-denied': { weight: 59, slots: ['node', 'from', 'term', ...tally], forms: joint },
-    'raft.vote-late': { weight: 18, slots: ['node', 'from', 'term'] },
+    'raft.vote-late': { weight: 18, slots: ['node', 'from', 'term'], forms: { behind: [] } },
     'raft.step-down': { weight: 90, slots: ['node', 'from', 'term', 'was'] },
     'raft.give-up': { weight: 76, slots: ['node', 'from', 'term', 'was'] },
     'raft.term': { weight: 34, slots: ['node', 'from', 'term', 'was'] },

@@ -52,13 +52,13 @@ export const preVote = raftScenario({
     en: {
       title: 'Raft PreVote: the leader stays',
       watch:
-        'S5 is cut off until 3 s. In run A it asks whether it could win before it raises its term (PreVote), so the leader stays. In run B it makes S1 step down, and the client, which goes on writing to S1, is refused.',
+        'S5 is cut off from 1 to 3 s. In run A it asks whether it could win before it raises its term (PreVote), so the leader stays. In run B it makes S1 step down, and the client, which goes on writing to S1, is refused.',
       try: 'Follow S5 when its links are restored at 3 s: in run A its term is still 1, so it accepts the next heartbeat and follows S1 again.',
     },
     zh: {
       title: 'Raft 预投票：领导者不受干扰',
       watch:
-        'S5 在 3 s 之前被隔离。运行 A 启用了预投票（PreVote）：S5 先询问自己能否当选，再提高任期，恢复连接后不会扰乱集群。运行 B 里它迫使 S1 退位，客户端却继续写 S1，于是被拒绝。',
+        'S5 从 1 s 到 3 s 被隔离。运行 A 启用了预投票（PreVote）：S5 先询问自己能否当选，再提高任期，恢复连接后不会扰乱集群。运行 B 里它迫使 S1 退位，客户端却继续写 S1，于是被拒绝。',
       try: '在运行 A 中跟踪 S5 在 3 s 链路恢复后的过程：它的任期仍是 1，收到下一次心跳后就重新跟随 S1。',
     },
   },

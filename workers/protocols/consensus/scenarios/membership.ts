@@ -64,13 +64,13 @@ export const joint = raftScenario({
     en: {
       title: 'Raft joint consensus: two majorities at once',
       watch:
-        'At 2 s the members change from S1, S2, S3 to S3, S4, S5 at once. While C_old,new is in force, every decision needs a majority of both sets.',
+        'At 2 s S1 is asked to replace the members S1, S2, S3 by S3, S4, S5. While C_old,new is in force, every decision needs a majority of both sets.',
       try: 'Cut S4 and S5 off during the change: the old majority alone can no longer decide anything.',
     },
     zh: {
       title: 'Raft 联合共识：同时需要两个多数派',
       watch:
-        '2 s 时，成员从 S1、S2、S3 一次变更为 S3、S4、S5。C_old,new 生效期间，每个决定都需要新旧两组各自的多数派同意。',
+        '2 s 时，S1 被要求把成员从 S1、S2、S3 一次变更为 S3、S4、S5。C_old,new 生效期间，每个决定都需要新旧两组各自的多数派同意。',
       try: '在变更过程中隔离 S4 和 S5：仅凭旧的多数派，无法再作出任何决定。',
     },
   },

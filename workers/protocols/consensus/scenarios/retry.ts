@@ -34,7 +34,7 @@ export const retry = raftScenario({
     zh: {
       title: 'Raft 会话：重试的请求只执行一次',
       watch: 'C1 把 x 从 1 改为 2，但答复在 1.52 s 丢失。C1 重试，存储根据会话识别出这是同一个请求。',
-      try: '关掉“客户端会话”：重试时 x 已经是 2，C1 得知修改失败，而 C2 读到的却是修改后的值。',
+      try: '关掉“客户端会话”：重试时 x 已经是 2，C1 被告知修改失败，而 C2 读到的却是修改后的值。',
     },
   },
   suggestion: { set: { sessions: false }, expect: [violates('linearizability')] },

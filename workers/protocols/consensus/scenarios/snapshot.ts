@@ -36,13 +36,14 @@ export const snapshot = raftScenario({
     en: {
       title: 'Raft: a follower catches up by snapshot',
       watch:
-        'S3 is down from 0.5 to 4 s. By then the entries it lacks have been compacted, so the leader sends a snapshot in chunks over a slow link.',
+        'S3 is down from 0.5 to 4 s. By then the next entries it needs are in a snapshot (the teal range of a log), which the leader sends in chunks over a slow link.',
       try: 'In the inspector of S1, watch the next index of S3 fall below the start of the log. Then cut S3 off during the transfer, and restore its links.',
     },
     zh: {
       title: 'Raft：跟随者靠快照追上进度',
-      watch: 'S3 从 0.5 s 到 4 s 停机。它缺少的条目此时已被压缩，领导者只能通过一条慢速链路分块发送快照。',
-      try: '在 S1 的详情里观察 S3 的 nextIndex 落到日志起点之前。再在传输过程中隔离 S3，然后恢复它的链路。',
+      watch:
+        'S3 从 0.5 s 到 4 s 停机。它接下来需要的条目此时已压缩成快照（日志中青色的一段），领导者只能通过一条慢速链路分块发送快照。',
+      try: '在 S1 的详情里观察 S3 的“下一条”（nextIndex）落到日志起点之前。再在传输过程中隔离 S3，然后恢复它的链路。',
     },
   },
   suggestion: {

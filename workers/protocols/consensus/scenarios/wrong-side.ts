@@ -17,13 +17,13 @@ export const wrongSide = raftScenario({
     en: {
       title: 'Raft: a leader on the wrong side of a partition',
       watch:
-        'S1 leads and a client writes to it. From 6 s on, other clients write to S3, S4 and S5. Cut off with a minority, S1 still leads but commits nothing.',
+        'S1 leads and a client writes to it. From 6 s on, other clients write to S3, S4 and S5. If cut off with a minority, S1 still leads but commits nothing.',
       try: 'Separate S1 and S2 from the rest. See who is elected on the other side, then press “Restore” at the cut.',
     },
     zh: {
       title: 'Raft：领导者被分到少数派一边',
       watch:
-        'S1 是领导者，有客户端向它写入；6 s 起，其他客户端向 S3、S4 和 S5 写入。与少数派一起被隔离后，S1 仍是领导者，但无法提交任何条目。',
+        'S1 是领导者，有客户端向它写入；6 s 起，其他客户端向 S3、S4 和 S5 写入。若与少数派一起被隔离，S1 仍是领导者，但无法提交任何条目。',
       try: '把 S1、S2 与其余服务器隔开。看另一边选出了谁，再在切口处点“恢复”。',
     },
   },

@@ -22,6 +22,7 @@ const electionSafety: Invariant<Table<NodeId>> = {
   sense: 'always',
   on: ['raft.leader'],
   initial: emptyTable<NodeId>(),
+  isUntried: (leaders) => leaders.size === 0,
   step(leaders, event, worldView, broken) {
     const state = changedServer(event, worldView);
     if (state?.role !== 'leader') return leaders;
@@ -51,6 +52,7 @@ const oneVoteATerm: Invariant<Votes> = {
   sense: 'always',
   on: DISK_CHANGES,
   initial: { newest: nobody, all: emptyTable<NodeId>() },
+  isUntried: ({ all }) => all.size === 0,
   step(value, event, worldView, broken) {
     const state = changedServer(event, worldView);
     if (state === null || state.votedFor === null || state.syncing) return value;

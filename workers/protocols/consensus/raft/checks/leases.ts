@@ -1,7 +1,7 @@
 /** The invariant of leader leases. */
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { stateOf, offUnless } from '../../../shared/folds/access.ts';
+import { stateOf, offUnless, triedBy } from '../../../shared/folds/access.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
 import { raft } from '../protocol.ts';
 
@@ -30,4 +30,6 @@ const leaseHolds: Invariant<Elected | null> = {
   },
 };
 
-export const leaseInvariants: readonly Invariant[] = [leaseHolds];
+export const leaseInvariants: readonly Invariant[] = [
+  triedBy((event) => notesOf(event, 'raft.read-lease').length > 0, leaseHolds),
+];

@@ -1,8 +1,9 @@
 /** The invariants of logs and committed entries. */
 import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { stateOf } from '../../../shared/folds/access.ts';
+import { stateOf, triedBy } from '../../../shared/folds/access.ts';
 import { isSame, nothing, valueAt, withValue, type ByIndex } from '../../../shared/folds/by-index.ts';
+import { notesOf } from '../../../shared/folds/notes.ts';
 import { raft } from '../protocol.ts';
 import { changedServer, DISK_CHANGES, nobody, ofServer, runningServers, withServer, type ByServer } from './seen.ts';
 import { entryAt, firstDifferingIndex, termAt, type Log } from '../log.ts';
@@ -49,6 +50,7 @@ const logMatching: Invariant<Matching> = {
   sense: 'always',
   on: DISK_CHANGES,
   initial: { logs: nobody, known: nothing },
+  isUntried: ({ logs }) => logs.values.filter(({ lastIndex }) => lastIndex > 0).length < 2,
   step(value, event, worldView, broken) {
     const state = changedServer(event, worldView);
     const { logs, known } = value;
@@ -88,11 +90,12 @@ const leaderCompleteness: Invariant<Completeness> = {
   source: 'Extended Raft paper, Figure 3 and section 5.4',
   sense: 'always',
   on: ['raft.leader', 'raft.commit'],
-  initial: { committed: nothing, highest: 0, leader: null },
+  initial: { committed: nothing, highest: 0, leader: null, isTried: false },
+  isUntried: ({ isTried }) => !isTried,
   step(seen, event, worldView, broken) {
     const state = changedServer(event, worldView);
     if (!state) return seen;
-    let { committed, highest, leader } = seen;
+    let { committed, highest, leader, isTried } = seen;
     const missing = (led: Led, from: number, to: number): void => {
       for (let index = from; index <= to; index++) {
         const term = valueAt(committed, index);
@@ -105,6 +108,7 @@ const leaderCompleteness: Invariant<Completeness> = {
     // this same event, and that entry must not count as committed before the election.
     if (elected && (leader === null || state.currentTerm > leader.term)) {
       leader = { node: event.node!, term: state.currentTerm, log: state.log };
+      isTried ||= highest > 0;
       if (highest > 0 && termAt(state.log, highest) !== valueAt(committed, highest)) missing(leader, 1, highest);
     }
     if (state.role === 'leader' && state.commitIndex > highest) {
@@ -114,13 +118,22 @@ const leaderCompleteness: Invariant<Completeness> = {
         if (term !== undefined) committed = withValue(committed, index, term);
       }
       highest = state.commitIndex;
-      if (leader && leader.term > state.currentTerm) missing(leader, first, highest);
+      if (leader && leader.term > state.currentTerm) {
+        isTried = true;
+        missing(leader, first, highest);
+      }
     }
-    return highest === seen.highest && leader === seen.leader ? seen : { committed, highest, leader };
+    return highest === seen.highest && leader === seen.leader ? seen : { committed, highest, leader, isTried };
   },
 };
 
-type Completeness = { readonly committed: ByIndex<number>; readonly highest: number; readonly leader: Led | null };
+type Completeness = {
+  readonly committed: ByIndex<number>;
+  readonly highest: number;
+  readonly leader: Led | null;
+  /** Whether an entry was committed in a term before some leader's. */
+  readonly isTried: boolean;
+};
 
 /**
  * State Machine Safety: "If a server has applied a log entry at a given index to its state machine, no other server
@@ -203,9 +216,9 @@ function mayHold(worldView: WorldView, server: NodeId, leader: State): boolean {
 }
 
 export const logInvariants: readonly Invariant[] = [
-  leaderAppendOnly,
+  triedBy((event) => notesOf(event, 'raft.leader').length > 0, leaderAppendOnly),
   logMatching,
   leaderCompleteness,
-  stateMachineSafety,
-  commitReplicated,
+  triedBy((_event, worldView) => runningServers(worldView).length > 1, stateMachineSafety),
+  triedBy(() => true, commitReplicated),
 ];

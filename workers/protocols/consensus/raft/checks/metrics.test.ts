@@ -1,8 +1,9 @@
 // Numbers of a run, against a count of its tape.
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND } from '../../../../core/model/time.ts';
-import { metric, notes, run } from '../../../routing/testing/run.ts';
+import { at, metric, notes, run } from '../../../routing/testing/run.ts';
 import { joint } from '../../scenarios/membership.ts';
+import { small } from '../../scenarios/small.ts';
 import type { Message } from '../state.ts';
 
 const done = run(joint, joint.horizon);
@@ -45,6 +46,18 @@ describe('elections', () => {
       6,
     );
   });
+});
+
+test('an election does not include the time before its winner’s restart', () => {
+  const servers = small.topology.nodes.map(({ id }) => id);
+  const candidate = notes(run(small, small.horizon), 'raft.election')[0]!;
+  const restarted = run(small, small.horizon, [
+    ...servers.map((node, order) => at(candidate.time + MILLISECOND, { kind: 'crash', node }, order)),
+    at(1000 * MILLISECOND, { kind: 'restart', node: candidate.node! }),
+    at(1100 * MILLISECOND, { kind: 'restart', node: servers.find((node) => node !== candidate.node)! }),
+  ]);
+  expect(notes(restarted, 'raft.leader').map(({ node }) => node)).toEqual([candidate.node]);
+  expect(metric(restarted, 'electionTimeMeanMs')).toBeLessThan(500);
 });
 
 test('entries committed: the highest index, and how many a second over the whole run', () => {

@@ -63,12 +63,20 @@ const sent: Fold<Sent> = {
 
 /**
  * The elections that were won and their total duration. `since`: when each server began to ask for votes; null once the
- * server has won or given up.
+ * server has won, given up or restarted.
  */
 type Elections = { readonly since: ByServer<Nanoseconds | null>; readonly won: number; readonly total: Nanoseconds };
 
 const elections: Fold<Elections> = {
-  on: ['raft.pre-election', 'raft.election', 'raft.concede', 'raft.give-up', 'raft.leader'],
+  on: [
+    'raft.pre-election',
+    'raft.election',
+    'raft.concede',
+    'raft.give-up',
+    'raft.recover',
+    'raft.start',
+    'raft.leader',
+  ],
   initial: { since: nobody, won: 0, total: 0 },
   step(value, event) {
     let seen = value;
@@ -89,6 +97,8 @@ function elect({ since, won, total }: Elections, server: NodeId, note: string, n
       return { since: withServer(since, server, before ?? now), won, total };
     case 'raft.concede':
     case 'raft.give-up':
+    case 'raft.recover':
+    case 'raft.start':
       return { since: withServer(since, server, null), won, total };
     case 'raft.leader':
       return { since: withServer(since, server, null), won: won + 1, total: total + now - (before ?? now) };

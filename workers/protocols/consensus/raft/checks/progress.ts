@@ -1,8 +1,8 @@
 /** Liveness: followers eventually catch up with their leader. */
 import type { Invariant } from '../../../../core/model/invariant.ts';
-import { stateOf } from '../../../shared/folds/access.ts';
+import { stateOf, triedBy } from '../../../shared/folds/access.ts';
 import { raft } from '../protocol.ts';
-import { nobody, ofServer, withServer, type ByServer } from './seen.ts';
+import { changedServer, nobody, ofServer, withServer, type ByServer } from './seen.ts';
 import type { Progress } from '../state.ts';
 
 /**
@@ -70,4 +70,6 @@ function watch(before: Watched | undefined, follower: Progress, round: number): 
   return follower.round < before.round ? before : { ...before, round, exchanges: before.exchanges + 1 };
 }
 
-export const progressInvariants: readonly Invariant[] = [followersCatchUp];
+export const progressInvariants: readonly Invariant[] = [
+  triedBy((event, worldView) => Boolean(changedServer(event, worldView)?.progress.length), followersCatchUp),
+];
