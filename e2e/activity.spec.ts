@@ -15,7 +15,7 @@ test('a synchronous publisher has sent three orders while the other has sent thi
   ];
   await expect(runs).toHaveCount(2);
   for (const [at, words] of told.entries()) await expect(runs.nth(at)).toHaveAccessibleName(words);
-  await expect(clock).toContainText(/reliability\s*9 ÷ 9 = 100 %/);
+  await expect(clock).toContainText(/delivered\s*9 ÷ 9 = 100 %/);
 
   // The same on the way back. In the list of tabs, keys are the tabs'.
   await clock.focus();

@@ -46,7 +46,7 @@ export const texts = {
   'role.callee': 'server',
   'grpc.says.open': 'sent {sent}, handled {handled}',
   'grpc.says.stopped': 'window full, {unsent} wait',
-  'grpc.says.over': 'status {status}',
+  'grpc.says.over': '{status}',
   'grpc.activity': 'sent {sent}, handled {handled}',
   'grpc.activity.waits': 'waits for the window',
   'grpc.activity.works': 'handles messages',

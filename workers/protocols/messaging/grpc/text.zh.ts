@@ -41,7 +41,7 @@ export const texts = {
   'role.callee': '服务端',
   'grpc.says.open': '已发 {sent}，已处理 {handled}',
   'grpc.says.stopped': '窗口已满，{unsent} 条在等',
-  'grpc.says.over': '状态 {status}',
+  'grpc.says.over': '{status}',
   'grpc.activity': '已发 {sent}，已处理 {handled}',
   'grpc.activity.waits': '等待窗口',
   'grpc.activity.works': '处理消息',

@@ -163,7 +163,7 @@ export const texts = {
   'metric.pageCompleteMs': 'Page complete (ms)',
   'setting.http.looksUp': 'DNS lookup first',
   'setting.http.version': 'HTTP version',
-  'setting.http.connections': 'connections (HTTP/2 always uses one)',
+  'setting.http.connections': 'maximum connections (HTTP/2 always uses one)',
   'setting.http.fileBytes': 'bytes of the files',
   'setting.http.pageBytes': 'bytes of the page',
   'setting.http.posts': 'order to post (JSON)',

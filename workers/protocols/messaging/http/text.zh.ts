@@ -131,7 +131,7 @@ export const texts = {
   'metric.pageCompleteMs': '网页加载完成（ms）',
   'setting.http.looksUp': '先做 DNS 解析',
   'setting.http.version': 'HTTP 版本',
-  'setting.http.connections': '连接数（HTTP/2 始终只用一条）',
+  'setting.http.connections': '最大连接数（HTTP/2 始终只用一条）',
   'setting.http.fileBytes': '各文件的字节数',
   'setting.http.pageBytes': '网页的字节数',
   'setting.http.posts': '要提交的订单（JSON）',
