@@ -24,7 +24,7 @@ export function truncateName(name: string, room: number): string {
 type Strip = { readonly left: number; readonly right: number; readonly middle: number; readonly height: number };
 
 export const GAP = 5;
-/** A cell without letters, and the broadest one (px). */
+/** A cell without letters, and the broadest one where cells are short of room (px). */
 export const PLAIN = 9;
 const BROADEST = 34;
 
@@ -34,9 +34,9 @@ export function drawCells(
   { cells, length, readers = [] }: Queue,
   { left, right, middle, height }: Strip,
 ): void {
-  const lettered = Math.min(BROADEST, Math.max(height, ...cells.map(({ text }) => textWidth(text, NAME, true) + 9)));
+  const whole = Math.max(height, ...cells.map(({ text }) => textWidth(text, NAME, true) + 9));
   const fits = (width: number): number => Math.floor((right - left + GAP) / (width + GAP));
-  const width = cells.length <= fits(lettered) ? lettered : PLAIN;
+  const width = [whole, Math.min(whole, BROADEST)].find((each) => cells.length <= fits(each)) ?? PLAIN;
   const shown = cells.slice(-Math.max(1, fits(width) - (length > fits(width) ? 1 : 0)));
   const xOf = (place: number): number => right - (shown.length - place) * (width + GAP) + GAP;
   shown.forEach((cell, place) => drawCell(row, cell, { x: xOf(place), y: middle - height / 2, width, height }));

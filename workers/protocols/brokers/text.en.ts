@@ -6,6 +6,8 @@ export const texts = {
     '<n>{node}</n> publishes message <b>{number}</b> to its subscribers, if it has any.',
   'broker.publish.sentence_waiting':
     '<n>{node}</n> is not connected: message <b>{number}</b> waits there until it can be sent.',
+  'broker.publish.sentence_paced':
+    '<n>{node}</n> holds message <b>{number}</b> back: <n>{to}</n> has yet to acknowledge too many earlier ones.',
   'broker.publish.sentence_keyed':
     '<n>{node}</n> sends message <b>{number}</b> with the key <b>{key}</b> to <n>{to}</n>.',
   'broker.publish.sentence_hashed':
@@ -17,13 +19,16 @@ export const texts = {
     '<n>{node}</n> sends message <b>{number}</b> to <n>{to}</n>, and will not learn whether it arrives.',
   'broker.repeat.sentence':
     '<n>{node}</n> sends message <b>{number}</b> to <n>{to}</n> again: it has received no confirmation.',
-  'broker.repeat.why': 'if the broker has the message already, it now has it twice',
+  'broker.repeat.why': 'if the broker has the message already, it will have it twice',
   'broker.confirm.sentence': '<n>{node}</n> receives the broker’s confirmation of message <b>{number}</b>.',
   'broker.confirm.why': '<v>waited for this confirmation</v> <b>{took}</b> ms',
   'broker.store.sentence':
     '<n>{node}</n> puts message <b>{number}</b> from <n>{origin}</n> into the queue for <b>{group}</b>.',
   'broker.store.why': '<v>waiting in the queue</v>= <b>{waiting}</b>, this one included',
   'broker.store.why_shared': '<v>waiting in the queue of its member {member}</v>= <b>{waiting}</b>, this one included',
+  'broker.store.sentence_passed':
+    '<n>{node}</n> passes message <b>{number}</b> from <n>{origin}</n> straight on to <n>{to}</n>.',
+  'broker.store.why_passed': 'with QoS 0 it keeps no copy to send again',
   'broker.store.sentence_log': '<n>{node}</n> appends message <b>{number}</b> from <n>{origin}</n> to its log.',
   'broker.store.why_log': '<v>offset</v>= <b>{offset}</b>',
   'broker.deliver.sentence': 'Message <b>{number}</b> from <n>{origin}</n> has reached <n>{node}</n>.',
@@ -47,11 +52,12 @@ export const texts = {
   'broker.reject.why': '<v>delivery</v>= <b>{attempt}</b>',
   'broker.forget.sentence':
     '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>, which it has not begun to handle: the connection is gone.',
-  'broker.forget.why': 'it can be acknowledged only over that connection; the broker delivers it again',
+  'broker.forget.why':
+    'it can be acknowledged only over that connection; the broker delivers it again if it still has it',
   'broker.settle.sentence':
     '<n>{node}</n> deletes message <b>{number}</b> (sent by <n>{origin}</n>) from the queue for <b>{group}</b>.',
-  'broker.settle.why': '<v>waiting in the queue</v>= <b>{waiting}</b>',
-  'broker.settle.why_shared': '<v>waiting in the queue of its member {member}</v>= <b>{waiting}</b>',
+  'broker.settle.why': '<v>still waiting for delivery</v>= <b>{waiting}</b>',
+  'broker.settle.why_shared': '<v>still waiting for delivery to its member {member}</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     'A commit of <b>{group}</b> covers message <b>{number}</b> from <n>{origin}</n>, and any others before the committed offset.',
   'broker.settle.sentence_sent':
@@ -86,6 +92,8 @@ export const texts = {
     '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: the queue for <b>{group}</b> is full.',
   'broker.lose.sentence_refused':
     '<n>{node}</n> refuses message <b>{number}</b> from <n>{origin}</n>: the queue <b>{group}</b> is full.',
+  'broker.lose.sentence_invalid':
+    '<n>{node}</n> refuses message <b>{number}</b> from <n>{origin}</n>: its topic is not valid.',
   'broker.lose.sentence_unavailable':
     '<n>{node}</n> refuses message <b>{number}</b> from <n>{origin}</n>: it cannot be passed on to <b>{group}</b>.',
   'broker.lose.sentence_expired':
@@ -96,13 +104,23 @@ export const texts = {
     '<n>{node}</n> returns message <b>{number}</b> to <n>{origin}</n>: it is mandatory, and no binding matches it.',
   'broker.lose.sentence_rejected':
     '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: it was rejected, and no dead-letter queue takes it.',
+  'broker.lose.sentence_limit':
+    '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: it is over its delivery limit, and no dead-letter queue takes it.',
   'broker.lose.sentence_unacknowledged':
     'Message <b>{number}</b> from <n>{origin}</n> is lost at <n>{node}</n>: without acknowledgements it is not sent again.',
   'broker.lose.sentence_away':
     '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: <b>{group}</b> is offline, and the message is not queued for it.',
+  'broker.lose.sentence_missed':
+    '<n>{node}</n> has no subscription of <b>{group}</b>, which misses message <b>{number}</b> from <n>{origin}</n>.',
+  'broker.lose.sentence_late':
+    '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: it came over a connection that is closed.',
+  'broker.lose.sentence_ended':
+    '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: the session that it belongs to has ended.',
   'broker.lose.sentence_unconnected':
     '<n>{node}</n> is not connected, so it drops its message <b>{number}</b>: with QoS 0 it queues nothing.',
   'broker.delivery.handled': 'handled by {node}',
+  'broker.delivery.handled-at': 'handled, now again at {node}',
+  'broker.delivery.handled-waits': 'handled by {node}, waits again',
   'broker.delivery.again': 'handled {times} times: {nodes}',
   'broker.delivery.lost': 'lost at {node}',
   'broker.delivery.lost-for': 'lost at {node} ({group})',
@@ -125,7 +143,7 @@ export const texts = {
   'broker.warning.lost_other': '{count} messages lost',
   'broker.warning.copies-lost': '{count} copies of {messages} {messages:message|messages} lost',
   'broker.warning.offline': '{count} only on a node that is down',
-  'broker.warning.refused': '{count} refused, aborted or given up',
+  'broker.warning.refused': '{count} refused, returned, aborted or given up',
   'broker.warning.again': '{count} handled again ({groups})',
   'broker.chart.published': 'Published (messages per second)',
   'broker.chart.handled': 'Handled (messages per second)',
@@ -146,7 +164,7 @@ export const texts = {
   'metric.messagesHandled': 'Messages handled (each group’s copy)',
   'metric.messagesHandledAgain': 'Handled again',
   'metric.messagesLost': 'Messages lost (each group’s copy)',
-  'metric.messagesRefused': 'Messages refused, aborted or given up',
+  'metric.messagesRefused': 'Messages refused, returned, aborted or given up',
   'metric.messagesSuperseded': 'Superseded by compaction',
   'metric.messagesUnderWay': 'Messages under way',
   'metric.messagesStored': 'Stored, not yet handled',

@@ -4,6 +4,7 @@ export const texts = {
   'broker.publish.why': '<v>消息体</v>= <b>{bytes}</b> 字节',
   'broker.publish.sentence_subscribers': '<n>{node}</n> 发布消息 <b>{number}</b>，只有已订阅的一方会收到。',
   'broker.publish.sentence_waiting': '<n>{node}</n> 尚未连上 broker，消息 <b>{number}</b> 先留在本地等待发送。',
+  'broker.publish.sentence_paced': '<n>{to}</n> 尚未确认的消息已达上限，<n>{node}</n> 暂不发送消息 <b>{number}</b>。',
   'broker.publish.sentence_keyed': '<n>{node}</n> 把键为 <b>{key}</b> 的消息 <b>{number}</b> 发给 <n>{to}</n>。',
   'broker.publish.sentence_hashed':
     '<n>{node}</n> 把消息 <b>{number}</b> 发往 <b>{to}</b>：键为 <b>{key}</b> 的消息都进这个分区。',
@@ -12,12 +13,14 @@ export const texts = {
     '消息 <b>{number}</b> 暂时发不出去，<n>{node}</n> 把它排入发往 <n>{to}</n> 的队列。',
   'broker.send.sentence': '<n>{node}</n> 把消息 <b>{number}</b> 发给 <n>{to}</n>，但无法得知它是否送达。',
   'broker.repeat.sentence': '<n>{node}</n> 没有收到消息 <b>{number}</b> 的确认，再次把它发给 <n>{to}</n>。',
-  'broker.repeat.why': '如果 broker 已经收到过这条消息，现在就有两份',
+  'broker.repeat.why': '如果 broker 已经收到过这条消息，就会有两份',
   'broker.confirm.sentence': '<n>{node}</n> 收到 broker 对消息 <b>{number}</b> 的确认。',
   'broker.confirm.why': '<v>等待这次确认</v> <b>{took}</b> ms',
   'broker.store.sentence': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 放入 <b>{group}</b> 的队列。',
   'broker.store.why': '<v>队列中等待的消息</v>= <b>{waiting}</b>，含这一条',
   'broker.store.why_shared': '<v>成员 {member} 的队列中等待的消息</v>= <b>{waiting}</b>，含这一条',
+  'broker.store.sentence_passed': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 直接转发给 <n>{to}</n>。',
+  'broker.store.why_passed': 'QoS 0 不留副本，不会重发',
   'broker.store.sentence_log': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 写入日志。',
   'broker.store.why_log': '<v>偏移量</v>= <b>{offset}</b>',
   'broker.deliver.sentence': '<n>{origin}</n> 的消息 <b>{number}</b> 到达 <n>{node}</n>。',
@@ -39,10 +42,10 @@ export const texts = {
     '<n>{node}</n> 处理不了 <n>{origin}</n> 的消息 <b>{number}</b>，请求 broker 将它重新入队。',
   'broker.reject.why': '<v>投递次数</v>= <b>{attempt}</b>',
   'broker.forget.sentence': '连接断开，<n>{node}</n> 丢弃来自 <n>{origin}</n>、尚未处理的消息 <b>{number}</b>。',
-  'broker.forget.why': '只有经由原来的连接才能确认它；broker 会重新投递',
+  'broker.forget.why': '只有经由原来的连接才能确认它；broker 若还存着它，会重新投递',
   'broker.settle.sentence': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 从 <b>{group}</b> 的队列中删除。',
-  'broker.settle.why': '<v>队列中等待的消息</v>= <b>{waiting}</b>',
-  'broker.settle.why_shared': '<v>成员 {member} 的队列中等待的消息</v>= <b>{waiting}</b>',
+  'broker.settle.why': '<v>仍在等待投递</v>= <b>{waiting}</b>',
+  'broker.settle.why_shared': '<v>仍在等待投递给成员 {member}</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     '<b>{group}</b> 的这次提交涵盖 <n>{origin}</n> 的消息 <b>{number}</b>，以及所提交偏移量之前的其他消息。',
   'broker.settle.sentence_sent': '<n>{node}</n> 把队列里的消息 <b>{number}</b> 交给 TCP，自己不留副本。',
@@ -71,6 +74,7 @@ export const texts = {
   'broker.lose.sentence_full': '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：<b>{group}</b> 的队列已满。',
   'broker.lose.sentence_refused':
     '<n>{node}</n> 拒收 <n>{origin}</n> 的消息 <b>{number}</b>：队列 <b>{group}</b> 已满。',
+  'broker.lose.sentence_invalid': '<n>{node}</n> 拒收 <n>{origin}</n> 的消息 <b>{number}</b>：主题不合法。',
   'broker.lose.sentence_unavailable':
     '<n>{origin}</n> 的消息 <b>{number}</b> 无法送达 <b>{group}</b>，<n>{node}</n> 拒收。',
   'broker.lose.sentence_expired':
@@ -81,12 +85,20 @@ export const texts = {
     '<n>{node}</n> 把消息 <b>{number}</b> 退回 <n>{origin}</n>：它设了 mandatory，却没有绑定与它匹配。',
   'broker.lose.sentence_rejected':
     '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：它被拒绝，又没有死信队列接收。',
+  'broker.lose.sentence_limit':
+    '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：它超过了投递上限，又没有死信队列接收。',
   'broker.lose.sentence_unacknowledged':
     '<n>{origin}</n> 的消息 <b>{number}</b> 在 <n>{node}</n> 处丢失：没有确认机制，不会重发。',
   'broker.lose.sentence_away':
     '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：<b>{group}</b> 不在线，且这条消息不做离线保存。',
+  'broker.lose.sentence_missed':
+    '<b>{group}</b> 此时在 <n>{node}</n> 没有订阅，错过了 <n>{origin}</n> 的消息 <b>{number}</b>。',
+  'broker.lose.sentence_late': '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：送来它的连接已经关闭。',
+  'broker.lose.sentence_ended': '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：它所属的会话已结束。',
   'broker.lose.sentence_unconnected': '<n>{node}</n> 尚未连接，丢弃自己的消息 <b>{number}</b>：QoS 0 的消息不排队。',
   'broker.delivery.handled': '{node} 已处理',
+  'broker.delivery.handled-at': '已处理，又到 {node} 手中',
+  'broker.delivery.handled-waits': '{node} 已处理，等待再次投递',
   'broker.delivery.again': '处理了 {times} 次：{nodes}',
   'broker.delivery.lost': '在 {node} 处丢失',
   'broker.delivery.lost-for': '在 {node} 处丢失（{group}）',
@@ -109,7 +121,7 @@ export const texts = {
   'broker.warning.lost_other': '丢失 {count} 条消息',
   'broker.warning.copies-lost': '{messages} 条消息的 {count} 份副本丢失',
   'broker.warning.offline': '{count} 条只存在于宕机的节点上',
-  'broker.warning.refused': '{count} 条被拒绝、中止或放弃',
+  'broker.warning.refused': '{count} 条被拒绝、退回、中止或放弃',
   'broker.warning.again': '重复处理 {count} 条（{groups}）',
   'broker.chart.published': '发布速率（条/秒）',
   'broker.chart.handled': '处理速率（条/秒）',
@@ -128,7 +140,7 @@ export const texts = {
   'metric.messagesHandled': '已处理的消息（每组各算一份）',
   'metric.messagesHandledAgain': '重复处理',
   'metric.messagesLost': '丢失的消息（每组各算一份）',
-  'metric.messagesRefused': '被拒绝、中止或放弃的消息',
+  'metric.messagesRefused': '被拒绝、退回、中止或放弃的消息',
   'metric.messagesSuperseded': '压缩时被新值取代的消息',
   'metric.messagesUnderWay': '在途的消息',
   'metric.messagesStored': '已存储、未处理',

@@ -55,3 +55,27 @@ test('a call whose acknowledgement is cut off waits again only from when the bro
   expect(row.spans.findLast(({ kind }) => kind === 'waits')!.from / 1e9).toBeCloseTo(3, 1);
   expect(row.marks.map(({ at }) => Math.round(at / 1e8))).toEqual([30]);
 });
+
+test('a message that was handled, and is requeued for want of its acknowledgement, says both', () => {
+  const first = { node: 'w1', at: 0, workedFrom: 0, until: 1, end: 'handled' } as const;
+  const second = { node: 'w2', at: 2, workedFrom: 2, until: null, end: null };
+  const requeued = { ...first, requeuedAt: 2 };
+  const says = [[first], [requeued], [requeued, second]].flatMap((attempts) =>
+    saysOf('open', { ...stored, keeper: 'broker', attempts }),
+  );
+  expect(says).toEqual([
+    { key: 'broker.delivery.handled', args: { node: 'w1' } },
+    { key: 'broker.delivery.handled-waits', args: { node: 'w1' } },
+    { key: 'broker.delivery.handled-at', args: { node: 'w2' } },
+  ]);
+});
+
+test('a message that is requeued during its work is worked on to the end, and waits from then on', () => {
+  const restart = builtinScenarios.find(({ id }) => id === 'broker-rabbitmq-rolling-restart')!;
+  const ledger = run(restart, 2.3e9).events.reduce((value, event) => record(value, event), noLedger);
+  const row = deliveries.read(ledger, 2.3e9, {} as WorldView).activity!.find(({ name }) => name === '9')!;
+  const [work, wait] = row.spans.slice(-2);
+  expect([work!.kind, work!.until! - work!.from]).toEqual(['works', 200e6]);
+  expect(wait).toMatchObject({ kind: 'waits', from: work!.until, until: null });
+  expect(row.says).toMatchObject([{ key: 'broker.delivery.handled-waits' }]);
+});

@@ -14,16 +14,38 @@ const DONE_MAX = 5;
 /** How many hidden rows are supplied, so that the page can continue the rows that it showed earlier. */
 const OTHERS_MAX = 64;
 
+/**
+ * A consumer finishes its message also after the broker has taken that back. The ledger has the finish as a try without
+ * work, which is joined here to the try in which the work began.
+ */
+function withLateFinishes(copy: Copy): Copy {
+  const attempts: Attempt[] = [];
+  for (const attempt of copy.attempts) {
+    const { node, at, until, end, workedFrom } = attempt;
+    const place = attempts.findLastIndex((earlier) => earlier.node === node);
+    const begun = attempts[place];
+    const isFinish = end === 'handled' && workedFrom === null && at === until;
+    if (isFinish && begun?.end === 'returned' && begun.workedFrom !== null) {
+      attempts[place] = { ...begun, until, end, requeuedAt: begun.until! };
+    } else attempts.push(attempt);
+  }
+  return { ...copy, attempts };
+}
+
 function spansOf({ storedAt, attempts, lost, deadAt, keeper }: Copy): readonly Span[] {
   // A handled message waits again only once it is requeued.
   const starts = [
     storedAt,
-    ...attempts.map(({ end, until, requeuedAt = null }) => (end === 'handled' ? requeuedAt : until)),
+    ...attempts.map(({ end, until, requeuedAt = null }) =>
+      end === 'handled' ? requeuedAt && Math.max(requeuedAt, until!) : until,
+    ),
   ];
   const waits = starts.flatMap((from, at): Span[] => {
     const next = attempts[at]?.at ?? lost?.at ?? deadAt;
     const isOver = at > 0 && at === attempts.length && keeper === null;
-    return from === null || isOver || next === from ? [] : [{ kind: 'waits', from, until: next, text: '' }];
+    return from === null || isOver || (next !== null && next <= from)
+      ? []
+      : [{ kind: 'waits', from, until: next, text: '' }];
   });
   return [...waits, ...attempts.flatMap(spansOfAttempt)].toSorted((a, b) => a.from - b.from);
 }
@@ -37,13 +59,22 @@ function spansOfAttempt({ node, at, workedFrom, until }: Attempt): readonly Span
 /** What the rows differ in besides their numbers. */
 type Several = { readonly origins: boolean; readonly groups: boolean };
 
-function saysOf({ origin, attempts, lost, deadAt, group, keeper }: Copy, several: Several): readonly TextRef[] {
+/** A message whose acknowledgement did not arrive has been handled, and yet comes again. */
+function saysOfHandled({ attempts, keeper }: Copy, handled: readonly Attempt[]): TextRef {
+  const [first, last] = [handled[0]!, attempts.at(-1)!];
+  if (handled.length > 1) {
+    return { key: 'broker.delivery.again', args: { times: handled.length, nodes: handled.map(({ node }) => node) } };
+  }
+  if (last.end === null) return { key: 'broker.delivery.handled-at', args: { node: last.node } };
+  const waits = keeper !== null && (first.requeuedAt !== undefined || last !== first);
+  return { key: waits ? 'broker.delivery.handled-waits' : 'broker.delivery.handled', args: { node: first.node } };
+}
+
+function saysOf(copy: Copy, several: Several): readonly TextRef[] {
+  const { origin, attempts, lost, deadAt, group, keeper } = copy;
   const handled = attempts.filter(({ end }) => end === 'handled');
   const last = attempts.at(-1);
-  if (handled.length > 1) {
-    return [{ key: 'broker.delivery.again', args: { times: handled.length, nodes: handled.map(({ node }) => node) } }];
-  }
-  if (handled.length === 1) return [{ key: 'broker.delivery.handled', args: { node: handled[0]!.node } }];
+  if (handled.length > 0) return [saysOfHandled(copy, handled)];
   if (lost) {
     const refusal = refusals.get(lost.reason);
     if (refusal) return [{ key: `broker.delivery.${refusal}`, args: { node: lost.node } }];
@@ -60,7 +91,8 @@ function saysOf({ origin, attempts, lost, deadAt, group, keeper }: Copy, several
   return [{ key: last ? 'broker.delivery.waits-again' : 'broker.delivery.waits', args: { group } }];
 }
 
-function rowOf(copy: Copy, several: Several): ActivityRow {
+function rowOf(recorded: Copy, several: Several): ActivityRow {
+  const copy = withLateFinishes(recorded);
   const { origin, number, attempts, lost } = copy;
   const failed = attempts.flatMap(({ end, until, requeuedAt = null, node }) => {
     const at = end === 'handled' ? requeuedAt : until;

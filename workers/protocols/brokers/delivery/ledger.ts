@@ -368,6 +368,7 @@ function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason:
 export const refusals: ReadonlyMap<string, 'refused' | 'returned' | 'abandoned' | 'aborted'> = new Map([
   ['refused', 'refused'],
   ['unavailable', 'refused'],
+  ['invalid', 'refused'],
   ['returned', 'returned'],
   ['abandoned', 'abandoned'],
   ['aborted', 'aborted'],

@@ -13,8 +13,13 @@ const reasons = {
   unroutable: [],
   returned: [],
   rejected: [],
+  limit: [],
   unacknowledged: [],
   away: [],
+  missed: [],
+  late: [],
+  ended: [],
+  invalid: [],
   unconnected: [],
   truncated: [],
   overrun: [],
@@ -33,7 +38,8 @@ const reasons = {
  * each group gets a copy.
  *
  * - `publish`: a program sends it; `sure`: again, until it is confirmed. `confirm`: that program knows that the broker
- *   has it. With the form `waiting`, the program keeps it until there is a connection.
+ *   has it. With the form `waiting`, the program keeps it until there is a connection; `paced`: until the broker has
+ *   room.
  * - `send`: a message that had to wait leaves in the packet just sent, and nobody will confirm it.
  * - `repeat`: it sends it once more, because nobody has confirmed it; the broker may take that for another message.
  * - `store`: a broker keeps a copy for a group; `lasting`: also over a crash.
@@ -52,7 +58,14 @@ export const deliveryNotes: { readonly [key: string]: NoteKind } = {
     weight: 50,
     slots: ['node', 'number', 'to', 'bytes', 'sure'],
     about: ['node', 'number'],
-    forms: { keyed: ['key'], hashed: ['key', 'hash', 'partitions', 'index'], subscribers: [], queued: [], waiting: [] },
+    forms: {
+      keyed: ['key'],
+      hashed: ['key', 'hash', 'partitions', 'index'],
+      subscribers: [],
+      queued: [],
+      waiting: [],
+      paced: [],
+    },
   },
   'broker.send': { weight: 44, slots: ['node', 'number', 'to'], about: ['node', 'number'] },
   'broker.repeat': { weight: 56, slots: ['node', 'number', 'to'], about: ['node', 'number'] },
@@ -61,7 +74,7 @@ export const deliveryNotes: { readonly [key: string]: NoteKind } = {
     weight: 40,
     slots: [...copy, 'lasting', 'waiting'],
     about,
-    forms: { log: ['offset'], shared: ['member'] },
+    forms: { log: ['offset'], shared: ['member'], passed: ['to'] },
   },
   'broker.deliver': {
     weight: 45,

@@ -90,7 +90,7 @@ export function receiveAtBroker(self: Process, state: BrokerState, from: NodeId,
 function published(self: Process, state: BrokerState, session: Session, message: Publish): BrokerState {
   const { id, qos, topic } = message;
   if (!isTopic(topic)) {
-    noteDropped(self, message, 'refused');
+    noteDropped(self, message, 'invalid');
     return refuse(self, state, session, topic);
   }
   if (qos === 2) {

@@ -138,7 +138,7 @@ function connected(
   }
   // The broker has no session. Unconfirmed messages are published again, in the new session.
   tableForEach(receiving, (message) => {
-    if (!state.line.some((task) => isSame(task, message))) noteDropped(self, message, 'away');
+    if (!state.line.some((task) => isSame(task, message))) noteDropped(self, message, 'ended');
   });
   let fresh = nothingSent;
   for (const { filter, group, qos } of subscriptions) {

@@ -43,7 +43,10 @@ export function offer(self: Process, session: Session, copy: Copy): Session {
       self.note('broker.lose', { ...aboutOf(self, copy), form: 'away' });
       return session;
     }
-    self.note('broker.store', { ...aboutQueued(self, session, copy, queue.size), lasting: false });
+    self.note(
+      'broker.store',
+      extended(aboutOf(self, copy), { waiting: queue.size, lasting: false, form: 'passed', to: session.node }),
+    );
     publish(self, wayOf(session), sending, copy);
     self.note('broker.settle', aboutQueued(self, session, copy, queue.size));
     return session;

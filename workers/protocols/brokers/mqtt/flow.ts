@@ -124,7 +124,11 @@ function known(id: number): string {
 }
 
 /** A message that has arrived goes no further. */
-export function noteDropped(self: Process, { origin, number, group, retain }: Publish, form: 'away' | 'refused'): void {
+export function noteDropped(
+  self: Process,
+  { origin, number, group, retain }: Publish,
+  form: 'ended' | 'late' | 'invalid',
+): void {
   const isCounted = number > 0 && (group === '' || !retain);
   if (isCounted) self.note('broker.lose', { node: self.id, origin, number, group, form });
 }
@@ -138,14 +142,14 @@ export function keep(self: Process, way: Way, receiving: Receiving, message: Pub
   const old = tableGet(receiving, known(id));
   const isKnown = old?.origin === origin && old.number === number;
   if (isKnown) self.note('mqtt.twice', { node: self.id, from: way.peer, id, origin, number, topic });
-  else if (old) noteDropped(self, old, 'away');
+  else if (old) noteDropped(self, old, 'ended');
   say(self, way, { kind: 'PUBREC', id });
   return isKnown ? receiving : tableSet(receiving, known(id), message);
 }
 
 /** What still comes over a connection that was closed is read by nobody. Only with QoS 0 is that its end. */
 export function ignore(self: Process, message: Message): void {
-  if (message.kind === 'PUBLISH' && message.qos === 0) noteDropped(self, message, 'away');
+  if (message.kind === 'PUBLISH' && message.qos === 0) noteDropped(self, message, 'late');
 }
 
 /** What the sender has released, to be handed on; undefined where that was done before. */

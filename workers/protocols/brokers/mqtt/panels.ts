@@ -11,9 +11,12 @@ const ROWS_MAX = 40;
 const CELLS_MAX = 32;
 const QUEUES_MAX = 8;
 const RETAINED_MAX = 3;
+/** Letters of a retained message on the stage. */
+const LETTERS_MAX = 8;
 
+/** A last will and a retained message have no number, and a cell has no room for their text. */
 function cellOf({ content, retain }: Copy, state: QueueCell['state'], attempt = 1): QueueCell {
-  return { text: content.number > 0 && !retain ? String(content.number) : (content.text ?? '•'), state, attempt };
+  return { text: content.number > 0 && !retain ? String(content.number) : '•', state, attempt };
 }
 
 /** The next message is at the right. */
@@ -40,15 +43,17 @@ function projectClient({ role, phase, line, sending, waiting, published, receivi
   const queues: Queue[] = [];
   if (role === 'consumer') queues.push({ name: '', cells: places, length: line.length });
   else if (unfinished > 0) queues.push(rowOf('', sending, waiting));
-  return { glyph: role, ...(phase !== 'connected' && { role: 'away' }), ...(queues.length > 0 && { queues }), numbers };
+  const away = phase !== 'connected' && { role: 'away', says: { key: 'mqtt.says.apart' } };
+  return { glyph: role, ...away, ...(queues.length > 0 && { queues }), numbers };
 }
 
 function filterOf({ filter, group }: Session['subscriptions'][number]): string {
   return group === '' ? filter : `$share/${group}/${filter}`;
 }
 
-function retainedRow({ topic, number, text }: Content): Queue {
-  const cells: readonly QueueCell[] = [{ text: text ?? String(number), state: 'waits' }];
+function retainedRow({ topic, number, text = String(number) }: Content): Queue {
+  const short = text.length > LETTERS_MAX ? `${text.slice(0, LETTERS_MAX - 1)}…` : text;
+  const cells: readonly QueueCell[] = [{ text: short, state: 'waits' }];
   return { name: topic, cells, length: 1, says: { key: 'mqtt.says.retained' } };
 }
 

@@ -49,7 +49,9 @@ export function publishAt(
   const isApart = state.phase !== 'connected';
   const isDropped = isApart && qos === 0 && !config.queueQoSZero;
   const args = { node: id, number: published, to: config.broker, bytes, sure: qos > 0, readers };
-  self.note('broker.publish', isApart && !isDropped ? { ...args, form: 'waiting' } : args);
+  const isPaced = state.waiting.size > 0 || (qos > 0 && state.sending.flight.size >= state.room);
+  const form = isApart ? !isDropped && 'waiting' : isPaced && 'paced';
+  self.note('broker.publish', form ? { ...args, form } : args);
   const next: ClientState = { ...state, published };
   if (isDropped) {
     self.note('broker.lose', { node: id, origin: id, number: published, group: '', form: 'unconnected' });

@@ -67,7 +67,7 @@ function noteMissed(
   );
   const nodes = self.peers.filter((node) => !served.has(node) && !unsubscribed.has(node));
   const missed = message.retain ? [] : readersOf(self, topic, nodes).filter((group) => !served.has(group));
-  const form = served.size === 0 ? 'unroutable' : 'away';
+  const form = served.size === 0 ? 'unroutable' : 'missed';
   for (const group of served.size + missed.length === 0 ? [topic] : missed) {
     self.note('broker.lose', { node: self.id, origin, number, group, form });
   }

@@ -142,8 +142,8 @@ export function endSession(self: Process, before: BrokerState, client: string): 
   const state = publishWill(self, before, client);
   const session = tableGet(state.sessions, client)!;
   const waiting = [...tableValues(session.sending.flight), ...tableValues(session.queue)].filter(isCounted);
-  for (const copy of waiting) self.note('broker.lose', { ...aboutOf(self, copy), form: 'away' });
-  tableForEach(session.receiving, (message) => noteDropped(self, message, 'away'));
+  for (const copy of waiting) self.note('broker.lose', { ...aboutOf(self, copy), form: 'ended' });
+  tableForEach(session.receiving, (message) => noteDropped(self, message, 'ended'));
   for (const timer of ['will', 'expiry']) self.clearTimer(`${timer}:${client}`);
   return withoutSession(state, client);
 }

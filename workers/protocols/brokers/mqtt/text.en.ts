@@ -9,7 +9,7 @@ export const texts = {
   'mqtt.lost.sentence': '<n>{node}</n> has lost its connection to <n>{broker}</n> and will try again.',
   'mqtt.lost.sentence_refused': '<n>{node}</n> cannot connect to <n>{broker}</n> and will try again.',
   'mqtt.lost.sentence_silent':
-    '<n>{node}</n> hears nothing from <n>{broker}</n>, closes the connection and will try again.',
+    '<n>{node}</n> gets no answer from <n>{broker}</n> in time, closes the connection and will try again.',
   'mqtt.lost.why': '<v>reconnectPeriod</v>= <b>{again}</b> ms',
   'mqtt.leave.sentence': '<n>{node}</n> disconnects normally from <n>{broker}</n>, and will not reconnect by itself.',
   'mqtt.session.sentence': '<n>{node}</n> begins a new session for <n>{client}</n>.',
@@ -38,9 +38,10 @@ export const texts = {
   'mqtt.retain.sentence_cleared':
     '<n>{node}</n> clears the retained message of <b>{topic}</b>: <n>{origin}</n> has sent an empty one.',
   'mqtt.retain.why': '<v>topic</v>= <b>{topic}</b>; a topic has at most one retained message',
-  'mqtt.learn.sentence': '<n>{node}</n> receives a message from <n>{origin}</n>: <b>{text}</b>.',
+  'mqtt.learn.sentence':
+    '<n>{node}</n> receives the last will that the broker has published for <n>{origin}</n>: <b>{text}</b>.',
   'mqtt.learn.sentence_retained':
-    '<n>{node}</n> has just subscribed, and receives the retained message from <n>{origin}</n>.',
+    '<n>{node}</n> has subscribed, and receives the message from <n>{origin}</n> that the broker had retained.',
   'mqtt.learn.why': '<v>topic</v>= <b>{topic}</b>',
   'mqtt.twice.sentence':
     '<n>{node}</n> recognises a duplicate from <n>{origin}</n> by its packet identifier, and does not deliver it again.',
@@ -64,6 +65,7 @@ export const texts = {
   'mqtt.timer.will.next': '{node} publishes a last will',
   'mqtt.timer.expiry.next': 'a session expires at {node}',
   'mqtt.says.retained': 'retained',
+  'mqtt.says.apart': 'not connected',
   'mqtt.says.away': 'offline, {waiting} kept',
   'mqtt.says.session': '{waiting} queued, {held} unacked',
   'mqtt.panel.sessions': 'Sessions',

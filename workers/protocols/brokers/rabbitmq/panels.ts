@@ -1,5 +1,5 @@
 /** What is shown of a broker with its queues, and of the programs that use it. */
-import { tableChunks, tableForEach, tableLast, tableValues } from '../../../core/util/table.ts';
+import { tableChunks, tableForEach, tableGet, tableValues } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue as Row, QueueCell } from '../../../core/model/presentation/view.ts';
@@ -26,7 +26,8 @@ function firstOf({ ready, held }: Queue, count: number): readonly Placed[] {
 /** The head of a queue is at the right. */
 function rowOf(queue: Queue, { definitions, leads, memory }: BrokerState): Row {
   const { name, ready, held } = queue;
-  const cells = firstOf(queue, CELLS_MAX).map(({ item: { number, attempts, redelivered }, state }): QueueCell => ({
+  const first = firstOf(queue, CELLS_MAX);
+  const cells = first.map(({ item: { number, attempts, redelivered }, state }): QueueCell => ({
     text: String(number),
     state,
     ...(redelivered && state === 'waits' && { attempt: attempts + 1 }),
@@ -38,7 +39,8 @@ function rowOf(queue: Queue, { definitions, leads, memory }: BrokerState): Row {
       ? [{ name: exchange.name, says: { key: 'rabbitmq.says.exchange', args: { type: exchange.type } } }]
       : [],
   );
-  const reason = held.size === 0 ? tableLast(ready)?.value.deaths?.[0]?.reason : undefined;
+  const reasons = new Set(first.map(({ item }) => item.deaths?.[0]?.reason));
+  const [reason] = held.size === 0 && reasons.size === 1 ? reasons : [];
   const says = reason
     ? { key: 'rabbitmq.says.dead', args: { ready: ready.size, reason } }
     : {
@@ -65,7 +67,8 @@ function placesOf({ line, begun, prefetch }: ClientState): Row {
     attempt,
   }));
   const says = {
-    key: prefetch ? 'rabbitmq.says.prefetch' : 'rabbitmq.says.places',
+    // A message from an earlier connection does not count against the prefetch.
+    key: prefetch && line.length <= prefetch ? 'rabbitmq.says.prefetch' : 'rabbitmq.says.places',
     args: { count: line.length, prefetch },
   };
   return {
@@ -94,7 +97,10 @@ function queuePanel(queue: Queue): Panel {
         { value: item.number, style: 'strong' },
         { value: item.origin, node: item.origin },
         { value: item.key, style: 'code' },
-        { value: state === 'waits' ? 'ready' : 'unacked', style: 'code' },
+        {
+          value: `${state === 'waits' ? 'ready' : 'unacked'}${item.redelivered ? ', redelivered' : ''}`,
+          style: 'code',
+        },
         { value: item.attempts },
       ],
     })),
@@ -149,8 +155,9 @@ function channelPanel({ channels, queues }: BrokerState): Panel {
     ],
     rows: tableValues(channels)
       .slice(0, ROWS_MAX)
-      .map(({ peer, connection, unacknowledged }) => {
-        const own = consumers.find(({ channel }) => channel === `${peer} ${connection}`);
+      .map(({ peer, connection, unacknowledged, subscriptions }) => {
+        const remote = subscriptions.find(({ queue }) => !tableGet(queues, queue));
+        const own = consumers.find(({ channel }) => channel === `${peer} ${connection}`) ?? remote;
         return {
           cells: [
             { value: peer, node: peer },
@@ -202,12 +209,13 @@ export const rabbitmqView: ProtocolView<State, Message> = {
     }
     const { part, line, number, handled, link, unconfirmed } = state;
     const blocked = link.isBlocked && link.connection !== 0 && { says: { key: 'rabbitmq.says.blocked' } };
+    const apart = link.connection === 0 && { says: { key: 'rabbitmq.says.apart' } };
     const connectedTo = link.connection === 0 ? null : link.broker;
     if (part === 'producer') {
       return {
         glyph: part,
         connectedTo,
-        ...(link.connection === 0 && { says: { key: 'rabbitmq.says.apart' } }),
+        ...apart,
         ...blocked,
         numbers: { published: number, unconfirmed: unconfirmed.size },
       };
@@ -215,7 +223,7 @@ export const rabbitmqView: ProtocolView<State, Message> = {
     return {
       glyph: part,
       connectedTo,
-      queues: [{ ...placesOf(state), ...blocked }],
+      queues: [{ ...placesOf(state), ...apart, ...blocked }],
       numbers: { delivered: line.length, handled },
     };
   },

@@ -5,6 +5,8 @@ export const texts = {
   'rabbitmq.gone.sentence_elsewhere':
     'The channel of <n>{from}</n> is closed, with <b>{messages}</b> {messages:message|messages} unacknowledged.',
   'rabbitmq.gone.why': '<v>unacknowledged</v>= <b>{messages}</b>; they are marked as redelivered',
+  'rabbitmq.gone.why_elsewhere':
+    '<v>unacknowledged</v>= <b>{messages}</b>; only the node of their queue can requeue them',
   'rabbitmq.silent.sentence':
     '<n>{node}</n> has heard nothing from <n>{from}</n> for two heartbeat intervals, and closes the connection.',
   'rabbitmq.silent.why': '<v>heartbeat</v>= <b>{heartbeat}</b> s',
@@ -29,18 +31,18 @@ export const texts = {
   'rabbitmq.refused.sentence': '<n>{node}</n> gets a nack: the broker has refused message <b>{number}</b>.',
   'rabbitmq.refused.why': '<v>answered after</v> <b>{took}</b> ms',
   'rabbitmq.lead.sentence': '<n>{node}</n> now leads the quorum queues.',
-  'rabbitmq.lead.why': '<v>messages</v>= <b>{messages}</b> on a majority of <b>{brokers}</b> brokers',
+  'rabbitmq.lead.why':
+    '<v>ready in its replica so far</v>= <b>{messages}</b>; a new message needs a majority of <b>{brokers}</b> brokers',
   'rabbitmq.recover.sentence':
     '<n>{node}</n> has restarted, and recovers the persistent messages of durable queues, and any quorum queues.',
   'rabbitmq.recover.why': '<v>recovered</v>= <b>{messages}</b>',
-  'rabbitmq.stop.sentence':
-    '<n>{node}</n> shuts down: it closes its connections, so that the programs connect elsewhere.',
+  'rabbitmq.stop.sentence': '<n>{node}</n> shuts down: it closes its connections, so that the programs notice at once.',
   'rabbitmq.stop.why': '<v>connections</v>= <b>{connections}</b>, closed with 320 CONNECTION_FORCED',
   'rabbitmq.node-down.sentence': '<n>{node}</n> has lost its connection to the broker <n>{from}</n>.',
   'rabbitmq.node-down.sentence_home':
     '<n>{node}</n> has lost <n>{from}</n>, and with it the classic queues that live there: <b>{queues}</b>',
   'rabbitmq.cancelled.sentence':
-    '<n>{from}</n> cancels the subscription of <n>{node}</n>: the node of its queue is down.',
+    '<n>{from}</n> cancels the subscription of <n>{node}</n>: the node of its queue is down or out of reach.',
   'rabbitmq.unconnected.sentence': '<n>{node}</n> has no open channel, so its <b>{request}</b> fails.',
   'rabbitmq.alarm.sentence': '<n>{node}</n> raises the memory alarm: every connection that publishes will be blocked.',
   'rabbitmq.alarm.why': '<v>messages</v> <b>{bytes}</b> B, above the watermark of <b>{watermark}</b> B',
@@ -60,7 +62,7 @@ export const texts = {
   'rabbitmq.resubscribe.why': 'its unacknowledged messages are requeued, which counts towards a delivery limit',
   'rabbitmq.unused.sentence': '<n>{node}</n> deletes the queue <b>{group}</b>: it has been unused for too long.',
   'rabbitmq.unused.why': '<v>x-expires</v>= <b>{expires}</b> ms; messages lost with it: <b>{messages}</b>',
-  'rabbitmq.timer.publish.next': '{node} sends a message',
+  'rabbitmq.timer.publish.next': '{node} publishes a message',
   'rabbitmq.timer.handled.next': '{node} is done with a message',
   'rabbitmq.timer.connect.next': '{node} connects again',
   'rabbitmq.timer.beat.next': '{node} sends a heartbeat',

@@ -8,7 +8,7 @@ import { route } from '../routing.ts';
 import type { BrokerState, Command, Content, Death, Item, Process, Reason } from '../state.ts';
 import type { Outcome } from './queueing.ts';
 
-const losses = { rejected: 'rejected', expired: 'expired', maxlen: 'full', delivery_limit: 'rejected' } as const;
+const losses = { rejected: 'rejected', expired: 'expired', maxlen: 'full', delivery_limit: 'limit' } as const;
 
 export function contentOf({ expiresAt: _when, attempts: _count, redelivered: _again, ...content }: Item): Content {
   return content;

@@ -9,13 +9,13 @@ export const expiry = rabbitScenario({
     en: {
       title: 'RabbitMQ TTL: expired, and still in the queue',
       watch:
-        'Odd-numbered messages expire after 3 s, even-numbered ones after 300 ms. Yet message 6 stays in the queue for a second after it has expired: the broker checks only the head of the queue, which is message 5. Expired messages go to orders.late.',
+        'Odd-numbered messages expire after 3 s, even-numbered ones after 300 ms. Yet message 6 stays in the queue for a second after it has expired: the broker checks only the head of the queue, and message 5 is still ahead of it. Expired messages go to orders.late.',
       try: 'Give all messages the same expiration, and each is removed on time. For different lifetimes, use a queue for each.',
     },
     zh: {
       title: 'RabbitMQ TTL：过期了还留在队列里',
       watch:
-        '奇数号消息 3 s 后过期，偶数号消息 300 ms 后过期。但消息 6 过期之后还在队列里留了一秒：broker 只检查队首，而队首是消息 5。过期的消息进入 orders.late。',
+        '奇数号消息 3 s 后过期，偶数号消息 300 ms 后过期。但消息 6 过期之后还在队列里留了一秒：broker 只检查队首，而消息 5 还排在它前面。过期的消息进入 orders.late。',
       try: '给所有消息设同样的有效期，它们就都能按时移出队列。需要不同的有效期时，请各用一个队列。',
     },
   },

@@ -8,13 +8,13 @@ export const pipeline = rabbitScenario({
     en: {
       title: 'RabbitMQ pipeline: acknowledge after the confirm',
       watch:
-        'For each order, billing publishes an invoice, and the slow mailer sends it. The queue of invoices holds three and refuses more. In A, billing has already acknowledged the order when the nack comes, so that invoice is never sent. In B it waits for the confirm, and requeues the order after a nack.',
+        'For each order, billing publishes an invoice, and the slow mailer sends it. The queue of invoices holds three waiting ones and refuses more. In A, billing has already acknowledged the order when the nack comes, so that invoice is never sent. In B it waits for the confirm, and requeues the order after a nack.',
       try: 'In B, count how often billing handles the same order: a stage of a pipeline has to be idempotent. Then make the mailer as fast as billing.',
     },
     zh: {
       title: 'RabbitMQ 流水线：收到发布确认后再确认消费',
       watch:
-        'billing 每处理一个订单就发布一张发票，由较慢的 mailer 寄出。发票队列最多容纳三条，再多就拒收。A 中 nack 到达时订单早已确认，这张发票永远不会寄出。B 中 billing 先等发布确认，收到 nack 就把订单放回队列。',
+        'billing 每处理一个订单就发布一张发票，由较慢的 mailer 寄出。发票队列最多容纳三条等待的消息，再多就拒收。A 中 nack 到达时订单早已确认，这张发票永远不会寄出。B 中 billing 先等发布确认，收到 nack 就把订单放回队列。',
       try: '在 B 中数一数 billing 把同一个订单处理了几次：流水线的每一级都必须幂等。再让 mailer 和 billing 一样快。',
     },
   },

@@ -9,7 +9,7 @@ export const poison = rabbitScenario({
     en: {
       title: 'RabbitMQ: a poison message is dead-lettered',
       watch:
-        'No worker can handle message 4, and each requeues it. It returns to the head of the queue and is delivered again at once, and its badge counts the deliveries. Once it exceeds the delivery limit, the quorum queue dead-letters it to invoices.dead.',
+        'No worker can handle message 4, and whoever gets it requeues it. It returns to the head of the queue and is delivered again at once, and its badge counts the deliveries. Once it exceeds the delivery limit, the quorum queue dead-letters it to invoices.dead.',
       try: 'Set the delivery limit to −1 (none) and see how much work one message causes. Then turn requeue off, so that the workers reject it.',
     },
     zh: {

@@ -9,14 +9,14 @@ export const brokerRestart = rabbitScenario({
     en: {
       title: 'RabbitMQ: what survives a broker crash',
       watch:
-        'Odd-numbered messages are persistent, even-numbered ones are transient; the queue is durable. The broker crashes with some of each. When it is back, only the persistent ones are there, all marked as redelivered, even those that were never delivered.',
-      try: 'In the table of events, compare how long the shop waits for the confirm of an odd and an even message. Then make all of them persistent.',
+        'Odd-numbered messages are persistent, even-numbered ones are transient; the queue is durable. The broker crashes with some of each. When it is back, only the persistent ones are there, all marked as redelivered (select the broker), even those that were never delivered.',
+      try: 'Step through two confirms: the shop waits longer for that of an odd message. Then make all of them persistent.',
     },
     zh: {
       title: 'RabbitMQ：broker 崩溃后还剩什么',
       watch:
-        '奇数号消息是持久的，偶数号消息是非持久的；队列是持久的。broker 崩溃时两种消息都有。恢复之后只剩下持久消息，而且都标记为重新投递，连从未投递过的也不例外。',
-      try: '在事件列表中，比较商店等待奇数号和偶数号消息的确认各用多久。再把所有消息都设为持久。',
+        '奇数号消息是持久的，偶数号消息是非持久的；队列是持久的。broker 崩溃时两种消息都有。恢复之后只剩下持久消息，而且都标记为重新投递（选中 broker 可见），连从未投递过的也不例外。',
+      try: '单步查看两次确认：奇数号消息的确认，商店要等得更久。再把所有消息都设为持久。',
     },
   },
   suggestion: {
