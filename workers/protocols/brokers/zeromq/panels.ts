@@ -26,7 +26,10 @@ function rowOf({ peer, queue, isOpen }: Pipe, state: State): Queue {
 }
 
 function saysOf({ awaits, blocked }: State): Pick<View, 'says'> {
-  if (awaits) return { says: { key: 'zeromq.says.awaits', args: { number: awaits.number, from: awaits.from } } };
+  if (awaits) {
+    const args = { number: awaits.number, from: awaits.from, count: blocked.length };
+    return { says: { key: blocked.length > 0 ? 'zeromq.says.stuck' : 'zeromq.says.awaits', args } };
+  }
   return blocked.length > 0 ? { says: { key: 'zeromq.says.blocked', args: { count: blocked.length } } } : {};
 }
 

@@ -1,7 +1,7 @@
 /** What is said of ZeroMQ. */
 export const texts = {
   'zeromq.connect.sentence': '<n>{node}</n> begins to connect to <n>{peer}</n>.',
-  'zeromq.open.sentence': '<n>{node}</n> and <n>{peer}</n> can now exchange messages.',
+  'zeromq.open.sentence': '<n>{node}</n> has completed the handshake with <n>{peer}</n>.',
   'zeromq.open.why': '<v>queued</v>= <b>{waiting}</b>',
   'zeromq.subscribed.sentence':
     '<n>{node}</n> receives a subscription from <n>{peer}</n>, which will not get messages published earlier.',
@@ -48,6 +48,7 @@ export const texts = {
   'zeromq.says.unconnected': '{peer} not connected, {count} queued',
   'zeromq.says.queued': '{count} queued for {peer}',
   'zeromq.says.awaits': 'awaits answer {number} from {from}',
+  'zeromq.says.stuck': 'awaits answer {number} from {from}; {count} more cannot be sent',
   'zeromq.says.blocked': '{count} cannot be sent',
   'zeromq.panel.pipes': 'Peers of this {socket}',
   'zeromq.panel.line': 'Received, not yet handled',

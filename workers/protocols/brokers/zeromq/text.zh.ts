@@ -1,7 +1,7 @@
 /** 关于 ZeroMQ 的说法。 */
 export const texts = {
   'zeromq.connect.sentence': '<n>{node}</n> 开始连接 <n>{peer}</n>。',
-  'zeromq.open.sentence': '<n>{node}</n> 和 <n>{peer}</n> 可以收发消息了。',
+  'zeromq.open.sentence': '<n>{node}</n> 与 <n>{peer}</n> 完成了握手。',
   'zeromq.open.why': '<v>待发消息</v>= <b>{waiting}</b>',
   'zeromq.subscribed.sentence': '<n>{node}</n> 收到 <n>{peer}</n> 的订阅。此前发布的消息不会补发。',
   'zeromq.subscribed.why': '<v>消息开头为</v> “<b>{prefix}</b>”',
@@ -39,6 +39,7 @@ export const texts = {
   'zeromq.says.unconnected': '{peer} 未连接，{count} 条待发',
   'zeromq.says.queued': '{count} 条待发给 {peer}',
   'zeromq.says.awaits': '等待 {from} 应答请求 {number}',
+  'zeromq.says.stuck': '等待 {from} 应答请求 {number}；另有 {count} 条发不出去',
   'zeromq.says.blocked': '{count} 条发不出去',
   'zeromq.panel.pipes': '这个 {socket} 的对端',
   'zeromq.panel.line': '已收到、未处理完的消息',
