@@ -41,10 +41,10 @@ function projectClient({ role, phase, line, sending, waiting, published, receivi
     return cellOf(delivery, at === 0 ? 'works' : 'waits', message.attempt);
   });
   const queues: Queue[] = [];
-  if (role === 'consumer') queues.push({ name: '', cells: places, length: line.length });
-  else if (unfinished > 0) queues.push(rowOf('', sending, waiting));
-  const away = phase !== 'connected' && { role: 'away', says: { key: 'mqtt.says.apart' } };
-  return { glyph: role, ...away, ...(queues.length > 0 && { queues }), numbers };
+  const apart = phase !== 'connected' && { says: { key: 'mqtt.says.apart' } };
+  if (role === 'consumer') queues.push({ name: '', cells: places, length: line.length, ...apart });
+  else if (unfinished > 0) queues.push({ ...rowOf('', sending, waiting), ...apart });
+  return { glyph: role, ...(apart && { role: 'away' }), ...(queues.length > 0 && { queues }), numbers };
 }
 
 function filterOf({ filter, group }: Session['subscriptions'][number]): string {
