@@ -2,6 +2,7 @@ import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../base/i18n/text.ts';
 import { sessionNames } from '../run/state/session-names.ts';
+import { useFrame } from '../run/state/useFrame.ts';
 import { useRuns } from '../run/state/runs.ts';
 import { Glyph } from '../base/protocols/Glyph.tsx';
 import { lazyComponent } from '../base/ui/lazy-component.tsx';
@@ -158,8 +159,8 @@ function watchReach(key: HTMLElement, measured: (size: Size) => void): () => voi
 /** What is around and beside the servers of a cluster. */
 function NodeKey({ session }: Pick<Props, 'session'>): ReactNode {
   const text = useText();
-  const hasSnapshot = useStore(session.store, ({ frame }) =>
-    Boolean(frame?.nodes.some(({ processes }) => processes.some(({ view }) => view.strip?.snapshot))),
+  const hasSnapshot = useFrame(session)?.nodes.some(({ processes }) =>
+    processes.some(({ view }) => view.strip?.snapshot),
   );
   return (
     <>
