@@ -5,6 +5,7 @@
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { emptyTable, tableDifferences, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import { keyOf, longestSetting } from '../../shared/folds/headline.ts';
@@ -21,17 +22,37 @@ type Memory = {
   readonly dead: Table<true>;
   /** By consumer and message: the handling has failed, although the consumer will acknowledge it. */
   readonly failing: Table<true>;
+  /** By message: since when it has waited in its program. */
+  readonly backlog: Table<Nanoseconds>;
 };
+
+const publishedBy = ({ node, number }: NoteArgs): string =>
+  messageKey({ origin: String(node), number: Number(number) });
+
+/** A message in a program's backlog is work already. It ends with the program, or goes on as the published message. */
+function enterBacklog(work: AccountDraft, { event }: Observed, note: string, before: Memory['backlog']) {
+  let backlog = before;
+  for (const key of notesOf(event, 'broker.publish').map(publishedBy)) {
+    work.passOn(`backlog ${key}`);
+    backlog = tableRemove(backlog, key);
+  }
+  for (const key of notesOf(event, note).map(publishedBy)) {
+    work.request(`backlog ${key}`);
+    backlog = tableSet(backlog, key, event.time);
+  }
+  return backlog;
+}
 
 /** Enters the copies that a message has gained, and those that have ended without being handled. */
 function enterCopies(
   work: AccountDraft,
-  dead: Memory['dead'],
+  { dead, backlog }: Pick<Memory, 'dead' | 'backlog'>,
   retried: readonly string[],
   was?: UnhandledMessage,
   is?: UnhandledMessage,
 ): void {
   const { origin, number, readers, publishedAt } = (is ?? was)!;
+  const since = tableGet(backlog, messageKey({ origin, number })) ?? publishedAt ?? undefined;
   const isUnrouted = (message?: UnhandledMessage): boolean =>
     message?.copies.some(({ group }) => group === '') ?? false;
   if (isUnrouted(was) && !isUnrouted(is)) work.passOn(copyKey({ origin, number, group: '' }));
@@ -39,7 +60,7 @@ function enterCopies(
     const key = copyKey({ origin, number, group });
     if (retried.includes(key)) continue;
     const isNew = !was?.copies.some((copy) => copy.group === group) && !tableGet(dead, messageKey({ origin, number }));
-    if (isNew) work.send(key, group === '' ? readers : 1, group, publishedAt ?? undefined);
+    if (isNew) work.send(key, group === '' ? readers : 1, group, since);
     if (end === 'superseded') work.passOn(key);
     else if (end !== null) work.lose(key);
   }
@@ -114,23 +135,26 @@ export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
           protocol === holdings.protocol && Array.isArray(consumers) && consumers.length > 0,
       ),
     groupName: (scenario, group) => nameAfterPart(holdings.protocol, scenario, group),
-    on: [...recorded, ...(holdings.removals ?? []), HANDLING_FAILED],
-    initial: { ledger: noLedger, dead: emptyTable(), failing: emptyTable() },
+    on: [...recorded, ...(holdings.removals ?? []), ...(holdings.backlog ? [holdings.backlog] : []), HANDLING_FAILED],
+    initial: { ledger: noLedger, dead: emptyTable(), failing: emptyTable(), backlog: emptyTable() },
     observe(work, observed, memory) {
       const ledger = record(memory.ledger, observed.event);
       const dead = failDeadLetters(work, observed, memory.dead);
       const failing = enterHandlings(work, observed, memory);
       const retried = withdrawRetried(work, holdings, observed);
+      const backlog = holdings.backlog
+        ? enterBacklog(work, observed, holdings.backlog, memory.backlog)
+        : memory.backlog;
       if (ledger.unhandled !== memory.ledger.unhandled) {
         tableDifferences(memory.ledger.unhandled, ledger.unhandled, (_key, was, is) =>
-          enterCopies(work, dead, retried, was, is),
+          enterCopies(work, { dead, backlog: memory.backlog }, retried, was, is),
         );
       }
       if (mayRemove(holdings, observed.event) || notesOf(observed.event, 'broker.skip').length > 0) {
         const { vanished, skipped } = accountsOf(ledger, holdings, observed.worldView);
         for (const copy of [...vanished, ...skipped]) work.lose(copyKey(copy));
       }
-      return { ledger, dead, failing };
+      return { ledger, dead, failing, backlog };
     },
   };
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../core/model/time.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
-import { registry } from '../../registry.ts';
+import { builtinScenarios, registry } from '../../registry.ts';
 import { notes, run } from '../../routing/testing/run.ts';
 import { topics } from './kafka/topics.ts';
 import { mqttShutdown } from './mqtt/shutdown.ts';
@@ -33,4 +33,19 @@ test.each([
 test('a producer without a connection is not said to send', () => {
   const published = notes(run(brokerRestart, 2 * SECOND), 'broker.publish');
   expect([published[9], published.at(-1)].map((note) => note!.args['form'])).toEqual(['keyed', 'waiting']);
+});
+
+test('a message that waits in a blocked program is work, and its wait is delay', () => {
+  const stuck = builtinScenarios.find(({ id }) => id === 'broker-stuck-request')!;
+  const reportOf = (scenario: typeof stuck) => {
+    const { kernel } = run(scenario, 15 * SECOND);
+    return kernel.folds.report(kernel.world, 15 * SECOND)!;
+  };
+  expect(reportOf(stuck).headline).toMatchObject({ state: 'stalled', offered: 40, done: 11, failed: 1, overdue: 28 });
+  const healthy = { ...stuck, interventions: [] };
+  expect(reportOf(healthy)).toMatchObject({ outages: [], headline: { offered: 40, done: 40 } });
+  // The last of 40 requests is ready within 2 s, and each before it takes more than 100 ms.
+  const { headline } = reportOf(applySettings(healthy, { set: { publishRate: 20 } }, registry));
+  expect(headline).toMatchObject({ offered: 40, done: 40 });
+  expect(headline.delayP99Ms).toBeGreaterThan(2000);
 });

@@ -22,6 +22,10 @@ export function send(self: Process, before: State, key: string): State {
   if (state.blocked[0] === content) {
     self.note('zeromq.blocked', { node: self.id, number: made, form: isLocked(self, state) ? 'answer' : null });
   }
+  // A worker's wait counts for the message that it has not completed.
+  if (state.blocked.length > 0 && state.role !== 'worker') {
+    self.note('zeromq.backlog', { node: self.id, number: made, waiting: state.blocked.length });
+  }
   return state;
 }
 

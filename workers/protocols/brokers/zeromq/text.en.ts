@@ -13,6 +13,8 @@ export const texts = {
     '<n>{node}</n> has lost its connection to <n>{peer}</n> and reconnects. The messages queued for it are kept.',
   'zeromq.lost.sentence_unreached': '<n>{node}</n> cannot connect to <n>{peer}</n>, and will try again.',
   'zeromq.lost.why': '<v>queued</v>= <b>{waiting}</b>; messages in flight are not sent again',
+  'zeromq.backlog.sentence': '<n>{node}</n> has message <b>{number}</b> ready, but still cannot send an earlier one.',
+  'zeromq.backlog.why': '<v>waiting in the program</v>= <b>{waiting}</b>',
   'zeromq.blocked.sentence':
     '<n>{node}</n> blocks on message <b>{number}</b>: it knows of no peer whose queue has room.',
   'zeromq.blocked.sentence_answer':

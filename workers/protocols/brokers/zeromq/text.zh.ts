@@ -10,6 +10,8 @@ export const texts = {
   'zeromq.lost.sentence_reconnects': '<n>{node}</n> 与 <n>{peer}</n> 断开，正在重连。待发消息仍然保留。',
   'zeromq.lost.sentence_unreached': '<n>{node}</n> 连不上 <n>{peer}</n>，稍后重试。',
   'zeromq.lost.why': '<v>待发消息</v>= <b>{waiting}</b>；传输中的消息不会重发',
+  'zeromq.backlog.sentence': '<n>{node}</n> 已准备好消息 <b>{number}</b>，但前面的消息还发不出去。',
+  'zeromq.backlog.why': '<v>在程序里等待</v>= <b>{waiting}</b>',
   'zeromq.blocked.sentence': '<n>{node}</n> 发送消息 <b>{number}</b> 时阻塞：据它所知，没有哪个对端的队列还有空位。',
   'zeromq.blocked.sentence_answer': '<n>{node}</n> 不能发送请求 <b>{number}</b>：它还在等上一个请求的应答。',
   'zeromq.answered.sentence': '<n>{node}</n> 收到 <n>{from}</n> 对请求 <b>{number}</b> 的应答。',

@@ -40,6 +40,7 @@ export const zeromqAppearance: ProtocolAppearance<Message> = {
     'zeromq.open': { weight: 62, slots: [...ends, 'waiting'] },
     'zeromq.subscribed': { weight: 66, slots: [...ends, 'prefix'], forms: { all: [] } },
     'zeromq.lost': { weight: 82, slots: [...ends, 'waiting'], forms: { reconnects: [], unreached: [] } },
+    'zeromq.backlog': { weight: 35, slots: ['node', 'number', 'waiting'] },
     'zeromq.blocked': { weight: 83, slots: ['node', 'number'], forms: { answer: [] } },
     'zeromq.unanswered': { weight: 83, slots: [...ends, 'number'], forms: { full: [], mandatory: ['error'] } },
     'zeromq.answered': { weight: 60, slots: ['node', 'from', 'number', 'took'], forms: { unawaited: [] } },
