@@ -8,14 +8,18 @@ export function GossipKey({ session }: { readonly session: Session }): ReactNode
   const text = useText();
   const views = session.player.frame()?.nodes.flatMap(({ processes }) => processes) ?? [];
   const statuses = (['doubted', 'gone'] as const).filter((status) => views.some(({ view }) => view.hearsay?.[status]));
+  // Nodes with queues are frames, between which no arrows are drawn.
+  const hasArrows = !views.some(({ view }) => view.queues);
   return (
     <>
-      <span>
-        <svg className="ig hearsay" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
-          <path d="M-7 0H7M3 -4L7 0L3 4" />
-        </svg>
-        {text('hearsay.key.from')}
-      </span>
+      {hasArrows ? (
+        <span>
+          <svg className="ig hearsay" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
+            <path d="M-7 0H7M3 -4L7 0L3 4" />
+          </svg>
+          {text('hearsay.key.from')}
+        </span>
+      ) : null}
       {statuses.map((status) => (
         <span key={status}>
           <svg className="ig hearsay" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">

@@ -17,25 +17,33 @@ const HEAD = 7;
 const CORNER = 7;
 
 type Told = { readonly node: NodeId; readonly path: string };
-type Ring = {
-  readonly key: string;
-  readonly status: 'doubted' | 'gone';
-  readonly x: number;
-  readonly y: number;
-  readonly radius: number;
-  readonly part: number;
-};
+type Arc = { readonly node: NodeId; readonly status: 'doubted' | 'gone'; readonly from: number; readonly part: number };
+type Ring = Arc & { readonly x: number; readonly y: number; readonly radius: number };
 
 type Holder = { readonly node: NodeId; readonly hearsay: GossipState };
 
 /** How many parts of a hundred of the others say this of a node. */
-export function partsOf(holders: readonly Holder[], status: 'doubted' | 'gone'): ReadonlyMap<NodeId, number> {
+function partsOf(holders: readonly Holder[], status: 'doubted' | 'gone'): ReadonlyMap<NodeId, number> {
   const counts = new Map<NodeId, number>();
   for (const { hearsay } of holders) {
     for (const node of hearsay[status] ?? []) counts.set(node, (counts.get(node) ?? 0) + 1);
   }
   const of = (node: NodeId): number => holders.length - (holders.some((holder) => holder.node === node) ? 1 : 0);
   return new Map([...counts].map(([node, count]) => [node, (100 * count) / Math.max(1, of(node))]));
+}
+
+/** The arcs around each node, in hundredths. Doubt begins where the arc for gone ends, so neither hides the other. */
+export function arcsOf(holders: readonly Holder[]): readonly Arc[] {
+  const gone = partsOf(holders, 'gone');
+  return [
+    ...[...gone].map(([node, part]): Arc => ({ node, status: 'gone', from: 0, part })),
+    ...[...partsOf(holders, 'doubted')].map(([node, part]): Arc => ({
+      node,
+      status: 'doubted',
+      from: gone.get(node) ?? 0,
+      part,
+    })),
+  ];
 }
 
 function arrowOf(scene: Scene, from: NodeId, to: NodeId): string | null {
@@ -53,18 +61,16 @@ function arrowOf(scene: Scene, from: NodeId, to: NodeId): string | null {
 }
 
 function ringsOf(scene: Scene, holders: readonly Holder[]): readonly Ring[] {
-  return (['doubted', 'gone'] as const).flatMap((status) =>
-    [...partsOf(holders, status)].flatMap(([node, part]) => {
-      const mark = scene.node(node);
-      if (!mark) return [];
-      const { x, y, halfWidth, halfHeight } = mark.box;
-      // Around a box there is no room for a ring: a small one stands at its corner.
-      const place = mark.round
-        ? { x, y, radius: halfWidth + GAP }
-        : { x: x + halfWidth, y: y - halfHeight, radius: CORNER };
-      return [{ key: `${status} ${node}`, status, ...place, part }];
-    }),
-  );
+  return arcsOf(holders).flatMap((arc) => {
+    const mark = scene.node(arc.node);
+    if (!mark) return [];
+    const { x, y, halfWidth, halfHeight } = mark.box;
+    // Around a box there is no room for a ring: a small one stands at its corner.
+    const place = mark.round
+      ? { x, y, radius: halfWidth + GAP }
+      : { x: x + halfWidth, y: y - halfHeight, radius: CORNER };
+    return [{ ...arc, ...place }];
+  });
 }
 
 /** Draws it over the links. */
@@ -95,12 +101,12 @@ export function mountGossip(svg: SVGSVGElement): DrawnLayer {
         .attr('d', ({ path }) => path);
       rings
         .selectAll<SVGCircleElement, Ring>('circle')
-        .data(around, ({ key }) => key)
+        .data(around, ({ status, node }) => `${status} ${node}`)
         .join('circle')
         .attr('class', ({ status }) => status)
         .attr('pathLength', 100)
         .attr('stroke-dasharray', ({ part }) => `${part} ${100 - part}`)
-        .attr('transform', ({ x, y }) => `translate(${x} ${y}) rotate(-90)`)
+        .attr('transform', ({ x, y, from }) => `translate(${x} ${y}) rotate(${3.6 * from - 90})`)
         .attr('r', ({ radius }) => radius);
     },
   };

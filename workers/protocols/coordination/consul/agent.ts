@@ -118,7 +118,7 @@ function found(self: Process, state: AgentState, result: Found): AgentState {
     mode: result.mode,
     nodes: result.nodes,
     index: result.index,
-    ...(isNew && form && { form }),
+    ...(form && { form }),
   });
   return {
     ...state,

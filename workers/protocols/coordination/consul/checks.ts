@@ -27,7 +27,7 @@ const consistentReads: Invariant<Reads> = {
       const { node, client, index, form } = effect.args;
       if (effect.key === 'consul.catalogue') newest = Math.max(newest, Number(index));
       if (effect.key === 'consul.verify') began = tableSet(began, joinNames([String(client), String(node)]), newest);
-      if (effect.key === 'consul.read' && form === 'consistent') {
+      if (effect.key === 'consul.read' && (form === 'consistent' || form === 'unconfirmed')) {
         const known = tableGet(began, joinNames([String(client), String(node)])) ?? 0;
         if (Number(index) < known) {
           broken({ node: String(node), client: String(client), index: Number(index), newest: known });

@@ -45,6 +45,13 @@ describe('on both sides of a cut (Consistency Modes)', () => {
     expect(answers(done, 'app1')).toEqual(['web1,web2', 'SILENCE', 'web1,web2']);
   });
 
+  test('a read that fails as the one before did is still told as a failure', () => {
+    const again = notes(run(splitRegistry, 15 * SECOND), 'consul.found-again');
+    expect(again.findLast(({ node, args }) => node === 'app1' && args['mode'] === 'consistent')!.args['form']).toBe(
+      'no-leader',
+    );
+  });
+
   test('once it is whole again all say the same', () => {
     const done = run(splitRegistry, 100 * SECOND);
     expect([...answers(done, 'app1'), ...answers(done, 'app2')]).toEqual(Array(6).fill('web1,web2'));

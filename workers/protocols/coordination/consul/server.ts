@@ -142,7 +142,7 @@ function readable(self: Process, state: ServerState, pending: Pending): ServerSt
     client: asked.client,
     index: state.index,
     nodes: usable(state.store),
-    form: asked.mode,
+    form: asked.mode === 'consistent' && self.bug('consul-trusts-the-leader') ? 'unconfirmed' : asked.mode,
   });
   answer(self, pending, 'OK', state);
   return after;

@@ -7,27 +7,29 @@ export const texts = {
   'consul.program.sentence_recovered': 'The service on <n>{node}</n> has recovered.',
   'consul.check.sentence': 'The agent on <n>{node}</n> ran its health check.',
   'consul.check.sentence_passing':
-    'The health check on <n>{node}</n> passes again, and the agent reports this to the servers.',
+    'The health check on <n>{node}</n> now passes, and the agent reports this to the servers.',
   'consul.check.sentence_critical':
     'The health check on <n>{node}</n> fails, and the agent reports this to the servers.',
-  'consul.check.why': '<v>time between two checks</v>= <b>{interval}</b> s',
+  'consul.check.why': '<v>interval or TTL of the check</v>= <b>{interval}</b> s',
   'consul.sync.sentence': '<n>{node}</n> compares its services with the catalogue (anti-entropy).',
   'consul.catalogue.sentence': '<n>{node}</n> updates its catalogue entry for <n>{member}</n>.',
-  'consul.catalogue.sentence_passing': '<n>{node}</n> lists <n>{member}</n> as healthy.',
-  'consul.catalogue.sentence_critical':
-    '<n>{node}</n> marks <n>{member}</n> as critical, so lookups no longer return it.',
+  'consul.catalogue.sentence_passing': '<n>{node}</n> records that the health check of <n>{member}</n> passes.',
+  'consul.catalogue.sentence_critical': '<n>{node}</n> marks <n>{member}</n> as critical, so lookups do not return it.',
   'consul.catalogue.sentence_alive': '<n>{node}</n> lists the machine <n>{member}</n> as alive.',
   'consul.catalogue.sentence_dead':
     '<n>{node}</n> lists the machine <n>{member}</n> as failed: gossip has declared it dead.',
   'consul.catalogue.sentence_left':
     '<n>{node}</n> removes <n>{member}</n> from the catalogue: it has left the cluster.',
   'consul.catalogue.why': '<v>index</v>= <b>{index}</b>; <v>healthy instances</v>= <b>{nodes}</b>',
-  'consul.verify.sentence': 'Before it answers <n>{client}</n>, <n>{node}</n> confirms that it is still the leader.',
+  'consul.verify.sentence':
+    '<n>{node}</n> gets a consistent read from <n>{client}</n>. Only a confirmed leader may answer it.',
   'consul.read.sentence': '<n>{node}</n> answers <n>{client}</n> from its catalogue.',
   'consul.read.sentence_default':
     '<n>{node}</n> answers <n>{client}</n> at once, assuming that it is still the leader.',
   'consul.read.sentence_consistent':
     '<n>{node}</n> answers <n>{client}</n>, now that a majority has confirmed its leadership.',
+  'consul.read.sentence_unconfirmed':
+    '<n>{node}</n> answers the consistent read of <n>{client}</n> without asking a majority.',
   'consul.read.sentence_stale': '<n>{node}</n> answers <n>{client}</n> from its local copy, without asking the leader.',
   'consul.read.why': '<v>index</v>= <b>{index}</b>; <v>healthy instances</v>= <b>{nodes}</b>',
   'consul.forward.sentence':
@@ -38,16 +40,25 @@ export const texts = {
   'consul.found.sentence_no-leader': 'The <b>{mode}</b> read by <n>{node}</n> fails: the server cannot reach a leader.',
   'consul.found.sentence_silence': 'The <b>{mode}</b> read by <n>{node}</n> times out.',
   'consul.found.why': '<v>healthy instances</v>= <b>{nodes}</b>; <v>index</v>= <b>{index}</b>',
-  'consul.found-again.sentence': 'The <b>{mode}</b> read by <n>{node}</n> has the same outcome as the previous one.',
+  'consul.found.why_no-leader': 'an error, so no list of instances',
+  'consul.found.why_silence': 'no answer, so no list of instances',
+  'consul.found-again.sentence':
+    'The <b>{mode}</b> read by <n>{node}</n> returns the same instances as the previous one.',
+  'consul.found-again.sentence_no-leader':
+    'The <b>{mode}</b> read by <n>{node}</n> fails again: the server cannot reach a leader.',
+  'consul.found-again.sentence_silence': 'The <b>{mode}</b> read by <n>{node}</n> times out again.',
   'consul.found-again.why': '<v>healthy instances</v>= <b>{nodes}</b>; <v>index</v>= <b>{index}</b>',
+  'consul.found-again.why_no-leader': 'an error, so no list of instances',
+  'consul.found-again.why_silence': 'no answer, so no list of instances',
   'consul.timeout.sentence':
     '<n>{node}</n> gets no answer from <n>{server}</n> in time. Its next request goes to <n>{next}</n>.',
   'consul.lock.sentence': '<n>{node}</n> has the lock on <b>{key}</b>.',
   'consul.lock.sentence_refused': '<n>{node}</n> no longer holds the lock on <b>{key}</b>.',
   'consul.lock.sentence_unreachable':
     '<n>{node}</n> can no longer read <b>{key}</b>, so it assumes that it has lost the lock.',
-  'consul.lock.sentence_released': '<n>{node}</n> releases the lock on <b>{key}</b>, so no lock-delay applies.',
-  'consul.locked.sentence': '<n>{node}</n> gives the lock on <b>{key}</b> to the session <b>{session}</b>.',
+  'consul.lock.sentence_released':
+    '<n>{node}</n> asks to release the lock on <b>{key}</b>. No lock-delay follows a release.',
+  'consul.locked.sentence': '<n>{node}</n> records that the session <b>{session}</b> holds the lock on <b>{key}</b>.',
   'consul.locked.why': '<v>index</v>= <b>{index}</b>',
   'consul.delayed.sentence':
     '<n>{node}</n> refuses <n>{client}</n> the lock on <b>{key}</b>: the previous holder may still believe it has it.',
@@ -66,8 +77,8 @@ export const texts = {
   'consul.timer.session.next': '{node} asks for a session again',
   'consul.timer.acquire.next': '{node} asks for the lock again',
   'consul.timer.watch.next': '{node} checks its blocking query on the lock',
-  'consul.timer.reconcile.next': '{node} reconciles the catalogue with the gossip member list',
-  'consul.timer.sessions.next': '{node} looks for sessions that have ended',
+  'consul.timer.reconcile.next': '{node} compares the catalogue with the gossip member list',
+  'consul.timer.sessions.next': '{node} checks sessions for expiry, if it leads',
   'consul.says.silence': 'no answer',
   'consul.says.no-leader': 'no leader',
   'consul.says.locked': 'holds the lock',
@@ -79,7 +90,7 @@ export const texts = {
   'consul.chart.believe_one': '{nodes} believes that it holds the lock',
   'consul.chart.believe_other': '{nodes} believe that they hold the lock',
   'consul.chart.delay':
-    'The previous holder’s session ended at {ended} s. The lock-delay bars a new holder until {ended} + {delay} = <b>{free} s</b>.',
+    'A holder’s session ended at {ended} s. The lock-delay bars a new holder until {ended} + {delay} = <b>{free} s</b>.',
   'consul.panel.catalogue': 'Catalogue',
   'consul.panel.index': 'index {index}',
   'consul.panel.locks': 'Locks',
@@ -95,7 +106,7 @@ export const texts = {
   'consul.column.index': 'index',
   'consul.activity.waits': 'last lookup failed',
   'consul.activity.works': 'last answer',
-  'consul.activity.lost': 'timeout',
+  'consul.activity.lost': 'timeouts begin',
   'role.unhealthy': 'Broken',
   'role.holder': 'Believes it has the lock',
   'ask.break-program': 'Break its program',

@@ -78,12 +78,16 @@ export const consulAppearance: ProtocolAppearance<Message, Request> = {
     'consul.read': {
       weight: 48,
       slots: [...asked, 'index', 'nodes'],
-      forms: { default: [], consistent: [], stale: [] },
+      forms: { default: [], consistent: [], unconfirmed: [], stale: [] },
     },
     'consul.forward': { weight: 34, slots: [...asked, 'leader'] },
     'consul.no-leader': { weight: 58, slots: asked },
     'consul.found': { weight: 82, slots: ['node', 'mode', 'nodes', 'index'], forms: { 'no-leader': [], silence: [] } },
-    'consul.found-again': { weight: 18, slots: ['node', 'mode', 'nodes', 'index'] },
+    'consul.found-again': {
+      weight: 18,
+      slots: ['node', 'mode', 'nodes', 'index'],
+      forms: { 'no-leader': [], silence: [] },
+    },
     'consul.timeout': { weight: 54, slots: ['node', 'server', 'next'] },
     'consul.lock': { weight: 86, slots: ['node', 'key'], forms: { refused: [], unreachable: [], released: [] } },
     'consul.locked': { weight: 52, slots: ['node', 'session', 'key', 'index'] },

@@ -9,6 +9,7 @@ import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
 import { configOf } from '../../shared/folds/access.ts';
+import { isOwnVerdict } from './membership.ts';
 import { gossipProtocol } from './protocol.ts';
 import type { Config } from './state.ts';
 import { expectedShare } from './timing.ts';
@@ -113,14 +114,15 @@ export const rumourCharts: ChartFold<Rumour | null> = {
 export const accusationChart: ChartFold<readonly Curve[]> = {
   name: 'gossip.accusations',
   on: ['gossip.suspect', 'gossip.dead'],
+  // The second line of a chart is orange, as a suspicion is on the stage.
   initial: [
-    { name: 'suspect', points: [[0, 0]] },
     { name: 'dead', points: [[0, 0]] },
+    { name: 'suspect', points: [[0, 0]] },
   ],
   step(value, { effects, time }) {
     let curves = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.args['form'] !== 'own') continue;
+      if (effect.kind !== 'note' || !isOwnVerdict(effect.args)) continue;
       const curve = curves.find(({ name }) => effect.key === `gossip.${name}`);
       if (curve) curves = withPoint(curves, curve.name, [time, curve.points.at(-1)![1] + 1]);
     }
@@ -132,7 +134,7 @@ export const accusationChart: ChartFold<readonly Curve[]> = {
       title: { key: `gossip.chart.${curve.name}` },
     }));
     if (lines.every(({ points }) => points.length === 1)) return noCharts;
-    const [suspicions = 0, deaths = 0] = lines.map(({ points }) => points.at(-1)![1]);
+    const [deaths = 0, suspicions = 0] = lines.map(({ points }) => points.at(-1)![1]);
     const findings = [{ key: 'gossip.chart.totals', args: { suspicions, deaths } }];
     return lineChart({ id: 'accusations', title: { key: 'gossip.chart.accusations' }, unit: 'count', lines, findings });
   },

@@ -5,6 +5,7 @@ import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { counter } from '../../shared/folds/notes.ts';
+import { isOwnVerdict } from './membership.ts';
 import { gossipProtocol } from './protocol.ts';
 import type { Config, State } from './state.ts';
 import { exchangeInterval, suspicionTimeout } from './timing.ts';
@@ -126,7 +127,7 @@ export const gossipInvariants: readonly Invariant[] = [
 ];
 
 /** Deaths that a member declared itself, rather than heard of. */
-const declaredDead = counter('declaredDead', 'gossip.dead', ({ form }) => form === 'own');
+const declaredDead = counter('declaredDead', 'gossip.dead', isOwnVerdict);
 
 export const gossipMetrics: readonly Metric[] = [declaredDead];
 

@@ -1,10 +1,13 @@
 /** What a member makes of what it hears about others and about itself (SWIM, section 4.2; memberlist `state.go`). */
+import type { NoteArgs } from '../../../core/model/event.ts';
 import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { eventName, versionIn } from './versions.ts';
 import { learnt, spread, untilNext } from './rumours.ts';
 import type { Member, Process, Rumour, State } from './state.ts';
 import { confirmed, suspicionOf, watch } from './suspicions.ts';
+
+type Accusation = Extract<Rumour, { kind: 'suspect' | 'dead' }>;
 
 const EVENTS_MAX = 512;
 
@@ -70,12 +73,7 @@ function hearAlive(self: Process, state: State, rumour: Extract<Rumour, { kind: 
   );
 }
 
-export function hearSuspect(
-  self: Process,
-  state: State,
-  rumour: Extract<Rumour, { kind: 'suspect' | 'dead' }>,
-  from: NodeId,
-): State {
+export function hearSuspect(self: Process, state: State, rumour: Accusation, from: NodeId): State {
   const { node, incarnation } = rumour;
   const known = tableGet(state.members, node);
   if (!known || incarnation < known.incarnation) return state;
@@ -103,19 +101,23 @@ export function hearSuspect(
   return watch(self, { ...after, suspicions: tableSet(after.suspicions, node, suspicion) });
 }
 
-export function hearDead(
-  self: Process,
-  state: State,
-  rumour: Extract<Rumour, { kind: 'suspect' | 'dead' }>,
-  from: NodeId,
-): State {
+function formOfDeath(self: Process, { node, from }: Accusation, standing: 'left' | 'dead'): string {
+  if (standing === 'left') return node === self.id ? 'self' : 'left';
+  if (from !== self.id) return 'told';
+  return self.config.suspicionMult === 0 ? 'unsuspected' : 'own';
+}
+
+/** Whether the note of a suspicion or a death is its member's own verdict, and not hearsay. */
+export const isOwnVerdict = ({ form }: NoteArgs): boolean => form === 'own' || form === 'unsuspected';
+
+export function hearDead(self: Process, state: State, rumour: Accusation, from: NodeId): State {
   const { node, incarnation } = rumour;
   const known = tableGet(state.members, node);
   if (!known || incarnation < known.incarnation || known.standing === 'dead' || known.standing === 'left') return state;
   if (node === self.id && state.phase === 'member') return refute(self, state, incarnation, from);
   // A member that reports its own end, or had announced that it leaves, has left and not failed.
   const standing = rumour.from === node || known.leaves ? 'left' : 'dead';
-  const form = standing === 'left' ? 'left' : rumour.from === self.id ? 'own' : 'told';
+  const form = formOfDeath(self, rumour, standing);
   self.note('gossip.dead', { node: self.id, member: node, from: rumour.from, incarnation, form });
   if (standing === 'dead') {
     self.setTimer('reconnect', untilNext(self, state.phases.reconnect, self.config.reconnectInterval));

@@ -49,7 +49,11 @@ export const gossipAppearance: ProtocolAppearance<Message, Request> = {
     'gossip.unanswered': { weight: 30, slots: [...about, 'helpers', 'nacks', 'health'] },
     'gossip.suspect': { weight: 74, slots: [...about, 'from', 'incarnation', 'timeout'], forms: { own: [] } },
     'gossip.confirm': { weight: 66, slots: [...about, 'from', 'count', 'wanted', 'timeout', 'left'] },
-    'gossip.dead': { weight: 78, slots: [...about, 'from', 'incarnation'], forms: { own: [], told: [], left: [] } },
+    'gossip.dead': {
+      weight: 78,
+      slots: [...about, 'from', 'incarnation'],
+      forms: { own: [], unsuspected: [], told: [], left: [], self: [] },
+    },
     'gossip.alive': {
       weight: 70,
       slots: [...about, 'from', 'incarnation', 'was'],

@@ -11,13 +11,13 @@ export const falseSuspicion = gossipScenario({
     en: {
       title: 'Gossip: a false suspicion is refuted',
       watch:
-        'From 2 s to 12 s m4 can send but receives nothing, so it suspects healthy members, which refute it. With Lifeguard (A), m4 notices that the fault may be its own and probes less often.',
+        'From 2 s to 12 s m4 can send but receives nothing, so it suspects healthy members, which refute it, and is itself declared dead. With Lifeguard (A), m4 notices that the fault may be its own and probes less often.',
       try: 'Set the length of a suspicion to 0: one failed probe now declares a member dead.',
     },
     zh: {
       title: 'Gossip：误判被本人驳回',
       watch:
-        '2 s 到 12 s 之间，m4 能发不能收，于是怀疑健康的成员，对方随即反驳。启用 Lifeguard（A）后，m4 会意识到问题可能在自己，并放慢探测。',
+        '2 s 到 12 s 之间，m4 能发不能收，于是怀疑健康的成员，对方随即反驳，它自己却被判定失效。启用 Lifeguard（A）后，m4 会意识到问题可能在自己，并放慢探测。',
       try: '把怀疑的时长设为 0：一次探测失败，成员就被判定失效。',
     },
   },

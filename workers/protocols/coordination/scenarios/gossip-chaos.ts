@@ -9,13 +9,13 @@ export const gossipChaos = gossipScenario({
     en: {
       title: 'Gossip: try to break the membership',
       watch:
-        'Six members probe each other five times a second. Crash them, cut them off and bring them back: half a minute after the last fault all must agree on who is alive.',
+        'Each of six members sends five probes a second. Crash them, cut them off and bring them back: 35 s after the last repair all must agree on who is alive.',
       try: 'Split the cluster in two, wait until each side has declared the other dead, and then restore the links.',
     },
     zh: {
       title: 'Gossip：试着打乱成员视图',
       watch:
-        '六个成员每秒互相探测五次。可以让它们崩溃或断网，再恢复：最后一次故障过去半分钟后，所有成员对谁存活的判断必须一致。',
+        '六个成员各自每秒探测五次。可以让它们崩溃或断网，再恢复：最后一次恢复的 35 s 后，所有成员对谁存活的判断必须一致。',
       try: '画一条线把集群切成两半，等两边都判定对方失效，再恢复链路。',
     },
   },

@@ -15,13 +15,13 @@ export const splitRegistry = registryScenario({
     en: {
       title: 'Consul: a partition gives stale reads',
       watch:
-        'At 4 s the leader S1 is cut off together with app1 and web1. Once gossip declares web1 dead, app2 sees only web2. For app1 only stale reads succeed, and they return the old list.',
+        'From 4 s to 40 s the leader S1 is cut off together with app1 and web1. Once gossip declares web1 dead, app2 sees only web2. For app1 only stale reads succeed, and they return the old list.',
       try: 'Turn CheckQuorum off: S1 stays leader, so it answers default reads too, with the old list. Consistent reads still fail.',
     },
     zh: {
       title: 'Consul：网络分区导致读到旧数据',
       watch:
-        '4 s 时，领导者 S1 连同 app1 和 web1 被隔离。gossip 判定 web1 失效后，app2 只能查到 web2。app1 只有 stale 读能成功，得到的是旧列表。',
+        '4 s 到 40 s 之间，领导者 S1 连同 app1 和 web1 被隔离。gossip 判定 web1 失效后，app2 只能查到 web2。app1 只有 stale 读能成功，得到的是旧列表。',
       try: '关掉 CheckQuorum：S1 不再退位，对 default 读也返回旧列表，consistent 读则仍然失败。',
     },
   },

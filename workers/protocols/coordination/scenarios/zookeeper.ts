@@ -41,12 +41,12 @@ const session = zookeeperScenario({
       title: 'ZooKeeper: a session expires',
       watch:
         'A crashes at 5 s while holding the lock. ZooKeeper cannot tell a crashed client from a slow one, so A’s node stays until its session expires. Then B is notified.',
-      try: 'Shorten the session timeout. The lock is free sooner, but a short network delay would now end the session of a program that is alive.',
+      try: 'Shorten the session timeout. The lock is free sooner, but a few seconds without contact would now end the session of a program that is alive.',
     },
     zh: {
       title: 'ZooKeeper：会话过期',
       watch: 'A 在 5 s 时持锁崩溃。ZooKeeper 无法区分崩溃和缓慢，所以 A 的节点要保留到会话过期，那时 B 才收到通知。',
-      try: '缩短会话超时。锁会更早空出来，但网络一慢，正常运行的程序也会失去会话。',
+      try: '缩短会话超时。锁会更早空出来，但只要失联几秒，正常运行的程序也会失去会话。',
     },
   },
   suggestion: {
@@ -70,12 +70,12 @@ const leader = zookeeperScenario({
       title: 'ZooKeeper: clients elect a leader',
       watch:
         'The program with the lowest sequence number leads. A loses power at 6 s; when its session expires, its node is deleted and the next in the queue takes over.',
-      try: 'Now crash the leader of the ZooKeeper servers. The programs keep their leader, because their sessions survive.',
+      try: 'Once B leads, crash the leader of the ZooKeeper servers. The programs keep their leader, because their sessions survive.',
     },
     zh: {
       title: 'ZooKeeper：客户端选主',
       watch: '序号最小的程序是领导者。A 在 6 s 时断电；会话过期后，它的节点被删除，由队列里的下一个接任。',
-      try: '再让 ZooKeeper 服务器中的领导者崩溃。各程序选出的领导者不变，因为它们的会话仍然有效。',
+      try: '等 B 接任后，让 ZooKeeper 服务器中的领导者崩溃。各程序选出的领导者不变，因为它们的会话仍然有效。',
     },
   },
   suggestion: {
@@ -128,13 +128,13 @@ const oldRead = zookeeperScenario({
       title: 'ZooKeeper: stale reads from an observer',
       watch:
         'The writer increments a counter every second. The reader, 150 ms away, reads from the nearby observer O and gets stale values. From 6.5 s on it calls sync first and gets the latest one.',
-      try: 'Click “old values read” at the top left. Then let the reader call sync from the start: no value is old, but each has to come from far away.',
+      try: 'Click “old values read” at the top left. Then let the reader call sync from the start: no value is old, but each read waits for the distant leader.',
     },
     zh: {
       title: 'ZooKeeper：从观察者读到旧数据',
       watch:
         'writer 每秒把计数器加一。reader 与它相隔 150 ms，从附近的观察者 O 读取，得到的是旧值。从 6.5 s 起，它先调用 sync，读到的就是最新值。',
-      try: '点击左上角的“读到旧值”。再让 reader 从一开始就先调用 sync：不再有旧值，但每个值都得从远处取来。',
+      try: '点击左上角的“读到旧值”。再让 reader 从一开始就先调用 sync：不再有旧值，但每次读都要等远处的领导者。',
     },
   },
   suggestion: {
@@ -171,13 +171,13 @@ const oldLeader = zookeeperScenario({
     en: {
       title: 'ZooKeeper: a client is refused by a deposed leader',
       watch:
-        'At 3 s the leader S3 is cut off. Its clock is slow, so it stays leader long after S2 is elected. From 6 s the reader can reach only S3, which refuses it: the reader has seen a later transaction.',
+        'At 3 s the leader S3 is cut off. Its clock is slow, so it stays leader long after S2 is elected. From 6 s to 12 s the reader can reach only S3, which refuses it: the reader has seen a later transaction.',
       try: 'Let the clock of S3 run normally. How soon does it notice that it has no followers?',
     },
     zh: {
       title: 'ZooKeeper：旧领导者拒绝客户端',
       watch:
-        '3 s 时，领导者 S3 被隔离。它的时钟走得慢，S2 当选很久之后它仍未退位。6 s 起 reader 只能连到 S3，却被拒绝，因为 reader 已见过较新的事务。',
+        '3 s 时，领导者 S3 被隔离。它的时钟走得慢，S2 当选很久之后它仍未退位。6 s 到 12 s 之间 reader 只能连到 S3，却被拒绝，因为 reader 已见过较新的事务。',
       try: '让 S3 的时钟恢复正常。它多久才发现自己没有跟随者？',
     },
   },

@@ -1,17 +1,25 @@
 // Who has the lock while one program stands still with it (coordination-fencing): A believes in a lock that B has.
 import { expect, test } from 'vitest';
 import { Kernel } from '../../../core/kernel/kernel.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 
-function readingAt(id: string, time: number) {
+function readingAt(id: string, time: number, more: Scenario['interventions'] = []) {
   const scenario = builtinScenarios.find((each) => each.id === id)!;
-  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: scenario.interventions });
+  const kernel = new Kernel({
+    scenario,
+    seed: 1,
+    registry,
+    interventions: [...scenario.interventions, ...more].toSorted((a, b) => a.at.time - b.at.time),
+  });
   while (kernel.world.time < time && kernel.step());
   const { activity = [], warnings, sums, panels = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView);
   return {
     rows: new Map(activity.map((row) => [row.node, row])),
     sums,
+    metrics: kernel.folds.metricValues(kernel.world),
     panels,
     warnings: warnings.map(({ key }) => key),
   };
@@ -48,6 +56,30 @@ test.each([
   expect(readingAt(id, seconds * SECOND).sums).toMatchObject([
     { key: 'zookeeper.sum.woken', args: { node: 'A', count } },
   ]);
+});
+
+test('a release that notifies its own author does not count it as woken', () => {
+  expect(readingAt('coordination-herd', 9.5 * SECOND).sums).toMatchObject([{ args: { node: 'B', count: 4 } }]);
+});
+
+test('a waiter that has crashed waits no longer than its session lasts', () => {
+  const crash = [happens('kill', 3 * SECOND, { kind: 'crash', node: 'C', disk: 'kept' })];
+  const saysAt = (seconds: number) => readingAt('coordination-session', seconds * SECOND, crash).rows.get('C')!.says;
+  expect(saysAt(10)).toEqual([{ key: 'zookeeper.says.down' }]);
+  expect(saysAt(20)).toEqual([]);
+});
+
+test('a waiter that closes its session waits no longer', () => {
+  const stop = [happens('stop', 3 * SECOND, { kind: 'stop', node: 'C' })];
+  expect(readingAt('coordination-session', 4 * SECOND, stop).rows.get('C')!.says).toEqual([]);
+});
+
+test('a session that times out only at a leader that is cut off has not expired', () => {
+  const cuts = ['S1-S3', 'S2-S3'].map((link) => ({ link }));
+  const apart = [happens('apart', 7.9 * SECOND, { kind: 'partition', cuts })];
+  const { metrics, rows } = readingAt('coordination-session', 17 * SECOND, apart);
+  expect(metrics['sessionsExpired']).toBe(0);
+  expect(rows.get('A')!.says).toEqual([{ key: 'zookeeper.says.down' }]);
 });
 
 test('the storage refuses the token of whoever had the lock before', () => {

@@ -3,7 +3,7 @@
  * whom.
  */
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
@@ -14,11 +14,14 @@ import { configOf } from '../../shared/folds/access.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 import { openSpan, withCrashes, withMark, withSpan, type SpanRow, type SpanRows } from '../../shared/charts/spans.ts';
 import { beliefsIn } from './beliefs.ts';
+import { isExpiry } from './checks.ts';
 import { zookeeper } from './protocol.ts';
 import type { Config } from './state.ts';
 
 type Locks = {
   readonly rows: SpanRows;
+  /** The newest session of each client; once it has timed out, with the note that says why. */
+  readonly sessions: readonly NoteArgs[];
   /** Who gave the lock up last, and whose watches have fired since. */
   readonly released: { readonly node: NodeId; readonly woken: readonly NodeId[] } | null;
   /** Why the last holder's session expired, until the lock is released again. */
@@ -27,20 +30,33 @@ type Locks = {
 
 type Step = (locks: Locks, args: NoteArgs, time: Nanoseconds) => Partial<Locks>;
 
+const welcome: Step = ({ sessions }, { client, session }) => ({
+  sessions: [...sessions.filter((each) => each['client'] !== client), { client: client!, session: session! }],
+});
+
+const timeOut: Step = ({ sessions }, args) => ({
+  sessions: sessions.map((each) => (each['session'] === args['session'] ? args : each)),
+});
+
 /**
- * When the session of a holder expires the lock is gone, but a holder that still runs goes on believing that it has the
- * lock.
+ * A session ends when its expiry is committed, which a leader that is cut off never achieves. The lock is gone then,
+ * but a holder that still runs goes on believing that it has the lock.
  */
-const expire: Step = ({ rows }, args, time) => {
-  const row = rows.find(({ node }) => node === args['client']);
+const expire: Step = ({ rows, sessions }, args, time) => {
+  if (!isExpiry(args)) return {};
+  const ended = sessions.find(({ session }) => session === args['session']);
+  if (!ended) return { released: null };
+  const after = { sessions: sessions.filter((each) => each !== ended), released: null };
+  const row = rows.find(({ node }) => node === ended['client']);
   const had = row && openSpan(row);
-  if (!row || had?.kind !== 'works') return { released: null };
-  return { rows: withSpan(rows, row.node, time, row.isDown ? null : 'held', had.text), released: null, expired: args };
+  if (!row || !had) return after;
+  if (had.kind !== 'works') return row.isDown ? { ...after, rows: withSpan(rows, row.node, time, null) } : after;
+  return { ...after, rows: withSpan(rows, row.node, time, row.isDown ? null : 'held', had.text), expired: ended };
 };
 
-/** Where all watch the whole queue, a program that joins it wakes the others too: each is counted once. */
+/** Where all watch the whole queue, one that joins it wakes the others too, and a release tells its own author. */
 const wake: Step = ({ released }, { node }) =>
-  !released || released.woken.includes(String(node))
+  !released || released.node === node || released.woken.includes(String(node))
     ? {}
     : { released: { ...released, woken: [...released.woken, String(node)] } };
 
@@ -56,7 +72,20 @@ const unlock: Step = ({ rows }, { node }, time) => ({
   expired: null,
 });
 
-const lose: Step = ({ rows }, { node }, time) => ({ rows: withSpan(rows, String(node), time, null) });
+const lose: Step = ({ rows }, { node }, time) => ({
+  rows: rows.some((row) => row.node === node) ? withSpan(rows, String(node), time, null) : rows,
+});
+
+/** The program behind one that leaves the queue is woken, but not by the last release. */
+const close: Step = (locks, args, time) => ({ ...lose(locks, args, time), released: null });
+
+/** A mere belief ends with a crash. A place in the queue outlasts it, but a restarted program does not know of it. */
+function withoutForgotten(rows: SpanRows, { effects, time }: TapeEvent): SpanRows {
+  return effects.reduce((before, effect) => {
+    const row = effect.kind === 'node' && before.find(({ node }) => node === effect.node);
+    return row && (effect.up || openSpan(row)?.kind === 'held') ? withSpan(before, row.node, time, null) : before;
+  }, rows);
+}
 
 const store: Step = ({ rows }, { node, form, token }, at) => ({
   rows: withMark(rows, String(node), { kind: form === 'refused' ? 'lost' : 'sends', at, text: String(token) }),
@@ -67,7 +96,11 @@ const steps = new Map<string, Step>([
   ['zookeeper.lock', lock],
   ['zookeeper.unlock', unlock],
   ['zookeeper.lock-lost', lose],
-  ['zookeeper.expired', expire],
+  ['zookeeper.session-over', lose],
+  ['zookeeper.close', close],
+  ['zookeeper.session', welcome],
+  ['zookeeper.expired', timeOut],
+  ['zookeeper.deliver', expire],
   ['zookeeper.told', wake],
   ['zookeeper.store', store],
 ]);
@@ -92,11 +125,11 @@ const lockChart: ChartFold<Locks, Config> = {
   activity: true,
   concerns: (config) => config.recipe !== 'number',
   on: [...steps.keys(), 'intervention'],
-  initial: { rows: [], released: null, expired: null },
+  initial: { rows: [], sessions: [], released: null, expired: null },
   step(value, event) {
     let locks = value;
     for (const { key, args } of notesIn(event)) locks = { ...locks, ...steps.get(key)?.(locks, args, event.time) };
-    return { ...locks, rows: withCrashes(locks.rows, event) };
+    return { ...locks, rows: withCrashes(withoutForgotten(locks.rows, event), event) };
   },
   read(locks, _time, worldView) {
     const config = configOf(zookeeper, worldView, locks.rows[0]?.node ?? '');
@@ -111,9 +144,10 @@ const lockChart: ChartFold<Locks, Config> = {
       says: saysOf(row, config?.recipe),
     }));
     const believing = rows.filter((row) => ['works', 'held'].includes(openSpan(row)?.kind ?? '') && !row.isDown);
+    const warning = config?.recipe === 'leader' ? 'zookeeper.two-lead' : 'zookeeper.two-believe';
     return {
       charts: [],
-      warnings: believing.length > 1 ? [{ key: 'zookeeper.two-believe' }] : [],
+      warnings: believing.length > 1 ? [{ key: warning }] : [],
       activity,
       sums: sumsOf(locks),
       panels: config ? beliefsIn(worldView, config, locks.expired) : [],

@@ -1,9 +1,11 @@
-import { ofState, type Invariant, type WorldView } from '../../../core/model/invariant.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import { ofState, type Invariant, type Metric, type WorldView } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { configOf, offUnless, stateOf } from '../../shared/folds/access.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 import { lastOf } from './disk.ts';
 import { inOrder, numberOf } from './clients/recipes.ts';
 import { zookeeper } from './protocol.ts';
@@ -181,6 +183,24 @@ export const zookeeperInvariants: readonly Invariant[] = [
   neverBack,
   newestRead,
 ];
+
+/** Whether a delivered transaction closes a session that has timed out: a client's own request has a number. */
+export const isExpiry = ({ change, cxid }: NoteArgs): boolean => change === 'closeSession' && cxid === 0;
+
+/** Only committed expiries count, since a leader that is cut off proposes them in vain. Each server delivers each. */
+export const sessionsExpired: Metric<{ readonly count: number; readonly last: Zxid }> = {
+  name: 'sessionsExpired',
+  on: ['zookeeper.deliver'],
+  initial: { count: 0, last: 0 },
+  step(value, event) {
+    const zxids = notesOf(event, 'zookeeper.deliver')
+      .filter(isExpiry)
+      .map(({ zxid }) => Number(zxid))
+      .filter((zxid) => zxid > value.last);
+    return zxids.length === 0 ? value : { count: value.count + zxids.length, last: zxids.at(-1)! };
+  },
+  read: ({ count }) => count,
+};
 
 export const zookeeperBugs: readonly BugSwitch[] = [
   { name: 'zab-half', rule: 'Zab, section III: a quorum is more than half of the servers' },

@@ -1,8 +1,7 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
-import { counter } from '../../shared/folds/notes.ts';
 import { zookeeperBytes } from './bytes.ts';
 import { zookeeperCharts } from './charts.ts';
-import { zookeeperBugs, zookeeperInvariants } from './checks.ts';
+import { sessionsExpired, zookeeperBugs, zookeeperInvariants } from './checks.ts';
 import { zookeeperHeadline } from './headline.ts';
 import { zookeeperView } from './panels.ts';
 import { zookeeper } from './protocol.ts';
@@ -19,7 +18,7 @@ export const zookeeperDefinition = defineEntry({
   warnings: zookeeperWarnings,
   requests: zookeeperRequests,
   invariants: zookeeperInvariants,
-  metrics: [counter('sessionsExpired', 'zookeeper.expired')],
+  metrics: [sessionsExpired],
   charts: zookeeperCharts,
   headline: zookeeperHeadline,
   keyMetric: 'sessionsExpired',

@@ -192,6 +192,7 @@ export function deliver(self: Process, before: ServerState, until: Zxid): Server
       session,
       cxid,
       change: changeText(change),
+      ...(change.type === 'error' && { form: 'error' }),
     });
     state = { ...state, database: applied(database, transaction, self.bug('zookeeper-nodes-stay')), delivered: zxid };
     state = reply(self, trigger(self, state, operationsOf(database, transaction)), transaction, database);

@@ -62,6 +62,7 @@ export function look(self: Process, before: ServerState): ServerState {
     round: state.round,
     zxid: zxidText(lastOf(state.disk)),
     epoch: state.disk.currentEpoch,
+    ...(!state.votes && { form: 'observer' }),
   });
   self.setTimer('notify', WAIT, true);
   return settle(self, tellAll(self, state));
@@ -98,6 +99,7 @@ function takeVote(self: Process, state: ServerState, from: NodeId, { vote, round
     epoch: vote.epoch,
     was: state.vote.leader,
     mine: zxidText(state.vote.zxid),
+    ...(self.bug('zab-election-blind') && { form: 'blind' }),
   });
   return tellAll(self, { ...state, vote, round });
 }

@@ -125,7 +125,7 @@ function synchronise(self: Process, state: ServerState, learner: Learner): Serve
     ? (between(disk, disk.dropped, Math.min(last, committed)).at(-1)?.zxid ?? disk.dropped)
     : delivered;
   const missing = between(disk, common, newest);
-  const form = !isCovered ? 'snap' : last > common ? 'trunc' : null;
+  const form = !isCovered ? 'snap' : last > common && !self.bug('zab-no-truncate') ? 'trunc' : null;
   self.note('zookeeper.synchronise', {
     node: self.id,
     to: node,
@@ -135,7 +135,7 @@ function synchronise(self: Process, state: ServerState, learner: Learner): Serve
     form,
   });
   if (form === 'snap') say(self, learner, { kind: 'SNAP', zxid: delivered, database });
-  else if (form === 'trunc' && !self.bug('zab-no-truncate')) say(self, learner, { kind: 'TRUNC', zxid: common });
+  else if (form === 'trunc') say(self, learner, { kind: 'TRUNC', zxid: common });
   else say(self, learner, { kind: 'DIFF', zxid: committed });
   for (const transaction of missing) {
     say(self, learner, { kind: 'PROPOSAL', transaction });
@@ -189,6 +189,7 @@ export function propose(
     session,
     cxid,
     change: changeText(change),
+    ...(change.type === 'error' && { form: 'error' }),
     delivered: zxidText(before.delivered),
     majority: majorityOf(self),
     servers: self.config.servers.length,

@@ -9,7 +9,7 @@ import { secondsOf } from './sessions.ts';
 import type { ClientState, Message, ServerState, State, StorageState, Request } from './state.ts';
 import { nameOf, systemPaths } from './tree.ts';
 import { zookeeperAppearance } from './view.ts';
-import { epochOf, zxidText } from './zxid.ts';
+import { zxidText } from './zxid.ts';
 
 /** Rows of a list that a person can take in. */
 const ROWS_MAX = 40;
@@ -71,7 +71,9 @@ function projectServer(state: ServerState): View {
 }
 
 function clientRole({ phase, work, paused }: ClientState): string | undefined {
-  if (work.step === 'holds') return paused || phase !== 'connected' ? 'assumes-lock' : 'has-lock';
+  const isOutOfTouch = paused !== null || phase !== 'connected';
+  if (work.step === 'holds' && work.leads) return isOutOfTouch ? 'assumes-lead' : 'elected';
+  if (work.step === 'holds') return isOutOfTouch ? 'assumes-lock' : 'has-lock';
   if (paused) return 'paused';
   return phase === 'connected' ? undefined : 'unconnected';
 }
@@ -90,15 +92,17 @@ function clientActivity({ work, paused }: ClientState): Pick<View, 'says' | 'wat
 }
 
 function projectClient(state: ClientState): View {
-  const { phase, work, paused, sentAt, timeout, session, lastZxid } = state;
+  const { phase, work, paused, sentAt, heardAt, timeout, lastZxid } = state;
   const { step, own, ahead, watchesOne } = work;
   const role = clientRole(state);
+  // Only a request that arrives renews the session, and only an answer shows that it did.
+  const renewedAt = Math.min(sentAt, heardAt);
   return {
     glyph: 'client',
     ...(role && { role }),
     ...clientActivity(state),
     ...(own !== '' && { ticket: { ...ticketOf(own), version: lastZxid, watchesAll: step === 'waits' && !watchesOne } }),
-    ...(!/^0+$/.test(session) && { ring: { from: sentAt, until: sentAt + timeout } }),
+    ...(phase === 'connected' && { ring: { from: renewedAt, until: renewedAt + timeout } }),
     numbers: {
       number: numberOf(own),
       ahead,
@@ -234,7 +238,7 @@ function zabPanel({ disk, delivered, standing, vote }: ServerState): Panel {
       { name: 'currentEpoch', value: String(disk.currentEpoch) },
       { name: 'lastLoggedZxid', value: zxidText(lastOf(disk)) },
       { name: 'lastCommitted', value: zxidText(delivered) },
-      { name: 'vote', value: `${vote.leader || '–'} (${epochOf(vote.zxid)}, ${zxidText(vote.zxid)})` },
+      { name: 'vote', value: `${vote.leader || '–'} (${vote.epoch}, ${zxidText(vote.zxid)})` },
     ],
   };
 }

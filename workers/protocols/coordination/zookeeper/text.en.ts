@@ -1,18 +1,20 @@
 /** What is said of ZooKeeper. */
 export const texts = {
-  'zookeeper.two-believe': 'Two programs believe that they have the lock',
+  'zookeeper.two-believe': 'Several programs believe that they have the lock',
+  'zookeeper.two-lead': 'Several programs believe that they lead',
   'zookeeper.activity.waits': 'waits',
   'zookeeper.activity.works': 'has the lock or leads',
   'zookeeper.activity.held': 'only believes it',
   'zookeeper.activity.lost': 'crashed or refused',
   'zookeeper.look.sentence': '<n>{node}</n> starts a leader election and votes for itself.',
+  'zookeeper.look.sentence_observer': '<n>{node}</n> looks for the leader. As an observer it has no vote.',
   'zookeeper.look.why': '<v>round</v>= <b>{round}</b>; last transaction <b>{zxid}</b>, epoch <b>{epoch}</b>',
   'zookeeper.vote.sentence': '<n>{node}</n> now votes for <n>{for}</n> instead of <n>{was}</n>.',
   'zookeeper.vote.why':
-    'epoch <b>{epoch}</b>, <v>zxid</v> <b>{zxid}</b> ≥ <b>{mine}</b>; with equal histories, the higher server id wins',
-  'zookeeper.elected.sentence': '<n>{node}</n> has a majority of the votes, and waits for followers to connect.',
-  'zookeeper.elected.why':
-    '<b>{majority}</b> of <b>{servers}</b> are a majority; its last transaction is <b>{zxid}</b>',
+    'epoch <b>{epoch}</b>, <v>zxid</v> <b>{zxid}</b> against <b>{mine}</b>; the higher epoch wins, then the higher zxid, then the higher server id',
+  'zookeeper.vote.why_blind': 'the higher server id wins: the rule that compares histories is off',
+  'zookeeper.elected.sentence': '<n>{node}</n> has the votes of a quorum, and waits for followers to connect.',
+  'zookeeper.elected.why': '<b>{majority}</b> of <b>{servers}</b> are a quorum; its last transaction is <b>{zxid}</b>',
   'zookeeper.follow.sentence': '<n>{node}</n> follows <n>{leader}</n> and reports the last epoch it accepted.',
   'zookeeper.epoch.sentence':
     '<n>{node}</n> starts epoch <b>{epoch}</b>, higher than any that its followers have accepted.',
@@ -32,10 +34,10 @@ export const texts = {
   'zookeeper.truncate.why': '<b>{count}</b> {count:transaction|transactions}, up to <b>{last}</b>',
   'zookeeper.restore.sentence': '<n>{node}</n> replaces its tree with the leader’s snapshot.',
   'zookeeper.restore.why': '<b>{nodes}</b> {nodes:node|nodes}, as of <b>{zxid}</b>',
-  'zookeeper.synchronised.sentence': '<n>{node}</n> now has the same transaction history as <n>{leader}</n>.',
+  'zookeeper.synchronised.sentence': '<n>{node}</n> has finished synchronising its log with <n>{leader}</n>.',
   'zookeeper.synchronised.why': '<v>currentEpoch</v>= <b>{epoch}</b>; last transaction <b>{zxid}</b>',
   'zookeeper.leads.sentence':
-    '<n>{node}</n> is now the leader: a majority has its transaction history, so all of it counts as committed.',
+    '<n>{node}</n> is now the leader: a quorum has its transaction history, so all of it counts as committed.',
   'zookeeper.leads.why': '<b>{count}</b> of <b>{servers}</b> servers ≥ <b>{majority}</b>; epoch <b>{epoch}</b>',
   'zookeeper.serve.sentence': '<n>{node}</n> is up to date and serves clients.',
   'zookeeper.serve.why': 'leader <n>{leader}</n>, epoch <b>{epoch}</b>, <v>zxid</v>= <b>{zxid}</b>',
@@ -52,13 +54,17 @@ export const texts = {
   'zookeeper.give-up.sentence_older':
     '<n>{node}</n> has already accepted a newer epoch, so it does not follow <n>{leader}</n>.',
   'zookeeper.propose.sentence': '<n>{node}</n> proposes <b>{change}</b> to its followers.',
+  'zookeeper.propose.sentence_error':
+    'A request fails with <b>{change}</b>. <n>{node}</n> proposes this outcome as a transaction too.',
   'zookeeper.propose.why': '<v>zxid</v>= <b>{zxid}</b>; <b>{majority}</b> of <b>{servers}</b> have to write it',
   'zookeeper.write.sentence': '<n>{node}</n> writes transaction <b>{zxid}</b> to its disk and acknowledges it.',
-  'zookeeper.commit.sentence': 'A majority has written transaction <b>{zxid}</b>: <n>{node}</n> commits it.',
+  'zookeeper.commit.sentence': 'A quorum has written transaction <b>{zxid}</b>: <n>{node}</n> commits it.',
   'zookeeper.commit.why': '<b>{count}</b> of <b>{servers}</b> servers ≥ <b>{majority}</b>',
   'zookeeper.deliver.sentence': '<n>{node}</n> applies <b>{change}</b> to its own tree.',
+  'zookeeper.deliver.sentence_error':
+    '<n>{node}</n> delivers a request that failed with <b>{change}</b>: its tree does not change.',
   'zookeeper.deliver.why': '<v>zxid</v>= <b>{before}</b> → <b>{zxid}</b>',
-  'zookeeper.snapshot.sentence': '<n>{node}</n> writes a snapshot of its tree to disk and shortens its log.',
+  'zookeeper.snapshot.sentence': '<n>{node}</n> writes a snapshot of its tree to disk.',
   'zookeeper.snapshot.why': '<b>{nodes}</b> {nodes:node|nodes}, as of <b>{zxid}</b>',
   'zookeeper.session.sentence': '<n>{node}</n> serves the session of <n>{client}</n> from now on.',
   'zookeeper.session.why': '<v>sessionId</v>= <b>0x{session}</b>',
@@ -67,9 +73,10 @@ export const texts = {
     '<n>{node}</n> is not part of a working quorum yet, so it refuses the connection from <n>{client}</n>.',
   'zookeeper.refuse.sentence_older':
     '<n>{node}</n> refuses <n>{client}</n>, which has already seen a later transaction and must try another server.',
-  'zookeeper.expired.sentence': 'The session of <n>{client}</n> has expired, so its ephemeral nodes are deleted.',
+  'zookeeper.expired.sentence':
+    'The session of <n>{client}</n> has timed out at <n>{node}</n>, which proposes to close it and delete any ephemeral nodes.',
   'zookeeper.expired.why':
-    'last heard <b>{heard}</b> + <v>timeout</v> <b>{timeout}</b> = <b>{over}</b> s; it ends at the next tick, <b>{ends}</b> s',
+    'last heard <b>{heard}</b> + <v>timeout</v> <b>{timeout}</b> = <b>{over}</b> s; it expires at the next tick, <b>{ends}</b> s',
   'zookeeper.read.sentence': '<n>{node}</n> answers <n>{client}</n> from its local copy of the tree.',
   'zookeeper.read.why': '<b>{path}</b>, as of <b>{zxid}</b>',
   'zookeeper.event.sentence': '<n>{node}</n> notifies <n>{client}</n> that a znode it watches has changed.',
@@ -78,12 +85,12 @@ export const texts = {
   'zookeeper.connect.sentence_again': '<n>{node}</n> connects to <n>{server}</n> and asks to resume its session.',
   'zookeeper.connected.sentence': '<n>{node}</n> has opened a new session with <n>{server}</n>.',
   'zookeeper.connected.sentence_resumed':
-    '<n>{node}</n> resumes its session at <n>{server}</n>; its ephemeral nodes still exist.',
+    '<n>{node}</n> resumes its session at <n>{server}</n>, and so keeps any ephemeral nodes.',
   'zookeeper.connected.why': '<v>timeout</v>= <b>{timeout}</b> s',
   'zookeeper.disconnected.sentence':
-    '<n>{node}</n> has lost its connection to <n>{server}</n>. This alone does not end its session.',
+    'The connection of <n>{node}</n> to <n>{server}</n> is broken or refused. This alone does not end a session.',
   'zookeeper.disconnected.sentence_silent':
-    '<n>{node}</n> hears nothing from <n>{server}</n> and will try another server.',
+    '<n>{node}</n> hears nothing from <n>{server}</n> and gives the connection up.',
   'zookeeper.disconnected.why': 'requests whose outcome is unknown: <b>{open}</b>',
   'zookeeper.session-over.sentence': '<n>{node}</n> learns from <n>{server}</n> that its session has expired.',
   'zookeeper.told.sentence': '<n>{node}</n> learns that <b>{path}</b> has changed.',
@@ -93,7 +100,8 @@ export const texts = {
     'The <b>{asked}</b> request of <n>{node}</n> fails with <b>{error}</b>: the program cannot tell whether it was executed.',
   'zookeeper.answer.sentence_local':
     'The client library of <n>{node}</n> answers the <b>{asked}</b> request without sending it: <b>{error}</b>.',
-  'zookeeper.close.sentence': '<n>{node}</n> closes its session, so its ephemeral nodes are deleted at once.',
+  'zookeeper.close.sentence':
+    '<n>{node}</n> asks to close its session, so that its ephemeral nodes go without a timeout.',
   'zookeeper.close.sentence_away':
     '<n>{node}</n> closes its client without a connection, so any session that it has lasts until the timeout.',
   'zookeeper.refuse.sentence_large':
@@ -104,8 +112,10 @@ export const texts = {
   'zookeeper.wait.why': 'its number is <b>{number}</b>, the one before it <b>{before}</b>; ahead of it <b>{ahead}</b>',
   'zookeeper.lock.sentence': '<n>{node}</n> has the lock: its sequence number is the lowest.',
   'zookeeper.lock.sentence_leader': '<n>{node}</n> wins the election: its sequence number is the lowest.',
+  'zookeeper.lock.sentence_unchecked':
+    '<n>{node}</n> assumes that it is first in the queue, without reading the queue again.',
   'zookeeper.lock.why': 'number <b>{token}</b> in {path}',
-  'zookeeper.unlock.sentence': '<n>{node}</n> releases the lock by deleting its znode.',
+  'zookeeper.unlock.sentence': '<n>{node}</n> gives the lock up. The lock is free once its znode is deleted.',
   'zookeeper.unlock.why': 'number <b>{token}</b> in {path}',
   'zookeeper.lock-lost.sentence':
     '<n>{node}</n> learns that its znode in <b>{path}</b> (number <b>{token}</b>) is gone.',
@@ -139,7 +149,7 @@ export const texts = {
   'zookeeper.timer.connect.next': '{node} connects to a server',
   'zookeeper.timer.ping.next': '{node} sends a heartbeat',
   'zookeeper.timer.silence.next': '{node} times out waiting for its server',
-  'zookeeper.timer.release.next': '{node} releases the lock',
+  'zookeeper.timer.release.next': '{node} gives the lock up',
   'zookeeper.timer.again.next': '{node} wants the lock again',
   'zookeeper.timer.write.next': '{node} writes or reads again',
   'zookeeper.timer.resume.next': '{node} resumes',
@@ -206,9 +216,11 @@ export const texts = {
   'role.looking': 'Looks for a leader',
   'role.observing': 'Observer',
   'role.has-lock': 'Believes it has the lock',
+  'role.elected': 'Believes it leads',
   'role.paused': 'Paused',
   'role.unconnected': 'No connection',
   'role.assumes-lock': 'Believes it has the lock, out of touch',
+  'role.assumes-lead': 'Believes it leads, out of touch',
   'ask.pause-program': 'Pause for 15 s',
   'ask.end-session': 'End its session',
   'ask.create-node': 'Create a node',

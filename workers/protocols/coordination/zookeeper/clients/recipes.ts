@@ -67,7 +67,7 @@ function look(self: Process, state: ClientState, purpose: 'look' | 'find' = 'loo
   );
 }
 
-function take(self: Process, before: ClientState): ClientState {
+function take(self: Process, before: ClientState, form?: 'unchecked'): ClientState {
   const { recipe, path, storage } = self.config;
   const state = withWork(before, { step: 'holds', before: '', ahead: 0, leads: recipe === 'leader' });
   self.note('zookeeper.lock', {
@@ -75,7 +75,7 @@ function take(self: Process, before: ClientState): ClientState {
     token: numberOf(state.work.own),
     path,
     session: state.session,
-    form: recipe === 'leader' ? 'leader' : null,
+    form: form ?? (recipe === 'leader' ? 'leader' : null),
   });
   const keeps = valueFor(self, self.config.keeps)!;
   if (keeps > 0) self.setTimer('release', keeps);
@@ -262,5 +262,5 @@ export function notice(self: Process, state: ClientState, path: string): ClientS
   const { step, before } = state.work;
   if (step !== 'waits' || (path !== before && path !== self.config.path)) return state;
   // A bug: whoever was before it may have given up waiting, while others before that one still wait.
-  return self.bug('lock-without-looking') ? take(self, state) : look(self, state);
+  return self.bug('lock-without-looking') ? take(self, state, 'unchecked') : look(self, state);
 }
