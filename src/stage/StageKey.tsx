@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useText } from '../base/i18n/text.ts';
+import type { RuntimeKey } from '../base/i18n/keys.ts';
+import { hasText, useText } from '../base/i18n/text.ts';
 import { sessionNames } from '../run/state/session-names.ts';
 import { useFrame } from '../run/state/useFrame.ts';
 import { useRuns } from '../run/state/runs.ts';
@@ -102,6 +103,9 @@ export function StageKey({
       ) : null}
       {hasArrows ? <ArrowKey session={session} /> : null}
       {hears ? <GossipKey session={session} /> : null}
+      {badgeKeysOf(session).map((key) => (
+        <span key={key}>{text(key)}</span>
+      ))}
       {lines
         // In a cluster, requests and replies come in pairs: one line explains all that is hollow.
         .filter(({ glyph }) => !cluster || !glyph.hollow)
@@ -137,6 +141,12 @@ export function StageKey({
       ) : null}
     </FoldedLegend>
   );
+}
+
+/** The texts by which protocols explain the badges in their nodes. */
+function badgeKeysOf(session: Session): readonly RuntimeKey[] {
+  const { processes } = session.store.getState().info.scenario;
+  return [...new Set(processes.map(({ protocol }) => `${protocol}.badge`))].filter(hasText);
 }
 
 /** @returns an end to it */

@@ -50,6 +50,19 @@ test('that a leader has the entries of earlier terms is judged from the second l
   expect([isUntried(SECOND), isUntried(3 * SECOND)]).toEqual([true, undefined]);
 });
 
+test.each([
+  ['paxos-round', []],
+  ['paxos-two-proposers', ['paxos.agreement', 'paxos.chosen-stays']],
+  ['paxos-view-change', []],
+  ['paxos-amnesia', ['viewstamped.committed-kept']],
+  ['commit-two-phase', []],
+  ['commit-refused', ['commit.all-voted']],
+  ['commit-blocked', ['commit.atomic', 'commit.all-voted', 'commit.irrevocable', 'commit.informed']],
+])('in %s, the checks with nothing to judge are %o', (id, untried) => {
+  const { invariants } = indexOf(id, {}, [], 2 * SECOND);
+  expect(invariants.filter(({ isUntried }) => isUntried).map(({ name }) => name)).toEqual(untried);
+});
+
 test('a check that is switched off during a run is off from that event', () => {
   const change = at(SECOND / 2, { kind: 'configure', process: 'patterns', set: { order: 'none' } });
   const { invariants, marks } = indexOf('message-causal-order', { order: 'causal' }, [change]);

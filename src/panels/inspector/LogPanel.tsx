@@ -32,7 +32,7 @@ export function LogPanel({ panel }: { readonly panel: LogOf }): ReactNode {
               <tr key={index} className={index === commitIndex ? 'commit' : undefined}>
                 <th scope="row">{index}</th>
                 <td className="tm">
-                  <span className={`o${orderStep(term, newest)}`}>{`${sign}${term}`}</span>
+                  {term === 0 ? null : <span className={`o${orderStep(term, newest)}`}>{`${sign}${term}`}</span>}
                 </td>
                 <td className="entrytext">{command}</td>
                 <td className="cm">{statusKey === null ? null : text(statusKey)}</td>

@@ -29,7 +29,7 @@ export const texts = {
   'stage.key.reply': 'hollow: reply',
   'stage.key.ring': 'timer running out',
   'stage.key.snapshot': 'entries in a snapshot',
-  'stage.key.strip': 'committed; digits: term or ballot',
+  'stage.key.strip': 'committed; digits: term, ballot or view',
   'stage.key.watch': 'watch',
   'stage.key.refused': 'refusal',
   'stage.key.waiting': 'waiting, from 0 to {seconds} s',

@@ -29,7 +29,7 @@ export const texts = {
   'stage.key.reply': '空心：应答',
   'stage.key.ring': '定时器的剩余时间',
   'stage.key.snapshot': '已并入快照的条目',
-  'stage.key.strip': '已提交；数字是任期或轮次',
+  'stage.key.strip': '已提交；数字是任期、轮次或视图',
   'stage.key.watch': '监视',
   'stage.key.refused': '拒绝',
   'stage.key.waiting': '已排队 0 到 {seconds} s',

@@ -128,7 +128,7 @@ type MarksProps = {
 };
 
 /**
- * The marks of one line. On a rising line there is room to the left of a step, and to the right of a cross below it.
+ * The marks of one line. On a rising line there is room above and left of a step, and below and right of a cross.
  * A faint line keeps only its crosses, because the chart's key announces them.
  */
 function Marks({ run: { chart, names }, drawn: { line, isHeavy }, x, y, labelled }: MarksProps): ReactNode {
@@ -145,7 +145,7 @@ function Marks({ run: { chart, names }, drawn: { line, isHeavy }, x, y, labelled
       <g key={`${time} ${value} ${key}`} transform={`translate(${x(time)} ${y(value)})`}>
         {refused ? <path className="cross" d="M-3.5-3.5l7 7m0-7l-7 7" /> : <circle className="db" r={3} />}
         {fits ? (
-          <text className="marklabel" x={refused ? 8 : -7} y={4} textAnchor={refused ? 'start' : 'end'}>
+          <text className="marklabel" x={refused ? 2 : -5} y={refused ? 15 : -5} textAnchor={refused ? 'start' : 'end'}>
             {label}
           </text>
         ) : null}

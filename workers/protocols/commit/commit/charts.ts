@@ -6,7 +6,7 @@ import type { ActivityRow, ChartFold, Track } from '../../../core/model/presenta
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
-import { stateOf } from '../../shared/folds/access.ts';
+import { diskLostBy, stateOf } from '../../shared/folds/access.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 import {
   emptyRow,
@@ -117,6 +117,8 @@ const phaseChart: ChartFold<SpanRows> = {
     for (const row of rows) {
       if (row.isDown && openSpan(row)?.kind === 'works') rows = withSpan(rows, row.node, event.time, null);
     }
+    const erased = diskLostBy(event);
+    if (rows.some((row) => row.node === erased)) rows = withSpan(rows, erased!, event.time, null);
     // Where nobody is told to begin, a node is undecided from its start on, without a note.
     const { node, input } = event;
     if (input.kind === 'start' && node !== null && stateOf(commit, worldView, node)?.phase === 'working') {

@@ -1,10 +1,10 @@
 /** What must hold of every transaction, and what is measured. */
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { ofState, type Invariant, type WorldView, type Metric, type Fold } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { stateOf } from '../../shared/folds/access.ts';
+import { stateOf, triedBy } from '../../shared/folds/access.ts';
 import { commit } from './protocol.ts';
 import type { Phase, State } from './state.ts';
 
@@ -53,6 +53,7 @@ const irrevocable: Invariant<Outcomes> = {
   sense: 'always',
   on: CHANGES,
   initial: {},
+  isUntried: (outcomes) => Object.keys(outcomes).length === 0,
   step(value, { node, process }, worldView, broken) {
     const state = process === 'commit' && node !== null ? stateOf(commit, worldView, node) : undefined;
     if (node === null || (state?.phase !== 'committed' && state?.phase !== 'aborted')) return value;
@@ -83,24 +84,36 @@ const informed: Invariant<boolean> = {
   on: ['drop', 'intervention'],
   initial: false,
   step: () => true,
+  isUntried: (disturbed) => disturbed,
   settled: (worldView, disturbed) => (disturbed === true ? null : inDoubt(worldView)),
 };
 
+/** A case that begins when a node reaches one of these phases. */
+function reaches(...phases: readonly Phase[]): (event: TapeEvent, worldView: WorldView) => boolean {
+  return ({ node }, worldView) => node !== null && phases.includes(stateOf(commit, worldView, node)?.phase ?? 'idle');
+}
+
 export const commitInvariants: readonly Invariant[] = [
-  ofState({
-    name: 'commit.atomic',
-    source:
-      'Concurrency Control and Recovery in Database Systems, section 7.3, AC1: all processes that reach a decision reach the same one',
-    on: CHANGES,
-    wrong: disagreement,
-  }),
-  ofState({
-    name: 'commit.all-voted',
-    source:
-      'Concurrency Control and Recovery in Database Systems, section 7.3, AC3: commit can only be reached if all processes voted yes',
-    on: CHANGES,
-    wrong: tooEarly,
-  }),
+  triedBy(
+    reaches('committed', 'aborted'),
+    ofState({
+      name: 'commit.atomic',
+      source:
+        'Concurrency Control and Recovery in Database Systems, section 7.3, AC1: all processes that reach a decision reach the same one',
+      on: CHANGES,
+      wrong: disagreement,
+    }),
+  ),
+  triedBy(
+    reaches('committed'),
+    ofState({
+      name: 'commit.all-voted',
+      source:
+        'Concurrency Control and Recovery in Database Systems, section 7.3, AC3: commit can only be reached if all processes voted yes',
+      on: CHANGES,
+      wrong: tooEarly,
+    }),
+  ),
   irrevocable,
   informed,
 ];

@@ -9,6 +9,7 @@ import { metric, notes, run, violations, type Run } from '../../routing/testing/
 import { happens } from '../../shared/scenarios/builder.ts';
 import { count } from '../scenarios/count.ts';
 import { blocked, refused, split, threePhase, twoPhase } from '../scenarios/two-phase.ts';
+import { commitView } from './panels.ts';
 import type { State } from './state.ts';
 
 const toEnd = (scenario: Scenario): Run => run(scenario, scenario.horizon);
@@ -165,4 +166,19 @@ test('a coordinator that times out while it writes its decision does not claim t
   expect(notes(toEnd({ ...twoPhase, processes: slowDisk }), 'commit.abort-timeout')).toMatchObject([
     { args: { heard: 3, form: 'all-voted' } },
   ]);
+});
+
+test('a missing reply to the pre-commit is not shown as a missing vote', () => {
+  const done = toEnd({ ...split, interventions: [happens('crash', 56 * MILLISECOND, { kind: 'crash', node: 'R3' })] });
+  expect(notes(done, 'commit.commit').map(({ args }) => args)).toMatchObject([{ form: 'timeout', heard: 2 }]);
+  expect(commitView.panels(done.kernel.worldView.state('TM', 'commit') as State)).toMatchObject([
+    { title: { key: 'commit.panel.answered' } },
+  ]);
+});
+
+test('a manager that loses its disk loses its locks', () => {
+  const crash = happens('lost', 45 * MILLISECOND, { kind: 'crash', node: 'R3', disk: 'lost' });
+  const { kernel } = toEnd({ ...twoPhase, interventions: [crash] });
+  const { activity } = kernel.folds.chartReading(kernel.world, kernel.worldView);
+  expect(activity?.find(({ node }) => node === 'R3')?.spans.at(-1)?.until).toBe(45 * MILLISECOND);
 });

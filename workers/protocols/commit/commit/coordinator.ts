@@ -1,4 +1,5 @@
 /** The coordinator ("transaction manager"): it asks everybody, and decides. */
+import type { NoteArgs } from '../../../core/model/event.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { managersOf, sendToManagers, type Process } from './roles.ts';
 import type { CoordinatorState, Disk, Message, Phase } from './state.ts';
@@ -80,12 +81,12 @@ function hear(self: Process, state: CoordinatorState, from: NodeId): Coordinator
   const heard = managers.filter((manager) => manager === from || state.heard.includes(manager));
   if (heard.length === state.heard.length) return state;
   const needed = self.bug('commit-without-all') ? (managers.length >> 1) + 1 : managers.length;
-  self.note(state.phase === 'working' ? 'commit.vote' : 'commit.acknowledged', {
-    node: self.id,
-    from,
-    heard: heard.length,
-    managers: managers.length,
-  });
+  const said = { node: self.id, from, heard: heard.length, managers: managers.length };
+  if (state.phase === 'working') {
+    self.note('commit.vote', needed < managers.length ? { ...said, form: 'majority' } : said);
+  } else {
+    self.note('commit.acknowledged', state.recovered ? { ...said, form: 'asked' } : said);
+  }
   if (heard.length === needed) self.setTimer('decide', self.config.syncDelay);
   return { ...state, heard };
 }
@@ -99,7 +100,8 @@ export function decide(self: Process, state: CoordinatorState): CoordinatorState
 /** The phase that two-phase commit lacks: everybody learns that all have voted yes, before anybody commits. */
 function preCommit(self: Process, state: CoordinatorState): CoordinatorState {
   self.persist({ phase: 'pre-committed' });
-  self.note('commit.pre-commit', { node: self.id, heard: state.heard.length, managers: managersOf(self).length });
+  const [heard, managers] = [state.heard.length, managersOf(self).length];
+  self.note('commit.pre-commit', { node: self.id, heard, managers, ...(heard < managers && { form: 'majority' }) });
   sendToManagers(self, { kind: 'PreCommit' });
   wait(self);
   return { ...state, phase: 'pre-committed', heard: [] };
@@ -119,21 +121,16 @@ function ask(self: Process, state: CoordinatorState): CoordinatorState {
  */
 function learn(self: Process, state: CoordinatorState, from: NodeId, phase: Phase): CoordinatorState {
   if (phase === 'aborted') return abort(self, state, 'commit.abort-learned', from);
-  return phase === 'committed' ? commit(self, state, 'commit.commit-learned', from) : hear(self, state, from);
+  return phase === 'committed' ? commit(self, state, 'commit.commit-learned', { from }) : hear(self, state, from);
 }
 
-function commit(
-  self: Process,
-  state: CoordinatorState,
-  note = 'commit.commit',
-  from: NodeId | null = null,
-): CoordinatorState {
+function commit(self: Process, state: CoordinatorState, note = 'commit.commit', more: NoteArgs = {}): CoordinatorState {
   self.clearTimer('timeout');
   self.clearTimer('decide');
   self.persist({ phase: 'committed' });
   self.note(note, {
     node: self.id,
-    ...(from !== null && { from }),
+    ...more,
     heard: state.heard.length,
     managers: managersOf(self).length,
   });
@@ -159,5 +156,5 @@ function abort(self: Process, state: CoordinatorState, note: string, from: NodeI
 export function giveUp(self: Process, state: CoordinatorState): CoordinatorState {
   if (state.phase === 'working') return abort(self, state, 'commit.abort-timeout');
   if (state.phase !== 'pre-committed') return state;
-  return state.recovered ? ask(self, state) : commit(self, state);
+  return state.recovered ? ask(self, state) : commit(self, state, 'commit.commit', { form: 'timeout' });
 }

@@ -38,15 +38,22 @@ function transactionPanel({ phase }: ManagerState): Panel {
   };
 }
 
+/** The coordinator's list holds the answers to its last request only, which need not be the votes. */
+function meaningOfAnswers({ role, phase, recovered }: State): string {
+  if (role === 'manager') return 'waiting';
+  if (recovered || phase === 'committed') return 'answered';
+  return phase === 'pre-committed' ? 'acknowledged' : 'votes';
+}
+
 /** Those who have answered: a coordinator's question, or that of a manager which hears nothing. */
 function answersPanel(state: State): Panel | null {
   const nodes = state.role === 'coordinator' ? state.heard : state.asked;
   if (nodes.length === 0) return null;
-  const answer = state.role === 'manager' ? 'waiting' : state.phase === 'pre-committed' ? 'acknowledged' : 'votes';
+
   return {
     kind: 'table',
     id: 'answers',
-    title: { key: `commit.panel.${answer}` },
+    title: { key: `commit.panel.${meaningOfAnswers(state)}` },
     columns: [{ title: 'commit.column.manager' }],
     rows: nodes.map((node) => ({ cells: [{ value: node, node }] })),
   };

@@ -37,7 +37,7 @@ export const pseudocode: Pseudocode = {
       lines: [
         { code: { en: 'do the work', zh: '执行自己的那部分' }, notes: ['commit.work'] },
         {
-          code: { en: 'if it fails: abort', zh: 'if 失败: 中止' },
+          code: { en: 'if it fails, restarts or is asked: abort', zh: 'if 失败、重启或被询问: 中止' },
           notes: ['commit.refuse', 'commit.gone', 'commit.abort-for'],
         },
         { code: { en: 'write to disk, vote yes', zh: '写入磁盘，投赞成票' }, notes: ['commit.prepared'] },
@@ -45,7 +45,10 @@ export const pseudocode: Pseudocode = {
           code: { en: 'on Commit or Abort: do so', zh: 'on Commit 或 Abort: 照办' },
           notes: ['commit.committed', 'commit.aborted'],
         },
-        { code: { en: 'on timeout: ask the others', zh: 'on 超时: 询问其他节点' }, notes: ['commit.ask'] },
+        {
+          code: { en: 'on timeout or restart: ask the others', zh: 'on 超时或重启: 询问其他节点' },
+          notes: ['commit.ask'],
+        },
         {
           code: { en: '  if none knows the outcome: wait', zh: '  if 无人知道结果: wait' },
           notes: ['commit.blocked'],
@@ -95,7 +98,7 @@ export const pseudocode: Pseudocode = {
       lines: [
         { code: { en: 'do the work', zh: '执行自己的那部分' }, notes: ['commit.work'] },
         {
-          code: { en: 'if it fails: abort', zh: 'if 失败: 中止' },
+          code: { en: 'if it fails, restarts or is asked: abort', zh: 'if 失败、重启或被询问: 中止' },
           notes: ['commit.refuse', 'commit.gone', 'commit.abort-for'],
         },
         { code: { en: 'write to disk, vote yes', zh: '写入磁盘，投赞成票' }, notes: ['commit.prepared'] },
@@ -108,14 +111,14 @@ export const pseudocode: Pseudocode = {
           notes: ['commit.committed', 'commit.aborted'],
         },
         {
-          code: { en: 'on timeout: elect a backup, which', zh: 'on 超时: 选出后备协调者，由它' },
+          code: { en: 'on timeout: elect a backup coordinator', zh: 'on 超时: 选出后备协调者' },
           notes: ['commit.elect', 'commit.state', 'commit.defer', 'commit.take-over'],
         },
         {
-          code: { en: '  if any has PreCommit: commits', zh: '  if 有人已预提交: 提交' },
+          code: { en: '  if any has PreCommit: it commits', zh: '  if 有人已预提交: 提交' },
           notes: ['commit.backup-pre-commit', 'commit.alone-commit'],
         },
-        { code: { en: '  else: aborts', zh: '  else: 中止' }, notes: ['commit.alone-abort'] },
+        { code: { en: '  else: it aborts', zh: '  else: 中止' }, notes: ['commit.alone-abort'] },
       ],
     },
   ],

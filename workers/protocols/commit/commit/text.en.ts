@@ -1,29 +1,42 @@
 /** What is said of each step of an atomic commit. */
 export const texts = {
   'commit.node.manager': 'resource manager',
+  'commit.message.Begin': 'Begin: work and vote',
+  'commit.message.Prepared': 'Prepared: yes',
+  'commit.message.Refused': 'Refused: no',
   'commit.begin.sentence':
     '<n>{node}</n> asks all {managers} resource managers to do their part of the transaction and to vote.',
   'commit.work.sentence':
     '<n>{node}</n> does its part of the transaction. Until it has voted, it may still abort on its own.',
   'commit.prepared.sentence':
-    '<n>{node}</n> voted yes. From now on it has to do whatever <n>{coordinator}</n> decides.',
+    '<n>{node}</n> sent <n>{coordinator}</n> its yes vote. From now on it holds its locks until it knows the outcome.',
   'commit.refuse.sentence':
     '<n>{node}</n> could not finish its part and aborts, which it may do because it has not voted yes.',
   'commit.vote.sentence': '<n>{node}</n> received a yes vote from <n>{from}</n>.',
   'commit.vote.why': '<v>votes</v>= <b>{heard}</b> of <b>{managers}</b>; it needs all of them',
+  'commit.vote.why_majority':
+    '<v>votes</v>= <b>{heard}</b> of <b>{managers}</b>; with the rule off, a majority is enough',
   'commit.acknowledged.sentence': '<n>{node}</n> received a reply to its pre-commit from <n>{from}</n>.',
   'commit.acknowledged.why': '<v>acknowledged</v>= <b>{heard}</b> of <b>{managers}</b>',
+  'commit.acknowledged.sentence_asked':
+    '<n>{node}</n> learned that <n>{from}</n> has restarted too, and does not know the outcome either.',
+  'commit.acknowledged.why_asked': '<v>answers</v>= <b>{heard}</b> of <b>{managers}</b>',
   'commit.pre-commit.sentence':
     'All voted yes. <n>{node}</n> sends a pre-commit, so that the managers know this before any of them commits.',
+  'commit.pre-commit.sentence_majority':
+    '<n>{node}</n> sends a pre-commit although not all votes are in: that rule is off.',
   'commit.pre-commit.why': '<v>votes</v>= <b>{heard}</b> of <b>{managers}</b>',
   'commit.pre-committed.sentence':
-    '<n>{node}</n> learned of the pre-commit from <n>{from}</n>: all managers have voted yes.',
+    '<n>{node}</n> learned of the pre-commit from <n>{from}</n>, which stands for a yes from every manager.',
   'commit.commit.sentence': '<n>{node}</n> decided to commit the transaction.',
   'commit.commit.why': '<v>answers</v>= <b>{heard}</b> of <b>{managers}</b>',
+  'commit.commit.sentence_timeout':
+    '<n>{node}</n> stops waiting for replies to its pre-commit, and commits: it takes silence for a crash.',
+  'commit.commit.why_timeout': '<v>acknowledged</v>= <b>{heard}</b> of <b>{managers}</b>',
   'commit.commit.reached': 'The coordinator commits',
   'commit.abort-refused.sentence':
     '<n>{node}</n> aborted the transaction, because <n>{from}</n> could not do its part.',
-  'commit.abort-refused.why': '<v>votes</v>= <b>{heard}</b> of <b>{managers}</b>; one no is enough',
+  'commit.abort-refused.why': '<v>yes votes</v>= <b>{heard}</b> of <b>{managers}</b>; one no is enough',
   'commit.abort-timeout.sentence': '<n>{node}</n> aborted the transaction: it timed out waiting for the votes.',
   'commit.abort-timeout.sentence_all-voted':
     '<n>{node}</n> aborted the transaction: it had all votes, but timed out before its decision was on disk.',
@@ -43,14 +56,14 @@ export const texts = {
     '<n>{node}</n> learned the outcome from <n>{from}</n>, and aborted its part of the transaction.',
   'commit.too-late.sentence':
     'The decision from <n>{from}</n> comes too late: <n>{node}</n> has already decided the opposite.',
-  'commit.gone.sentence': '<n>{node}</n> restarted. It had not voted, so it aborts its part.',
+  'commit.gone.sentence': '<n>{node}</n> restarted. Its disk holds no vote, so it aborts its part.',
   'commit.recover.sentence': '<n>{node}</n> restarted and read the state of the transaction from its disk.',
   'commit.tell.sentence': '<n>{node}</n> told <n>{from}</n> the outcome of the transaction.',
   'commit.ask.sentence':
     '<n>{node}</n> voted yes but does not know the outcome, so it asks the coordinator and the other managers.',
   'commit.answer.sentence': '<n>{node}</n> reported its own state to <n>{from}</n>.',
   'commit.abort-for.sentence':
-    '<n>{node}</n> had not voted yet. It aborts, so that <n>{from}</n> need not wait any longer.',
+    '<n>{node}</n> has no yes vote on record. It aborts, so that <n>{from}</n> need not wait any longer.',
   'commit.blocked.sentence':
     '<n>{node}</n> is blocked: no other manager knows the outcome, and only <n>{coordinator}</n> may decide.',
   'commit.blocked.why': '<v>asked</v>= <b>{asked}</b>, all of them have voted yes and wait too',
@@ -75,7 +88,7 @@ export const texts = {
   'commit.timer.work.next': '{node} finishes its part',
   'commit.timer.patience.next': '{node} gives up its part',
   'commit.timer.timeout.next': '{node} stops waiting for answers',
-  'commit.timer.decide.next': 'the decision is on the disk of {node}',
+  'commit.timer.decide.next': '{node} finishes writing to its disk',
   'commit.timer.silence.next': 'the timeout of {node} expires',
 
   'commit.says.coordinator': 'coordinator',
@@ -94,6 +107,7 @@ export const texts = {
   'commit.panel.votes': 'Voted yes',
   'commit.panel.acknowledged': 'Know that all voted yes',
   'commit.panel.waiting': 'Also waiting for the outcome',
+  'commit.panel.answered': 'Answered its last request',
   'commit.column.manager': 'Manager',
   'commit.panel.transaction': 'Transaction',
   'commit.field.vote': 'Vote',
@@ -131,7 +145,7 @@ export const texts = {
   'invariant.commit.irrevocable': 'A decision is never reversed',
   'invariant.commit.irrevocable.violated': 'A decision was reversed',
   'invariant.commit.irrevocable.broken': '<n>{node}</n> both committed and aborted the transaction.',
-  'invariant.commit.informed': 'Unless messages are lost, every manager that voted learns the decision',
+  'invariant.commit.informed': 'Without faults, every manager that voted learns the decision',
   'invariant.commit.informed.violated': 'A manager never learned the decision',
   'invariant.commit.informed.broken': '<n>{node}</n> has voted, but never learns what <n>{other}</n> decided.',
   'metric.commitMessages': 'Messages sent',

@@ -22,7 +22,7 @@ export const count = commitScenario({
     zh: {
       title: '两阶段提交：用模型检测穷举所有顺序',
       watch: '按 Gray 和 Lamport 的规约实现的两阶段提交。“穷举所有顺序”（⋯）会访问它能到达的每一个状态。',
-      try: '关掉“全体同意才提交”这条规则，然后穷举所有顺序：最少几步就会出错？',
+      try: '关掉“全体赞成才提交”这条规则，然后穷举所有顺序：最少几步就会出错？',
     },
   },
   suggestion: { bugs: ['commit-without-all'], open: 'explore', expect: [violates('commit.all-voted')] },

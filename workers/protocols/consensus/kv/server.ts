@@ -94,7 +94,8 @@ function query(
 ): ServerState {
   const after = serverDraft(state);
   const ref = String(++after.refs);
-  self.note('kv.query', { node: self.id, client, sequence, key });
+  const isLogged = self.config.log === 'viewstamped' && self.config.reads !== 'serializable';
+  self.note('kv.query', { node: self.id, client, sequence, key, ...(isLogged && { form: 'logged' }) });
   after.reads = appended(state.reads, { ref, client, sequence, attempt, key });
   if (self.config.reads === 'serializable') return readable(self, after, ref);
   ask(self, { kind: 'read', ref });

@@ -36,6 +36,8 @@ export const texts = {
   'kv.answer.sentence': '<n>{node}</n> answers request <b>{sequence}</b> of <n>{client}</n>.',
   'kv.query.sentence':
     '<n>{node}</n> received a read of <b>{key}</b> from <n>{client}</n>. It can be served without a log entry.',
+  'kv.query.sentence_logged':
+    '<n>{node}</n> received a read of <b>{key}</b> from <n>{client}</n>. In this protocol, reads go through the log too.',
   'kv.query.why': '<v>sequence</v>= <b>{sequence}</b>, which also counts requests for a session',
   'kv.proposed.sentence': 'The request of <n>{client}</n> is now entry {index} in the log of <n>{node}</n>.',
   'kv.proposed.why': '<v>sequence</v>= <b>{sequence}</b>, which also counts requests for a session',

@@ -25,6 +25,8 @@ export const texts = {
   'kv.request.why': '<v>sequence</v>= <b>{sequence}</b>，第 <b>{attempt}</b> 次尝试',
   'kv.answer.sentence': '<n>{node}</n> 答复 <n>{client}</n> 的第 <b>{sequence}</b> 个请求。',
   'kv.query.sentence': '<n>{node}</n> 收到 <n>{client}</n> 对 <b>{key}</b> 的读请求，该请求无需写入日志。',
+  'kv.query.sentence_logged':
+    '<n>{node}</n> 收到 <n>{client}</n> 对 <b>{key}</b> 的读请求。在这个协议里，读请求也要写入日志。',
   'kv.query.why': '<v>sequence</v>= <b>{sequence}</b>，会话申请也占序号',
   'kv.proposed.sentence': '<n>{client}</n> 的请求成为 <n>{node}</n> 日志中的条目 {index}。',
   'kv.proposed.why': '<v>sequence</v>= <b>{sequence}</b>，会话申请也占序号',

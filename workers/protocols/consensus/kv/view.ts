@@ -81,7 +81,7 @@ export const kvAppearance: ProtocolAppearance<Message> = {
     'kv.register': { weight: 33, slots: ['node', 'client'] },
     'kv.request': { weight: 36, slots: ['node', 'client', 'sequence', 'attempt', 'text'] },
     'kv.answer': { weight: 30, slots: ['node', 'client', 'sequence'] },
-    'kv.query': { weight: 35, slots: ['node', 'client', 'sequence', 'key'] },
+    'kv.query': { weight: 35, slots: ['node', 'client', 'sequence', 'key'], forms: { logged: [] } },
     'kv.proposed': { weight: 22, slots: ['node', 'client', 'sequence', 'index', 'term'] },
     'kv.no-leader': { weight: 37, slots: ['node', 'client', 'leader'] },
     'kv.not-leader': { weight: 37, slots: ['node', 'client', 'leader'], forms: { transfer: [] } },

@@ -224,7 +224,7 @@ describe('messages', () => {
       { kind: 'operation', client: 'C1', sequence: 1, operation: { op: 'cas', key: 'x', expected: null, value: '3' } },
       'x ← 3 (∅)',
     ],
-    ['a client', { kind: 'register', client: 'C1', sequence: 0 }, '+ C1'],
+    ['a client', { kind: 'register', client: 'C1', sequence: 0 }, 'RegisterClient(C1)'],
     ['anything else as JSON', { a: 1 }, '{"a":1}'],
   ])('%s', (_what, data, text) =>
     expect([commandText, commandLabel].map((write) => write({ term: 1, kind: 'command', data }))).toEqual([text, text]),

@@ -6,7 +6,7 @@ export const multiPaxosElection: Election = {
   stands: ['multi-paxos.campaign'],
   leads: 'multi-paxos.leader',
   term: 'ballot',
-  leaves: ['multi-paxos.step-down'],
+  leaves: ['multi-paxos.step-down', 'multi-paxos.promise', 'multi-paxos.follow'],
   proposes: 'multi-paxos.propose',
   applies: 'multi-paxos.apply',
   index: 'slot',

@@ -47,7 +47,8 @@ function learnChosenSlots(self: Process, state: State, leader: NodeId, chosen: n
   let known = state.chosen;
   while (known < chosen && placeAt(state.log, known + 1)?.ballot === state.ballot) known++;
   const after = applyTo(self, state, known);
-  if (known === chosen) return after;
+  // A new leader may know of fewer chosen slots than its follower.
+  if (known >= chosen) return after;
   self.note('multi-paxos.fetch', { node: self.id, leader, slot: known + 1, chosen });
   self.send(leader, { kind: 'Fetch', from: known + 1 });
   return after;

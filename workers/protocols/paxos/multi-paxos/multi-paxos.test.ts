@@ -153,3 +153,26 @@ test('beside Raft: another protocol below the same clients, who ask for the same
   expect(asked(paxos!)).toEqual(asked(raft!));
   expect([metric(raft!, 'leaderElections'), metric(paxos!, 'ballotsWon')]).toEqual([2, 2]);
 });
+
+test('a follower that knows of more chosen slots than its new leader fetches nothing', () => {
+  const cut = happens('cut', 18 * MILLISECOND, { kind: 'cut', link: 'S1-S2' });
+  const done = run({ ...multi, interventions: [cut] }, 300 * MILLISECOND);
+  expect(notes(done, 'multi-paxos.leader').map(({ node }) => node)).toEqual(['S1', 'S2']);
+  expect(notes(done, 'multi-paxos.fetch')).toEqual([]);
+});
+
+test('a leader that promises a higher ballot no longer counts as the leader', () => {
+  const rival: WorkloadRequest = {
+    time: 100 * MILLISECOND,
+    node: 'S2',
+    process: 'multi-paxos',
+    request: { kind: 'campaign' },
+  };
+  const crash = happens('crash', 101 * MILLISECOND, { kind: 'crash', node: 'S2' });
+  const { kernel } = run(
+    { ...multi, workload: [multi.workload[0]!, rival], interventions: [crash] },
+    150 * MILLISECOND,
+  );
+  const { tracks } = kernel.folds.chartReading(kernel.world, kernel.worldView);
+  expect(tracks?.[0]?.finding).toMatchObject({ key: 'leadership.none' });
+});

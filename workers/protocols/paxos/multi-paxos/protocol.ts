@@ -76,7 +76,7 @@ function receive(self: Process, state: State, from: string, message: Message): S
 /** A replicated log by Paxos, with one leader. Like Raft, it can drive the key-value store. */
 export const multiPaxos: Protocol<Config, State, Message, Timer, Request> = {
   name: 'multi-paxos',
-  behaviour: 2,
+  behaviour: 3,
   header: TCP_HEADERS,
   settling: ({ electionTimeoutMax }) => 2 * electionTimeoutMax,
   size: grpcLengths(multiPaxosService),

@@ -2,7 +2,7 @@
 export const texts = {
   'multi-paxos.recover.sentence': '<n>{node}</n> restarted and read its promise and its accepted slots from disk.',
   'multi-paxos.recover.why':
-    '<v>ballot</v>= <b>{ballot}</b>; slots <b>{slots}</b>. It learns from the leader which are chosen',
+    '<v>ballot</v>= <b>{ballot}</b>; newest slot <b>{slots}</b>. It has to learn again which slots are chosen',
   'multi-paxos.campaign.sentence':
     '<n>{node}</n> tries to become leader: it asks for promises for ballot {ballot}, in all slots from {slot} on.',
   'multi-paxos.campaign.why':
@@ -24,13 +24,13 @@ export const texts = {
     '<n>{node}</n> learned of a higher ballot from <n>{from}</n>, and becomes a follower.',
   'multi-paxos.step-down.why': '<v>promised</v>= <b>{promised}</b> > <b>{ballot}</b>',
   'multi-paxos.old-leader.sentence':
-    '<n>{node}</n> rejected a message from <n>{from}</n>, which still acts as leader with an outdated ballot.',
+    '<n>{node}</n> rejected a message that <n>{from}</n> sent as the leader of an outdated ballot.',
   'multi-paxos.old-leader.why': '<v>ballot</v>= <b>{ballot}</b> < promised = <b>{promised}</b>',
   'multi-paxos.propose.sentence':
     '<n>{node}</n> proposed <b>{command}</b> for slot {slot}, without asking for promises again.',
   'multi-paxos.propose.why': '<v>ballot</v>= <b>{ballot}</b>; it needs <b>{majority}</b> of <b>{servers}</b> to accept',
   'multi-paxos.propose-refused.sentence': '<n>{node}</n> refused the request: it is not the leader.',
-  'multi-paxos.accept.sentence': '<n>{node}</n> accepted the command of <n>{from}</n> for slot {slot}.',
+  'multi-paxos.accept.sentence': '<n>{node}</n> accepted what <n>{from}</n> proposes for slot {slot}.',
   'multi-paxos.accept.why': '<v>ballot</v>= <b>{ballot}</b>',
   'multi-paxos.accepted.sentence': '<n>{node}</n> learned that <n>{from}</n> has accepted the command for slot {slot}.',
   'multi-paxos.accepted.why': '<v>accepted by</v>= <b>{accepts}</b>; majority = <b>{majority}</b>',
@@ -50,7 +50,8 @@ export const texts = {
   'multi-paxos.read.sentence':
     'Before it answers a read, <n>{node}</n> confirms with a majority that it is still the leader.',
   'multi-paxos.read.sentence_unconfirmed': '<n>{node}</n> answers a read without waiting to hear that it still leads.',
-  'multi-paxos.read.why': '<v>majority</v>= <b>{majority}</b>; it answers when slot <b>{slot}</b> is applied',
+  'multi-paxos.read.why': '<v>majority</v>= <b>{majority}</b>; slot <b>{slot}</b> must also be applied first',
+  'multi-paxos.read.why_unconfirmed': 'It only requires that slot <b>{slot}</b> is applied',
   'multi-paxos.timer.election.next': 'the election timeout of {node} expires',
   'multi-paxos.timer.heartbeat.next': '{node} sends a heartbeat',
 
@@ -68,7 +69,7 @@ export const texts = {
   'invariant.multi-paxos.slot-agreement.broken':
     '<n>{node}</n> and <n>{other}</n> applied different commands in slot {slot}.',
   'invariant.multi-paxos.ballot-owner': 'A ballot has one leader',
-  'invariant.multi-paxos.ballot-owner.violated': 'Two leaders in one ballot',
+  'invariant.multi-paxos.ballot-owner.violated': 'A ballot was won twice',
   'invariant.multi-paxos.ballot-owner.broken':
     '<n>{node}</n> leads with ballot {ballot}, which <n>{other}</n> has already used.',
   'metric.multiPaxosMessages': 'Messages sent by Multi-Paxos',

@@ -1,7 +1,7 @@
 /** Chinese captions and labels for Multi-Paxos. */
 export const texts = {
   'multi-paxos.recover.sentence': '<n>{node}</n> 重启，从磁盘读出了自己的承诺和各槽位已接受的命令。',
-  'multi-paxos.recover.why': '<v>ballot</v>= <b>{ballot}</b>；槽位 <b>{slots}</b> 个。哪些已选定，需从领导者得知',
+  'multi-paxos.recover.why': '<v>ballot</v>= <b>{ballot}</b>；最新槽位 <b>{slots}</b>。哪些已选定，需要重新得知',
   'multi-paxos.campaign.sentence':
     '<n>{node}</n> 尝试成为领导者：请求各服务器对第 {ballot} 轮作出承诺，范围是从 {slot} 起的所有槽位。',
   'multi-paxos.campaign.why':
@@ -19,13 +19,12 @@ export const texts = {
   'multi-paxos.follow.sentence': '<n>{node}</n> 开始跟随第 {ballot} 轮的领导者 <n>{leader}</n>。',
   'multi-paxos.step-down.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知有更高的轮次，转为跟随者。',
   'multi-paxos.step-down.why': '<v>promised</v>= <b>{promised}</b> > 自己的轮次 <b>{ballot}</b>',
-  'multi-paxos.old-leader.sentence':
-    '<n>{node}</n> 拒绝了 <n>{from}</n> 的消息：对方仍以领导者身份发送，但轮次已过期。',
+  'multi-paxos.old-leader.sentence': '<n>{node}</n> 拒绝了 <n>{from}</n> 以领导者身份发来的消息：它的轮次已过期。',
   'multi-paxos.old-leader.why': '<v>ballot</v>= <b>{ballot}</b> < promised = <b>{promised}</b>，不能接受',
   'multi-paxos.propose.sentence': '<n>{node}</n> 为槽位 {slot} 提议 <b>{command}</b>，不必再请求承诺。',
   'multi-paxos.propose.why': '<v>ballot</v>= <b>{ballot}</b>；需要 <b>{servers}</b> 台中的 <b>{majority}</b> 台接受',
   'multi-paxos.propose-refused.sentence': '<n>{node}</n> 拒绝了请求：它不是领导者。',
-  'multi-paxos.accept.sentence': '<n>{node}</n> 接受了 <n>{from}</n> 为槽位 {slot} 提议的命令。',
+  'multi-paxos.accept.sentence': '<n>{node}</n> 接受了 <n>{from}</n> 对槽位 {slot} 的提案。',
   'multi-paxos.accept.why': '<v>轮次</v>= <b>{ballot}</b>',
   'multi-paxos.accepted.sentence': '<n>{node}</n> 得知 <n>{from}</n> 已接受槽位 {slot} 的命令。',
   'multi-paxos.accepted.why': '<v>已接受</v>= <b>{accepts}</b>；多数派 = <b>{majority}</b>',
@@ -44,7 +43,8 @@ export const texts = {
   'multi-paxos.read.sentence': '<n>{node}</n> 在答复读请求之前，先确认自己仍是领导者。',
   'multi-paxos.read.sentence_unconfirmed': '<n>{node}</n> 不等确认自己仍是领导者，就答复读请求。',
   'multi-paxos.read.why': '<v>多数派</v>= <b>{majority}</b>；槽位 <b>{slot}</b> 应用后才答复',
-  'multi-paxos.timer.election.next': '{node} 太久没有收到领导者的消息',
+  'multi-paxos.read.why_unconfirmed': '只要求槽位 <b>{slot}</b> 已应用',
+  'multi-paxos.timer.election.next': '{node} 的选举超时到期',
   'multi-paxos.timer.heartbeat.next': '{node} 发送心跳',
 
   'ask.propose-slot': '提议一条命令',
@@ -60,7 +60,7 @@ export const texts = {
   'invariant.multi-paxos.slot-agreement.violated': '各服务器应用了不同的命令',
   'invariant.multi-paxos.slot-agreement.broken': '在槽位 {slot}，<n>{node}</n> 应用的命令与 <n>{other}</n> 不同。',
   'invariant.multi-paxos.ballot-owner': '每个轮次只有一个领导者',
-  'invariant.multi-paxos.ballot-owner.violated': '同一编号有两个领导者',
+  'invariant.multi-paxos.ballot-owner.violated': '同一轮次两次选出领导者',
   'invariant.multi-paxos.ballot-owner.broken':
     '<n>{node}</n> 以第 {ballot} 轮担任领导者，而 <n>{other}</n> 已用过这一轮。',
   'metric.multiPaxosMessages': 'Multi-Paxos 发出的消息',

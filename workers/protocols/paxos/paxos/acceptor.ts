@@ -52,8 +52,10 @@ export function onPrepare(self: Process, state: ServerState, from: NodeId, ballo
     return state;
   }
   const accepted = reportedProposal(self, state);
-  if (accepted) self.note('paxos.promise-accepted', { ...said, accepted: accepted.ballot, value: accepted.wish.value });
-  else self.note('paxos.promise', said);
+  const answer = { ...said, ...(self.bug('no-promise') && { form: 'unbound' }) };
+  const report = accepted && { accepted: accepted.ballot, value: accepted.wish.value };
+  if (report) self.note('paxos.promise-accepted', { ...answer, ...report });
+  else self.note('paxos.promise', answer);
   self.send(from, { kind: 'Promise', ballot, accepted });
   return promised;
 }
@@ -72,7 +74,7 @@ export function onAccept(
     sendRefusal(self, state, from, ballot);
     return state;
   }
-  self.note('paxos.accept', said);
+  self.note('paxos.accept', ballot < state.ballot ? { ...said, form: 'below' } : said);
   self.send(from, { kind: 'Accepted', ballot });
   return accepted;
 }

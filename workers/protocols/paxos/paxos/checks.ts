@@ -4,7 +4,8 @@ import { ofState, type Invariant, type WorldView, type Metric, type Fold } from 
 import { lookUp } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { stateOf, isEventOf, configOf } from '../../shared/folds/access.ts';
+import { stateOf, isEventOf, configOf, triedBy } from '../../shared/folds/access.ts';
+import { notesIn, notesOf } from '../../shared/folds/notes.ts';
 import { paxos } from './protocol.ts';
 import { acceptorMajority } from './roles.ts';
 import type { State } from './state.ts';
@@ -90,8 +91,8 @@ const promisesKept: Invariant<Promised> = {
     for (const effect of effects) {
       if (effect.kind !== 'send') continue;
       const { message } = effect;
-      if (message.kind === 'Promise') return { ...promised, [node]: message.ballot };
       const highest = lookUp(promised, node) ?? 0;
+      if (message.kind === 'Promise') return { ...promised, [node]: Math.max(highest, message.ballot) };
       if (message.kind === 'Accepted' && message.ballot < highest) {
         broken({ node, ballot: message.ballot, promised: highest });
       }
@@ -106,6 +107,9 @@ type Ballots = {
   readonly chosen: { readonly ballot: number; readonly value: string } | null;
 };
 
+/** A proposer that is also an acceptor accepts its own proposal as it sends it. */
+const ACCEPTANCES: ReadonlySet<string> = new Set(['paxos.accept', 'paxos.ask', 'paxos.adopt']);
+
 const chosenStays: Invariant<Ballots> = {
   name: 'paxos.chosen-stays',
   source:
@@ -113,9 +117,10 @@ const chosenStays: Invariant<Ballots> = {
   sense: 'always',
   on: CHANGES,
   initial: { accepted: [], chosen: null },
+  isUntried: ({ chosen }) => chosen === null,
   step(ballots, event, worldView, broken) {
     // A learner stores the chosen value too, but has not accepted it.
-    const accepts = event.effects.some((effect) => effect.kind === 'note' && effect.key === 'paxos.accept');
+    const accepts = notesIn(event).some(({ key }) => ACCEPTANCES.has(key));
     const accepted = accepts && acceptedAt(event, worldView);
     if (!accepted) return ballots;
     const { node, ballot } = accepted;
@@ -138,7 +143,12 @@ const chosenStays: Invariant<Ballots> = {
   },
 };
 
-export const paxosInvariants: readonly Invariant[] = [agreement, validity, promisesKept, chosenStays];
+export const paxosInvariants: readonly Invariant[] = [
+  triedBy((event) => notesOf(event, 'paxos.chosen').length > 0, agreement),
+  validity,
+  promisesKept,
+  chosenStays,
+];
 
 type Counts = {
   readonly messages: number;

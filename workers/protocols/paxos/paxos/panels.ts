@@ -5,17 +5,15 @@ import type { TextRef, View } from '../../../core/model/presentation/view.ts';
 import type { Message, Proposal, ServerState, State, Request } from './state.ts';
 import { paxosAppearance } from './view.ts';
 
-function saysOf({
-  acceptor,
-  ballot,
-  wish,
-  chosen,
-  accepted,
-  promises,
-  majority,
-  accepts,
-}: ServerState): TextRef | null {
+/** Whether the node has a ballot of its own under way. One that has seen a higher ballot has given up its own. */
+function isInBallot({ wish, chosen, ballot, share }: ServerState): boolean {
+  return wish !== null && !chosen && ballot % share.count === share.place;
+}
+
+function saysOf(state: ServerState): TextRef | null {
+  const { acceptor, ballot, wish, chosen, accepted, promises, majority, accepts } = state;
   if (chosen) return { key: 'paxos.says.chosen', args: { value: accepted!.wish.value } };
+  if (wish && !isInBallot(state)) return { key: 'paxos.says.outdone', args: { value: wish.value, ballot } };
   // After a retry, `majority` still lists the acceptors that promised the previous ballot, so it does not prove that
   // phase 1 is over. The current ballot must also have that many promises, or an acceptance.
   const isInPhaseTwo = accepts.length > 0 || (majority.length > 0 && promises.length >= majority.length);
@@ -47,10 +45,11 @@ function project(state: State): View {
   return {
     glyph: 'disc',
     role: roleOf(state),
-    ...(state.ballot > 0 && { badge: `B${state.ballot}` }),
+    ...(state.ballot > 0 && !state.chosen && { badge: `B${state.ballot}` }),
     ...(says && { says }),
-    ...(state.wish &&
-      !state.chosen && { quorum: state.majority.length > 0 ? state.majority : state.promises.map(({ from }) => from) }),
+    ...(isInBallot(state) && {
+      quorum: state.majority.length > 0 ? state.majority : state.promises.map(({ from }) => from),
+    }),
     numbers: { ballot: state.ballot, accepted: state.accepted?.ballot ?? 0 },
   };
 }
@@ -110,6 +109,6 @@ export const paxosView: ProtocolView<State, Message, Request> = {
   project,
   panels(state) {
     if (state.role === 'client') return [];
-    return [knowledgePanel(state), ...(state.wish && !state.chosen ? [ballotPanel(state)] : [])];
+    return [knowledgePanel(state), ...(isInBallot(state) ? [ballotPanel(state)] : [])];
   },
 };

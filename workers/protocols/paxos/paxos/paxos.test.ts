@@ -5,6 +5,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { paxosBugs } from './bugs.ts';
+import { paxosView } from './panels.ts';
 import { ballotAbove } from './roles.ts';
 import { wants } from '../scenarios/build.ts';
 import { count } from '../scenarios/count.ts';
@@ -207,4 +208,28 @@ test('a server that is no acceptor has promised nothing: after a restart it only
   const done = toEnd({ ...round, interventions });
   expect(notes(done, 'paxos.recover')).toEqual([]);
   expect(notes(done, 'paxos.recover-chosen')).toMatchObject([{ node: 'S2', args: { value: 'tea' } }]);
+});
+
+test('a proposer that has promised a higher ballot does not seem to propose in it', () => {
+  const done = run(count, 20 * MILLISECOND);
+  expect(['S1', 'S2'].map((node) => paxosView.project(stateOf(done, node)))).toMatchObject([
+    { badge: 'B4', says: { key: 'paxos.says.outdone' } },
+    { badge: 'B4', says: { key: 'paxos.says.accepts' } },
+  ]);
+});
+
+test('a reply to a proposer that has restarted is not called late', () => {
+  const faults = [
+    at(20 * MILLISECOND, { kind: 'crash', node: 'S1' }),
+    at(30 * MILLISECOND, { kind: 'restart', node: 'S1' }),
+  ];
+  const forms = notes(run(round, 200 * MILLISECOND, faults), 'paxos.late').map(({ args }) => args['form']);
+  expect(forms).toEqual(['forgotten', 'forgotten', 'forgotten']);
+});
+
+test('a proposer’s own acceptance counts towards the majority that chooses a value', () => {
+  // Without S3, ballot 4 has only S1 and its proposer S2.
+  const { kernel } = run(count, count.horizon, [at(MILLISECOND, { kind: 'crash', node: 'S3' })]);
+  const place = kernel.folds.invariants.findIndex(({ name }) => name === 'paxos.chosen-stays');
+  expect(kernel.world.folds[place]).toMatchObject({ chosen: { ballot: 4, value: 'coffee' } });
 });

@@ -54,6 +54,12 @@ function isLate({ ballot: now, wish }: ServerState, ballot: number): boolean {
   return ballot !== now || wish === null;
 }
 
+function ignoreReply(self: Process, state: ServerState, from: NodeId, ballot: number): ServerState {
+  const form = state.wish === null ? 'forgotten' : ballot === state.ballot ? 'repeated' : null;
+  self.note('paxos.late', { node: self.id, from, ballot, now: state.ballot, ...(form && { form }) });
+  return state;
+}
+
 export function onPromise(
   self: Process,
   state: ServerState,
@@ -61,10 +67,7 @@ export function onPromise(
   ballot: number,
   accepted: Proposal | null,
 ): ServerState {
-  if (isLate(state, ballot)) {
-    self.note('paxos.late', { node: self.id, from, ballot, now: state.ballot });
-    return state;
-  }
+  if (isLate(state, ballot)) return ignoreReply(self, state, from, ballot);
   return countPromise(self, state, from, accepted);
 }
 
@@ -117,10 +120,7 @@ function sendAccept(self: Process, state: ServerState): ServerState {
 }
 
 export function onAccepted(self: Process, state: ServerState, from: NodeId, ballot: number): ServerState {
-  if (isLate(state, ballot)) {
-    self.note('paxos.late', { node: self.id, from, ballot, now: state.ballot });
-    return state;
-  }
+  if (isLate(state, ballot)) return ignoreReply(self, state, from, ballot);
   return countAcceptance(self, state, from);
 }
 
@@ -151,6 +151,7 @@ function countAcceptance(self: Process, state: ServerState, from: NodeId): Serve
     majority,
     by: accepts,
     value: wish.value,
+    ...(self.bug('majority-floor-half') && { form: 'half' }),
   });
   sendToOthers(
     self,
@@ -179,10 +180,7 @@ export function onRefused(
   ballot: number,
   promised: number,
 ): ServerState {
-  if (isLate(state, ballot) || promised <= ballot) {
-    self.note('paxos.late', { node: self.id, from, ballot, now: state.ballot });
-    return state;
-  }
+  if (isLate(state, ballot) || promised <= ballot) return ignoreReply(self, state, from, ballot);
   const { backoff } = self.config;
   const outdone: ServerState = { ...state, ballot: promised };
   if (backoff === 0) {

@@ -13,12 +13,12 @@ import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { receiveAtClient, startClient } from './client.ts';
 import { learnChosenValue, onAccepted, onPromise, onRefused, sendPrepare, proposeValue } from './proposer.ts';
-import { acceptorsOf, activeProposersOf, type Process } from './roles.ts';
+import { acceptorsOf, activeProposersOf, type Process, shareOf } from './roles.ts';
 import type { Config, Disk, Message, Request, ServerState, State, Timer } from './state.ts';
 import { paxosService } from '../../../wire/codecs/services/consensus-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 
-const blank: ServerState = {
+const blank: Omit<ServerState, 'share'> = {
   role: 'server',
   acceptor: false,
   proposer: false,
@@ -37,6 +37,7 @@ function startServer(self: Process, disk: Disk | undefined): ServerState {
     ...blank,
     acceptor: acceptorsOf(self).includes(self.id),
     proposer: activeProposersOf(self).includes(self.id),
+    share: shareOf(self),
   };
   if (!disk) return fresh;
   noteRecovery(self, disk, fresh.acceptor);

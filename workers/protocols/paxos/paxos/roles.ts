@@ -1,7 +1,7 @@
 /** The nodes of each role, and the majorities and ballot numbers that follow from their count. */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Config, Message, Timer } from './state.ts';
+import type { Config, Message, ServerState, Timer } from './state.ts';
 
 export type Process = Self<Config, Message, Timer>;
 
@@ -40,8 +40,14 @@ export function nextBallot(seen: number, place: number, count: number): number {
   return (Math.floor(seen / count) + 1) * count + place;
 }
 
-export function ballotAbove(self: Pick<Process, 'id' | 'config' | 'peers'>, seen: number): number {
+/** A node's index among the proposers, and their number. */
+export function shareOf(self: Pick<Process, 'id' | 'config' | 'peers'>): ServerState['share'] {
   // The distinguished proposer may be missing from the `proposers` setting, but needs ballot numbers of its own too.
   const proposers = [...new Set([...proposersOf(self), ...activeProposersOf(self)])];
-  return nextBallot(seen, proposers.indexOf(self.id), proposers.length);
+  return { place: proposers.indexOf(self.id), count: proposers.length };
+}
+
+export function ballotAbove(self: Pick<Process, 'id' | 'config' | 'peers'>, seen: number): number {
+  const { place, count } = shareOf(self);
+  return nextBallot(seen, place, count);
 }

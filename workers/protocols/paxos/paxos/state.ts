@@ -32,6 +32,8 @@ export type ServerState = {
   readonly acceptor: boolean;
   /** Whether this node may start ballots. */
   readonly proposer: boolean;
+  /** The node's own ballots are those that leave the remainder `place` when divided by `count`. */
+  readonly share: { readonly place: number; readonly count: number };
   /** As acceptor: the highest ballot promised. As proposer: the current ballot, unless a higher one has been seen. */
   readonly ballot: number;
   /** As acceptor: the newest proposal that it has accepted. */

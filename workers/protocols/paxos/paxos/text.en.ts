@@ -2,6 +2,7 @@
 export const texts = {
   'paxos.node.server': 'server',
   'paxos.node.client': 'client',
+  'paxos.badge': 'B2: highest ballot seen',
   'paxos.recover.sentence': '<n>{node}</n> restarted, and read from disk what it had promised and accepted.',
   'paxos.recover.why': '<v>promised</v>= <b>{promised}</b>; accepted <b>{value}</b> in ballot <b>{accepted}</b>',
   'paxos.recover-chosen.sentence': '<n>{node}</n> restarted, and read from disk that <b>{value}</b> is chosen.',
@@ -11,7 +12,7 @@ export const texts = {
     '<n>{node}</n> restarted and read its promise from disk. It has accepted nothing yet.',
   'paxos.recover-blank.why': '<v>promised</v>= <b>{promised}</b>, as its disk says',
   'paxos.hand-on.sentence':
-    '<n>{node}</n> is not the distinguished proposer, so it forwards <b>{value}</b> to <n>{to}</n>.',
+    '<n>{node}</n> may not start ballots, so it forwards <b>{value}</b> to the proposer <n>{to}</n>.',
   'paxos.prepare.sentence':
     'To get <b>{value}</b> chosen, <n>{node}</n> sends Prepare for ballot {ballot}, asking the acceptors for promises.',
   'paxos.prepare.why':
@@ -21,11 +22,15 @@ export const texts = {
   'paxos.prepare-again.why':
     '<v>ballot</v>= <b>{ballot}</b> > <b>{was}</b>; attempt <b>{attempt}</b>; it needs <b>{majority}</b> of <b>{acceptors}</b> promises',
   'paxos.promise.sentence': '<n>{node}</n> promised <n>{from}</n> to accept nothing below ballot {ballot}.',
-  'paxos.promise.why': '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>; it has accepted nothing yet',
+  'paxos.promise.why': '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>; it reports no accepted value',
+  'paxos.promise.sentence_unbound':
+    '<n>{node}</n> answered the Prepare from <n>{from}</n> for ballot {ballot}, but records no promise: that rule is off.',
   'paxos.promise-accepted.sentence':
     '<n>{node}</n> gave <n>{from}</n> its promise for ballot {ballot}, and reported that it has already accepted <b>{value}</b>.',
   'paxos.promise-accepted.why':
     '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>; accepted <b>{value}</b> in ballot <b>{accepted}</b>',
+  'paxos.promise-accepted.sentence_unbound':
+    '<n>{node}</n> told <n>{from}</n> that it has accepted <b>{value}</b>, but records no promise for ballot {ballot}: that rule is off.',
   'paxos.prepare-refused.sentence':
     '<n>{node}</n> refused the Prepare from <n>{from}</n> for ballot {ballot}: it has already promised this ballot or a higher one.',
   'paxos.prepare-refused.why': '<v>ballot</v>= <b>{ballot}</b> ≤ promised = <b>{promised}</b>',
@@ -33,7 +38,7 @@ export const texts = {
   'paxos.promised.why': '<v>promises</v>= <b>{promises}</b>; majority = <b>{majority}</b>',
   'paxos.ask.sentence': '<n>{node}</n> has promises from a majority and asks the acceptors to accept <b>{value}</b>.',
   'paxos.ask.why':
-    '<v>promises</v>= <b>{promises}</b> ≥ majority = <b>{majority}</b>; none of them had accepted a value, so {node} proposes its own',
+    '<v>promises</v>= <b>{promises}</b> ≥ majority = <b>{majority}</b>; none of them reports an accepted value, so {node} is free to choose',
   'paxos.adopt.sentence':
     '<n>{node}</n> must propose <b>{value}</b> now: an acceptor has accepted it, so it may already be chosen.',
   'paxos.adopt.why':
@@ -41,6 +46,8 @@ export const texts = {
   'paxos.adopt.reached': 'A proposer adopts an accepted value',
   'paxos.accept.sentence': '<n>{node}</n> accepted <b>{value}</b> from <n>{from}</n> in ballot {ballot}.',
   'paxos.accept.why': '<v>ballot</v>= <b>{ballot}</b> ≥ promised = <b>{promised}</b>',
+  'paxos.accept.why_below':
+    '<v>ballot</v>= <b>{ballot}</b> < promised = <b>{promised}</b>, but the rule to refuse it is off',
   'paxos.accept-refused.sentence':
     '<n>{node}</n> refused <b>{value}</b> from <n>{from}</n>: it has promised to accept nothing below ballot {promised}.',
   'paxos.accept-refused.why': '<v>ballot</v>= <b>{ballot}</b> < promised = <b>{promised}</b>',
@@ -50,6 +57,9 @@ export const texts = {
     '<n>{node}</n> learned that <b>{value}</b> is chosen: a majority has accepted it in ballot {ballot}.',
   'paxos.chosen.why':
     '<v>accepted by</v>= <b>{accepts}</b> ≥ majority = <b>{majority}</b>; any later majority shares a member with this one',
+  'paxos.chosen.sentence_half':
+    '<n>{node}</n> takes <b>{value}</b> as chosen in ballot {ballot}: the rule that a majority is more than half is off.',
+  'paxos.chosen.why_half': '<v>accepted by</v>= <b>{accepts}</b> ≥ quorum = <b>{majority}</b>',
   'paxos.chosen.reached': 'A proposer learns that a value is chosen',
   'paxos.learn.sentence': '<n>{node}</n> learned from <n>{from}</n> that <b>{value}</b> is chosen.',
   'paxos.learn.why': '<v>ballot</v>= <b>{ballot}</b>, in which a majority accepted it',
@@ -57,6 +67,10 @@ export const texts = {
     '<n>{node}</n> already knows the outcome, so it answers ballot {ballot} of <n>{from}</n> by reporting that <b>{value}</b> is chosen.',
   'paxos.late.sentence': 'A reply from <n>{from}</n> reached <n>{node}</n> too late: that ballot is already over.',
   'paxos.late.why': '<v>ballot of the answer</v>= <b>{ballot}</b>; now <b>{now}</b>',
+  'paxos.late.sentence_forgotten':
+    '<n>{node}</n> ignores a reply from <n>{from}</n>: it has restarted since it began that ballot.',
+  'paxos.late.sentence_repeated':
+    '<n>{node}</n> ignores a refusal from <n>{from}</n>, which had already promised this very ballot.',
   'paxos.outdone.sentence':
     '<n>{node}</n> learned of a higher ballot from <n>{from}</n>, and retries at once with a still higher one.',
   'paxos.outdone.why': '<v>promised</v>= <b>{promised}</b> > own ballot = <b>{ballot}</b>',
@@ -74,7 +88,8 @@ export const texts = {
   'paxos.timer.backoff.next': '{node} has waited long enough',
 
   'paxos.says.promises': 'wants {value}, promises: {promises}',
-  'paxos.says.accepts': 'wants {value}, accepts: {accepts}',
+  'paxos.says.accepts': 'proposes {value}, accepts: {accepts}',
+  'paxos.says.outdone': 'wants {value}, outbid by ballot {ballot}',
   'paxos.says.accepted': 'accepted {ballot}: {value}',
   'paxos.says.nothing': 'accepted nothing yet',
   'paxos.says.chosen': 'chosen: {value}',

@@ -2,13 +2,14 @@
 export const texts = {
   'paxos.node.server': '服务器',
   'paxos.node.client': '客户端',
+  'paxos.badge': 'B2：见过的最高轮次',
   'paxos.recover.sentence': '<n>{node}</n> 恢复运行，从磁盘读出了自己的承诺和已接受的值。',
   'paxos.recover.why': '<v>promised</v>= <b>{promised}</b>；在第 <b>{accepted}</b> 轮接受了 <b>{value}</b>',
   'paxos.recover-chosen.sentence': '<n>{node}</n> 恢复运行，从磁盘读出 <b>{value}</b> 已被选定。',
   'paxos.recover-ballot.sentence': '<n>{node}</n> 恢复运行，从磁盘得知下一轮的编号必须大于 <b>{ballot}</b>。',
   'paxos.recover-blank.sentence': '<n>{node}</n> 恢复运行，从磁盘读出了自己的承诺，尚未接受过任何值。',
   'paxos.recover-blank.why': '<v>promised</v>= <b>{promised}</b>，来自磁盘',
-  'paxos.hand-on.sentence': '<n>{node}</n> 不是指定的提议者，于是把 <b>{value}</b> 转交给 <n>{to}</n>。',
+  'paxos.hand-on.sentence': '<n>{node}</n> 无权发起提议，于是把 <b>{value}</b> 转交给提议者 <n>{to}</n>。',
   'paxos.prepare.sentence':
     '<n>{node}</n> 要提议 <b>{value}</b>，先发出第 {ballot} 轮的 Prepare，请求各接受者作出承诺。',
   'paxos.prepare.why':
@@ -17,11 +18,15 @@ export const texts = {
   'paxos.prepare-again.why':
     '<v>ballot</v>= <b>{ballot}</b> > <b>{was}</b>；第 <b>{attempt}</b> 次尝试；需要 <b>{acceptors}</b> 个接受者中 <b>{majority}</b> 个的承诺',
   'paxos.promise.sentence': '<n>{node}</n> 向 <n>{from}</n> 承诺：不再接受低于第 {ballot} 轮的提案。',
-  'paxos.promise.why': '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>；尚未接受过任何值',
+  'paxos.promise.why': '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>；没有报告已接受的值',
+  'paxos.promise.sentence_unbound':
+    '<n>{node}</n> 答复了 <n>{from}</n> 第 {ballot} 轮的 Prepare，却不记下承诺：这条规则已关闭。',
   'paxos.promise-accepted.sentence':
     '<n>{node}</n> 对 <n>{from}</n> 的第 {ballot} 轮作出承诺，并告知自己已接受 <b>{value}</b>。',
   'paxos.promise-accepted.why':
     '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>；在第 <b>{accepted}</b> 轮接受了 <b>{value}</b>',
+  'paxos.promise-accepted.sentence_unbound':
+    '<n>{node}</n> 告知 <n>{from}</n> 自己已接受 <b>{value}</b>，却不记下对第 {ballot} 轮的承诺：这条规则已关闭。',
   'paxos.prepare-refused.sentence':
     '<n>{node}</n> 没有对 <n>{from}</n> 的第 {ballot} 轮作出承诺：自己已承诺过相同或更高的轮次。',
   'paxos.prepare-refused.why': '<v>ballot</v>= <b>{ballot}</b> ≤ promised = <b>{promised}</b>，不作承诺',
@@ -29,13 +34,14 @@ export const texts = {
   'paxos.promised.why': '<v>承诺</v>= <b>{promises}</b>；多数派 = <b>{majority}</b>',
   'paxos.ask.sentence': '<n>{node}</n> 得到了多数派的承诺，请各接受者接受 <b>{value}</b>。',
   'paxos.ask.why':
-    '<v>承诺</v>= <b>{promises}</b> ≥ 多数派 = <b>{majority}</b>；它们都没有接受过值，所以 {node} 可以提议自己的值',
+    '<v>承诺</v>= <b>{promises}</b> ≥ 多数派 = <b>{majority}</b>；它们都没有报告已接受的值，所以 {node} 可以自由选择',
   'paxos.adopt.sentence': '<n>{node}</n> 现在必须提议 <b>{value}</b>：已有接受者接受了它，它可能已被选定。',
   'paxos.adopt.why':
     '<v>最新接受的值</v>= <b>{value}</b>，第 <b>{newest}</b> 轮，来自 <b>{promises}</b> 个承诺之一；{node} 原本想要 <b>{own}</b>',
   'paxos.adopt.reached': '提议者沿用已被接受的值',
   'paxos.accept.sentence': '<n>{node}</n> 在第 {ballot} 轮接受了 <n>{from}</n> 提议的 <b>{value}</b>。',
   'paxos.accept.why': '<v>ballot</v>= <b>{ballot}</b> ≥ promised = <b>{promised}</b>，可以接受',
+  'paxos.accept.why_below': '<v>ballot</v>= <b>{ballot}</b> < promised = <b>{promised}</b>，本应拒绝，但这条规则已关闭',
   'paxos.accept-refused.sentence':
     '<n>{node}</n> 拒绝了 <n>{from}</n> 提议的 <b>{value}</b>：自己承诺过不接受低于第 {promised} 轮的提案。',
   'paxos.accept-refused.why': '<v>ballot</v>= <b>{ballot}</b> < promised = <b>{promised}</b>，不能接受',
@@ -44,6 +50,9 @@ export const texts = {
   'paxos.chosen.sentence': '<n>{node}</n> 得知 <b>{value}</b> 已被选定：多数派在第 {ballot} 轮接受了它。',
   'paxos.chosen.why':
     '<v>已接受</v>= <b>{accepts}</b> ≥ 多数派 = <b>{majority}</b>；以后的任何多数派都与这一个有共同成员',
+  'paxos.chosen.sentence_half':
+    '<n>{node}</n> 认为 <b>{value}</b> 已在第 {ballot} 轮被选定：“多数派必须过半”这条规则已关闭。',
+  'paxos.chosen.why_half': '<v>已接受</v>= <b>{accepts}</b> ≥ 法定人数 = <b>{majority}</b>',
   'paxos.chosen.reached': '提议者得知值已被选定',
   'paxos.learn.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知 <b>{value}</b> 已被选定。',
   'paxos.learn.why': '<v>ballot</v>= <b>{ballot}</b>，多数派在这一轮接受了它',
@@ -51,6 +60,8 @@ export const texts = {
     '<n>{node}</n> 已知道结果，不再参与第 {ballot} 轮，直接告诉 <n>{from}</n>：<b>{value}</b> 已被选定。',
   'paxos.late.sentence': '<n>{from}</n> 的答复到达 <n>{node}</n> 时，那一轮已经结束。',
   'paxos.late.why': '<v>答复的轮次</v>= <b>{ballot}</b>；现在是 <b>{now}</b>',
+  'paxos.late.sentence_forgotten': '<n>{node}</n> 忽略了 <n>{from}</n> 的答复：发起那一轮之后，它重启过。',
+  'paxos.late.sentence_repeated': '<n>{node}</n> 忽略了 <n>{from}</n> 的拒绝：对方此前承诺的正是这一轮。',
   'paxos.outdone.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知有比自己更高的轮次，立即开始新的一轮。',
   'paxos.outdone.why': '<v>promised</v>= <b>{promised}</b> > 自己的轮次 <b>{ballot}</b>',
   'paxos.back-off.sentence': '<n>{node}</n> 遇到更高的轮次，等待 {pause} ms，让另一个提议者先完成。',
@@ -65,7 +76,8 @@ export const texts = {
   'paxos.timer.backoff.next': '{node} 等待结束',
 
   'paxos.says.promises': '想要 {value}，承诺：{promises}',
-  'paxos.says.accepts': '想要 {value}，已接受：{accepts}',
+  'paxos.says.accepts': '提议 {value}，已接受：{accepts}',
+  'paxos.says.outdone': '想要 {value}，已被第 {ballot} 轮超过',
   'paxos.says.accepted': '已接受 {ballot}：{value}',
   'paxos.says.nothing': '尚未接受任何值',
   'paxos.says.chosen': '已选定：{value}',

@@ -18,12 +18,12 @@ export const count: Scenario = paxosScenario({
       title: 'Paxos: model checking three servers',
       watch:
         'Three servers propose, accept and learn; two clients each propose a different value. The system is small enough to check every state it can reach.',
-      try: 'Turn off the rule that an acceptor keeps its promise, and try every order: the shortest way to a disagreement is found.',
+      try: 'Turn off the rule that an answer to Prepare is a promise, and try every order: the shortest way to a disagreement is found.',
     },
     zh: {
       title: 'Paxos：对三个节点做模型检测',
       watch: '三台服务器都能提议、接受和学习；两个客户端各提议一个值。系统足够小，可以检查它能到达的每一个状态。',
-      try: '关掉“接受者信守承诺”这条规则，然后穷举所有顺序：会找到导致分歧的最短路径。',
+      try: '关掉“答复准备请求即作出承诺”这条规则，然后穷举所有顺序：会找到导致分歧的最短路径。',
     },
   },
   suggestion: { bugs: ['no-promise'], open: 'explore', expect: [violates('paxos.agreement')] },

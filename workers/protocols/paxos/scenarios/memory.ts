@@ -66,13 +66,13 @@ export const learner = paxosScenario({
     en: {
       title: 'Paxos: a learner missed the decision',
       watch:
-        'Every node is also a learner. S2 and S5 are cut off while tea is chosen, and nobody tells them later. When the links are back, S2 proposes “water”, and finds out that tea has been chosen.',
+        'Every node is also a learner. S2 and S5 are cut off while tea is chosen, and the news is not sent again. When the links are back, S2 proposes “water”, and finds out that tea has been chosen.',
       try: 'Before S2 proposes, select it and look at what it knows. Then let it propose another value: can any value other than tea be chosen?',
     },
     zh: {
       title: 'Paxos：学习者错过了决议',
       watch:
-        '每个节点同时也是学习者。tea 被选定时，S2 和 S5 与其他节点断开，之后也没有收到通知。链路恢复后，S2 提议“water”，才发现 tea 早已被选定。',
+        '每个节点同时也是学习者。tea 被选定时，S2 和 S5 与其他节点断开，通知也不会重发。链路恢复后，S2 提议“water”，才发现 tea 早已被选定。',
       try: '在 S2 提议之前选中它，看它知道些什么。再让它提议另一个值：除了 tea，还有别的值能被选定吗？',
     },
   },

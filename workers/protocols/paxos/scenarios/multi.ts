@@ -58,18 +58,19 @@ export const gap = paxosScenario({
       title: 'Multi-Paxos: a gap in the log',
       watch:
         'Every Accept for the first command is lost; the second command arrives. Then S1 crashes. The next leader finds a value for slot 2 but none for slot 1, and fills the gap with a no-op.',
-      try: 'Restart S1. Which command does it find in slot 1, and what becomes of its own?',
+      try: 'Restart S1 and watch its log. It alone has x ← 1 in slot 1: what becomes of that command?',
     },
     zh: {
       title: 'Multi-Paxos：日志里的空洞',
       watch:
         '第一条命令的 Accept 全部丢失，第二条正常到达，随后 S1 崩溃。新的领导者发现槽位 2 有值而槽位 1 没有，于是用空操作填补空缺。',
-      try: '重启 S1。它在槽位 1 里会看到什么命令，它自己的那条又怎样了？',
+      try: '重启 S1，看它的日志。只有它的槽位 1 里是 x ← 1：这条命令会怎样？',
     },
   },
   suggestion: {
     at: 400 * MILLISECOND,
     do: [{ kind: 'restart', node: 'S1' }],
+    select: 'S1',
     expect: [
       noted('multi-paxos.recover', { node: 'S1' }),
       { kind: 'check', invariant: 'multi-paxos.slot-agreement', violated: false },

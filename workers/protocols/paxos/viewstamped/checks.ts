@@ -1,7 +1,9 @@
 /** The invariants and metrics of Viewstamped Replication. */
+import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { stateOf } from '../../shared/folds/access.ts';
+import { stateOf, triedBy } from '../../shared/folds/access.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 import { isSame, nothing, valueAt, withValue, type ByIndex } from '../../shared/folds/by-index.ts';
 import { logMetric, sameApplied, type LogWords } from '../checks-log.ts';
 import { placeAt } from '../log.ts';
@@ -67,7 +69,11 @@ const committedKept: Invariant<ByIndex<Committed>> = {
   },
 };
 
-export const viewstampedInvariants: readonly Invariant[] = [sameOperations, committedKept];
+function isViewChange(event: TapeEvent): boolean {
+  return notesOf(event, words.leads).some(({ form }) => form !== 'first');
+}
+
+export const viewstampedInvariants: readonly Invariant[] = [sameOperations, triedBy(isViewChange, committedKept)];
 
 const metric = logMetric(words);
 

@@ -15,7 +15,7 @@ export const texts = {
   'viewstamped.apply.why': '<v>ordered in view</v> <b>{view}</b>',
   'viewstamped.refused.sentence': '<n>{node}</n> refused the request: it is not the primary.',
   'viewstamped.view-change.sentence':
-    '<n>{node}</n> stops waiting for the primary of view {was} and starts a change to view {view}, led by <n>{primary}</n>.',
+    '<n>{node}</n> gives up on view {was} and starts a change to view {view}, whose primary is <n>{primary}</n>.',
   'viewstamped.view-change.why':
     '<v>view</v>= {was} + 1 = <b>{view}</b>; <b>{majority}</b> of <b>{replicas}</b> must agree',
   'viewstamped.join.sentence':
@@ -23,6 +23,8 @@ export const texts = {
   'viewstamped.join.why': '<v>view</v>= <b>{view}</b> > <b>{was}</b>; its primary is <n>{primary}</n>',
   'viewstamped.agreed.sentence':
     'A majority agrees on view {view}, so <n>{node}</n> submits its log to that view’s primary, <n>{primary}</n>.',
+  'viewstamped.agreed.sentence_own':
+    'A majority agrees on view {view}. <n>{node}</n> is its primary, and counts its own log among those it collects.',
   'viewstamped.agreed.why':
     '<v>agreed</v>= <b>{wanting}</b> ≥ majority = <b>{majority}</b>; log up to <b>{op}</b>, last normal view <b>{last}</b>',
   'viewstamped.log.sentence': '<n>{node}</n> received the log of <n>{from}</n> for view {view}.',
@@ -35,6 +37,8 @@ export const texts = {
     '<n>{node}</n> is now the primary of view {view}, which starts from the log of <n>{from}</n>.',
   'viewstamped.leader.why':
     '<v>logs</v>= <b>{logs}</b> ≥ majority = <b>{majority}</b>; it takes the longest log (<b>{op}</b>) of the latest normal view (<b>{last}</b>)',
+  'viewstamped.leader.why_longest':
+    '<v>logs</v>= <b>{logs}</b> ≥ majority = <b>{majority}</b>; it takes the longest log (<b>{op}</b>), whatever its view (<b>{last}</b>)',
   'viewstamped.leader.sentence_first': '<n>{node}</n> is primary of view {view}, the group’s first view.',
   'viewstamped.leader.why_first': 'The view number determines the primary: there is no election',
   'viewstamped.follow.sentence': '<n>{node}</n> adopted the log of <n>{leader}</n>, the primary of view {view}.',
@@ -44,15 +48,15 @@ export const texts = {
   'viewstamped.fetch.why': '<v>asked for</v>= what follows operation <b>{op}</b> in view <b>{view}</b>',
   'viewstamped.teach.sentence': '<n>{node}</n> sent the part of the log that <n>{from}</n> had asked for.',
   'viewstamped.teach.why': '<v>operations</v>= <b>{operations}</b> after <b>{op}</b>',
-  'viewstamped.learn.sentence': '<n>{node}</n> added the missing entries from <n>{from}</n> to its log.',
+  'viewstamped.learn.sentence': '<n>{node}</n> brought its log into line with that of <n>{from}</n>.',
   'viewstamped.learn.why': '<v>log</v>= up to <b>{op}</b>, before: <b>{was}</b>; view <b>{view}</b>',
   'viewstamped.recover.sentence':
     '<n>{node}</n> restarted with no state. It asks the others for theirs, and takes no part until it has recovered.',
   'viewstamped.recover.why':
     '<v>answers needed</v>= <b>{majority}</b> of the other replicas (of <b>{replicas}</b> in all), among them the primary',
-  'viewstamped.respond.sentence': '<n>{node}</n> told <n>{from}</n> the current view number.',
+  'viewstamped.respond.sentence': '<n>{node}</n> told <n>{from}</n> which view it is in.',
   'viewstamped.respond.why': '<v>view</v>= <b>{view}</b>; only its primary sends the log',
-  'viewstamped.respond.sentence_log': '<n>{node}</n>, the primary, gave <n>{from}</n> its whole log.',
+  'viewstamped.respond.sentence_log': '<n>{node}</n>, the primary of view {view}, sent <n>{from}</n> its whole log.',
   'viewstamped.respond.why_log': '<v>view</v>= <b>{view}</b>; log up to <b>{op}</b>',
   'viewstamped.response.sentence':
     '<n>{node}</n> received a recovery response from <n>{from}</n>, which is in view {view}.',
@@ -62,7 +66,7 @@ export const texts = {
     '<n>{node}</n> has recovered: it has the log of <n>{leader}</n> and takes part again.',
   'viewstamped.recovered.why':
     '<v>answers</v>= <b>{responses}</b> ≥ majority = <b>{majority}</b>; latest view = <b>{view}</b>; log up to <b>{op}</b>',
-  'viewstamped.timer.election.next': '{node} times out waiting for the primary',
+  'viewstamped.timer.election.next': 'the timeout of {node} expires',
   'viewstamped.timer.heartbeat.next': '{node} sends its periodic message',
   'viewstamped.says.recovering': '{responses} {responses:answer|answers}',
 

@@ -14,13 +14,15 @@ export const texts = {
   'viewstamped.apply.why': '<v>编号时的视图</v>= <b>{view}</b>',
   'viewstamped.refused.sentence': '<n>{node}</n> 拒绝了请求：它不是主副本。',
   'viewstamped.view-change.sentence':
-    '<n>{node}</n> 不再等待视图 {was} 的主副本，发起到视图 {view} 的切换，新的主副本将是 <n>{primary}</n>。',
+    '<n>{node}</n> 放弃视图 {was}，发起到视图 {view} 的切换，该视图的主副本是 <n>{primary}</n>。',
   'viewstamped.view-change.why':
     '<v>视图</v>= {was} + 1 = <b>{view}</b>；需要 <b>{replicas}</b> 个副本中的 <b>{majority}</b> 个同意',
   'viewstamped.join.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知正在切换到视图 {view}，于是退出原来的视图。',
   'viewstamped.join.why': '<v>视图</v>= <b>{view}</b> > <b>{was}</b>；主副本是 <n>{primary}</n>',
   'viewstamped.agreed.sentence':
     '多数副本已同意进入视图 {view}，<n>{node}</n> 把日志交给该视图的主副本 <n>{primary}</n>。',
+  'viewstamped.agreed.sentence_own':
+    '多数副本已同意进入视图 {view}。<n>{node}</n> 是该视图的主副本，把自己的日志也计入收集到的日志。',
   'viewstamped.agreed.why':
     '<v>同意</v>= <b>{wanting}</b> ≥ 多数派 = <b>{majority}</b>；日志到 <b>{op}</b>，上次工作在视图 <b>{last}</b>',
   'viewstamped.log.sentence': '<n>{node}</n> 收到 <n>{from}</n> 为视图 {view} 交来的日志。',
@@ -30,6 +32,8 @@ export const texts = {
   'viewstamped.leader.sentence': '<n>{node}</n> 成为视图 {view} 的主副本，采用 <n>{from}</n> 的日志。',
   'viewstamped.leader.why':
     '<v>日志</v>= <b>{logs}</b> 份 ≥ 多数派 = <b>{majority}</b>；取最近工作过的视图 <b>{last}</b> 中最长的一份，到 <b>{op}</b>',
+  'viewstamped.leader.why_longest':
+    '<v>日志</v>= <b>{logs}</b> 份 ≥ 多数派 = <b>{majority}</b>；不论视图新旧，取最长的一份：到 <b>{op}</b>，来自视图 <b>{last}</b>',
   'viewstamped.leader.sentence_first': '<n>{node}</n> 是视图 {view} 的主副本，副本组从这个视图开始工作。',
   'viewstamped.leader.why_first': '主副本由视图编号决定，不需要选举',
   'viewstamped.follow.sentence': '<n>{node}</n> 采用了视图 {view} 的主副本 <n>{leader}</n> 的日志。',
@@ -38,22 +42,22 @@ export const texts = {
   'viewstamped.fetch.why': '<v>索取</v>= 视图 <b>{view}</b> 中第 <b>{op}</b> 号之后的操作',
   'viewstamped.teach.sentence': '<n>{node}</n> 向 <n>{from}</n> 发送它请求的那段日志。',
   'viewstamped.teach.why': '<v>操作</v>= 第 <b>{op}</b> 号之后的 <b>{operations}</b> 个',
-  'viewstamped.learn.sentence': '<n>{node}</n> 把 <n>{from}</n> 补发的条目写入了日志。',
+  'viewstamped.learn.sentence': '<n>{node}</n> 按 <n>{from}</n> 的日志更新了自己的日志。',
   'viewstamped.learn.why': '<v>日志</v>= 到 <b>{op}</b>，此前到 <b>{was}</b>；视图 <b>{view}</b>',
   'viewstamped.recover.sentence':
     '<n>{node}</n> 重新启动，状态全部丢失。它向其他副本请求状态，恢复完成之前不参与协议。',
   'viewstamped.recover.why':
     '<v>需要的答复</v>= 其他副本中的 <b>{majority}</b> 个（共 <b>{replicas}</b> 个副本），其中必须有主副本',
-  'viewstamped.respond.sentence': '<n>{node}</n> 把当前的视图编号告诉 <n>{from}</n>。',
+  'viewstamped.respond.sentence': '<n>{node}</n> 把自己所在的视图编号告诉 <n>{from}</n>。',
   'viewstamped.respond.why': '<v>视图</v>= <b>{view}</b>；只有主副本发送日志',
-  'viewstamped.respond.sentence_log': '主副本 <n>{node}</n> 把全部日志发给了 <n>{from}</n>。',
+  'viewstamped.respond.sentence_log': '视图 {view} 的主副本 <n>{node}</n> 把全部日志发给了 <n>{from}</n>。',
   'viewstamped.respond.why_log': '<v>视图</v>= <b>{view}</b>；日志到 <b>{op}</b>',
   'viewstamped.response.sentence': '<n>{node}</n> 收到 <n>{from}</n> 对恢复请求的答复，对方处于视图 {view}。',
   'viewstamped.response.why': '<v>答复</v>= <b>{responses}</b>；多数派 = <b>{majority}</b>，其中必须有主副本',
   'viewstamped.recovered.sentence': '<n>{node}</n> 恢复完毕：它已取得 <n>{leader}</n> 的日志，重新参与协议。',
   'viewstamped.recovered.why':
     '<v>答复</v>= <b>{responses}</b> ≥ 多数派 = <b>{majority}</b>；最新视图 = <b>{view}</b>；日志到 <b>{op}</b>',
-  'viewstamped.timer.election.next': '{node} 太久没有主副本的消息',
+  'viewstamped.timer.election.next': '{node} 等待超时',
   'viewstamped.timer.heartbeat.next': '{node} 发送周期性消息',
   'viewstamped.says.recovering': '{responses} 个答复',
 

@@ -70,6 +70,7 @@ function want(self: Process, state: State, from: NodeId): State {
     majority,
     last: lastNormal,
     op: state.op,
+    ...(primary === self.id && { form: 'own' }),
   });
   const message = {
     kind: 'DoViewChange',
@@ -140,6 +141,7 @@ function startView(self: Process, state: State): State {
     op: log.length,
     logs: logs.length,
     majority: majorityOf(self),
+    ...(self.bug('longest-log-taken') && { form: 'longest' }),
   });
   sendToOthers(self, { kind: 'StartView', view, log, commit });
   const primary: State = {

@@ -45,7 +45,7 @@ export function offUnless<Config, State, Message, Timer extends string, Request>
  */
 export function triedBy<Value extends Json>(
   isCase: (event: TapeEvent, worldView: WorldView) => boolean,
-  check: Pick<Invariant<Value>, 'name' | 'source' | 'sense' | 'on' | 'initial' | 'step' | 'isOff'>,
+  check: Pick<Invariant<Value>, 'name' | 'source' | 'sense' | 'on' | 'initial' | 'step' | 'wrong' | 'isOff'>,
 ): Invariant<readonly [isTried: boolean, value: Value]> {
   return {
     ...check,

@@ -9,7 +9,7 @@ export function valueText(value: Json | undefined): string {
 /** A key-value store's commands are written as what they do; everything else as JSON. */
 export function dataText(data: Json): string {
   if (!isObject(data)) return valueText(data);
-  if (data['kind'] === 'register') return `+ ${valueText(data['client'])}`;
+  if (data['kind'] === 'register') return `RegisterClient(${valueText(data['client'])})`;
   const operation = data['operation'];
   if (!isObject(operation)) return valueText(data);
   const key = valueText(operation['key']);
