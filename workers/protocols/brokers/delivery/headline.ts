@@ -29,30 +29,37 @@ type Memory = {
 const publishedBy = ({ node, number }: NoteArgs): string =>
   messageKey({ origin: String(node), number: Number(number) });
 
-/** A message in a program's backlog is work already. It ends with the program, or goes on as the published message. */
-function enterBacklog(work: AccountDraft, { event }: Observed, note: string, before: Memory['backlog']) {
-  let backlog = before;
+/** A message in a program's backlog is work already. It fails with the program, or is published with its wait. */
+function enterBacklog(
+  work: AccountDraft,
+  { event }: Observed,
+  note: string,
+  before: Pick<Memory, 'ledger' | 'backlog'>,
+) {
+  let { ledger, backlog } = before;
   for (const key of notesOf(event, 'broker.publish').map(publishedBy)) {
+    const [publishedAt, message] = [tableGet(backlog, key), tableGet(ledger.unhandled, key)];
+    if (publishedAt === undefined) continue;
     work.passOn(`backlog ${key}`);
     backlog = tableRemove(backlog, key);
+    if (message) ledger = { ...ledger, unhandled: tableSet(ledger.unhandled, key, { ...message, publishedAt }) };
   }
   for (const key of notesOf(event, note).map(publishedBy)) {
     work.request(`backlog ${key}`);
     backlog = tableSet(backlog, key, event.time);
   }
-  return backlog;
+  return { ledger, backlog };
 }
 
 /** Enters the copies that a message has gained, and those that have ended without being handled. */
 function enterCopies(
   work: AccountDraft,
-  { dead, backlog }: Pick<Memory, 'dead' | 'backlog'>,
+  dead: Memory['dead'],
   retried: readonly string[],
   was?: UnhandledMessage,
   is?: UnhandledMessage,
 ): void {
   const { origin, number, readers, publishedAt } = (is ?? was)!;
-  const since = tableGet(backlog, messageKey({ origin, number })) ?? publishedAt ?? undefined;
   const isUnrouted = (message?: UnhandledMessage): boolean =>
     message?.copies.some(({ group }) => group === '') ?? false;
   if (isUnrouted(was) && !isUnrouted(is)) work.passOn(copyKey({ origin, number, group: '' }));
@@ -60,7 +67,7 @@ function enterCopies(
     const key = copyKey({ origin, number, group });
     if (retried.includes(key)) continue;
     const isNew = !was?.copies.some((copy) => copy.group === group) && !tableGet(dead, messageKey({ origin, number }));
-    if (isNew) work.send(key, group === '' ? readers : 1, group, since);
+    if (isNew) work.send(key, group === '' ? readers : 1, group, publishedAt ?? undefined);
     if (end === 'superseded') work.passOn(key);
     else if (end !== null) work.lose(key);
   }
@@ -138,16 +145,14 @@ export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
     on: [...recorded, ...(holdings.removals ?? []), ...(holdings.backlog ? [holdings.backlog] : []), HANDLING_FAILED],
     initial: { ledger: noLedger, dead: emptyTable(), failing: emptyTable(), backlog: emptyTable() },
     observe(work, observed, memory) {
-      const ledger = record(memory.ledger, observed.event);
+      const next = { ledger: record(memory.ledger, observed.event), backlog: memory.backlog };
+      const { ledger, backlog } = holdings.backlog ? enterBacklog(work, observed, holdings.backlog, next) : next;
       const dead = failDeadLetters(work, observed, memory.dead);
       const failing = enterHandlings(work, observed, memory);
       const retried = withdrawRetried(work, holdings, observed);
-      const backlog = holdings.backlog
-        ? enterBacklog(work, observed, holdings.backlog, memory.backlog)
-        : memory.backlog;
       if (ledger.unhandled !== memory.ledger.unhandled) {
         tableDifferences(memory.ledger.unhandled, ledger.unhandled, (_key, was, is) =>
-          enterCopies(work, { dead, backlog: memory.backlog }, retried, was, is),
+          enterCopies(work, dead, retried, was, is),
         );
       }
       if (mayRemove(holdings, observed.event) || notesOf(observed.event, 'broker.skip').length > 0) {
