@@ -36,7 +36,7 @@ export const texts = {
   'stage.key.work': 'work done',
   'stage.key.served': 'work done; /s: requests it can serve',
   'stage.key.pick': 'chosen last',
-  'stage.key.log.follower': 'follower, with its log end offset',
+  'stage.key.log.in-sync': 'follower, with its log end offset',
   'stage.key.log.out': 'out of sync',
   'stage.key.log.held': 'above the high watermark',
   'stage.key.log.done': 'committed by consumers; beside a consumer: handled',

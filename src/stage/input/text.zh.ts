@@ -36,7 +36,7 @@ export const texts = {
   'stage.key.work': '已完成的部分',
   'stage.key.served': '已完成的部分；/s：每秒能处理的请求数',
   'stage.key.pick': '上次选中',
-  'stage.key.log.follower': '跟随者及其日志末端',
+  'stage.key.log.in-sync': '跟随者及其日志末端',
   'stage.key.log.out': '未同步',
   'stage.key.log.held': '高水位之上',
   'stage.key.log.done': '消费者已提交；在消费者旁：已处理',

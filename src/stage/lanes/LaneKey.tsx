@@ -12,7 +12,7 @@ import './logs.css';
 const shades = [2, 3, 4, 5, 6];
 const PITCH = 9;
 
-const logMarks = ['follower', 'out', 'held', 'done', 'same'] as const;
+const logMarks = ['in-sync', 'out', 'held', 'done', 'same'] as const;
 
 type Props = LanesDescription & {
   readonly lines: readonly KeyLine[];
@@ -52,7 +52,7 @@ export function LaneKey({
   const logEntries = (hasLogs ? logMarks : []).map((mark) => (
     <span key={mark}>
       <i className={`logmark ${mark} k-blue`} aria-hidden="true">
-        {mark === 'follower' || mark === 'out' ? 'P0 7' : null}
+        {mark === 'in-sync' || mark === 'out' ? 'P0 7' : null}
       </i>
       {text(`stage.key.log.${mark}`)}
     </span>

@@ -2,6 +2,7 @@ import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { configOf, triedBy } from '../../shared/folds/access.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { grpc } from './protocol.ts';
@@ -86,20 +87,23 @@ export const grpcInvariants: readonly Invariant[] = [
  * Counts the messages of streams, without the single request or answer of the other side.
  * @param sender the slot of the note that names the message's sender
  */
-function streamed(name: string, key: string, sender: 'node' | 'peer'): Metric<{ readonly [sender: string]: number }> {
+function streamed(name: string, key: string, sender: 'node' | 'peer'): Metric<Table<number>> {
   return {
     name,
     on: [key],
-    initial: {},
+    initial: emptyTable(),
     step: (counts, event) =>
       notesOf(event, key)
         .map((args) => String(args[sender]))
-        .reduce((all, node) => ({ ...all, [node]: (lookUp(all, node) ?? 0) + 1 }), counts),
-    read: (counts, worldView) =>
-      Object.entries(counts).reduce((sum, [node, count]) => {
+        .reduce((all, node) => tableSet(all, node, (tableGet(all, node) ?? 0) + 1), counts),
+    read(counts, worldView) {
+      let sum = 0;
+      tableForEach(counts, (count, node) => {
         const config = configOf(grpc, worldView, node);
-        return config && (config.streams === 'both' || config[config.streams] === node) ? sum + count : sum;
-      }, 0),
+        if (config && (config.streams === 'both' || config[config.streams] === node)) sum += count;
+      });
+      return sum;
+    },
   };
 }
 
