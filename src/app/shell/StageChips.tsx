@@ -1,6 +1,7 @@
 import { type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
+import type { TapeIndex } from '../../../workers/service/contract.ts';
 import { invariantText, violationText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
@@ -118,6 +119,7 @@ function Checks({ session, agreement }: Props): ReactNode {
           <Icon name="check" size={13} />
           <span>{text('stage.chip.hold', { count: holding })}</span>
           {lapsed > 0 ? <em>{text('stage.chip.lapsed', { count: lapsed })}</em> : null}
+          <Unjudged index={index} rested={rested} />
         </button>
       ) : null}
       <Undecided names={open.map(({ name }) => name)} open={openChecks} />
@@ -132,6 +134,15 @@ function Checks({ session, agreement }: Props): ReactNode {
       ) : null}
       {agreed && !misrouted ? <span className="chip only-desk">{text(agreeKey(frame), agreed)}</span> : null}
     </>
+  );
+}
+
+/** Says why fewer checks hold in a run that does not come to rest. */
+function Unjudged({ index, rested }: { readonly index: TapeIndex; readonly rested: boolean }): ReactNode {
+  const text = useText();
+  const count = index.invariants.filter(({ atRest, offFrom }) => atRest && offFrom === undefined).length;
+  return rested || index.computing || count === 0 ? null : (
+    <em className="only-desk">{text('stage.chip.at-rest', { count })}</em>
   );
 }
 

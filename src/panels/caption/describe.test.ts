@@ -236,7 +236,7 @@ test('a timer says what it is for, where its protocol has written that', () => {
   const next = describeNext(event(3, { kind: 'timer', timer: 'spf' }, { effects }), scene);
   expect(translate(next.key, next.args)).toBe('a computes its shortest paths');
   const watching = describeNext(event(3, { kind: 'timer', timer: 'dead:a-b' }, { effects }), scene);
-  expect(translate(watching.key, watching.args)).toBe('a checks whether Hellos still come over a-b');
+  expect(translate(watching.key, watching.args)).toBe('a checks whether a neighbour’s Hellos still come');
   const unwritten = describeNext(event(3, { kind: 'timer', timer: 'x' }), scene);
   expect(translate(unwritten.key, unwritten.args)).toBe('timer x of a expires');
 });

@@ -231,7 +231,7 @@ function eventAt(event: number | null, { chunk }: CaptionContext): TapeEvent | u
 function waited(event: TapeEvent, scene: CaptionContext): Sentence | null {
   const cause = eventAt(event.cause, scene);
   if (!cause || event.time === cause.time) return null;
-  const timer = event.input.kind === 'timer' ? event.input.timer : null;
+  const timer = event.input.kind === 'timer' ? event.input.timer.split(':')[0]! : null;
   return {
     key: 'caption.timer.why',
     args: {

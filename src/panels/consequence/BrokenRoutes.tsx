@@ -37,7 +37,8 @@ export function BrokenRoutes({
     };
   }, [drawn, stage, frame?.topology]);
   const shown = new Set(looks.values());
-  if (!story || hasOwnRoute) return null;
+  if (shown.size === 0) return null;
+  const ends = story ? { from: story.from, to: story.to } : {};
   const names = { taken: 'route', broken: 'broken', old: 'old' } as const;
   return (
     <ul className="routekey only-desk">
@@ -45,7 +46,7 @@ export function BrokenRoutes({
         .filter((look) => shown.has(look))
         .map((look) => (
           <li key={look} data-fate={look}>
-            {text(`consequence.key.${names[look]}`, { from: story.from, to: story.to }, sessionNames(session))}
+            {text(`consequence.key.${names[look]}`, ends, sessionNames(session))}
           </li>
         ))}
     </ul>

@@ -65,7 +65,7 @@ export const texts = {
   'consequence.still-broken': 'Some routes are still broken',
   'consequence.key.route': 'route {from} → {to}',
   'consequence.key.broken': 'no traffic gets here',
-  'consequence.key.old': 'old route',
+  'consequence.key.old': 'old route {from} → {to}',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

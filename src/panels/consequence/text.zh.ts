@@ -64,5 +64,5 @@ export const texts = {
   'consequence.still-broken': '有些路由仍然不通',
   'consequence.key.route': '路由 {from} → {to}',
   'consequence.key.broken': '流量到不了这里',
-  'consequence.key.old': '原来的路由',
+  'consequence.key.old': '{from} → {to} 原来的路径',
 } as const;

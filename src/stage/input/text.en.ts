@@ -19,6 +19,7 @@ export const texts = {
   'stage.chip.open.named': 'Still open: “{name}”',
   'stage.chip.open': '{count} checks: not yet',
   'stage.chip.lapsed': '({count} not checked)',
+  'stage.chip.at-rest': '({count} more judged only at rest)',
   'stage.chip.more': 'and {count} more',
   'stage.chip.powerless': '{node} leads but reaches no majority',
   'stage.chip.since': 'since {time}',

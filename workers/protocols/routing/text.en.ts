@@ -24,7 +24,7 @@ export const texts = {
   'routing.unchanged': 'No route change yet (counted from the last intervention, if any)',
   'routing.converged.spent':
     '<v>sent in this convergence</v> <b>{messages}</b> {messages:message|messages}, <b>{bytes}</b> bytes',
-  'routing.converged.messages': 'routing messages in this convergence, without Hellos',
+  'routing.converged.messages': 'routing messages in this convergence, without OSPF’s Hellos',
   'routing.converged.bytes': 'bytes of these messages',
   'routing.lane.messages': 'messages',
   'routing.lane.routes': 'new routes',

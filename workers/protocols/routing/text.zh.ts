@@ -23,7 +23,7 @@ export const texts = {
   'routing.converged.rest': '此后到最后一条路由变化',
   'routing.unchanged': '还没有路由变化（如有干预，从最近一次算起）',
   'routing.converged.spent': '<v>本次收敛的开销</v> <b>{messages}</b> 条消息，共 <b>{bytes}</b> 字节',
-  'routing.converged.messages': '本次收敛的路由消息，不含 Hello',
+  'routing.converged.messages': '本次收敛的路由消息，不含 OSPF 的 Hello',
   'routing.converged.bytes': '这些消息的字节数',
   'routing.lane.messages': '消息',
   'routing.lane.routes': '新路由',

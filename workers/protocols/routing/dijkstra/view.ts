@@ -22,6 +22,6 @@ export const dijkstraAppearance: ProtocolAppearance<never> = {
     'dijkstra.already-settled': { weight: 40, slots: ['via', 'to', 'distanceVia', 'cost', 'distance', 'was'] },
     'dijkstra.done': { weight: 75, slots: ['source', 'settled', 'unreachable'] },
     'dijkstra.computed': { weight: 30, slots: ['source', 'reached', 'nodes'] },
-    'dijkstra.map-changed': { weight: 55, slots: ['source', 'link'] },
+    'dijkstra.map-changed': { weight: 63, slots: ['source', 'link'] },
   },
 };

@@ -11,10 +11,10 @@ export const texts = {
   'distance-vector.asked.sentence': '<n>{node}</n> sent its table to <n>{from}</n>, which had asked for it.',
   'distance-vector.asked.why': '<v>table entries</v>= <b>{entries}</b>',
   'distance-vector.same.sentence':
-    '<n>{node}</n> received the distance vector of <n>{from}</n>. Its own table does not change.',
+    '<n>{node}</n> received distances from <n>{from}</n>. Its own table does not change.',
   'distance-vector.same.why': '<v>entries</v>= <b>{entries}</b>',
   'distance-vector.first.sentence':
-    '<n>{node}</n> learned from <n>{from}</n> that there is a route to <n>{to}</n> at distance {metric}.',
+    '<n>{from}</n> advertises a route to <n>{to}</n>. <n>{node}</n> has none, and takes it at distance {metric}.',
   'distance-vector.first.why': '<v>distance to {to}</v>= <b>{told}</b> from {from} + <b>{cost}</b> = <b>{metric}</b>',
   'distance-vector.shorter.sentence': 'The route to <n>{to}</n> via <n>{from}</n> is shorter: <n>{node}</n> takes it.',
   'distance-vector.shorter.why':
@@ -26,9 +26,9 @@ export const texts = {
   'distance-vector.lost.sentence':
     '<n>{node}</n> gave up its route to <n>{to}</n>: via <n>{from}</n>, the distance has reached {infinity}, which stands for infinity.',
   'distance-vector.lost.why':
-    '<v>distance to {to}</v>= <b>{told}</b> from {from} + <b>{cost}</b> ≥ <b>{infinity}</b>: this limit ends a count to infinity',
+    '<v>distance to {to}</v>= <b>{told}</b> from {from} + <b>{cost}</b> ≥ <b>{infinity}</b>: no distance is counted beyond this limit',
   'distance-vector.other.sentence':
-    '<n>{node}</n> changed its next hop to reach <n>{to}</n>. The distance stays the same.',
+    'The next hops from <n>{node}</n> to <n>{to}</n> changed. The distance stays the same.',
   'distance-vector.other.why': '<v>distance to {to}</v>= <b>{metric}</b>, as before',
   'distance-vector.distance.sentence': 'In the table of <n>{node}</n>, the distance to <n>{to}</n> is now {metric}.',
   'distance-vector.timeout.sentence':
@@ -38,16 +38,18 @@ export const texts = {
     '<n>{node}</n> deleted unreachable routes whose garbage-collection timer has expired.',
   'distance-vector.forgotten.why': '<v>deleted</v>= <b>{count}</b>',
   'distance-vector.checked.sentence': '<n>{node}</n> checked for routes that have timed out.',
-  'distance-vector.checked.why': '<v>routes to others</v>= <b>{entries}</b>',
+  'distance-vector.checked.why': '<v>entries for other routers</v>= <b>{entries}</b>',
   'distance-vector.carrier-lost.sentence':
     '<n>{node}</n> lost the carrier signal of a link and invalidated all routes over it.',
-  'distance-vector.carrier-lost.why': '<v>link</v>= <b>{link}</b>; routes given up: <b>{changed}</b>',
+  'distance-vector.carrier-lost.why': '<v>link</v>= <b>{link}</b>; routes changed: <b>{changed}</b>',
   'distance-vector.carrier-back.sentence':
     '<n>{node}</n> detects the carrier signal from <n>{neighbour}</n> and asks for its table.',
   'distance-vector.cost-changed.sentence':
     'The cost of a link at <n>{node}</n> changed. Its routes will reflect this after the neighbour’s next update.',
   'distance-vector.timer.update.next': 'a periodic update of {node} is due',
   'distance-vector.timer.trigger.next': '{node} may tell its neighbours of changes again',
+  'distance-vector.timer.trigger.sentence':
+    'The pause after a triggered update is over. <n>{node}</n> has no further change to send.',
   'distance-vector.timer.age.next': '{node} checks for routes that have timed out',
   'distance-vector.chart.distances': 'Distance to the destination in each router’s table',
   'invariant.distance-vector.routes-optimal': 'Every route below infinity is a shortest path',

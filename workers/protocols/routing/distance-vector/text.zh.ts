@@ -7,9 +7,10 @@ export const texts = {
   'distance-vector.triggered.why': '<v>变化</v>= <b>{entries}</b>；可用链路：<b>{neighbours}</b>',
   'distance-vector.asked.sentence': '<n>{from}</n> 请求路由表，<n>{node}</n> 把表发给了它。',
   'distance-vector.asked.why': '<v>条目</v>= <b>{entries}</b>',
-  'distance-vector.same.sentence': '<n>{node}</n> 收到 <n>{from}</n> 的距离向量，自己的路由表不变。',
+  'distance-vector.same.sentence': '<n>{node}</n> 收到 <n>{from}</n> 通告的距离，自己的路由表不变。',
   'distance-vector.same.why': '<v>条目</v>= <b>{entries}</b>',
-  'distance-vector.first.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知一条到 <n>{to}</n> 的路由，距离为 {metric}。',
+  'distance-vector.first.sentence':
+    '<n>{from}</n> 通告了到 <n>{to}</n> 的路由。<n>{node}</n> 原本没有，于是采用，距离为 {metric}。',
   'distance-vector.first.why': '<v>到 {to} 的距离</v>= {from} 通告的 <b>{told}</b> + <b>{cost}</b> = <b>{metric}</b>',
   'distance-vector.shorter.sentence': '经 <n>{from}</n> 去 <n>{to}</n> 更近，<n>{node}</n> 改用这条路由。',
   'distance-vector.shorter.why':
@@ -21,7 +22,7 @@ export const texts = {
   'distance-vector.lost.sentence':
     '<n>{node}</n> 到 <n>{to}</n> 的路由失效：经 <n>{from}</n> 的距离已达到 {infinity}，即无穷大。',
   'distance-vector.lost.why':
-    '<v>到 {to} 的距离</v>= {from} 通告的 <b>{told}</b> + <b>{cost}</b> ≥ <b>{infinity}</b>：有了这个上限，无穷计数才会停止',
+    '<v>到 {to} 的距离</v>= {from} 通告的 <b>{told}</b> + <b>{cost}</b> ≥ <b>{infinity}</b>：距离最多只数到这个上限',
   'distance-vector.other.sentence': '<n>{node}</n> 到 <n>{to}</n> 的下一跳有变化，距离不变。',
   'distance-vector.other.why': '<v>到 {to} 的距离</v>= <b>{metric}</b>，和原来一样',
   'distance-vector.distance.sentence': '<n>{node}</n> 的路由表中，到 <n>{to}</n> 的距离现在是 {metric}。',
@@ -30,14 +31,15 @@ export const texts = {
   'distance-vector.forgotten.sentence': '垃圾回收定时器到期，<n>{node}</n> 删除了不可达的路由。',
   'distance-vector.forgotten.why': '<v>删除</v>= <b>{count}</b>',
   'distance-vector.checked.sentence': '<n>{node}</n> 检查有没有超时的路由。',
-  'distance-vector.checked.why': '<v>到其他节点的路由</v>= <b>{entries}</b>',
+  'distance-vector.checked.why': '<v>其他路由器的条目</v>= <b>{entries}</b>',
   'distance-vector.carrier-lost.sentence': '<n>{node}</n> 的一条链路失去载波，经过它的路由全部失效。',
-  'distance-vector.carrier-lost.why': '<v>链路</v>= <b>{link}</b>；失效的路由：<b>{changed}</b>',
+  'distance-vector.carrier-lost.why': '<v>链路</v>= <b>{link}</b>；变化的路由：<b>{changed}</b>',
   'distance-vector.carrier-back.sentence': '<n>{node}</n> 又检测到 <n>{neighbour}</n> 的载波，于是向它请求路由表。',
   'distance-vector.cost-changed.sentence':
     '<n>{node}</n> 的一条链路代价改变，收到邻居的下一次更新后，路由才会随之变化。',
   'distance-vector.timer.update.next': '{node} 该定期更新了',
   'distance-vector.timer.trigger.next': '{node} 又可以把变化告诉邻居',
+  'distance-vector.timer.trigger.sentence': '触发更新后的间隔已过，<n>{node}</n> 没有新的变化要发送。',
   'distance-vector.timer.age.next': '{node} 检查超时的路由',
   'distance-vector.chart.distances': '各路由器表中到目的节点的距离',
   'invariant.distance-vector.routes-optimal': '小于无穷大的路由都是最短路径',

@@ -88,17 +88,26 @@ function floodSegments(
   wanted: ReadonlySet<LinkId>,
   except: LinkId | null,
 ): void {
-  const sender = except === null ? undefined : neighbourOn(state, except);
+  const skipped = skippedSegment(state, except);
   for (const segment of state.segments ?? []) {
-    const isBack = sender?.shared?.over === segment.link;
-    if (!wanted.has(segment.link) || (isBack && !goesBack(segment, sender))) continue;
+    if (!wanted.has(segment.link) || segment.link === skipped) continue;
     for (const update of updatesOf(leaving(self, [batch]))) tellShared(self, segment, update);
   }
 }
 
-/** The number of neighbours that an LSA is flooded to, leaving out the one on the link `except`. */
+/** The link to the sender's shared segment, unless the LSA is flooded back onto that segment. */
+function skippedSegment(state: State, except: LinkId | null): LinkId | null {
+  const sender = neighbourOn(state, except);
+  const segment = segmentOf(state, sender?.shared?.over);
+  return segment && !goesBack(segment, sender!) ? segment.link : null;
+}
+
+/** The number of neighbours that an LSA is flooded to if it came from the one on the link `except`. */
 export function floodWidth(state: State, except: LinkId | null): number {
-  return state.neighbours.filter((neighbour) => neighbour.link !== except && takesPartInFlooding(neighbour)).length;
+  const skipped = skippedSegment(state, except);
+  return state.neighbours.filter(
+    (neighbour) => neighbour.link !== except && neighbour.shared?.over !== skipped && takesPartInFlooding(neighbour),
+  ).length;
 }
 
 /** Sends these LSAs to one neighbour. */
@@ -162,7 +171,9 @@ export function resendExpired(self: Process, state: State, neighbour: Neighbour)
       listed.map(({ lsa }) => olderBy(heldAt(state.database, lsa.origin, self.monotonic)!, TRANSMIT_DELAY)),
     );
   const sent = { times: times.slice(due), lists: lists.slice(due) };
-  self.note('link-state.resend', { node: self.id, neighbour: neighbour.node, waiting: listedCount(neighbour) });
+  const args = { node: self.id, neighbour: neighbour.node, waiting: listedCount(neighbour) };
+  // The LSA for which the timer was set may have left the list since.
+  self.note('link-state.resend', due > 0 ? args : { ...args, form: 'early' });
   return withNeighbour(state, send(self, { ...neighbour, sent, resendAt: null }, copies));
 }
 

@@ -6,6 +6,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { link as linkBetween } from '../../shared/scenarios/topology.ts';
 import { plainNode } from '../scenarios/build.ts';
 import { ring } from '../scenarios/ring.ts';
+import { twoWays } from '../scenarios/two-ways.ts';
 import { at, metric, network, notes, received, ringOf, run, stateOf, violations, type Run } from '../testing/run.ts';
 import { INITIAL_SEQUENCE, MAX_AGE, MAX_LINK_METRIC, MAX_SEQUENCE } from './constants.ts';
 import { heldAt, findLsaRecord } from './records.ts';
@@ -457,6 +458,18 @@ describe('databases and routes', () => {
       ],
     });
   });
+});
+
+test('a retransmission timer that finds no LSA due says so', () => {
+  const done = run(twoWays, 25 * SECOND, [
+    at(11 * SECOND, { kind: 'crash', node: 'A' }),
+    at(15_750 * MILLISECOND, { kind: 'restart', node: 'A' }),
+  ]);
+  const outcomes = notes(done, 'link-state.resend').map(({ event, args }) => {
+    const sends = done.events[event]!.effects.some(({ kind }) => kind === 'send');
+    return `${String(args['form'] ?? 'due')} ${sends ? 'sends' : 'waits'}`;
+  });
+  expect(new Set(outcomes)).toEqual(new Set(['due sends', 'early waits']));
 });
 
 describe('checks', () => {

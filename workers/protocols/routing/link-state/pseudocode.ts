@@ -17,7 +17,17 @@ export const pseudocode: Pseudocode = {
           variables: { neighbour: '<n>{neighbour}</n>' },
         },
         {
-          code: { en: '  if new: exchange databases', zh: '  if 是新邻居: 交换数据库' },
+          code: { en: '  if on a LAN: elect DR and BDR', zh: '  if 在局域网上: 选举 DR 和 BDR' },
+          notes: [
+            'link-state.elected',
+            'link-state.elected-self',
+            'link-state.elected-backup',
+            'link-state.elected-nobody',
+          ],
+        },
+        { code: { en: '  if not LAN, or one is DR/BDR:', zh: '  if 非局域网，或一方是 DR/BDR:' } },
+        {
+          code: { en: '    if new: exchange databases', zh: '    if 尚未邻接: 交换数据库' },
           notes: [
             'link-state.two-way',
             'link-state.database',
@@ -119,13 +129,9 @@ export const pseudocode: Pseudocode = {
   outside: [
     'link-state.hello-mismatch',
     'link-state.shut-down',
-    // Events without a line of pseudocode: shared segments and their designated routers.
+    // Events without a line of pseudocode: multicast on shared segments, and their network-LSAs.
     'link-state.copied',
     'link-state.not-for-us',
-    'link-state.elected',
-    'link-state.elected-self',
-    'link-state.elected-backup',
-    'link-state.elected-nobody',
     'link-state.network',
     'link-state.network-flush',
     // Events without a line of pseudocode: areas.

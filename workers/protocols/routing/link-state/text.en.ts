@@ -8,7 +8,7 @@ export const texts = {
   'link-state.hello-first.sentence':
     '<n>{node}</n> discovered the neighbour <n>{neighbour}</n>, whose Hello does not list <n>{node}</n> yet.',
   'link-state.hello-missing.sentence':
-    'A Hello from <n>{neighbour}</n> is overdue. <n>{node}</n> keeps the adjacency until the dead interval ends.',
+    'A Hello from <n>{neighbour}</n> is overdue. <n>{node}</n> waits until the dead interval ends.',
   'link-state.hello-missing.why': '<v>silence</v>= <b>{silence}</b> s < dead interval <b>{dead}</b> s',
   'link-state.dead.sentence':
     '<n>{node}</n> received no Hello from <n>{neighbour}</n> for the dead interval and declared it down.',
@@ -20,7 +20,7 @@ export const texts = {
   'link-state.shut-down.sentence':
     '<n>{node}</n> shuts down. Its last Hellos list no neighbour, which ends its adjacencies.',
   'link-state.one-way.sentence':
-    'The Hello from <n>{neighbour}</n> no longer lists <n>{node}</n>, so the adjacency ended.',
+    'The Hello from <n>{neighbour}</n> no longer lists <n>{node}</n>, so their two-way contact ended.',
   'link-state.copied.sentence':
     'The switch <n>{node}</n> copied a packet from <n>{from}</n> to the other routers on the segment.',
   'link-state.copied.why': '<v>copies</v>= <b>{count}</b>; addressed to <b>{group}</b>',
@@ -29,16 +29,16 @@ export const texts = {
   'link-state.elected.sentence':
     '<n>{node}</n> elected <n>{designated}</n> as the designated router on <n>{network}</n>, and <n>{backup}</n> as the backup.',
   'link-state.elected.sentence_interim':
-    '<n>{node}</n> elected <n>{designated}</n> as the designated router on <n>{network}</n>. The backup is settled once <n>{designated}</n> takes that role.',
+    'For now, <n>{node}</n> takes <n>{designated}</n> for the designated router on <n>{network}</n>. The backup is not settled.',
   'link-state.elected.why':
-    '<v>candidates</v>= <b>{candidates}</b>; the highest priority wins, then the highest router ID',
+    '<v>routers</v>= <b>{candidates}</b>; a router keeps its role; else the highest priority wins, then the highest router ID',
   'link-state.elected-self.sentence':
-    '<n>{node}</n> is now the designated router on <n>{network}</n>: it will originate the segment’s network-LSA.',
+    '<n>{node}</n> is the designated router on <n>{network}</n>: it originates the segment’s network-LSA.',
   'link-state.elected-self.why':
-    '<v>candidates</v>= <b>{candidates}</b>; priority <b>{priority}</b>; backup: <b>{backup}</b>',
+    '<v>routers</v>= <b>{candidates}</b>; priority <b>{priority}</b>; backup: <b>{backup}</b>',
   'link-state.elected-backup.sentence':
-    '<n>{node}</n> is now the backup designated router on <n>{network}</n>: it takes over if <n>{designated}</n> fails.',
-  'link-state.elected-backup.why': '<v>candidates</v>= <b>{candidates}</b>; priority <b>{priority}</b>',
+    '<n>{node}</n> is the backup designated router on <n>{network}</n>: it takes over if <n>{designated}</n> fails.',
+  'link-state.elected-backup.why': '<v>routers</v>= <b>{candidates}</b>; priority <b>{priority}</b>',
   'link-state.elected-nobody.sentence':
     'No router on <n>{network}</n> is eligible as the designated router, so <n>{node}</n> forms no adjacency there.',
   'link-state.elected-nobody.why': '<v>priority</v>= <b>0</b> for all routers heard',
@@ -50,7 +50,7 @@ export const texts = {
   'link-state.network-flush.why': '<v>age</v>= <b>3600</b> s = MaxAge',
   'link-state.originate-designated.sentence':
     '<n>{node}</n> announced its link to <n>{network}</n> again, because <n>{designated}</n> is now the designated router there.',
-  'link-state.originate-designated.why': '<v>sequence</v>= <b>{was}</b> + 1 = <b>{sequence}</b>; links: <b>{links}</b>',
+  'link-state.originate-designated.why': '<v>sequence</v>= <b>{sequence}</b> > <b>{was}</b>; links: <b>{links}</b>',
   'link-state.learn-network.sentence': '<n>{node}</n> learned from <n>{from}</n> which routers are on <n>{origin}</n>.',
   'link-state.learn-network.why': '<v>network-LSA</v> of {by}: routers <b>{links}</b>; sequence <b>{sequence}</b>',
   'link-state.learn-designated.sentence':
@@ -79,7 +79,7 @@ export const texts = {
     '<n>{node}</n> received the LSA headers of <n>{from}</n>, and replies with any LSAs that <n>{from}</n> lacks.',
   'link-state.database.why': '<v>LSAs</v>= <b>{entries}</b> at {from}, which lacks <b>{lacking}</b>',
   'link-state.database-again.sentence':
-    '<n>{neighbour}</n> has not acknowledged the LSA headers, so <n>{node}</n> sent them again.',
+    '<n>{neighbour}</n> has not answered in the database exchange, so <n>{node}</n> sent its packet again.',
   'link-state.database-again.why': '<v>waited</v>= <b>{wait}</b> s',
   'link-state.exchange-offered.sentence':
     '<n>{node}</n> has two-way contact with <n>{neighbour}</n>, and offered to be the master of the database exchange.',
@@ -117,12 +117,13 @@ export const texts = {
   'link-state.originate.sentence': '<n>{node}</n> originated its first LSA, which lists its links, and flooded it.',
   'link-state.originate.why':
     '<v>sequence</v>= <b>{sequence}</b>; links: <b>{links}</b>; interfaces: <b>{interfaces}</b>',
-  'link-state.originate-lost.sentence': '<n>{node}</n> announced that its link to <n>{neighbour}</n> is gone.',
-  'link-state.originate-lost.why': '<v>sequence</v>= <b>{was}</b> + 1 = <b>{sequence}</b>; links left: <b>{links}</b>',
+  'link-state.originate-lost.sentence': '<n>{node}</n> originated a new LSA: its link to <n>{neighbour}</n> is gone.',
+  'link-state.originate-lost.why':
+    '<v>sequence</v>= <b>{sequence}</b> > <b>{was}</b>; links left: <b>{links}</b>; neighbours told: <b>{interfaces}</b>',
   'link-state.originate-gained.sentence': '<n>{node}</n> announced its new link to <n>{neighbour}</n>.',
-  'link-state.originate-gained.why': '<v>sequence</v>= <b>{was}</b> + 1 = <b>{sequence}</b>; links: <b>{links}</b>',
+  'link-state.originate-gained.why': '<v>sequence</v>= <b>{sequence}</b> > <b>{was}</b>; links: <b>{links}</b>',
   'link-state.originate-again.sentence': '<n>{node}</n> announced its links again, with the same neighbours as before.',
-  'link-state.originate-again.why': '<v>sequence</v>= <b>{was}</b> + 1 = <b>{sequence}</b>; links: <b>{links}</b>',
+  'link-state.originate-again.why': '<v>sequence</v>= <b>{sequence}</b> > <b>{was}</b>; links: <b>{links}</b>',
   'link-state.originate-wait.sentence':
     '<n>{node}</n> has to announce a change, but sent its last LSA less than 5 s ago, so it waits.',
   'link-state.originate-wait.why': '<v>wait</v>= <b>{wait}</b> s, until MinLSInterval = 5 s is over',
@@ -132,7 +133,7 @@ export const texts = {
     '<n>{node}</n> has used its last sequence number, so it flushes its LSA from all databases.',
   'link-state.flush.why': '<v>sequence</v>= <b>{sequence}</b>, the highest possible',
   'link-state.aged-out.sentence':
-    'The LSA of <n>{origin}</n> was not refreshed for an hour, so <n>{node}</n> flushes it.',
+    'An LSA about <n>{origin}</n> was not refreshed for an hour, so <n>{node}</n> flushes it.',
   'link-state.aged-out.why': '<v>age</v>= <b>3600</b> s = MaxAge',
   'link-state.corrupted.sentence':
     'An LSA in the memory of <n>{node}</n> no longer matches its checksum, so the router restarts.',
@@ -141,12 +142,12 @@ export const texts = {
     '<n>{node}</n> received its own LSA from before its restart, so its next LSA needs a higher sequence number.',
   'link-state.own-newer.why': '<v>sequence</v>= <b>{sequence}</b> + 1 for the next one',
   'link-state.learn-first.sentence':
-    '<n>{node}</n> learned the links of <n>{origin}</n> from <n>{from}</n>, and floods the LSA to any other neighbours.',
+    '<n>{node}</n> learned the links of <n>{origin}</n> from <n>{from}</n>, and floods the LSA onward if need be.',
   'link-state.learn-first.why':
-    '<v>routers known</v>= <b>{known}</b>; links of {origin}: <b>{links}</b>; neighbours told: <b>{interfaces}</b>',
+    '<v>LSAs known</v>= <b>{known}</b>; links of {origin}: <b>{links}</b>; neighbours told: <b>{interfaces}</b>',
   'link-state.learn-many.sentence':
-    '<n>{node}</n> received {count} new LSAs from <n>{from}</n> in one packet, and floods them to any other neighbours.',
-  'link-state.learn-many.why': '<v>routers known before</v>= <b>{known}</b>; neighbours told: <b>{interfaces}</b>',
+    '<n>{node}</n> received {count} new LSAs from <n>{from}</n> in one packet, and floods them onward if need be.',
+  'link-state.learn-many.why': '<v>LSAs known before</v>= <b>{known}</b>; neighbours told: <b>{interfaces}</b>',
   'link-state.learn-lost.sentence':
     '<n>{node}</n> learned from <n>{from}</n> that <n>{origin}</n> has lost its link to <n>{to}</n>.',
   'link-state.learn-lost.why':
@@ -162,34 +163,36 @@ export const texts = {
     '<n>{node}</n> received a refreshed LSA of <n>{origin}</n> from <n>{from}</n>. The links of <n>{origin}</n> are unchanged.',
   'link-state.learn-refresh.why': '<v>sequence</v>= <b>{sequence}</b> > <b>{was}</b>, but the links are the same',
   'link-state.learn-checksum.sentence':
-    '<n>{node}</n> accepted an LSA of <n>{origin}</n> from <n>{from}</n> with the same sequence number as its own copy.',
+    '<n>{node}</n> accepted an LSA about <n>{origin}</n> from <n>{from}</n> with the same sequence number as its own copy.',
   'link-state.learn-checksum.why': '<v>sequence</v>= <b>{sequence}</b> in both; the higher checksum counts as newer',
   'link-state.learn-old.sentence':
-    '<n>{node}</n> accepted an LSA of <n>{origin}</n> from <n>{from}</n>, although it is not newer than its own copy.',
+    '<n>{node}</n> accepted an LSA about <n>{origin}</n> from <n>{from}</n>, although it is not newer than its own copy.',
   'link-state.learn-old.why': '<v>sequence</v>= <b>{sequence}</b> ≤ <b>{was}</b>; the rule that forbids this is off',
   'link-state.learn-flushed.sentence':
-    '<n>{node}</n> learned from <n>{from}</n> that the LSA of <n>{origin}</n> is no longer valid.',
+    '<n>{node}</n> learned from <n>{from}</n> that an LSA about <n>{origin}</n> is no longer valid.',
   'link-state.learn-flushed.why': '<v>age</v>= <b>3600</b> s = MaxAge',
   'link-state.duplicate.sentence':
-    '<n>{node}</n> already had this LSA of <n>{origin}</n>. It sent <n>{from}</n> an acknowledgement, and does not flood the LSA again.',
+    '<n>{node}</n> already had this LSA about <n>{origin}</n>. It sent <n>{from}</n> an acknowledgement, and does not flood the LSA again.',
   'link-state.duplicate.why': '<v>sequence</v>= <b>{sequence}</b> = <b>{mine}</b>, so it is not newer',
   'link-state.implied-ack.sentence':
-    '<n>{node}</n> was flooding an LSA of <n>{origin}</n> to <n>{from}</n> and received the same one back: an implied acknowledgement.',
+    '<n>{node}</n> was flooding an LSA about <n>{origin}</n> to <n>{from}</n> and received the same one back: an implied acknowledgement.',
   'link-state.implied-ack.why': '<v>sequence</v>= <b>{sequence}</b> = <b>{mine}</b>, so it is not newer',
   'link-state.damaged.sentence':
-    '<n>{node}</n> discarded an LSA of <n>{origin}</n> from <n>{from}</n>: its checksum does not match its content.',
+    '<n>{node}</n> discarded an LSA about <n>{origin}</n> from <n>{from}</n>: its checksum does not match its content.',
   'link-state.older.sentence':
-    '<n>{from}</n> sent an outdated LSA of <n>{origin}</n>, so <n>{node}</n> sent back the newer one.',
+    '<n>{from}</n> sent an outdated LSA about <n>{origin}</n>, so <n>{node}</n> sent back the newer one.',
   'link-state.older.why': '<v>sequence</v>= <b>{sequence}</b> < <b>{mine}</b>',
   'link-state.early.sentence':
-    '<n>{node}</n> ignored a new LSA of <n>{origin}</n>: it came less than a second after the previous one.',
+    '<n>{node}</n> ignored a new LSA about <n>{origin}</n>: it came less than a second after the previous one.',
   'link-state.early.why':
     '<v>sequence</v>= <b>{sequence}</b> > <b>{mine}</b>, but sooner than MinLSArrival = <b>1</b> s',
-  'link-state.ack.sentence': '<n>{neighbour}</n> acknowledged LSAs that <n>{node}</n> had sent.',
+  'link-state.ack.sentence': '<n>{node}</n> received an acknowledgement of LSAs from <n>{neighbour}</n>.',
   'link-state.ack.why': '<v>acknowledged</v>= <b>{count}</b>; still waiting: <b>{waiting}</b>',
   'link-state.ack-sent.sentence': '<n>{node}</n> sent <n>{neighbour}</n> its delayed acknowledgements in one packet.',
   'link-state.ack-sent.why': '<v>acknowledged</v>= <b>{count}</b>',
   'link-state.resend.sentence': '<n>{neighbour}</n> has not acknowledged some LSAs, so <n>{node}</n> sent them again.',
+  'link-state.resend.sentence_early':
+    'No LSA that <n>{node}</n> sent to <n>{neighbour}</n> is due to be sent again yet.',
   'link-state.resend.why': '<v>not acknowledged</v>= <b>{waiting}</b>',
   'link-state.spf-scheduled.sentence':
     'The database of <n>{node}</n> changed. It will compute its shortest paths in {delay} ms.',
@@ -197,7 +200,7 @@ export const texts = {
   'link-state.spf-same.sentence': '<n>{node}</n> ran Dijkstra. No route changed.',
   'link-state.spf-same.why': '<v>routes</v>= <b>{reached}</b>, changed <b>0</b>',
   'link-state.spf-first.sentence':
-    '<n>{node}</n> ran Dijkstra and filled its forwarding table. The farthest router in it is <n>{to}</n>.',
+    '<n>{node}</n> ran Dijkstra and filled its forwarding table. No router that it reached is farther than <n>{to}</n>.',
   'link-state.spf-first.why':
     '<v>d({to})</v>= d({via}) + cost = <b>{distanceVia}</b> + <b>{cost}</b> = <b>{distance}</b>',
   'link-state.spf-gained.sentence':
@@ -242,8 +245,10 @@ export const texts = {
   'link-state.field.removed': 'removed',
   'link-state.field.added': 'added',
 
-  'link-state.timer.hello.next': '{node} sends a Hello',
-  'link-state.timer.originate.next': '{node} floods its new LSA',
+  'link-state.timer.hello.next': 'a Hello of {node} is due',
+  'link-state.timer.hello.sentence': '<n>{node}</n> has no working interface for its Hello.',
+  'link-state.timer.originate.next': '{node} checks whether it needs a new LSA',
+  'link-state.timer.originate.sentence': '<n>{node}</n> has nothing new to announce for now.',
   'link-state.timer.refresh.next': '{node} refreshes its LSA',
   'link-state.timer.age.next': '{node} looks for outdated LSAs',
   'link-state.timer.spf.next': '{node} computes its shortest paths',
@@ -252,15 +257,15 @@ export const texts = {
   'link-state.timer.spf-holddown.next': '{node} resets its SPF back-off',
   'link-state.timer.spf-holddown.sentence':
     '<n>{node}</n> has seen no change for the hold-down interval, so it returns to the initial SPF delay.',
-  'link-state.timer.dead.next': '{node} checks whether Hellos still come over {link}',
-  'link-state.timer.database.next': '{node} sends its LSA headers again',
+  'link-state.timer.dead.next': '{node} checks whether a neighbour’s Hellos still come',
+  'link-state.timer.database.next': '{node} repeats a packet of the database exchange',
   'link-state.timer.request.next': '{node} requests missing LSAs again',
   'link-state.timer.gather.next': '{node} sends the collected LSAs',
   'link-state.timer.gather.sentence': '<n>{node}</n> sent the LSAs queued for the link {link} in one batch.',
   'link-state.timer.wait.next': '{node} chooses a designated router on {link}',
   'link-state.timer.wait.sentence':
     '<n>{node}</n> has waited on {link} for the dead interval and heard of no designated router, so it holds the election.',
-  'link-state.timer.resend.next': '{node} sends unacknowledged LSAs again',
+  'link-state.timer.resend.next': '{node} looks for LSAs to send again',
   'link-state.timer.ack.next': '{node} sends its acknowledgements',
   'invariant.link-state.routes-optimal': 'Every route is a shortest path',
   'invariant.link-state.routes-optimal.violated': 'A route is not a shortest path',

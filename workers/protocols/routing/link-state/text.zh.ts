@@ -5,8 +5,7 @@ export const texts = {
   'link-state.hello.sentence': '<n>{node}</n> 收到 <n>{neighbour}</n> 的 Hello，说明邻居仍然可达。',
   'link-state.hello-first.sentence':
     '<n>{node}</n> 发现了邻居 <n>{neighbour}</n>，对方的 Hello 中还没有列出 <n>{node}</n>。',
-  'link-state.hello-missing.sentence':
-    '<n>{neighbour}</n> 的 Hello 超时未到，<n>{node}</n> 在失效间隔结束前仍保留邻接关系。',
+  'link-state.hello-missing.sentence': '<n>{neighbour}</n> 的 Hello 超时未到，<n>{node}</n> 会一直等到失效间隔结束。',
   'link-state.hello-missing.why': '<v>静默时长</v>= <b>{silence}</b> s < 失效间隔 <b>{dead}</b> s',
   'link-state.dead.sentence': '<n>{node}</n> 在整个失效间隔内没有收到 <n>{neighbour}</n> 的 Hello，判定邻居失效。',
   'link-state.dead.why': '<v>静默时长</v>= <b>{silence}</b> s ≥ 失效间隔 <b>{dead}</b> s',
@@ -15,21 +14,21 @@ export const texts = {
   'link-state.hello-mismatch.why':
     '<v>Hello 间隔和失效间隔</v>= <b>{theirHello}</b> 秒和 <b>{theirDead}</b> 秒；自己的是 <b>{hello}</b> 秒和 <b>{dead}</b> 秒',
   'link-state.shut-down.sentence': '<n>{node}</n> 要停机了。它最后发出的 Hello 不列任何邻居，邻接关系随之结束。',
-  'link-state.one-way.sentence': '<n>{neighbour}</n> 的 Hello 里不再列出 <n>{node}</n>，邻接关系断开。',
+  'link-state.one-way.sentence': '<n>{neighbour}</n> 的 Hello 里不再列出 <n>{node}</n>，双向通信中断。',
   'link-state.copied.sentence': '交换机 <n>{node}</n> 把 <n>{from}</n> 的数据包复制给网段上的其他路由器。',
   'link-state.copied.why': '<v>副本</v>= <b>{count}</b> 份；目的地址 <b>{group}</b>',
   'link-state.not-for-us.sentence': '<n>{from}</n> 的数据包只发给指定路由器和备份指定路由器，<n>{node}</n> 将其忽略。',
   'link-state.elected.sentence':
     '<n>{node}</n> 认定 <n>{network}</n> 上的指定路由器是 <n>{designated}</n>，备份是 <n>{backup}</n>。',
   'link-state.elected.sentence_interim':
-    '<n>{node}</n> 认定 <n>{network}</n> 上的指定路由器是 <n>{designated}</n>，备份要等 <n>{designated}</n> 就任后才能确定。',
-  'link-state.elected.why': '<v>候选者</v>= <b>{candidates}</b> 台；优先级高者当选，相同则比路由器 ID',
-  'link-state.elected-self.sentence': '<n>{node}</n> 成为 <n>{network}</n> 的指定路由器，负责生成该网段的网络 LSA。',
+    '<n>{node}</n> 暂且把 <n>{designated}</n> 当作 <n>{network}</n> 上的指定路由器，备份尚未确定。',
+  'link-state.elected.why': '<v>路由器</v>= <b>{candidates}</b> 台；在任者留任，否则先比优先级，再比路由器 ID',
+  'link-state.elected-self.sentence': '<n>{node}</n> 担任 <n>{network}</n> 的指定路由器，负责生成该网段的网络 LSA。',
   'link-state.elected-self.why':
-    '<v>候选者</v>= <b>{candidates}</b> 台；优先级 <b>{priority}</b>；备份是 <b>{backup}</b>',
+    '<v>路由器</v>= <b>{candidates}</b> 台；优先级 <b>{priority}</b>；备份是 <b>{backup}</b>',
   'link-state.elected-backup.sentence':
-    '<n>{node}</n> 成为 <n>{network}</n> 的备份指定路由器，<n>{designated}</n> 失效时由它接替。',
-  'link-state.elected-backup.why': '<v>候选者</v>= <b>{candidates}</b> 台；优先级 <b>{priority}</b>',
+    '<n>{node}</n> 担任 <n>{network}</n> 的备份指定路由器，<n>{designated}</n> 失效时由它接替。',
+  'link-state.elected-backup.why': '<v>路由器</v>= <b>{candidates}</b> 台；优先级 <b>{priority}</b>',
   'link-state.elected-nobody.sentence':
     '<n>{network}</n> 上没有路由器有资格担任指定路由器，<n>{node}</n> 不在该网段建立邻接关系。',
   'link-state.elected-nobody.why': '<v>优先级</v>= 已发现的路由器都是 <b>0</b>',
@@ -40,7 +39,7 @@ export const texts = {
   'link-state.network-flush.why': '<v>老化时间</v>= <b>3600</b> s = MaxAge',
   'link-state.originate-designated.sentence':
     '<n>{node}</n> 重新通告到 <n>{network}</n> 的链路：那里的指定路由器换成了 <n>{designated}</n>。',
-  'link-state.originate-designated.why': '<v>序列号</v>= <b>{was}</b> + 1 = <b>{sequence}</b>；链路 <b>{links}</b> 条',
+  'link-state.originate-designated.why': '<v>序列号</v>= <b>{sequence}</b> > <b>{was}</b>；链路 <b>{links}</b> 条',
   'link-state.learn-network.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知 <n>{origin}</n> 上有哪些路由器。',
   'link-state.learn-network.why': '<v>network-LSA</v> 由 {by} 生成：<b>{links}</b> 台路由器；序列号 <b>{sequence}</b>',
   'link-state.learn-designated.sentence':
@@ -65,7 +64,7 @@ export const texts = {
   'link-state.database.sentence':
     '<n>{node}</n> 收到 <n>{from}</n> 的 LSA 头部列表；如果 <n>{from}</n> 缺少某些 LSA，就补发给它。',
   'link-state.database.why': '<v>LSA</v>= {from} 有 <b>{entries}</b> 个，还缺 <b>{lacking}</b> 个',
-  'link-state.database-again.sentence': '<n>{neighbour}</n> 没有确认收到 LSA 头部，<n>{node}</n> 重新发送。',
+  'link-state.database-again.sentence': '<n>{neighbour}</n> 在数据库交换中没有应答，<n>{node}</n> 重发了数据包。',
   'link-state.database-again.why': '<v>已等待</v>= <b>{wait}</b> s',
   'link-state.exchange-offered.sentence':
     '<n>{node}</n> 与 <n>{neighbour}</n> 建立了双向通信，并提议由自己主导数据库交换。',
@@ -95,31 +94,32 @@ export const texts = {
   'link-state.originate.sentence': '<n>{node}</n> 生成了第一个 LSA，列出自己的链路，并开始泛洪。',
   'link-state.originate.why':
     '<v>序列号</v>= <b>{sequence}</b>；链路 <b>{links}</b> 条；从 <b>{interfaces}</b> 个接口发出',
-  'link-state.originate-lost.sentence': '<n>{node}</n> 泛洪了新的 LSA：到 <n>{neighbour}</n> 的链路已断开。',
-  'link-state.originate-lost.why': '<v>序列号</v>= <b>{was}</b> + 1 = <b>{sequence}</b>；还剩链路 <b>{links}</b> 条',
+  'link-state.originate-lost.sentence': '<n>{node}</n> 生成了新的 LSA：到 <n>{neighbour}</n> 的链路已断开。',
+  'link-state.originate-lost.why':
+    '<v>序列号</v>= <b>{sequence}</b> > <b>{was}</b>；还剩链路 <b>{links}</b> 条；发给 <b>{interfaces}</b> 个邻居',
   'link-state.originate-gained.sentence': '<n>{node}</n> 泛洪了新的 LSA：新增到 <n>{neighbour}</n> 的链路。',
-  'link-state.originate-gained.why': '<v>序列号</v>= <b>{was}</b> + 1 = <b>{sequence}</b>；链路 <b>{links}</b> 条',
+  'link-state.originate-gained.why': '<v>序列号</v>= <b>{sequence}</b> > <b>{was}</b>；链路 <b>{links}</b> 条',
   'link-state.originate-again.sentence': '<n>{node}</n> 泛洪了新的 LSA，邻居与之前相同。',
-  'link-state.originate-again.why': '<v>序列号</v>= <b>{was}</b> + 1 = <b>{sequence}</b>；链路 <b>{links}</b> 条',
+  'link-state.originate-again.why': '<v>序列号</v>= <b>{sequence}</b> > <b>{was}</b>；链路 <b>{links}</b> 条',
   'link-state.originate-wait.sentence': '<n>{node}</n> 有变化要通告，但距上一个 LSA 不到 5 s，需要等待。',
   'link-state.originate-wait.why': '<v>等待</v>= <b>{wait}</b> s，直到满足 MinLSInterval = 5 s',
   'link-state.refresh.sentence': '<n>{node}</n> 在自己的 LSA 达到最大老化时间之前将其刷新。',
   'link-state.refresh.why': '<v>老化时间</v>= <b>{interval}</b> s，即 MaxAge = 3600 s 的一半',
   'link-state.flush.sentence': '<n>{node}</n> 的序列号已经用完，它要先从所有数据库中清除自己的 LSA。',
   'link-state.flush.why': '<v>序列号</v>= <b>{sequence}</b>，已是最大值',
-  'link-state.aged-out.sentence': '<n>{origin}</n> 的 LSA 一小时内没有刷新，<n>{node}</n> 将其清除。',
+  'link-state.aged-out.sentence': '关于 <n>{origin}</n> 的一个 LSA 一小时内没有刷新，<n>{node}</n> 将其清除。',
   'link-state.aged-out.why': '<v>老化时间</v>= <b>3600</b> s = MaxAge',
   'link-state.corrupted.sentence': '<n>{node}</n> 内存中的一条 LSA 与校验和不再相符，路由器重新启动。',
   'link-state.corrupted.why': '<v>老化时间</v>每到 CheckAge = <b>{interval}</b> s 的倍数就校验一次',
   'link-state.own-newer.sentence': '<n>{node}</n> 收到自己重启前发出的 LSA，需要改用更大的序列号。',
   'link-state.own-newer.why': '<v>序列号</v>= 下一个用 <b>{sequence}</b> + 1',
   'link-state.learn-first.sentence':
-    '<n>{node}</n> 从 <n>{from}</n> 得知 <n>{origin}</n> 的链路；如有其他邻居，就继续泛洪这个 LSA。',
+    '<n>{node}</n> 从 <n>{from}</n> 得知 <n>{origin}</n> 的链路，并按需继续泛洪这个 LSA。',
   'link-state.learn-first.why':
-    '<v>已知</v>= <b>{known}</b> 台路由器；{origin} 有 <b>{links}</b> 条链路；转发给 <b>{interfaces}</b> 个邻居',
+    '<v>已知</v>= <b>{known}</b> 个 LSA；{origin} 有 <b>{links}</b> 条链路；转发给 <b>{interfaces}</b> 个邻居',
   'link-state.learn-many.sentence':
-    '<n>{node}</n> 从 <n>{from}</n> 的一个数据包中收到 {count} 个新 LSA；如有其他邻居，就继续泛洪。',
-  'link-state.learn-many.why': '<v>此前已知</v>= <b>{known}</b> 台路由器；转发给 <b>{interfaces}</b> 个邻居',
+    '<n>{node}</n> 从 <n>{from}</n> 的一个数据包中收到 {count} 个新 LSA，并按需继续泛洪。',
+  'link-state.learn-many.why': '<v>此前已知</v>= <b>{known}</b> 个 LSA；转发给 <b>{interfaces}</b> 个邻居',
   'link-state.learn-lost.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知 <n>{origin}</n> 到 <n>{to}</n> 的链路断了。',
   'link-state.learn-lost.why':
     '<v>序列号</v>= <b>{sequence}</b> > <b>{was}</b>，序列号更大，是新版本；转发给 <b>{interfaces}</b> 个邻居',
@@ -134,36 +134,40 @@ export const texts = {
     '<n>{node}</n> 从 <n>{from}</n> 收到 <n>{origin}</n> 刷新后的 LSA，<n>{origin}</n> 的链路没有变化。',
   'link-state.learn-refresh.why': '<v>序列号</v>= <b>{sequence}</b> > <b>{was}</b>，但链路没有变',
   'link-state.learn-checksum.sentence':
-    '<n>{node}</n> 接受了 <n>{from}</n> 发来的 <n>{origin}</n> 的 LSA，其序列号与本地副本相同。',
+    '<n>{node}</n> 接受了 <n>{from}</n> 发来的关于 <n>{origin}</n> 的 LSA，其序列号与本地副本相同。',
   'link-state.learn-checksum.why': '<v>序列号</v>都是 <b>{sequence}</b>；校验和较大的算作较新',
   'link-state.learn-old.sentence':
-    '<n>{node}</n> 接受了 <n>{from}</n> 发来的 <n>{origin}</n> 的 LSA，尽管它并不比本地副本新。',
+    '<n>{node}</n> 接受了 <n>{from}</n> 发来的关于 <n>{origin}</n> 的 LSA，尽管它并不比本地副本新。',
   'link-state.learn-old.why': '<v>序列号</v>= <b>{sequence}</b> ≤ <b>{was}</b>；禁止这样做的规则已关闭',
-  'link-state.learn-flushed.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知 <n>{origin}</n> 的 LSA 已经失效。',
+  'link-state.learn-flushed.sentence':
+    '<n>{node}</n> 从 <n>{from}</n> 得知，一个关于 <n>{origin}</n> 的 LSA 已经失效。',
   'link-state.learn-flushed.why': '<v>老化时间</v>= <b>3600</b> s = MaxAge',
   'link-state.duplicate.sentence':
-    '<n>{node}</n> 已有 <n>{origin}</n> 的这个 LSA，只向 <n>{from}</n> 发送确认，不再泛洪。',
+    '<n>{node}</n> 已有关于 <n>{origin}</n> 的这个 LSA，只向 <n>{from}</n> 发送确认，不再泛洪。',
   'link-state.duplicate.why': '<v>序列号</v>= <b>{sequence}</b> = <b>{mine}</b>，版本相同',
   'link-state.implied-ack.sentence':
-    '<n>{node}</n> 正向 <n>{from}</n> 泛洪 <n>{origin}</n> 的 LSA，又从对方收到同一个 LSA，视为隐式确认。',
+    '<n>{node}</n> 正向 <n>{from}</n> 泛洪关于 <n>{origin}</n> 的 LSA，又从对方收到同一个 LSA，视为隐式确认。',
   'link-state.implied-ack.why': '<v>序列号</v>= <b>{sequence}</b> = <b>{mine}</b>，版本相同',
   'link-state.damaged.sentence':
-    '<n>{node}</n> 丢弃了 <n>{from}</n> 发来的 <n>{origin}</n> 的 LSA，因为校验和与内容不符。',
-  'link-state.older.sentence': '<n>{from}</n> 发来的 <n>{origin}</n> 的 LSA 是旧版本，<n>{node}</n> 把新版本发了回去。',
+    '<n>{node}</n> 丢弃了 <n>{from}</n> 发来的关于 <n>{origin}</n> 的 LSA，因为校验和与内容不符。',
+  'link-state.older.sentence':
+    '<n>{from}</n> 发来的关于 <n>{origin}</n> 的 LSA 是旧版本，<n>{node}</n> 把新版本发了回去。',
   'link-state.older.why': '<v>序列号</v>= <b>{sequence}</b> < 本地的 <b>{mine}</b>',
-  'link-state.early.sentence': '<n>{origin}</n> 的新 LSA 距上一个不到一秒，<n>{node}</n> 将其忽略。',
+  'link-state.early.sentence': '关于 <n>{origin}</n> 的新 LSA 距上一个不到一秒，<n>{node}</n> 将其忽略。',
   'link-state.early.why': '<v>序列号</v>= <b>{sequence}</b> > <b>{mine}</b>，但间隔小于 MinLSArrival = <b>1</b> s',
-  'link-state.ack.sentence': '<n>{neighbour}</n> 确认收到 <n>{node}</n> 发送的 LSA。',
+  'link-state.ack.sentence': '<n>{node}</n> 收到 <n>{neighbour}</n> 对 LSA 的确认。',
   'link-state.ack.why': '<v>已确认</v>= <b>{count}</b> 个；还有 <b>{waiting}</b> 个未确认',
   'link-state.ack-sent.sentence': '<n>{node}</n> 把延迟的确认合并成一个数据包，发给 <n>{neighbour}</n>。',
   'link-state.ack-sent.why': '<v>已确认</v>= <b>{count}</b> 个',
   'link-state.resend.sentence': '<n>{neighbour}</n> 尚未确认部分 LSA，<n>{node}</n> 进行重传。',
+  'link-state.resend.sentence_early': '<n>{node}</n> 发给 <n>{neighbour}</n> 的 LSA 都还没到重传的时候。',
   'link-state.resend.why': '<v>未确认</v>= <b>{waiting}</b> 个',
   'link-state.spf-scheduled.sentence': '<n>{node}</n> 的数据库有变化，将在 {delay} ms 后计算最短路径。',
   'link-state.spf-scheduled.why': '<v>延迟</v>= <b>{delay}</b> ms（退避：{backoff}）',
   'link-state.spf-same.sentence': '<n>{node}</n> 运行了 Dijkstra 算法，路由没有变化。',
   'link-state.spf-same.why': '<v>路由</v>= <b>{reached}</b> 条，变化 <b>0</b> 条',
-  'link-state.spf-first.sentence': '<n>{node}</n> 运行 Dijkstra 算法，生成了转发表，其中最远的路由器是 <n>{to}</n>。',
+  'link-state.spf-first.sentence':
+    '<n>{node}</n> 运行 Dijkstra 算法，生成了转发表，这次算到的路由器都不比 <n>{to}</n> 更远。',
   'link-state.spf-first.why':
     '<v>d({to})</v>= d({via}) + 代价 = <b>{distanceVia}</b> + <b>{cost}</b> = <b>{distance}</b>',
   'link-state.spf-gained.sentence': '<n>{node}</n> 重新计算路径：<n>{to}</n> 变为可达，共 {changed} 条路由变化。',
@@ -204,8 +208,10 @@ export const texts = {
   'link-state.field.removed': '删除',
   'link-state.field.added': '新增',
 
-  'link-state.timer.hello.next': '{node} 发出 Hello',
-  'link-state.timer.originate.next': '{node} 泛洪新的 LSA',
+  'link-state.timer.hello.next': '{node} 该发 Hello 了',
+  'link-state.timer.hello.sentence': '<n>{node}</n> 没有可用的接口，发不出 Hello。',
+  'link-state.timer.originate.next': '{node} 检查是否需要新的 LSA',
+  'link-state.timer.originate.sentence': '<n>{node}</n> 暂时没有新内容要通告。',
   'link-state.timer.refresh.next': '{node} 刷新自己的 LSA',
   'link-state.timer.age.next': '{node} 检查过期的 LSA',
   'link-state.timer.spf.next': '{node} 计算最短路径',
@@ -213,14 +219,14 @@ export const texts = {
   'link-state.timer.spf-learn.sentence': '网络可能仍在变化，<n>{node}</n> 改用较长的 SPF 延迟。',
   'link-state.timer.spf-holddown.next': '{node} 重置 SPF 退避',
   'link-state.timer.spf-holddown.sentence': '<n>{node}</n> 的数据库在抑制时间内没有变化，恢复使用初始 SPF 延迟。',
-  'link-state.timer.dead.next': '{node} 检查 {link} 上是否仍有 Hello',
-  'link-state.timer.database.next': '{node} 重新发送 LSA 头部',
+  'link-state.timer.dead.next': '{node} 检查邻居是否仍有 Hello',
+  'link-state.timer.database.next': '{node} 重发数据库交换的数据包',
   'link-state.timer.request.next': '{node} 再次请求缺少的 LSA',
   'link-state.timer.gather.next': '{node} 发送排队的 LSA',
   'link-state.timer.gather.sentence': '<n>{node}</n> 把排队的 LSA 从链路 {link} 成批发出。',
   'link-state.timer.wait.next': '{node} 在 {link} 上选举指定路由器',
   'link-state.timer.wait.sentence': '<n>{node}</n> 在 {link} 上等待了一个失效间隔，仍未发现指定路由器，于是开始选举。',
-  'link-state.timer.resend.next': '{node} 重传未确认的 LSA',
+  'link-state.timer.resend.next': '{node} 检查有没有要重传的 LSA',
   'link-state.timer.ack.next': '{node} 发出确认',
   'invariant.link-state.routes-optimal': '每条路由都是最短路径',
   'invariant.link-state.routes-optimal.violated': '有路由不是最短路径',

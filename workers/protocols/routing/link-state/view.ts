@@ -1,7 +1,7 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Version } from '../../../core/model/presentation/view.ts';
 import { nodes } from '../nodes.ts';
-import type { Lsa, Message } from './state.ts';
+import type { Lsa, Message, Request } from './state.ts';
 
 /**
  * An LSA's name and sequence number, which the page uses to draw how far the LSA has spread. The name includes the
@@ -39,6 +39,7 @@ export const linkStateAppearance: ProtocolAppearance<Message> = {
     },
     { id: 'return', fields: [], offered: ({ badge }) => badge === WITHDRAWN, request: () => ({ kind: 'return' }) },
   ],
+  requestText: (request) => (request as Request).kind,
   versionsIn: (message) => (message.kind === 'LinkStateUpdate' ? message.lsas.map(({ lsa }) => versionOfLsa(lsa)) : []),
   pseudocode: true,
   notes: {
@@ -158,7 +159,7 @@ export const linkStateAppearance: ProtocolAppearance<Message> = {
     'link-state.early': { weight: 49, slots: ['node', 'from', 'origin', 'sequence', 'mine', 'count'] },
     'link-state.ack': { weight: 14, slots: ['node', 'neighbour', 'count', 'waiting'] },
     'link-state.ack-sent': { weight: 13, slots: ['node', 'neighbour', 'count'] },
-    'link-state.resend': { weight: 55, slots: ['node', 'neighbour', 'waiting'] },
+    'link-state.resend': { weight: 55, slots: ['node', 'neighbour', 'waiting'], forms: { early: [] } },
     'link-state.spf-scheduled': { weight: 10, slots: ['node', 'delay', 'backoff'] },
     'link-state.spf-same': { weight: 35, slots: ['node', 'run', 'reached'] },
     'link-state.spf-first': {

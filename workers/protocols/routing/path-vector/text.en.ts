@@ -5,14 +5,14 @@ export const texts = {
   'path-vector.link.customer': 'customer of {node}',
   'path-vector.link.peers': 'peers',
   'path-vector.node.network': 'network',
-  'path-vector.start.sentence': '<n>{node}</n> sends its neighbours an Open message to start a session with each.',
+  'path-vector.start.sentence': '<n>{node}</n> sends an Open message on each working link, to start a session.',
   'path-vector.start.why': '<v>neighbours</v>= <b>{neighbours}</b>',
   'path-vector.open.sentence':
-    '<n>{node}</n> received an Open message from <n>{neighbour}</n>: their session starts, and they exchange routes.',
-  'path-vector.keepalive.sentence': '<n>{node}</n> sends its neighbours a Keepalive, so that their sessions stay up.',
+    '<n>{node}</n> received an Open message from <n>{neighbour}</n>: the session is open, and they can exchange routes.',
+  'path-vector.keepalive.sentence': 'A Keepalive of <n>{node}</n> is due in each open session, so that it stays up.',
   'path-vector.keepalive.why': '<v>open sessions</v>= <b>{neighbours}</b>',
   'path-vector.kept.sentence': '<n>{node}</n> received an update from <n>{from}</n>. Its best routes do not change.',
-  'path-vector.kept.why': '<v>destinations announced</v>= <b>{offers}</b>',
+  'path-vector.kept.why': '<v>destinations announced or withdrawn</v>= <b>{offers}</b>',
   'path-vector.resent.sentence': 'TCP on <n>{node}</n> sends the lost {message} to <n>{neighbour}</n> again.',
   'path-vector.resent.why': '<v>no acknowledgement</v>for <b>{waited}</b> ms; retransmission <b>{resent}</b>',
   'path-vector.early.sentence':
@@ -22,6 +22,7 @@ export const texts = {
   'path-vector.ceased.sentence':
     '<n>{node}</n> received a Cease from <n>{neighbour}</n>, and dropped all routes through that neighbour.',
   'path-vector.timer.hold.next': '{node} checks its hold timer',
+  'path-vector.timer.hold.sentence': '<n>{node}</n> checked its hold timer: no session has been silent for too long.',
   'path-vector.gap.sentence': '<n>{node}</n> is missing a message from <n>{neighbour}</n>, so it resets their session.',
   'path-vector.hold-expired.sentence':
     '<n>{node}</n> heard nothing from <n>{neighbour}</n> for {silence} s, and ended their session.',
@@ -51,11 +52,11 @@ export const texts = {
   'path-vector.choose-equal-path.sentence':
     'Two AS paths to <n>{to}</n> are equally long. <n>{node}</n> takes {path}: ties go to the lower neighbour name.',
   'path-vector.choose-equal-path.why': '<v>length</v>= <b>{cost}</b>, like <b>{other}</b>',
-  'path-vector.timer.keepalive.next': '{node} sends Keepalives',
+  'path-vector.timer.keepalive.next': 'Keepalives of {node} are due',
   'path-vector.timer.advertise.next': '{node} may send its next update',
   'path-vector.timer.advertise.sentence': 'The pause between two updates is over: <n>{node}</n> may send its next one.',
   'path-vector.panel.ways': 'Routes',
-  'path-vector.panel.ways.chosen': 'chosen ones in bold',
+  'path-vector.panel.ways.chosen': 'bold: chosen; pale: offered',
   'path-vector.column.path': 'AS path',
   'invariant.path-vector.settles': 'Routes do not oscillate',
   'invariant.path-vector.settles.violated': 'Routes oscillate',

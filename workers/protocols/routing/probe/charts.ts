@@ -21,6 +21,8 @@ type Seen = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly sent: number;
+  /** The probes sent before the sender last restarted, and so numbered from 1 again. */
+  readonly earlier: number;
   readonly lost: number;
   /** The last thing that was done to the network, until a probe has arrived in spite of it. */
   readonly action: Moment | null;
@@ -36,7 +38,18 @@ const [MARKS, OUTAGES] = [768, 96];
 const STREAMS = 12;
 
 function newStream(from: NodeId, to: NodeId): Seen {
-  return { from, to, sent: 0, lost: 0, action: null, failing: null, outages: none, arrivals: none, losses: none };
+  return {
+    from,
+    to,
+    sent: 0,
+    earlier: 0,
+    lost: 0,
+    action: null,
+    failing: null,
+    outages: none,
+    arrivals: none,
+    losses: none,
+  };
 }
 
 /** A stream is known from its first probe on, so it knows of no action before. */
@@ -65,7 +78,7 @@ function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): See
   if (event.input.kind === 'receive') {
     const { from, message, queueing, transmission, propagation } = event.input;
     if (node !== seen.to || from !== seen.from) return seen;
-    const { number } = message;
+    const number = seen.earlier + message.number;
     const arrivals = withNewest(seen.arrivals, [time, queueing + transmission + propagation], 2 * MARKS);
     const { failing, action } = seen;
     const isBack = failing !== null && number > failing.number;
@@ -80,7 +93,8 @@ function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): See
   const sent =
     node === seen.from &&
     effects.find((effect) => effect.kind === 'note' && effect.key === 'probe.sent' && effect.args['to'] === seen.to);
-  return sent && sent.kind === 'note' ? { ...seen, sent: Number(sent.args['number']) } : seen;
+  if (!sent || sent.kind !== 'note') return seen;
+  return { ...seen, sent: seen.sent + 1, earlier: seen.sent + 1 - Number(sent.args['number']) };
 }
 
 /** @param isOne it is the only stream, and needs no name */

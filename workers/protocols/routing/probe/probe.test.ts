@@ -46,6 +46,23 @@ describe('the stream', () => {
     expect(metric(done, 'probeThroughputKbps')).toBeCloseTo(1000, 6);
   });
 
+  const restarted = (node: string) =>
+    run(line({}, { count: 0 }), 195 * MILLISECOND, [
+      at(95 * MILLISECOND, { kind: 'crash', node }),
+      at(150 * MILLISECOND, { kind: 'restart', node }),
+    ]);
+
+  test('the timeline counts on when a restarted sender numbers its probes from 1 again', () => {
+    const done = restarted('a');
+    const { folds, world, worldView } = done.kernel;
+    const track = folds.chartReading(world, worldView).tracks!.find(({ id }) => id === 'probes')!;
+    expect(track.sums[0]!.args).toMatchObject({ sent: metric(done, 'probesSent') });
+  });
+
+  test('a restarted receiver does not report the probes of its earlier life as missing', () => {
+    expect(notes(restarted('c'), 'probe.gap').map(({ args }) => args['form'])).toEqual(['first']);
+  });
+
   test('what is lost, cut or taken by hand counts as lost, once', () => {
     const scenario = line();
     const packet = run(scenario, SECOND).events.flatMap(({ effects }) =>

@@ -43,7 +43,9 @@ export const probe: Protocol<Config, State, Message, Timer, never> = {
     const skipped = Math.max(0, number - state.expected);
     const silence = Math.round(Math.max(0, self.now - (state.lastAt ?? self.config.start)) / MILLISECOND);
     const args = { node: self.id, from, number, received: state.received + 1, skipped, silence };
-    self.note(gap ? 'probe.late' : skipped > 0 ? 'probe.gap' : 'probe.received', args);
+    // After a restart, the receiver cannot know which of the earlier probes arrived.
+    if (skipped > 0) self.note('probe.gap', state.lastAt === null ? { ...args, form: 'first' } : args);
+    else self.note(gap ? 'probe.late' : 'probe.received', args);
     const gaps =
       skipped === 0
         ? []

@@ -9,11 +9,14 @@ export const texts = {
   'probe.received.why': '<v>received</v>= <b>{received}</b> so far',
   'probe.gap.sentence':
     '<n>{node}</n> got no probe for {silence} ms. Now probe {number} has arrived, with {skipped} missing before it.',
+  'probe.gap.sentence_first':
+    '<n>{node}</n> received its first probe since it started: number {number}, from <n>{from}</n>.',
   'probe.gap.why': '<v>received</v>= <b>{received}</b> of <b>{number}</b> probes from {from} so far',
+  'probe.gap.why_first': '<v>earlier numbers</v>= <b>{skipped}</b>',
   'probe.late.sentence': '<n>{node}</n> received probe {number} from <n>{from}</n> out of order, after later probes.',
   'probe.late.why': '<v>received</v>= <b>{received}</b> so far',
   'probe.duplicate.sentence':
-    '<n>{node}</n> received probe {number} from <n>{from}</n> again and counted it as a duplicate.',
+    '<n>{node}</n> counted probe {number} as a duplicate: it is a copy or very late, or <n>{from}</n> has restarted its numbering.',
   'probe.panel': 'Probes at this node',
   'probe.field.sent': 'sent',
   'probe.field.received': 'received',
@@ -22,7 +25,7 @@ export const texts = {
   'metric.probesSent': 'Probes sent',
   'metric.probesReceived': 'Probes received',
   'metric.probesLost': 'Probes lost',
-  'metric.probesDuplicated': 'Probes received twice',
+  'metric.probesDuplicated': 'Probes with a repeated number',
   'metric.probeDelayMeanMs': 'Mean delay of probes (ms)',
   'metric.probeDelayMaxMs': 'Largest delay of a probe (ms)',
   'metric.probeThroughputKbps': 'Probe throughput (kb/s)',

@@ -11,7 +11,11 @@ export const probeAppearance: ProtocolAppearance<Message> = {
   notes: {
     'probe.sent': { weight: 5, slots: ['node', 'to', 'number', 'size'] },
     'probe.received': { weight: 6, slots: ['node', 'from', 'number', 'received', 'skipped', 'silence'] },
-    'probe.gap': { weight: 86, slots: ['node', 'from', 'number', 'received', 'skipped', 'silence'] },
+    'probe.gap': {
+      weight: 86,
+      slots: ['node', 'from', 'number', 'received', 'skipped', 'silence'],
+      forms: { first: [] },
+    },
     'probe.late': { weight: 25, slots: ['node', 'from', 'number', 'received', 'skipped', 'silence'] },
     'probe.duplicate': { weight: 40, slots: ['node', 'from', 'number'] },
   },

@@ -12,13 +12,13 @@ export const besideRip = routingScenario({
     en: {
       title: 'OSPF vs RIP: convergence after the same cut',
       watch:
-        'A sends to B via C until C–B is cut at 60 s. With OSPF (link-state) every router learns of the cut and recomputes its routes. With RIP (distance-vector), A knows only what its neighbours advertise, and D advertises its routes only every 30 s.',
+        'A sends to B via C until C–B is cut at 60 s. With OSPF (link-state) every router learns of the cut and recomputes its routes. With RIP (distance-vector), A knows only what its neighbours advertise, and D, whose routes do not change, advertises them only every 30 s.',
       try: 'Compare for how long probes are lost. Then cut A–C instead, in both runs.',
     },
     zh: {
       title: 'OSPF 与 RIP：同一处断线，谁先收敛',
       watch:
-        'A 经过 C 给 B 发数据，直到 C–B 在 60 s 时被切断。用 OSPF（链路状态）时，每台路由器都会得知链路故障并重新计算。用 RIP（距离向量）时，A 只知道邻居通告的距离，而 D 每 30 s 才通告一次。',
+        'A 经过 C 给 B 发数据，直到 C–B 在 60 s 时被切断。用 OSPF（链路状态）时，每台路由器都会得知链路故障并重新计算。用 RIP（距离向量）时，A 只知道邻居通告的距离，而 D 的路由没有变化，每 30 s 才通告一次。',
       try: '比较丢包持续了多久。再改为在两次运行里切断 A–C。',
     },
   },

@@ -17,13 +17,13 @@ export const countToInfinity = routingScenario({
       title: 'RIP: counting to infinity',
       watch:
         'C is cut off, but A advertises its old route to C before B can report the failure. B accepts it, although it leads through B itself, so both count up to 16. In run B, poisoned reverse prevents this.',
-      try: 'Step forward after the cut and read the distances beside the routers: the count ends at 16, which means infinity. What if infinity is 8?',
+      try: 'Step forward after the cut and read the distances beside the routers: the count ends at 16, which means infinity (∞). What if infinity is 8?',
     },
     zh: {
       title: 'RIP：无穷计数',
       watch:
         'C 被切断后，B 还没来得及通告故障，A 就通告了自己到 C 的旧路由。这条路由其实经过 B，B 却采用了，于是两者的距离交替增加到 16。运行 B 启用了毒性逆转，不会出现这种情况。',
-      try: '断线之后单步前进，看路由器旁边的距离：数到 16 就停，因为 16 代表无穷大。如果无穷大是 8 呢？',
+      try: '断线之后单步前进，看路由器旁边的距离：数到 16 就停，因为 16 代表无穷大（∞）。如果无穷大是 8 呢？',
     },
   },
   suggestion: { set: { infinity: 8 }, expect: ['convergenceTimeMs < 0.7 * before'] },

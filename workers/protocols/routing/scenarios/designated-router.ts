@@ -36,13 +36,13 @@ export const designatedRouter = routingScenario({
     en: {
       title: 'OSPF: electing a designated router',
       watch:
-        'Five routers share one Ethernet segment. They elect a designated router (DR) and a backup (BDR), and exchange databases only with those two. At 20 s the DR is switched off, and the backup takes its place.',
+        'Five routers share one Ethernet segment. They elect a designated router (DR) and a backup (BDR), and exchange databases only with those two. At 20 s the DR is switched off, and the backup takes its place. “10 / 0” is the cost onto the segment and off it.',
       try: 'R1 is neither DR nor BDR: how many of its neighbours are “Full”, and how many stay at “2-Way”?',
     },
     zh: {
       title: 'OSPF：选举指定路由器',
       watch:
-        '五台路由器接在同一个以太网段上。它们选出指定路由器（DR）和备份（BDR），只和这两台交换数据库。20 s 时 DR 关机，由备份接替。',
+        '五台路由器接在同一个以太网段上。它们选出指定路由器（DR）和备份（BDR），只和这两台交换数据库。20 s 时 DR 关机，由备份接替。“10 / 0”是进入和离开网段的代价。',
       try: 'R1 既不是 DR 也不是 BDR：它有几个邻居处于“Full”，几个停在“2-Way”？',
     },
   },

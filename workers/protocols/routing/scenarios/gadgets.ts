@@ -76,14 +76,14 @@ export const undecidedGadget = gadget(
     en: {
       title: 'BGP: two policies, two stable outcomes',
       watch:
-        'To reach 0, network 1 prefers the route through 2, and 2 the route through 1. Only one of them gets its preferred route, depending on whose update arrives first.',
-      try: 'Network 2 gets its preferred route. Run it with another seed: which one gets it now?',
+        'To reach 0, network 1 prefers the route through 2, and 2 the route through 1. At first both take it, which is a forwarding loop. Only one keeps it, depending on whose next update arrives first.',
+      try: 'Network 2 keeps its preferred route. Run it with another seed: which one keeps it now?',
     },
     zh: {
       title: 'BGP：两条策略，两种稳定结果',
       watch:
-        '去往 0 时，网络 1 优先选经过 2 的路由，网络 2 优先选经过 1 的路由。两者只能满足一个，取决于谁的更新先到达。',
-      try: '这一次是网络 2 用上了自己偏好的路由。换一个种子再运行：这回是谁？',
+        '去往 0 时，网络 1 优先选经过 2 的路由，网络 2 优先选经过 1 的路由。起初双方都选了它，形成转发环路。最终只有一方能保住，取决于谁的下一次更新先到达。',
+      try: '这一次是网络 2 保住了自己偏好的路由。换一个种子再运行：这回是谁？',
     },
   },
   [

@@ -24,7 +24,7 @@ export const loopOfThree = routingScenario({
   },
   suggestion: {
     label: { en: 'Let the message arrive', zh: '让这条消息送达' },
-    without: ['cut-B-C'],
+    without: ['cut-B-C', 'mend-B-C'],
     expect: ['convergenceTimeMs < 0.5 * before'],
   },
   nodes: (

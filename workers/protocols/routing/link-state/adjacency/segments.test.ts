@@ -34,6 +34,11 @@ describe('five routers on a shared segment (RFC 2328, sections 9 and 10.4)', () 
     expect(phases(done, 'R5')).toEqual(['R1 Full', 'R2 Full', 'R3 Full', 'R4 Full']);
   });
 
+  test('13.3 (3): a router that got an LSA from the designated router says that it told nobody', () => {
+    const learnt = notes(done, 'link-state.learn-first').filter(({ node }) => node === 'R1');
+    expect(new Set(learnt.map(({ args }) => args['interfaces']))).toEqual(new Set([0]));
+  });
+
   test('12.4.2: the designated router tells who is on the segment, and 12.4.1.2: everybody names it in the own link', () => {
     const { database } = stateOf(done, 'R1');
     expect(findLsaRecord(database, 'LAN R5')?.copy.lsa.links.map(({ neighbour }) => neighbour)).toEqual([
