@@ -31,7 +31,7 @@ export const texts = {
   'link-state.elected.sentence_interim':
     'For now, <n>{node}</n> takes <n>{designated}</n> for the designated router on <n>{network}</n>. The backup is not settled.',
   'link-state.elected.why':
-    '<v>routers</v>= <b>{candidates}</b>; a router keeps its role; else the highest priority wins, then the highest router ID',
+    '<v>routers</v>= <b>{candidates}</b>; roles are kept; else the highest priority wins, then router ID',
   'link-state.elected-self.sentence':
     '<n>{node}</n> is the designated router on <n>{network}</n>: it originates the segment’s network-LSA.',
   'link-state.elected-self.why':
@@ -41,7 +41,6 @@ export const texts = {
   'link-state.elected-backup.why': '<v>routers</v>= <b>{candidates}</b>; priority <b>{priority}</b>',
   'link-state.elected-nobody.sentence':
     'No router on <n>{network}</n> is eligible as the designated router, so <n>{node}</n> forms no adjacency there.',
-  'link-state.elected-nobody.why': '<v>priority</v>= <b>0</b> for all routers heard',
   'link-state.network.sentence':
     'As the designated router, <n>{node}</n> announced which routers are on <n>{network}</n>.',
   'link-state.network.why': '<v>network-LSA</v>: routers <b>{links}</b>; sequence <b>{sequence}</b>',
@@ -79,7 +78,7 @@ export const texts = {
     '<n>{node}</n> received the LSA headers of <n>{from}</n>, and replies with any LSAs that <n>{from}</n> lacks.',
   'link-state.database.why': '<v>LSAs</v>= <b>{entries}</b> at {from}, which lacks <b>{lacking}</b>',
   'link-state.database-again.sentence':
-    '<n>{neighbour}</n> has not answered in the database exchange, so <n>{node}</n> sent its packet again.',
+    '<n>{neighbour}</n> has not answered, so <n>{node}</n> repeats a packet of the database exchange.',
   'link-state.database-again.why': '<v>waited</v>= <b>{wait}</b> s',
   'link-state.exchange-offered.sentence':
     '<n>{node}</n> has two-way contact with <n>{neighbour}</n>, and offered to be the master of the database exchange.',
@@ -91,7 +90,6 @@ export const texts = {
   'link-state.exchange.why': '<v>state</v>= <b>Exchange</b>; LSAs to describe: <b>{entries}</b>',
   'link-state.exchange-anew.sentence':
     'The database exchange of <n>{node}</n> and <n>{neighbour}</n> got out of step, so they start it again.',
-  'link-state.exchange-anew.why': '<v>state</v>= back to <b>ExStart</b>',
   'link-state.described.sentence':
     '<n>{neighbour}</n> told <n>{node}</n> which LSAs it has. <n>{node}</n> notes those that it lacks.',
   'link-state.described.why': '<v>headers</v>= <b>{entries}</b>; missing or older at {node}: <b>{lacking}</b>',
@@ -112,7 +110,7 @@ export const texts = {
     '<n>{node}</n> sets the advertised cost of all its links to the maximum, so that others route around it.',
   'link-state.withdrawn.why': '<v>cost</v>= <b>{cost}</b> = MaxLinkMetric',
   'link-state.withdrawn.sentence_back':
-    '<n>{node}</n> restores the advertised costs of its links, so that paths may lead through it again.',
+    '<n>{node}</n> restores the advertised costs of its links, so that others route through it again.',
   'link-state.withdrawn.why_back': '<v>cost</v>= as configured on each link',
   'link-state.originate.sentence': '<n>{node}</n> originated its first LSA, which lists its links, and flooded it.',
   'link-state.originate.why':
@@ -131,13 +129,11 @@ export const texts = {
   'link-state.refresh.why': '<v>age</v>= <b>{interval}</b> s, half of MaxAge = 3600 s',
   'link-state.flush.sentence':
     '<n>{node}</n> has used its last sequence number, so it flushes its LSA from all databases.',
-  'link-state.flush.why': '<v>sequence</v>= <b>{sequence}</b>, the highest possible',
   'link-state.aged-out.sentence':
     'An LSA about <n>{origin}</n> was not refreshed for an hour, so <n>{node}</n> flushes it.',
   'link-state.aged-out.why': '<v>age</v>= <b>3600</b> s = MaxAge',
   'link-state.corrupted.sentence':
     'An LSA in the memory of <n>{node}</n> no longer matches its checksum, so the router restarts.',
-  'link-state.corrupted.why': 'checked whenever <v>age</v> is a multiple of CheckAge = <b>{interval}</b> s',
   'link-state.own-newer.sentence':
     '<n>{node}</n> received its own LSA from before its restart, so its next LSA needs a higher sequence number.',
   'link-state.own-newer.why': '<v>sequence</v>= <b>{sequence}</b> + 1 for the next one',
@@ -191,8 +187,7 @@ export const texts = {
   'link-state.ack-sent.sentence': '<n>{node}</n> sent <n>{neighbour}</n> its delayed acknowledgements in one packet.',
   'link-state.ack-sent.why': '<v>acknowledged</v>= <b>{count}</b>',
   'link-state.resend.sentence': '<n>{neighbour}</n> has not acknowledged some LSAs, so <n>{node}</n> sent them again.',
-  'link-state.resend.sentence_early':
-    'No LSA that <n>{node}</n> sent to <n>{neighbour}</n> is due to be sent again yet.',
+  'link-state.resend.sentence_early': '<n>{node}</n> has no LSA to send <n>{neighbour}</n> again yet.',
   'link-state.resend.why': '<v>not acknowledged</v>= <b>{waiting}</b>',
   'link-state.spf-scheduled.sentence':
     'The database of <n>{node}</n> changed. It will compute its shortest paths in {delay} ms.',
@@ -263,8 +258,6 @@ export const texts = {
   'link-state.timer.gather.next': '{node} sends the collected LSAs',
   'link-state.timer.gather.sentence': '<n>{node}</n> sent the LSAs queued for the link {link} in one batch.',
   'link-state.timer.wait.next': '{node} chooses a designated router on {link}',
-  'link-state.timer.wait.sentence':
-    '<n>{node}</n> has waited on {link} for the dead interval and heard of no designated router, so it holds the election.',
   'link-state.timer.resend.next': '{node} looks for LSAs to send again',
   'link-state.timer.ack.next': '{node} sends its acknowledgements',
   'invariant.link-state.routes-optimal': 'Every route is a shortest path',
@@ -286,7 +279,7 @@ export const texts = {
   'invariant.link-state.grows-older': 'An LSA is older after each link',
   'invariant.link-state.grows-older.violated': 'An LSA did not age on a link',
   'invariant.link-state.grows-older.broken':
-    '<n>{node}</n> received an LSA of <n>{origin}</n> with age {age}. Its age does not increase, so it would never be removed.',
+    '<n>{node}</n> received an LSA of <n>{origin}</n> with age {age}. It would never be removed.',
   'invariant.link-state.awaits-acknowledgement': 'What is flooded is sent until acknowledged',
   'invariant.link-state.awaits-acknowledgement.violated': 'An unacknowledged LSA was given up',
   'invariant.link-state.awaits-acknowledgement.broken':

@@ -31,7 +31,6 @@ export const texts = {
   'link-state.elected-backup.why': '<v>路由器</v>= <b>{candidates}</b> 台；优先级 <b>{priority}</b>',
   'link-state.elected-nobody.sentence':
     '<n>{network}</n> 上没有路由器有资格担任指定路由器，<n>{node}</n> 不在该网段建立邻接关系。',
-  'link-state.elected-nobody.why': '<v>优先级</v>= 已发现的路由器都是 <b>0</b>',
   'link-state.network.sentence': '<n>{node}</n> 作为指定路由器，通告 <n>{network}</n> 上有哪些路由器。',
   'link-state.network.why': '<v>network-LSA</v>：<b>{links}</b> 台路由器；序列号 <b>{sequence}</b>',
   'link-state.network-flush.sentence':
@@ -73,7 +72,6 @@ export const texts = {
   'link-state.exchange.sentence_follows': '<n>{neighbour}</n> 的路由器 ID 更大，<n>{node}</n> 让它主导数据库交换。',
   'link-state.exchange.why': '<v>状态</v>= <b>Exchange</b>；要描述的 LSA 有 <b>{entries}</b> 个',
   'link-state.exchange-anew.sentence': '<n>{node}</n> 和 <n>{neighbour}</n> 的数据库交换失去同步，重新开始。',
-  'link-state.exchange-anew.why': '<v>状态</v>= 回到 <b>ExStart</b>',
   'link-state.described.sentence':
     '<n>{neighbour}</n> 告诉 <n>{node}</n> 自己有哪些 LSA，<n>{node}</n> 记下其中缺少的。',
   'link-state.described.why': '<v>LSA 头部</v>= <b>{entries}</b> 个；{node} 没有或版本较旧的有 <b>{lacking}</b> 个',
@@ -106,11 +104,9 @@ export const texts = {
   'link-state.refresh.sentence': '<n>{node}</n> 在自己的 LSA 达到最大老化时间之前将其刷新。',
   'link-state.refresh.why': '<v>老化时间</v>= <b>{interval}</b> s，即 MaxAge = 3600 s 的一半',
   'link-state.flush.sentence': '<n>{node}</n> 的序列号已经用完，它要先从所有数据库中清除自己的 LSA。',
-  'link-state.flush.why': '<v>序列号</v>= <b>{sequence}</b>，已是最大值',
   'link-state.aged-out.sentence': '关于 <n>{origin}</n> 的一个 LSA 一小时内没有刷新，<n>{node}</n> 将其清除。',
   'link-state.aged-out.why': '<v>老化时间</v>= <b>3600</b> s = MaxAge',
   'link-state.corrupted.sentence': '<n>{node}</n> 内存中的一条 LSA 与校验和不再相符，路由器重新启动。',
-  'link-state.corrupted.why': '<v>老化时间</v>每到 CheckAge = <b>{interval}</b> s 的倍数就校验一次',
   'link-state.own-newer.sentence': '<n>{node}</n> 收到自己重启前发出的 LSA，需要改用更大的序列号。',
   'link-state.own-newer.why': '<v>序列号</v>= 下一个用 <b>{sequence}</b> + 1',
   'link-state.learn-first.sentence':
@@ -225,7 +221,6 @@ export const texts = {
   'link-state.timer.gather.next': '{node} 发送排队的 LSA',
   'link-state.timer.gather.sentence': '<n>{node}</n> 把排队的 LSA 从链路 {link} 成批发出。',
   'link-state.timer.wait.next': '{node} 在 {link} 上选举指定路由器',
-  'link-state.timer.wait.sentence': '<n>{node}</n> 在 {link} 上等待了一个失效间隔，仍未发现指定路由器，于是开始选举。',
   'link-state.timer.resend.next': '{node} 检查有没有要重传的 LSA',
   'link-state.timer.ack.next': '{node} 发出确认',
   'invariant.link-state.routes-optimal': '每条路由都是最短路径',
@@ -247,7 +242,7 @@ export const texts = {
   'invariant.link-state.grows-older': 'LSA 每经过一条链路，年龄都会增加',
   'invariant.link-state.grows-older.violated': 'LSA 经过链路后没有变老',
   'invariant.link-state.grows-older.broken':
-    '<n>{node}</n> 收到 <n>{origin}</n> 的 LSA，老化时间为 {age}。老化时间不增加，这个 LSA 就永远不会被清除。',
+    '<n>{node}</n> 收到 <n>{origin}</n> 的 LSA，老化时间为 {age}。这个 LSA 永远不会被清除。',
   'invariant.link-state.awaits-acknowledgement': '泛洪的 LSA 在确认之前会重发',
   'invariant.link-state.awaits-acknowledgement.violated': '未被确认的 LSA 不再重发',
   'invariant.link-state.awaits-acknowledgement.broken':

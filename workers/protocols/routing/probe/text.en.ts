@@ -16,7 +16,7 @@ export const texts = {
   'probe.late.sentence': '<n>{node}</n> received probe {number} from <n>{from}</n> out of order, after later probes.',
   'probe.late.why': '<v>received</v>= <b>{received}</b> so far',
   'probe.duplicate.sentence':
-    '<n>{node}</n> counted probe {number} as a duplicate: it is a copy or very late, or <n>{from}</n> has restarted its numbering.',
+    '<n>{node}</n> counted probe {number} as a duplicate: a copy, very late, or <n>{from}</n> has restarted.',
   'probe.panel': 'Probes at this node',
   'probe.field.sent': 'sent',
   'probe.field.received': 'received',

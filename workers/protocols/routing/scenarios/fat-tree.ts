@@ -21,13 +21,12 @@ export const fatTree = routingScenario({
     en: {
       title: 'Fat tree: ECMP in a data centre',
       watch:
-        'The network of a data centre: between two pods (a11, a12, e11 and e12 form one) there are four paths of equal cost. A hash of sender and receiver chooses one for each stream.',
+        'Between two pods (a11, a12, e11 and e12 form one) there are four paths of equal cost. A hash of sender and receiver chooses one for each stream.',
       try: 'Do all four core switches carry traffic? Crash c1, and see which of the others takes over.',
     },
     zh: {
       title: '胖树：数据中心里的等价多路径',
-      watch:
-        '数据中心的网络：两个 Pod（如 a11、a12、e11、e12 构成一个）之间有四条等价路径。每一路数据流走哪条，由发送方和接收方的哈希值决定。',
+      watch: '两个 Pod（如 a11、a12、e11、e12）之间有四条等价路径。每一路数据流走哪条，由发送方和接收方的哈希值决定。',
       try: '四台核心交换机都有流量吗？让 c1 崩溃，看其余哪一台接手。',
     },
   },

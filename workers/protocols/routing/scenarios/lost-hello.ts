@@ -11,13 +11,13 @@ export const lostHello = routingScenario({
     en: {
       title: 'OSPF: missing Hellos reveal a failure',
       watch:
-        'These routers detect a failed link only by missing Hellos. One Hello is lost at 20 s: nothing happens. At 32 s C–B is cut, and C gives up on its neighbour only after 40 s without a Hello. In run B, Hellos come every second, and 4 s of silence are enough.',
+        'These routers detect a failed link only by missing Hellos. One Hello is lost at 20 s: nothing happens. At 32 s C–B is cut, and C gives up on its neighbour only after 40 s without a Hello. In run B, Hellos come every second, and C waits 4 s.',
       try: 'Compare for how long probes are lost in both runs. Then let the routers of run A wait only 20 s for a Hello: what do they gain, and what do they risk?',
     },
     zh: {
       title: 'OSPF：靠 Hello 超时发现故障',
       watch:
-        '这些路由器只能靠 Hello 超时发现链路故障。20 s 时丢了一个 Hello，什么也没发生。32 s 时 C–B 被切断，C 要等 40 s 收不到 Hello，才判定这个邻居失效。运行 B 中，Hello 每秒发一次，4 s 收不到就判定失效。',
+        '这些路由器只能靠 Hello 超时发现链路故障。20 s 时丢了一个 Hello，什么也没发生。32 s 时 C–B 被切断，C 要等 40 s 收不到 Hello，才判定这个邻居失效。运行 B 中，Hello 每秒发一次，C 只等 4 s。',
       try: '比较两次运行里丢包持续了多久。再让运行 A 的路由器等 Hello 最多只等 20 s：好处是什么，风险又是什么？',
     },
   },

@@ -16,7 +16,7 @@ export const nsfnet = routingScenario({
     en: {
       title: 'OSPF: NSFNET survives any single failure',
       watch:
-        'NSFNET around 1991, as it is commonly drawn: 14 routers and 21 T1 lines. If any one router or line fails, all others still reach each other.',
+        'NSFNET around 1991, as commonly drawn: 14 routers and 21 T1 lines. If any one router or line fails, all others still reach each other.',
       try: 'Crash Houston (TX). See which routers detect it, which learn of it from others, and how San Diego (CA2) then reaches Atlanta (GA).',
     },
     zh: {
