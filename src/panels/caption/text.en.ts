@@ -63,7 +63,7 @@ export const texts = {
   'caption.try.moment': 'Go to that moment',
   'caption.unfold': 'Read all',
   'caption.why': 'Why?',
-  'caption.drop.loss': '{message} for <n>{to}</n> is lost on {link}: the link loses some packets at random.',
+  'caption.drop.loss': '{message} for <n>{to}</n> is lost on {link}, because of the link’s loss rate.',
   'caption.drop.loss.why': '<v>loss</v>= <b>{loss}</b> of all packets; this one got {position} of the way',
   'caption.drop.cut': '{message} for <n>{to}</n> reaches <h>the cut</h> in {link} and is lost.',
   'caption.drop.cut.why': '<v>cut</v>= <b>{position}</b> of the way',

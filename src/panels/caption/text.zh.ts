@@ -60,7 +60,7 @@ export const texts = {
   'caption.try.moment': '跳到那一刻',
   'caption.unfold': '展开',
   'caption.why': '为什么？',
-  'caption.drop.loss': '发给 <n>{to}</n> 的 {message} 在 {link} 上丢失：这条链路会随机丢包。',
+  'caption.drop.loss': '发给 <n>{to}</n> 的 {message} 在 {link} 上丢失：这条链路设有丢包率。',
   'caption.drop.loss.why': '<v>丢包率</v>= <b>{loss}</b>；这个包在全程的 {position} 处丢失',
   'caption.drop.cut': '发给 <n>{to}</n> 的 {message} 在 {link} 的<h>切口</h>处丢失。',
   'caption.drop.cut.why': '<v>切口</v>= 全程的 <b>{position}</b> 处',
