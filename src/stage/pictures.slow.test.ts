@@ -192,3 +192,9 @@ test('among regions, a link of the default latency has a label too', async () =>
   const { labels } = await arrange(scenario, takeFrames(scenario)[0]!, stages[0]!, true);
   expect(new Set(labels.costs.map(({ text }) => text))).toEqual(new Set(['1 ms', '80 ms']));
 });
+
+test('of the like links between two regions, at most two have a label', async () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'system-raft-regions')!;
+  const { labels } = await arrange(scenario, takeFrames(scenario)[0]!, stages[0]!, true);
+  expect(labels.costs.filter(({ text }) => text === '80 ms').length).toBeLessThanOrEqual(3 * 2);
+});

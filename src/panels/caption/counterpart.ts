@@ -104,7 +104,8 @@ function phraseOf(run: string, event: TapeEvent): Sentence | null {
   const note = heaviestNote(event)?.note;
   const each = note && noteKindOf(note.key)?.each;
   if (!note || each === undefined) return null;
-  const others = event.view?.choice?.among ?? [];
+  // A candidate may have been drawn twice.
+  const others = [...new Set(event.view?.choice?.among)];
   const named = `${note.key}.each.${String(note.args[each])}`;
   const key = others.length === 0 && hasText(`${named}.alone`) ? `${named}.alone` : named;
   return hasText(key) && hasText(`${note.key}.both`)

@@ -4,5 +4,5 @@ export const texts = {
   'beside.itself.how': '然后在其中一次运行中更改任意设置',
   'beside.value': '{setting}：{value}',
   'beside.same': '两次运行在相同时刻收到相同的请求。',
-  'beside.closed': '闭环：客户端收到答复后才发下一个请求，因此两次运行收到的请求不会相同。',
+  'beside.closed': '客户端等到答复才再发，两次运行收到的请求不同。',
 } as const;

@@ -52,7 +52,7 @@ export const texts = {
   'caption.did.request': '<h>{who}</h> sent a request to {process} on <n>{node}</n>: {request}.{later}',
   'caption.did.set': '<h>{who}</h> set the {setting} to <b>{value}</b>.{later}',
   'caption.did.set-of': '<h>{who}</h> set the {setting} of <n>{node}</n> to <b>{value}</b>.{later}',
-  'caption.did.configure': '<h>{who}</h> set {set} for {process}.{later}',
+  'caption.did.configure': '<h>{who}</h> set {set} for {target}.{later}',
 
   'action.cut': 'Cut {link}',
   'action.cut-one-way': 'Cut {link}, from {from} only',

@@ -44,7 +44,7 @@ export const texts = {
   'caption.did.request': '<h>{who}</h>向 <n>{node}</n> 上的 {process} 发出请求：{request}。{later}',
   'caption.did.set': '<h>{who}</h>把{setting}设为 <b>{value}</b>。{later}',
   'caption.did.set-of': '<h>{who}</h>把 <n>{node}</n> 的{setting}设为 <b>{value}</b>。{later}',
-  'caption.did.configure': '<h>{who}</h>给 {process} 设定了 {set}。{later}',
+  'caption.did.configure': '<h>{who}</h>给 {target} 设定了 {set}。{later}',
 
   'action.cut': '切断 {link}',
   'action.cut-one-way': '切断 {link} 从 {from} 发出的方向',

@@ -18,6 +18,8 @@ const PHONE_WIDTH = 430;
 const PHONE_HEIGHT = 280;
 /** Beside a disc stand its role, its log and a few words (px). */
 const BLOCK_ROOM = 200;
+/** The key in the lower left corner, and the margin of a region beside it (px). */
+const KEY_ROOM = 284;
 
 /** Whether a stage, such as half of one above a drawer, has no room for roles and logs beside its discs. */
 export function isCramped({ width, height }: Size): boolean {
@@ -74,7 +76,8 @@ export function insetsOf(scene: Scene, size: Size, search: SearchView | null): I
 function regionInsets({ width, height }: Size): Insets {
   const narrow = width < ROOMY_WIDTH;
   const side = narrow ? 38 : Math.min(BLOCK_ROOM + 30, width / 5);
-  return { top: height < PHONE_HEIGHT ? 72 : narrow ? 108 : 122, right: side, bottom: narrow ? 44 : 64, left: side };
+  const left = narrow ? side : Math.min(KEY_ROOM, width / 5);
+  return { top: height < PHONE_HEIGHT ? 72 : 122, right: side, bottom: narrow ? 44 : 64, left };
 }
 
 function plainInsets(scene: Scene, size: Size): Insets {

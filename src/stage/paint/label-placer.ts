@@ -73,7 +73,7 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
   });
   const allAlike = states.every(({ state }) => state.directions.every((direction) => direction.cost === 1));
   const hasRegions = scene.nodes.some(({ spec }) => spec.region);
-  return states.flatMap(({ link, state }) => {
+  const prices = states.flatMap(({ link, state }) => {
     // A cut link costs nothing, and what is being tried has its cost in the sum.
     if (cutOf(state)?.oneWay === null || appearance.search?.classOfLink(link.spec.id) === 'trying') return [];
     const loss = Math.max(...state.directions.map((direction) => direction.loss));
@@ -88,6 +88,21 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
     const text = parts.filter((part) => part !== '').join(' | ');
     return text ? [{ link, text, strong: appearance.isOnWay(link.spec.id) }] : [];
   });
+  return hasRegions ? withoutRepeats(scene, prices) : prices;
+}
+
+/** Where all links between two regions read the same, the first and the last say it: the others would crowd the stage. */
+function withoutRepeats({ nodes }: Scene, prices: readonly Price[]): readonly Price[] {
+  const regions = new Map(nodes.map(({ spec }) => [spec.id, spec.region]));
+  const pairs = new Map<string, Price[]>();
+  for (const price of prices) {
+    const [from, to] = price.link.spec.ends.map((end) => regions.get(end) ?? end).sort();
+    const key = JSON.stringify(from === to ? price.link.spec.id : [from, to]);
+    pairs.set(key, [...(pairs.get(key) ?? []), price]);
+  }
+  return [...pairs.values()].flatMap((all) =>
+    all.every(({ text }) => text === all[0]!.text) ? [...new Set([all[0]!, all.at(-1)!])] : all,
+  );
 }
 
 /**

@@ -111,7 +111,7 @@ function outageLine(outage: RunOutage, { interventions, report }: RunStory): str
   return `Outage ${span}${after}: ${harm}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
 }
 
-function bottleneckLine({ name, kind, reason, count, utilisation }: Bottleneck): string {
+function bottleneckLine({ name, instance, kind, reason, count, utilisation }: Bottleneck): string {
   const why = {
     down: 'is down',
     unreachable: kind === 'link' ? 'is cut' : 'cannot be reached',
@@ -124,7 +124,7 @@ function bottleneckLine({ name, kind, reason, count, utilisation }: Bottleneck):
     pool: `has too small a pool of connections${count > 0 ? `, for which ${count} wait at the end` : ''}`,
     busy: `is ${Math.round(100 * utilisation)}% busy`,
   };
-  return `Bottleneck: ${kind === 'link' ? 'the link ' : ''}${name} ${why[reason]}.`;
+  return `Bottleneck: ${kind === 'link' ? 'the link ' : ''}${instance ?? name} ${why[reason]}.`;
 }
 
 function expectationLine({ text, value, met }: JudgedExpectation, groups: readonly string[]): string {

@@ -72,7 +72,8 @@ function topLayer(scenario: Scenario, entries: readonly ProtocolEntry[]): Protoc
 export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEntry[]): HeadlineSubject {
   return {
     unit: topLayer(scenario, entries)?.headline?.unit ?? 'packets',
-    keyMetric: entries.findLast((entry) => entry.keyMetric)?.keyMetric ?? null,
+    keyMetric:
+      entries.findLast((entry) => entry.keyMetric && (entry.hasKeyMetric?.(scenario) ?? true))?.keyMetric ?? null,
     idleMetrics: topLayer(scenario, entries)?.idleMetrics ?? [],
     window: windowOfScenario(scenario),
   };

@@ -287,6 +287,8 @@ export interface ProtocolEntry {
   readonly headline?: Headline;
   /** The name of the protocol's own metric to show next to delay, throughput and reliability. */
   readonly keyMetric?: string;
+  /** Whether the key metric can have a value in a scenario; if not, that of a lower layer is shown. Default: it can. */
+  readonly hasKeyMetric?: (scenario: Scenario) => boolean;
   /**
    * The names of the metrics shown in place of delay, throughput and reliability until the first request or message.
    */

@@ -43,6 +43,8 @@ export type Bottleneck = {
     | 'busy';
   readonly count: number;
   readonly utilisation: number;
+  /** The instance that is down, paused or unreachable, where others of the component are not. */
+  readonly instance?: string;
 };
 
 /** The calls per second from one component to another. `rate` includes the `retries`. */

@@ -194,6 +194,27 @@ until: 6s`);
   expect(bottleneck).toMatchObject({ name: expect.stringContaining('db'), reason });
 });
 
+test.each([
+  ['api-1', 'api-1'],
+  ['api', undefined],
+])('after a crash of %s the bottleneck names an instance only if others are up', (crashed, instance) => {
+  const { bottleneck } = runYaml(`
+parts:
+  users: { is: clients, rate: 20/s, timeout: 1s, calls: api }
+  api: { is: service, count: 2 }
+events: [{ at: 1s, crash: ${crashed} }]
+until: 3s`);
+  expect([bottleneck?.name, bottleneck?.reason, bottleneck?.instance]).toEqual(['api', 'down', instance]);
+});
+
+test.each([
+  ['service', 'bottleneckPercent'],
+  ['raft', 'operationGapMaxMs'],
+])('clients that call a %s have the key metric %s', (kind, metric) => {
+  const { kernel } = runYaml(`parts: { users: { is: clients, requests: 1, calls: store }, store: ${kind} }`);
+  expect(kernel.folds.subject.keyMetric).toBe(metric);
+});
+
 test('two rolling restarts behind one caller both drain', () => {
   const { headline } = runYaml(`
 parts: { users: { is: clients, rate: 40/s, calls: [a, b] }, a: { is: service, count: 2 }, b: { is: service, count: 2 } }

@@ -75,15 +75,21 @@ function underwayPanel(state: BalancerState): Panel {
   };
 }
 
+/** A health check that queues like a request has no client and no number. */
+export function jobCells({
+  check,
+  client,
+  request,
+  attempt,
+}: Pick<Job, 'check' | 'client' | 'request' | 'attempt'>): readonly Cell[] {
+  return check > 0
+    ? [{ value: 'balance.message.HealthCheck', isText: true }, { value: null }, { value: null }]
+    : [{ value: client, node: client }, { value: request }, { value: attempt }];
+}
+
 function linePanel({ discipline, waiting, serving }: ServerState): Panel {
   const row = (job: Job, place: string) => ({
-    cells: [
-      { value: place },
-      { value: job.client, node: job.client },
-      { value: job.request },
-      { value: job.attempt },
-      { value: tenths(job.demand) },
-    ],
+    cells: [{ value: place }, ...jobCells(job), { value: tenths(job.demand) }],
     highlight: place === '▶',
   });
   const jobs = [

@@ -14,8 +14,9 @@ export const texts = {
   'balance.done.why': '<v>took</v>= <b>{took}</b> ms; attempt <b>{attempt}</b>',
   'balance.fail.sentence': 'Request <b>{request}</b> from <n>{client}</n> has failed.',
   'balance.fail.sentence_overload':
-    'Request <b>{request}</b> from <n>{client}</n> has failed: a queue was full, or no server was available.',
-  'balance.fail.sentence_error': 'Request <b>{request}</b> from <n>{client}</n> has failed with a server error.',
+    'Request <b>{request}</b> from <n>{client}</n> has failed: a queue was full, or no server could serve it.',
+  'balance.fail.sentence_error':
+    'Request <b>{request}</b> from <n>{client}</n> has failed: a server answered with an error, or the connection to it failed.',
   'balance.fail.sentence_rate-limit':
     'Request <b>{request}</b> from <n>{client}</n> has failed: the rate limit was exceeded.',
   'balance.fail.sentence_timeout':
@@ -60,7 +61,7 @@ export const texts = {
     '<v>attempt</v>= <b>{attempt}</b> of <b>{attempts}</b>, in <b>{delay}</b> ms; retries <b>{retries}</b>, allowed <b>{allowed}</b>',
   'balance.budget.sentence':
     '<n>{node}</n> does not retry request <b>{request}</b> from <n>{client}</n>: the retry budget is used up.',
-  'balance.budget.why': '<v>retries</v>= <b>{retries}</b> in flight, <b>{allowed}</b> allowed',
+  'balance.budget.why': '<v>retries</v>= <b>{retries}</b> under way; a new one starts only below <b>{allowed}</b>',
   'balance.bad.sentence': 'Request <b>{request}</b> from <n>{client}</n> failed at <n>{target}</n>.',
   'balance.bad.why': '<v>status</v>= <b>{status}</b>',
   'balance.reply.sentence': '<n>{node}</n> passes the answer to request <b>{request}</b> on to <n>{client}</n>.',
@@ -74,7 +75,7 @@ export const texts = {
     '<n>{node}</n> sends request <b>{request}</b> from <n>{client}</n> to <n>{target}</n> again: the retry stays at its server.',
   'balance.pick.why_same': '<v>attempt</v>= <b>{attempt}</b>',
   'balance.pick.sentence_queued':
-    '<n>{target}</n> has room again, so <n>{node}</n> sends it request <b>{request}</b> from <n>{client}</n>, which has waited longest.',
+    '<n>{target}</n> has room, so <n>{node}</n> sends it request <b>{request}</b> from <n>{client}</n>, the oldest that may go there.',
   'balance.pick.why_queued': '<v>attempt</v>= <b>{attempt}</b>',
   'balance.nobody.why_plain':
     '<v>unavailable</v>= <b>{out}</b> of <b>{servers}</b> servers: down, full or already tried',
@@ -103,7 +104,7 @@ export const texts = {
     '<n>{node}</n> tries to connect to <n>{target}</n> for request <b>{request}</b> from <n>{client}</n>, and gets no answer.',
   'balance.connect.why': '<v>connect timeout</v>= <b>{seconds}</b> s',
   'balance.backlog.sentence':
-    'Every server is at its limit, so request <b>{request}</b> from <n>{client}</n> waits at <n>{node}</n>.',
+    'No available server has room, so request <b>{request}</b> from <n>{client}</n> waits at <n>{node}</n>.',
   'balance.backlog.sentence_server':
     '<n>{target}</n> is at its limit, so request <b>{request}</b> from <n>{client}</n> waits for it at <n>{node}</n>.',
   'balance.backlog.why': '<v>waiting</v>= <b>{waiting}</b>, this one included',
@@ -133,7 +134,7 @@ export const texts = {
   'balance.eject.why': '<v>ejected for</v>= at least <b>{seconds}</b> s; ejections counted <b>{times}</b>',
   'balance.spare.sentence':
     '<n>{node}</n> does not eject <n>{target}</n>, although it keeps failing: that would exceed the limit on ejected servers.',
-  'balance.spare.why': '<v>out</v>= <b>{out}</b> of <b>{servers}</b>, more than the <b>{most}</b>% allowed',
+  'balance.spare.why': '<v>would be out</v>= <b>{out}</b> of <b>{servers}</b>, more than the <b>{most}</b>% allowed',
   'balance.return.sentence': '<n>{node}</n> returns <n>{target}</n> to the pool: its ejection time is over.',
   'balance.return.why': '<v>next ejection</v>= at least <b>{next}</b> s, if it fails again soon',
   'balance.readmit.sentence': '<n>{target}</n> passed a health check, so <n>{node}</n> ends its ejection early.',
@@ -148,6 +149,7 @@ export const texts = {
   'balance.serve.why': '<v>waited</v>= <b>{waited}</b> ms, takes <b>{takes}</b> ms',
   'balance.served.sentence': '<n>{node}</n> has finished request <b>{request}</b> from <n>{client}</n>.',
   'balance.served.why': '<v>waited</v>= <b>{waited}</b> ms, took <b>{busy}</b> ms',
+  'balance.served.soon': '{node} finishes a request',
   'balance.refuse.sentence': '<n>{node}</n> refuses request <b>{request}</b> from <n>{client}</n>: its queue is full.',
   'balance.refuse.why': '<v>waiting</v>= <b>{waiting}</b>, the limit',
   'balance.error.sentence':
@@ -159,12 +161,14 @@ export const texts = {
   'balance.timer.health.next': '{node} checks the health of the servers',
   'balance.timer.sweep.next': '{node} checks which ejections are over',
   'balance.timer.scale.next': '{node} works out how many servers are needed',
+  'balance.timer.scale.sentence': '<n>{node}</n> measures the load, and keeps the number of servers.',
   'balance.timer.boot.next': 'a new server of {node} is ready',
   'balance.timer.backlog.next': '{node} gives up on requests that have waited too long',
   'balance.timer.check.next': '{node} begins or ends a server’s health check',
   'balance.timer.resume.next': '{node} may try a failed server again',
   'balance.timer.connect.next': '{node} tries to connect again, or gives up',
-  'balance.timer.done.next': '{node} finishes a request',
+  'balance.timer.done.next': '{node} finishes a piece of work',
+  'balance.timer.done.sentence': '<n>{node}</n> answers a health check.',
   'balance.says.failing': 'fails',
   'balance.says.panic': 'panic mode',
   'balance.panel.servers': 'Servers',
@@ -176,8 +180,8 @@ export const texts = {
   'balance.column.state': 'available',
   'balance.column.weight': 'weight',
   'balance.column.active': 'in flight',
-  'balance.column.queue': 'queue',
-  'balance.column.latency': 'latency (ms)',
+  'balance.column.queue': 'last known queue',
+  'balance.column.latency': 'peak EWMA (ms)',
   'balance.column.share': 'share',
   'balance.column.place': 'place',
   'balance.column.client': 'client',
@@ -261,19 +265,18 @@ export const texts = {
   'balance.pick.each.random': '{run} picks <n>{target}</n> at random.',
   'balance.pick.each.weighted-random': '{run} picks <n>{target}</n> at random, by weight.',
   'balance.pick.each.least-connections':
-    '{run} takes <n>{target}</n>, which has the fewest requests in flight per unit of weight.',
-  'balance.pick.each.weighted-least-connections':
-    '{run} takes <n>{target}</n>, which has the fewest connections per unit of weight.',
+    '{run} takes <n>{target}</n>: no available server has fewer requests in flight for its weight.',
+  'balance.pick.each.weighted-least-connections': '{run} takes <n>{target}</n>: no available server has a lower load.',
   'balance.pick.each.peak-ewma':
-    '{run} samples <n>{target}</n> and <n>{others}</n>, and takes <n>{target}</n>: it is expected to answer first.',
+    '{run} samples <n>{target}</n> and <n>{others}</n>, and takes <n>{target}</n>: it is expected to answer no later.',
   'balance.pick.each.peak-ewma.alone': '{run} has only <n>{target}</n> to choose from.',
   'balance.pick.each.power-of-two':
-    '{run} samples <n>{target}</n> and <n>{others}</n>, and takes <n>{target}</n>, the least loaded.',
+    '{run} samples <n>{target}</n> and <n>{others}</n>, and takes <n>{target}</n>: its load is no higher.',
   'balance.pick.each.power-of-two.alone': '{run} samples only <n>{target}</n>.',
-  'balance.pick.each.shortest-queue':
-    '{run} takes <n>{target}</n>, which had the shortest queue when it last reported.',
+  'balance.pick.each.shortest-queue': '{run} takes <n>{target}</n>: no available server last reported a shorter queue.',
   'balance.pick.each.source-hash': '{run} takes <n>{target}</n>, to which the hash of the request’s key maps.',
-  'balance.pick.each.ring-hash': '{run} takes <n>{target}</n>, the next server after the key on the hash ring.',
+  'balance.pick.each.ring-hash':
+    '{run} takes <n>{target}</n>, the first server after the key on the hash ring that may take it.',
   'balance.pick.each.maglev': '{run} takes <n>{target}</n>, the key’s entry in the lookup table.',
   'balance.pick.each.wrr': '{run} takes <n>{target}</n>, which is next in its weighted rotation.',
   'balance.pick.each.interleaved-wrr': '{run} takes <n>{target}</n>, which is next in its weighted rotation.',
@@ -281,7 +284,7 @@ export const texts = {
   'balance.pick.each.edf': '{run} takes <n>{target}</n>, which is next in its weighted rotation.',
   'balance.pick.each.fast-wrr': '{run} takes <n>{target}</n>, which is next in its weighted rotation.',
   'balance.pick.each.static-rr': '{run} takes <n>{target}</n>, which is next in its weighted rotation.',
-  'balance.pick.each.leastconn': '{run} takes <n>{target}</n>, which has the fewest connections per unit of weight.',
+  'balance.pick.each.leastconn': '{run} takes <n>{target}</n>: no available server has a lower load.',
   'balance.pick.each.first': '{run} takes <n>{target}</n>, the first server with room.',
   'balance.pick.each.rehash': '{run} takes <n>{target}</n>, to which the hash of the request’s key maps.',
   'balance.pick.each.same': '{run} tries <n>{target}</n> again.',

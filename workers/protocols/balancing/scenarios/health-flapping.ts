@@ -8,13 +8,13 @@ export const healthFlapping = balanceScenario({
     en: {
       title: 'Health checks: busy servers are marked down',
       watch:
-        'All servers are healthy, but health checks queue like requests. A busy server answers late and is marked as down; the others get its load and answer late too, until none is left. About one request in five is refused.',
+        'No server is broken, but health checks queue like requests. A busy server answers late and is marked as down; the others get its load and answer late too, until none is left. About one request in five is refused.',
       try: 'Set a panic threshold of 50%: when fewer than half of the servers are up, all are treated as healthy, and no request is refused.',
     },
     zh: {
       title: '健康检查：繁忙的服务器被误判下线',
       watch:
-        '所有服务器都健康，但健康检查和请求排在同一个队列里。忙的服务器应答晚了，就被标记为故障；负载落到其他服务器上，它们的应答也变慢，直到全部被标记为故障。约五分之一的请求被拒绝。',
+        '服务器都没有坏，但健康检查和请求排在同一个队列里。忙的服务器应答晚了，就被标记为故障；负载落到其他服务器上，它们的应答也变慢，直到全部被标记为故障。约五分之一的请求被拒绝。',
       try: '把恐慌阈值设为 50%：可用的服务器不足一半时，全部按健康对待，不再拒绝任何请求。',
     },
   },

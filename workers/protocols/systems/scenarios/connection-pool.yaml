@@ -6,7 +6,7 @@ title:
 watch:
   en: >-
     A query takes the database only 10 ms. But the database is in another region, and each query also holds its
-    connection for the round trip of 80 ms. So four connections serve 44 queries per second instead of 400, and a
+    connection for the round trip of 80 ms. So four connections can serve 44 queries per second instead of 400, and a
     queue forms. A held connection counts as busy.
   zh: 数据库执行一次查询只要 10 ms。可它在另一个地域，每次查询还要占着连接走完 80 ms 的往返。于是四个连接每秒只能处理 44 次查询，而不是 400 次，请求排起了队。连接只要被占着，就算忙碌。
 try:

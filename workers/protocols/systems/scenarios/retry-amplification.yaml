@@ -5,8 +5,8 @@ title:
   zh: 重试放大：三层重试，一个请求变成 64 个
 watch:
   en: >-
-    The clients, web and api each try a call four times. From 2 s to 5 s the database fails every query, so one
-    request can become 4 × 4 × 4 = 64 queries, just when the database is least able to take them.
+    The clients, web and api each try a call up to four times. From 2 s to 5 s the database fails every query, so
+    one request can become 4 × 4 × 4 = 64 queries, just when the database is least able to take them.
   zh: 客户端、web 和 api 每次调用都最多尝试四次。2 s 到 5 s 之间数据库的查询全部失败，于是一个请求最多变成 4 × 4 × 4 = 64 次查询，偏偏是在数据库最扛不住的时候。
 try:
   en: >-

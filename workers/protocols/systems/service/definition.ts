@@ -1,7 +1,7 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { serviceBytes } from './bytes.ts';
 import { serviceBugs, serviceInvariants, serviceMetrics } from './checks.ts';
-import { serviceHeadline } from './headline.ts';
+import { hasNodeWithWorkers, serviceHeadline } from './headline.ts';
 import { loadCharts } from './load/charts.ts';
 import { serviceView } from './panels.ts';
 import { systemLoad } from './load/bottleneck.ts';
@@ -22,6 +22,7 @@ export const serviceDefinition = defineEntry({
   bytes: serviceBytes,
   headline: serviceHeadline,
   keyMetric: 'bottleneckPercent',
+  hasKeyMetric: hasNodeWithWorkers,
   system: systemLoad,
   warnings: serviceWarnings,
   bugs: serviceBugs,

@@ -36,6 +36,13 @@ function unloadedDelay(scenario: Scenario, group: string): Nanoseconds {
   return slowest(own.length > 0 || group === '' ? own : nodes.filter((node) => configs.get(node)!.consumes));
 }
 
+/** Only services, caches and databases have a utilisation, and clients of a store or a broker may need none of these. */
+export function hasNodeWithWorkers(scenario: Scenario): boolean {
+  return [...configsOf(scenario, 'service', serviceSettings)].some(
+    ([node, { clients, balancers }]) => !clients.includes(node) && !balancers.includes(node),
+  );
+}
+
 export const serviceHeadline = timedByNotes({
   unit: 'requests',
   concerns: ({ processes }) =>

@@ -70,14 +70,18 @@ function findUnavailable(parts: readonly Part[], period: Period, isWhole: boolea
     nodes.length > 0 && (isWhole ? nodes.every(isMissing) : nodes.some(isMissing));
   const check = (caller: NodeId, { name, nodes }: Callee): Bottleneck | [] => {
     const reached = reachable(caller);
-    if (lacks(nodes, (node) => worldView.isPaused(node))) return named(name, 'paused');
+    const missing = (reason: Bottleneck['reason'], instance: NodeId): Bottleneck =>
+      isWhole ? named(name, reason) : { ...named(name, reason), instance };
+    const isPaused = (node: NodeId): boolean => worldView.isPaused(node);
+    if (lacks(nodes, isPaused)) return missing('paused', nodes.find(isPaused)!);
     if (!lacks(nodes, (node) => !reached.has(node))) {
       return leaderless.includes(nodes[0]!) ? named(name, 'leaderless') : [];
     }
     const cutOff = nodes.find((node) => worldView.isUp(node) && !reached.has(node));
-    if (cutOff === undefined) return named(name, 'down');
+    const lost = nodes.find((node) => !reached.has(node))!;
+    if (cutOff === undefined) return missing('down', lost);
     const link = worldView.links.find(({ ends }) => ends.includes(caller) && ends.includes(cutOff));
-    return link ? named(link.id, 'unreachable', 'link') : named(name, 'unreachable');
+    return link ? named(link.id, 'unreachable', 'link') : missing('unreachable', cutOff);
   };
   return parts.flatMap((part) => {
     const callers = part.nodes.filter((node) => worldView.isUp(node));
@@ -253,7 +257,11 @@ export const systemLoad: SystemFold<Counters> = {
       flows: measureFlows(period),
       warning: bottleneck && {
         key: `service.bottleneck.${bottleneck.kind}.${bottleneck.reason}`,
-        args: { part: bottleneck.name, count: bottleneck.count, percent: Math.round(100 * bottleneck.utilisation) },
+        args: {
+          part: bottleneck.instance ?? bottleneck.name,
+          count: bottleneck.count,
+          percent: Math.round(100 * bottleneck.utilisation),
+        },
       },
     };
   },
