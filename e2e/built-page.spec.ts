@@ -39,7 +39,7 @@ test('the licences of the packages in the page and in its worker go with it, eac
 });
 
 /** Bytes of script before the first picture, gzip, the worker included. docs/measured-figures.md states these. */
-const FIRST_SCREEN_MAX = 305_000;
+const FIRST_SCREEN_MAX = 295_000;
 const ANY_SCENARIO_MAX = 440_000;
 /** Whole systems and textbook algorithms are kept in the short form, which loads all protocols. */
 const SHORT_FORM_MAX = 810_000;

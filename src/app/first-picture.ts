@@ -10,6 +10,9 @@ const definitions = Object.keys(import.meta.glob('/workers/protocols/**/definiti
 /** A scenario with a source loads this, and all protocols. */
 const SHORT_FORM = '/workers/io/scenarios/short/source.ts';
 
+/** The first scenario loads this in place of its family. */
+const FIRST_MODULE = '/workers/protocols/routing/scenarios/abilene.ts';
+
 type Modules = { readonly page: readonly string[]; readonly worker: readonly string[] };
 
 /** A module that is missing here is loaded all the same, only later. */
@@ -39,7 +42,10 @@ export default {
   withoutAddress: FIRST_SCENARIO,
   modules: new Map(
     Object.entries(families).flatMap(([path, { scenarios }]) =>
-      scenarios.map((scenario) => [scenario.id, modulesOf(scenario, path)]),
+      scenarios.map((scenario) => [
+        scenario.id,
+        modulesOf(scenario, scenario.id === FIRST_SCENARIO ? FIRST_MODULE : path),
+      ]),
     ),
   ),
 };

@@ -10,6 +10,8 @@ export type FamilyLoader = {
   /** The ids of the family's scenarios begin with this id. */
   readonly id: string;
   readonly scenarios: () => Promise<{ readonly family: Family }>;
+  /** The scenario of the first screen, which does not wait for the rest of its family. */
+  readonly first?: { readonly id: string; readonly load: () => Promise<Scenario> };
   /** By the protocol's name. */
   readonly protocols: { readonly [name: string]: () => Promise<ProtocolEntry> };
 };
@@ -25,7 +27,7 @@ export interface Catalog {
   registry(needs?: Needs): Promise<Registry>;
   /** These protocols without the rest of their families, in the catalog's order. */
   protocols(names: readonly string[]): Promise<Registry>;
-  /** A built-in scenario. Loads the scenarios of its family, and no protocol. */
+  /** A built-in scenario. Loads at most the scenarios of its family, and no protocol. */
   scenario(id: string): Promise<Scenario | undefined>;
   /** All built-in scenarios, in the order of the gallery. */
   scenarios(): Promise<readonly Scenario[]>;
@@ -35,9 +37,10 @@ export interface Catalog {
 }
 
 export function createCatalog(loaders: readonly FamilyLoader[]): Catalog {
+  const revised = once(async (scenario: Scenario) => withRevision(scenario));
   const familyOf = once(async (loader: FamilyLoader): Promise<Family> => {
     const { family } = await loader.scenarios();
-    return { ...family, scenarios: family.scenarios.map(withRevision) };
+    return { ...family, scenarios: await Promise.all(family.scenarios.map(revised)) };
   });
   const all = loaders.flatMap(({ id, protocols }) =>
     Object.entries(protocols).map(([name, load]) => ({ family: id, name, load })),
@@ -51,6 +54,8 @@ export function createCatalog(loaders: readonly FamilyLoader[]): Catalog {
     registry: (needs) => protocolsOf(needs ? needed(loaders, needs) : loaders),
     protocols: (names) => Promise.all(all.filter(({ name }) => names.includes(name)).map(entryOf)),
     async scenario(id) {
+      const first = loaders.find((loader) => loader.first?.id === id)?.first;
+      if (first) return revised(await first.load());
       const scenarios = await scenariosOf(loaders.filter((family) => `${id}-`.startsWith(`${family.id}-`)));
       return scenarios.find((scenario) => scenario.id === id);
     },

@@ -15,6 +15,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'routing',
     scenarios: () => import('./routing/scenarios.ts'),
+    first: { id: 'routing-abilene', load: async () => (await import('./routing/scenarios/abilene.ts')).abilene },
     protocols: {
       'link-state': async () => (await import('./routing/link-state/definition.ts')).linkStateDefinition,
       dijkstra: async () => (await import('./routing/dijkstra/definition.ts')).dijkstraDefinition,
