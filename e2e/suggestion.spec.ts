@@ -20,7 +20,7 @@ test('the first scenario’s button cuts the link and plays on; Undo takes it ba
 
 test('a button turns a rule off, and the badge names what has happened', async ({ page }) => {
   await openScenario(page, 'algorithm-pbft');
-  await button(page, 'Run without this rule').click();
+  await button(page, 'Run with the bug “small-quorum”').click();
   await expect(page.locator('.chip.bad')).toHaveText('Honest nodes committed different values', WORK);
 });
 

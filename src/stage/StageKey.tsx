@@ -76,7 +76,7 @@ export function StageKey({
   const ref = useCallback((key: HTMLDivElement) => watchReach(key, measured), [measured]);
   if (lanes) {
     return (
-      <LaneKey ref={ref} lines={lines} refused={seen.refused} {...lanes}>
+      <LaneKey ref={ref} session={session} lines={lines} refused={seen.refused} lanes={lanes}>
         {hears ? <GossipKey session={session} /> : null}
       </LaneKey>
     );

@@ -74,3 +74,15 @@ test('a change of another setting does not switch a check on until then', () => 
   const { invariants } = indexOf('coordination-old-read', {});
   expect(invariants).toContainEqual(expect.objectContaining({ name: 'zookeeper.lock', offFrom: -1 }));
 });
+
+test('a check that is off, on and off again is on in between, whatever is set later', () => {
+  const changes = ['causal', 'none', 'fifo'].map((order, place) => ({
+    ...at(((place + 1) * SECOND) / 10, { kind: 'configure', process: 'patterns', set: { order } }),
+    id: order,
+  }));
+  const { invariants, marks } = indexOf('message-causal-order', {}, changes);
+  const [on, off] = marks.filter((mark) => mark.do?.kind === 'configure').map(({ event }) => event);
+  expect(invariants).toContainEqual(
+    expect.objectContaining({ name: 'patterns.causal', offDuring: [[-1, on]], offFrom: off }),
+  );
+});

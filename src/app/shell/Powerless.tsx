@@ -31,7 +31,7 @@ export function Powerless({
       <Icon name="warning" size={13} />
       <span>{text('stage.chip.powerless', { node: leader }, sessionNames(session))}</span>
       {since === null ? null : (
-        <em className="only-desk">{text('stage.chip.since', { time: (since / 1e9).toFixed(3) })}</em>
+        <em className="only-desk">{text('stage.chip.since', { time: `${(since / 1e9).toFixed(3)} s` })}</em>
       )}
     </button>
   );

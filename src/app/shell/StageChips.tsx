@@ -2,7 +2,7 @@ import { type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import type { TapeIndex } from '../../../workers/service/contract.ts';
-import { invariantText, violationText } from '../../run/checks/violations.ts';
+import { invariantText, isOffAt, violationText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -90,10 +90,11 @@ function Checks({ session, agreement }: Props): ReactNode {
   const unbroken = index.invariants.filter(
     ({ name, isSometimes, atRest }) => !isSometimes && (rested || !atRest) && ![...broken, ...losing].includes(name),
   );
-  const lapsed = unbroken.filter(({ lapsedAt }) => (lapsedAt ?? Infinity) <= frame.playhead.event).length;
-  const open = unbroken.filter(({ since }) => since === null || (since ?? 0) > frame.playhead.time);
-  const off = unbroken.filter(({ lapsedAt, offFrom }) => !lapsedAt && (offFrom ?? Infinity) <= frame.playhead.event);
-  const holding = unbroken.length - lapsed - off.length - open.length;
+  const checked = unbroken.filter(({ lapsedAt = Infinity }) => lapsedAt > frame.playhead.event);
+  const lapsed = unbroken.length - checked.length;
+  const judged = checked.filter((check) => !isOffAt(check, frame.playhead.event));
+  const open = judged.filter(({ since }) => since === null || (since ?? 0) > frame.playhead.time);
+  const holding = judged.length - open.length;
   const openChecks = (): void => session.store.setState({ drawer: 'checks' });
   return (
     <>

@@ -8,7 +8,8 @@ import type { CaptionContext } from './describe.ts';
  * What the sentences about a session's events need to know. `frame`: the picture after the event, where it is at hand.
  */
 export function sceneOf(session: Session, chunk: EventChunk, frame: Frame | null): CaptionContext {
-  const { scenario, branches, recorded } = session.store.getState().info;
+  const { info, lesson } = session.store.getState();
+  const { scenario, branches, recorded } = info;
   const scripted = new Set(scenario.interventions.map(({ id }) => id));
   const brought = new Set(
     recorded && !recorded.own ? branches.flatMap(({ interventions }) => interventions.map(({ id }) => id)) : [],
@@ -18,7 +19,8 @@ export function sceneOf(session: Session, chunk: EventChunk, frame: Frame | null
     chunk,
     frame,
     ttl: scenario.ttl,
-    who: ({ id }) => (scripted.has(id) ? 'scenario' : brought.has(id) ? 'recording' : 'you'),
+    who: ({ id }) =>
+      scripted.has(id) ? 'scenario' : lesson?.given?.includes(id) ? 'lesson' : brought.has(id) ? 'recording' : 'you',
     label: (line) => translate(line.key, line.args, names),
   };
 }

@@ -41,7 +41,7 @@ function changeLabels(suggestion: Suggestion, scenario: Scenario, names: Display
   const removed = scenario.interventions.filter(({ id }) => without.includes(id));
   return [
     ...Object.entries(set).map(([name, value]) => settingLabel(scenario, name, value)),
-    ...(bugs.length > 0 ? [translate('caption.try.rules', { count: bugs.length })] : []),
+    ...bugs.map((bug) => translate('caption.try.bug', { bug })),
     ...(seed === undefined ? [] : [translate('caption.try.seed', { seed })]),
     ...(actions.length > 0
       ? actions.map((action) => actionLabel(action, names))

@@ -19,6 +19,7 @@ export const texts = {
   'caption.recalculated': ' Later steps are recalculated.',
   'caption.who.you': 'You',
   'caption.who.scenario': 'The scenario',
+  'caption.who.lesson': 'The lesson',
   'caption.who.recording': 'Someone',
 
   'caption.start.boot': '<n>{node}</n> starts {process}.',
@@ -52,8 +53,7 @@ export const texts = {
   'caption.try.set': 'Set {setting} to {value}',
   'caption.try.on': 'Turn on “{setting}”',
   'caption.try.off': 'Turn off “{setting}”',
-  'caption.try.rules_one': 'Run without this rule',
-  'caption.try.rules_other': 'Run without these rules',
+  'caption.try.bug': 'Run with the bug “{bug}”',
   'caption.try.seed': 'Run with seed {seed}',
   'caption.try.without': 'Run without “{action}”',
   'caption.try.in': '{action} in {run}',

@@ -18,6 +18,7 @@ export const texts = {
   'caption.recalculated': '后续步骤会重新计算。',
   'caption.who.you': '你',
   'caption.who.scenario': '场景',
+  'caption.who.lesson': '课程',
   'caption.who.recording': '有人',
 
   'caption.start.boot': '<n>{node}</n> 启动 {process}。',
@@ -50,7 +51,7 @@ export const texts = {
   'caption.try.set': '把“{setting}”设为 {value}',
   'caption.try.on': '打开“{setting}”',
   'caption.try.off': '关闭“{setting}”',
-  'caption.try.rules_other': '关掉规则再运行',
+  'caption.try.bug': '引入缺陷“{bug}”再运行',
   'caption.try.seed': '用种子 {seed} 运行',
   'caption.try.without': '去掉“{action}”再运行',
   'caption.try.in': '在 {run} 里{action}',

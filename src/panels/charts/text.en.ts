@@ -6,7 +6,7 @@ export const texts = {
   'charts.failed': 'failed',
   'charts.table': 'Table: {title}',
   'charts.capacity': 'share of capacity now',
-  'charts.not-loaded': 'not loaded yet',
+  'charts.not-loaded': 'shown as you play on',
   'charts.more-in-table': '{count} more in the table',
   'charts.others': 'Other charts',
   'charts.waterfall': 'Request {request}, through all parts',

@@ -6,7 +6,7 @@ export const texts = {
   'charts.failed': '失败',
   'charts.table': '表格：{title}',
   'charts.capacity': '当前处理能力占比',
-  'charts.not-loaded': '尚未加载',
+  'charts.not-loaded': '继续播放后显示',
   'charts.more-in-table': '表格里还有 {count} 项',
   'charts.others': '其他图表',
   'charts.waterfall': '请求 {request} 的瀑布图',

@@ -1,4 +1,5 @@
 import type { Check } from '../../../workers/service/contract.ts';
+import { isOffAt } from '../../run/checks/violations.ts';
 
 export type CheckState = ReturnType<typeof stateOf>;
 
@@ -10,18 +11,19 @@ export type CheckState = ReturnType<typeof stateOf>;
  * @param time the playhead's time
  */
 export function stateOf(
-  { broken, lapsedAt, offFrom, isUntried, undecided, isSometimes, since, atRest }: Check,
+  check: Check,
   rested: boolean,
   failures: readonly { readonly event: number }[],
   playhead: number,
   time = Infinity,
 ) {
+  const { broken, lapsedAt, isUntried, undecided, isSometimes, since, atRest } = check;
   if (failures.some(({ event }) => event <= playhead)) return broken ? 'broken' : 'allowed';
   if (failures.length > 0) return 'later';
-  if (lapsedAt !== undefined) return 'lapsed';
-  if ((offFrom ?? Infinity) <= playhead) return isUntried ? 'untried' : 'off';
+  if ((lapsedAt ?? Infinity) <= playhead) return 'lapsed';
+  if (isOffAt(check, playhead)) return isUntried ? 'untried' : 'off';
   if (undecided) return undecided;
-  if (isSometimes) return since === null ? 'unreached' : 'reached';
+  if (isSometimes) return since === null || (since ?? 0) > time ? 'unreached' : 'reached';
   if ((since ?? 0) > time) return 'early';
   return !atRest ? 'holds' : rested ? 'holds-at-rest' : 'at-rest';
 }

@@ -40,7 +40,7 @@ export const texts = {
   'inspector.link.no-packets': 'no packets',
   'inspector.role.below': '{process}: {role}',
   'inspector.role': '{role} in {term}',
-  'inspector.sender': 'Sender {label}',
+  'inspector.sender': 'Sender {label}, now',
   'inspector.packet.has': '{label} has {value}',
   'inspector.packet.sent': 'sent {at}',
   'inspector.packet.arrives-in': 'arrives {at}, in {time}',

@@ -38,7 +38,7 @@ export const texts = {
   'inspector.link.no-packets': '没有数据包',
   'inspector.role.below': '{process}：{role}',
   'inspector.role': '{term} 的{role}',
-  'inspector.sender': '发送者 {label}',
+  'inspector.sender': '发送者 {label}（当前）',
   'inspector.packet.has': '{label} 是 {value}',
   'inspector.packet.sent': '{at} 发出',
   'inspector.packet.arrives-in': '{at} 到达，还有 {time}',

@@ -36,6 +36,11 @@ function without(all: Interventions, others: Interventions): Interventions {
   });
 }
 
+/** The ids that these interventions have in a branch. */
+export function idsIn({ interventions }: BranchInfo, wanted: Interventions): readonly string[] {
+  return without(interventions, without(interventions, wanted)).map(({ id }) => id);
+}
+
 export function isSameAttempt(one: Attempt, other: Attempt): boolean {
   const essenceOf = ({ interventions, set = {}, code = '' }: Attempt): Json => [
     interventions.map(({ at, do: action }) => [at, action]),

@@ -10,9 +10,10 @@ import type {
 } from '../../../workers/core/model/presentation/lesson.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
+import { findBranch } from '../../run/state/branches.ts';
 import { isPlayingLesson, noProgress, type LessonState } from '../../run/state/lesson.ts';
 import type { Session } from '../../run/state/types.ts';
-import { attemptIn, branchWith, findHome, isSameAttempt } from './branches.ts';
+import { attemptIn, branchWith, findHome, idsIn, isSameAttempt } from './branches.ts';
 
 /** What lies between two steps is passed in this time (ms), while the new text is read. */
 const PASSING = 2_400;
@@ -164,7 +165,7 @@ export class LessonController {
   showSolution(): Promise<void> {
     return this.#whenLoaded(async (loaded) => {
       const { step } = this.#progress;
-      const branch = await this.#showAttempt(loaded, loaded.plan[step]!, solutionOf(loaded, step));
+      const branch = await this.#showAttempt(loaded, loaded.plan[step]!, solutionOf(loaded, step), false);
       this.store.setState({ solution: branch });
       await this.#judge(loaded);
     });
@@ -221,6 +222,7 @@ export class LessonController {
       if (!resumes) await this.#show(loaded, Math.min(state.progress.step, loaded.plan.length - 1));
       this.store.setState({ loaded });
       if (!resumes) return;
+      this.#noteGiven(store.getState().branch, loaded.plan[state.progress.step]!.interventions);
       if (this.#showsSolution(loaded)) this.store.setState({ solution: store.getState().branch });
       await this.#judge(loaded);
     });
@@ -263,11 +265,14 @@ export class LessonController {
   }
 
   /** Stands where the last intervention of an attempt was made. */
-  async #showAttempt(loaded: LoadedLesson, { interventions, at }: PlannedStep, attempt: Attempt): Promise<BranchId> {
-    const branch = await this.#switchTo(loaded, {
-      ...attempt,
-      interventions: [...interventions, ...attempt.interventions],
-    });
+  async #showAttempt(
+    loaded: LoadedLesson,
+    { interventions, at }: PlannedStep,
+    attempt: Attempt,
+    isLearners = true,
+  ): Promise<BranchId> {
+    const run = { ...attempt, interventions: [...interventions, ...attempt.interventions] };
+    const branch = await this.#switchTo(loaded, run, isLearners ? interventions : run.interventions);
     this.#session.player.seekTime((attempt.interventions.at(-1)?.at ?? at).time);
     return branch;
   }
@@ -281,11 +286,20 @@ export class LessonController {
     else player.seekEvent(place.event, place.at.time);
   }
 
-  async #switchTo({ home }: LoadedLesson, run: Attempt): Promise<BranchId> {
+  /** @param given those of the run's interventions that are not the learner's */
+  async #switchTo({ home }: LoadedLesson, run: Attempt, given = run.interventions): Promise<BranchId> {
     const { branch } = valueOf(await branchWith(this.#session, home, run));
     this.#session.player.pause();
+    this.#noteGiven(branch, given);
     this.#session.switchBranch(branch);
     return branch;
+  }
+
+  /** Captions say who made an intervention. */
+  #noteGiven(branch: BranchId, interventions: Attempt['interventions']): void {
+    this.#session.store.setState(({ lesson, branches }) => ({
+      lesson: lesson ? { ...lesson, given: idsIn(findBranch(branches, branch)!, interventions) } : null,
+    }));
   }
 
   /** @param isAskedFor whether the learner wants a verdict even on a run that is unchanged */

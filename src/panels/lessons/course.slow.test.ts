@@ -11,6 +11,8 @@ import { extrasOf } from '../../run/state/view-state.ts';
 import { runningClock } from '../../run/testing/fake-clock.ts';
 import { FakeWorker } from '../../run/testing/fake-worker.ts';
 import { connectToWorker, type SimulatorClient } from '../../run/worker/client.ts';
+import { findBranch } from '../../run/state/branches.ts';
+import { sceneOf } from '../caption/scene.ts';
 import { lessonController } from './controller.ts';
 
 const clients: SimulatorClient[] = [];
@@ -198,4 +200,24 @@ describe('a task', () => {
     expect(other.player.playhead.event).toBe(session.player.playhead.event);
     expect(lessonController(other).store.getState().verdict?.done).toBeTruthy();
   });
+});
+
+test('captions give the lesson’s solution to the lesson, and the same action by the learner to the learner', async () => {
+  const lesson = course.find(({ id }) => id === 'what-survives')!;
+  const session = await opened(sourceOf(lesson));
+  const controller = lessonController(session);
+  const actors = (): string[] => {
+    const { branches, branch } = session.store.getState();
+    const { who } = sceneOf(session, session.player.chunk()!, null);
+    return findBranch(branches, branch)!.interventions.map(who);
+  };
+  const task = lesson.steps.findIndex((step) => step.task);
+  await controller.goTo(task);
+  await settled(session);
+  await solve(session, lesson.steps[task]!, controller.store.getState().loaded!.plan[task]!);
+  expect(actors()).toContain('you');
+  await controller.showSolution();
+  await settled(session);
+  expect(actors()).toContain('lesson');
+  expect(actors()).not.toContain('you');
 });

@@ -74,8 +74,8 @@ function itemsOf(
     line: { key: runtimeKey(`${key}.sentence`), args: { node, ...args } },
     action: '',
   }));
-  const actions = marks.flatMap(({ event, time, do: action }): Item[] =>
-    action ? [{ event, time, kind: 'hand', line: null, action: actionText(action, names) }] : [],
+  const actions = marks.flatMap(({ event, time, applied, do: action }): Item[] =>
+    action && applied ? [{ event, time, kind: 'hand', line: null, action: actionText(action, names) }] : [],
   );
   const broken = violations.map((violation): Item => ({
     event: violation.event,

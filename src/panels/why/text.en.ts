@@ -1,7 +1,7 @@
 /** Words of the way from an effect to its cause. */
 export const texts = {
   'why.title': 'Why?',
-  'why.times': 'The steps that led here, the latest first. Times are in ms since the root cause.',
+  'why.times': 'The steps that led here, the latest first. Times are in ms since the earliest.',
   'why.moment': 'And why at this moment?',
   'why.network': 'Network',
   'why.none': 'Choose “Why?” at any step to see its chain of causes here.',

@@ -1,5 +1,6 @@
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { Check } from '../../../workers/service/contract.ts';
 import { hasText, type Translate } from '../../base/i18n/text.ts';
 import type { Sentence } from '../interventions/sentences.ts';
 
@@ -32,6 +33,10 @@ export function invariantText(name: string, text: Translate): string {
 export function violationText(name: string, text: Translate): string {
   const key = `invariant.${name}.violated`;
   return hasText(key) ? text(key) : text('invariant.violated', { name: invariantText(name, text) });
+}
+
+export function isOffAt({ offFrom = Infinity, offDuring }: Check, event: number): boolean {
+  return offFrom <= event || !!offDuring?.some(([from, until]) => from <= event && event < until);
 }
 
 /** The nodes involved in a violation: every node id that appears among the violation's arguments. */

@@ -16,17 +16,26 @@ import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
 export type Sentence = { readonly key: TextKey; readonly args: NoteArgs };
 
 /** Variants of an action that have their own translation keys, such as a cut in one direction only. */
-type Variant = 'cut-one-way' | 'crash-lost' | 'power-failure' | 'stop-clock' | 'run-clock' | 'pause-for';
+type Variant =
+  | 'cut-one-way'
+  | 'set-link-one-way'
+  | 'crash-lost'
+  | 'power-failure'
+  | 'stop-clock'
+  | 'run-clock'
+  | 'pause-for';
 
 /** An intervention at the playhead, or an edit of the run's initial network. */
 type Action = Intervention | Drawing;
 
 /**
- * The last part of an action's translation key: the action's kind, or a variant for a one-way cut, a crash that loses
+ * The last part of an action's translation key: the action's kind, or a variant for a change to one direction, a crash that loses
  * data, a timed pause, or stopping or resuming a clock.
  */
 function kindOf<Done extends Action>(action: Done): Done['kind'] | Variant {
-  if (action.kind === 'cut' && action.from !== undefined) return 'cut-one-way';
+  if ((action.kind === 'cut' || action.kind === 'set-link') && action.from !== undefined) {
+    return `${action.kind}-one-way`;
+  }
   if (action.kind === 'crash' && action.disk !== undefined && action.disk !== 'kept') {
     return action.disk === 'lost' ? 'crash-lost' : 'power-failure';
   }
@@ -48,7 +57,7 @@ function actionArgs(action: Action): NoteArgs {
     case 'heal':
       return { count: action.links.length, links: action.links };
     case 'set-link':
-      return { link: action.link, set: directionText(action.set) };
+      return { link: action.link, from: action.from ?? null, set: directionText(action.set) };
     case 'crash':
     case 'stop':
     case 'restart':
@@ -126,7 +135,7 @@ export function actionText(action: Action, names: DisplayNames): string {
 }
 
 /** Who made an intervention. `recording`: it came with a link or a file. */
-export type Actor = 'you' | 'scenario' | 'recording';
+export type Actor = 'you' | 'scenario' | 'lesson' | 'recording';
 
 /** The caption for an intervention. Only the user's own changes a run that was already computed. */
 export function actionSentence(action: Intervention, actor: Actor): Sentence {

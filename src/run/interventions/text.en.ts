@@ -14,12 +14,13 @@ export const texts = {
   'caption.stroke.why': '<v>cut so far</v>{links}',
   'caption.stroke.why.more': '<v>cut so far</v>{links} and {more} more',
   'caption.did.set-link': '<h>{who}</h> set {set} on {link}.{later}',
+  'caption.did.set-link-one-way': '<h>{who}</h> set {set} on {link} in one direction, from <n>{from}</n>.{later}',
   'caption.did.crash': '<h>{who}</h> crashed <n>{node}</n>: what it held in memory is gone.{later}',
   'caption.did.crash-lost':
     '<h>{who}</h> crashed <n>{node}</n> and erased its disk: it will restart with no state.{later}',
   'caption.did.power-failure':
     '<h>{who}</h> cut the power to <n>{node}</n>: data not yet synced to disk is lost.{later}',
-  'caption.did.stop': '<h>{who}</h> asked <n>{node}</n> to shut down (SIGTERM): it finishes its work first.{later}',
+  'caption.did.stop': '<h>{who}</h> asked <n>{node}</n> to shut down (SIGTERM): it may finish its work first.{later}',
   'caption.did.pause': '<h>{who}</h> paused <n>{node}</n> (SIGSTOP): its messages and timers wait.{later}',
   'caption.did.pause-for': '<h>{who}</h> paused <n>{node}</n> for {span}: its messages and timers wait.{later}',
   'caption.did.resume': '<h>{who}</h> let <n>{node}</n> resume: it handles what has waited.{later}',
@@ -62,6 +63,7 @@ export const texts = {
   'action.heal_one': 'Restore {count} link',
   'action.heal_other': 'Restore {count} links',
   'action.set-link': '{set} on {link}',
+  'action.set-link-one-way': '{set} on {link}, from {from} only',
   'action.move': 'Move {node}',
   'action.crash': 'Crash {node}',
   'action.crash-lost': 'Crash {node}, its disk lost',

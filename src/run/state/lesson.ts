@@ -11,6 +11,8 @@ export type LessonState = {
    * While the lesson plays: the branch with the lesson's original scenario, from which the learner's attempts start.
    */
   readonly home?: BranchId;
+  /** The ids of the interventions that the lesson has made, and not the learner. */
+  readonly given?: readonly string[];
   /** The lesson was closed. It stays with the run, so that nothing written or solved is lost. */
   readonly closed?: boolean;
 };

@@ -1,5 +1,8 @@
-import type { ReactNode, Ref } from 'react';
-import { useText } from '../../base/i18n/text.ts';
+import { useEffect, type ReactNode, type Ref } from 'react';
+import { createStore, useStore } from 'zustand';
+import { useRuns } from '../../run/state/runs.ts';
+import type { Session } from '../../run/state/types.ts';
+import { hasText, useText } from '../../base/i18n/text.ts';
 import { Glyph } from '../../base/protocols/Glyph.tsx';
 import { nameOf, type KeyLine } from '../key-lines.ts';
 import type { LanesDescription } from '../scene/description.ts';
@@ -14,7 +17,9 @@ const PITCH = 9;
 
 const logMarks = ['in-sync', 'out', 'held', 'done', 'same'] as const;
 
-type Props = LanesDescription & {
+type Props = {
+  readonly session: Session;
+  readonly lanes: LanesDescription;
   readonly lines: readonly KeyLine[];
   /** The kinds of messages that have been met as refusals. */
   readonly refused: ReadonlySet<string>;
@@ -22,20 +27,39 @@ type Props = LanesDescription & {
   readonly ref: Ref<HTMLDivElement>;
 };
 
-/** What the marks on lanes mean, in a row or two at the foot of the stage. */
-export function LaneKey({
-  lines,
-  refused,
-  waits,
-  hasRates,
-  chooses,
-  appearanceAround,
-  watches,
-  hasLogs,
-  children,
-  ref,
-}: Props): ReactNode {
+/** What the lanes of run A show. Two runs have one legend, below the second. */
+const above = createStore<LanesDescription | null>(() => null);
+
+function useMarksOfAllRuns(session: Session, own: LanesDescription): LanesDescription {
+  const isAbove = useRuns(session).some((run) => run.session === session && run.letter === 'A');
+  useEffect(() => {
+    if (!isAbove) return undefined;
+    above.setState(own, true);
+    return () => above.setState(null, true);
+  }, [isAbove, own]);
+  const marks = Object.entries(useStore(above) ?? {}).filter(([, isShown]) => isShown);
+  return { ...own, ...Object.fromEntries(marks) };
+}
+
+/** A mark of a queue's cell, where a protocol on the page has words for it. */
+function CellKey({ session, mark }: { readonly session: Session; readonly mark: 'held' | 'attempt' }): ReactNode {
   const text = useText();
+  const processes = useRuns(session).flatMap((run) => run.session.store.getState().info.scenario.processes);
+  const keys = processes.map(({ protocol }) => `${protocol}.cell.${mark}`).filter(hasText);
+  return [...new Set(keys.map((key) => text(key)))].map((words) => (
+    <span key={words}>
+      <i className={`logmark cell-${mark} k-blue`} aria-hidden="true">
+        {mark === 'attempt' ? 2 : null}
+      </i>
+      {words}
+    </span>
+  ));
+}
+
+/** What the marks on lanes mean, in a row or two at the foot of the stage. */
+export function LaneKey({ session, lanes, lines, refused, children, ref }: Props): ReactNode {
+  const text = useText();
+  const { waits, hasRates, chooses, appearanceAround, watches, hasLogs } = useMarksOfAllRuns(session, lanes);
   const longest = (SHADES.at(-1) ?? 0) / 1e9;
   // A folded legend shows its first entries, for which one answer is enough.
   const laterAnswers = lines.filter(({ glyph }) => glyph.hollow).slice(1);
@@ -73,6 +97,7 @@ export function LaneKey({
         </>
       ) : null}
       {logEntries.slice(0, 2)}
+      <CellKey session={session} mark="held" />
       {lines.filter((line) => !laterAnswers.includes(line)).flatMap(entriesOf)}
       {waits ? (
         <>
@@ -115,6 +140,7 @@ export function LaneKey({
         </span>
       ) : null}
       {logEntries.slice(2)}
+      <CellKey session={session} mark="attempt" />
       {laterAnswers.flatMap(entriesOf)}
     </FoldedLegend>
   );

@@ -18,8 +18,21 @@ function reasonOf(facts: Facts, event: number): number | null {
   if (loss) return facts.sourceOf(loss);
   const cause = facts.causeOf(event);
   const action = facts.actionOf(event);
-  if (action.kind !== 'timer' || cause === null) return cause;
+  if (action.kind !== 'timer' || cause === null || isBeat(facts, cause, event)) return cause;
   return missedSince(facts, cause, event, action.node)?.event ?? cause;
+}
+
+/**
+ * Whether a timer is a mere beat, such as that of heartbeats, which no loss brings about: it has set itself, little is
+ * said of it, and something that it sent last time has arrived.
+ */
+function isBeat(facts: Facts, cause: number, event: number): boolean {
+  const [last, now] = [facts.actionOf(cause), facts.actionOf(event)];
+  if (last.name !== now.name || last.process !== now.process || now.weight >= WEIGHT_MIN) return false;
+  for (let at = cause + 1; at < event; at++) {
+    if (facts.causeOf(at) === cause && facts.actionOf(at).kind === 'receive') return true;
+  }
+  return false;
 }
 
 function lossAt({ losses }: Facts, event: number): Loss | undefined {

@@ -146,3 +146,9 @@ describe('a late write', () => {
     expect(lost).toEqual(['IPLS-KSCY', 'DNVR-KSCY', 'DNVR-SNVA', 'LOSA-SNVA', 'broker-LOSA']);
   });
 });
+
+test('a heartbeat is not sent because the last one to a dead server was lost', () => {
+  const { tape, events } = tapeOf('paxos-gap', SECOND);
+  const beat = events.findLast(({ node, input }) => node === 'S3' && input.kind === 'timer')!;
+  expect(told(finish(new CausesReader(tape).why(beat.event, null)).happened)).toEqual(['timer']);
+});

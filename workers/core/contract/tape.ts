@@ -176,8 +176,10 @@ export type Check = {
    * The event from which the invariant is no longer checked, because a setting that the invariant assumes was changed.
    */
   readonly lapsedAt?: number;
-  /** The settings switch the check off: the event of their last change, or -1 if it was off from the start. */
+  /** The settings switch the check off: the event since which they do, or -1 if it was off from the start. */
   readonly offFrom?: number;
+  /** Earlier stretches of events in which the settings had it switched off. */
+  readonly offDuring?: readonly (readonly [from: number, until: number])[];
   /** The check is off, from the start, because its case has not occurred. */
   readonly isUntried?: boolean;
   /** Set if the check could not decide whether the invariant holds: the reason. */

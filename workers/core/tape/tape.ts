@@ -3,11 +3,11 @@
  * replays the events in between. Long operations are generators, so that the caller decides when to pause.
  */
 import type { BranchEdit, Mark, Problem, TapeIndex } from '../contract/types.ts';
+import type { Check } from '../contract/tape.ts';
 import type { TapeEvent } from '../model/event.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../model/intervention.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { BLOCK_EVENTS, Digest } from './digest.ts';
-import type { Invariant } from '../model/invariant.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { keyframeBefore, type Keyframe, type KeyframeStore, type Strip } from './keyframes.ts';
 import { markEvent } from './marks.ts';
@@ -29,6 +29,10 @@ const PAUSE_EVENTS = 16;
 const WAYPOINT_GAP = 512;
 const WAYPOINTS_MAX = 4;
 
+function checksOff({ folds, worldView }: Kernel): readonly boolean[] {
+  return folds.invariants.map((invariant) => invariant.isOff?.(worldView) ?? false);
+}
+
 /** The events of one branch, computed on demand from keyframes. */
 export class Tape {
   readonly setup: Setup;
@@ -46,8 +50,10 @@ export class Tape {
   #blocks: readonly string[];
   /** Temporary snapshots from where recent reads ended, latest last: the next read often begins nearby. */
   #waypoints: Keyframe[] = [];
-  /** The world before its first event, for its settings. Made when it is first needed. */
-  #unstarted: Kernel | undefined;
+  /** Which checks were off before the first event. Found when it is first needed. */
+  #offAtStart: readonly boolean[] | undefined;
+  /** For each change of settings, which checks were off after it. */
+  #configured: { readonly event: number; readonly off: readonly boolean[] }[] = [];
 
   private constructor(
     setup: Setup,
@@ -116,6 +122,7 @@ export class Tape {
       blocks,
     );
     fork.#waypoints = waypoints;
+    fork.#configured = this.#configured.filter(({ event }) => event < last.event);
     fork.#headlines = this.#headlines.copyTo(last.event);
     return fork;
   }
@@ -163,6 +170,7 @@ export class Tape {
     if (!event) return null;
     const mark = markEvent(event, this.#marks, this.setup);
     if (mark) this.#marks.push(mark);
+    if (mark?.do?.kind === 'configure') this.#configured.push({ event: event.event, off: checksOff(this.#head) });
     this.#moments.add(event);
     this.#rates.add(event.time, world);
     this.#store.keep(this.#strip, world);
@@ -258,7 +266,6 @@ export class Tape {
    */
   index(branch: number, computing: boolean): TapeIndex {
     const { world, worldView, folds, halt } = this.#head;
-    const configured = this.#marks.findLast((mark) => mark.do?.kind === 'configure')?.event ?? -1;
     const violations = world.violations.map((violation): Mark => ({
       kind: 'violation',
       event: violation.event,
@@ -286,15 +293,15 @@ export class Tape {
         const liveness = folds.liveness.find((property) => property.invariant === invariant);
         const why = undecided.find((check) => check.invariant === name)?.why;
         const lapsedAt = invariant.lapsedAt?.(world.folds[at]!) ?? null;
+        const isOff = invariant.isOff?.(worldView) ?? false;
         return {
           name,
           source,
           atRest: on.length === 0,
           broken: world.violations.some((violation) => violation.invariant === name),
           ...(lapsedAt !== null && { lapsedAt }),
-          ...(invariant.isOff?.(worldView)
-            ? { offFrom: configured < 0 || this.#wasOffAtStart(invariant) ? -1 : configured }
-            : invariant.isUntried?.(world.folds[at]!) && { offFrom: -1, isUntried: true }),
+          ...(!isOff && invariant.isUntried?.(world.folds[at]!) && { offFrom: -1, isUntried: true }),
+          ...this.#whenOff(at, isOff),
           ...(why && { undecided: why }),
           ...(invariant.judgedAt && { since: invariant.judgedAt(world.folds[at]!) }),
           ...(liveness && { within: liveness.within, since: why ? null : liveness.since(world) }),
@@ -305,9 +312,20 @@ export class Tape {
     };
   }
 
-  #wasOffAtStart(invariant: Invariant): boolean {
-    this.#unstarted ??= new Kernel(this.setup);
-    return invariant.isOff?.(this.#unstarted.worldView) ?? false;
+  /** When the settings had a check switched off. */
+  #whenOff(check: number, isOffNow: boolean): Pick<Check, 'offFrom' | 'offDuring'> {
+    if (this.#configured.length === 0) return isOffNow ? { offFrom: -1 } : {};
+    this.#offAtStart ??= checksOff(new Kernel(this.setup));
+    const offDuring: [number, number][] = [];
+    let from = this.#offAtStart[check] ? -1 : null;
+    for (const { event, off } of this.#configured) {
+      if (from !== null && !off[check]) offDuring.push([from, event]);
+      from = off[check] ? (from ?? event) : null;
+    }
+    return {
+      ...(isOffNow && { offFrom: from ?? this.#configured.at(-1)!.event }),
+      ...(offDuring.length > 0 && { offDuring }),
+    };
   }
 
   /**

@@ -64,6 +64,8 @@ export const texts = {
   'mqtt.timer.save.next': '{node} writes to its disk',
   'mqtt.timer.will.next': '{node} publishes a last will',
   'mqtt.timer.expiry.next': 'a session expires at {node}',
+  'mqtt.cell.held': 'in flight, until acknowledged',
+  'mqtt.cell.attempt': 'delivery attempt',
   'mqtt.says.retained': 'retained',
   'mqtt.says.apart': 'not connected',
   'mqtt.says.away': 'offline, {waiting} kept',

@@ -53,6 +53,8 @@ export const texts = {
   'mqtt.timer.save.next': '{node} 写入磁盘',
   'mqtt.timer.will.next': '{node} 发布遗嘱',
   'mqtt.timer.expiry.next': '{node} 删除一个会话',
+  'mqtt.cell.held': '已发出，等待确认',
+  'mqtt.cell.attempt': '第几次投递',
   'mqtt.says.retained': '保留消息',
   'mqtt.says.apart': '未连接',
   'mqtt.says.away': '离线，暂存 {waiting}',

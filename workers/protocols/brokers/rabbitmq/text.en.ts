@@ -55,6 +55,8 @@ export const texts = {
   'rabbitmq.timer.tick.next': '{node} sends a tick to the other brokers',
   'rabbitmq.timer.resend.next': '{node} sends unanswered commands to the leader again',
   'rabbitmq.timer.exit.next': '{node} exits',
+  'rabbitmq.cell.held': 'unacked; at a consumer: a free place',
+  'rabbitmq.cell.attempt': 'delivery attempt',
   'rabbitmq.says.alarm': 'alarm, {ready} ready',
   'rabbitmq.says.blocked': 'blocked',
   'rabbitmq.resubscribe.sentence':

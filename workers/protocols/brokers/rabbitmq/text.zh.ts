@@ -42,6 +42,8 @@ export const texts = {
   'rabbitmq.timer.tick.next': '{node} 向其他节点发送心跳',
   'rabbitmq.timer.resend.next': '{node} 向领导者重发未完成的命令',
   'rabbitmq.timer.exit.next': '{node} 退出',
+  'rabbitmq.cell.held': '未确认；在消费者旁：空位',
+  'rabbitmq.cell.attempt': '第几次投递',
   'rabbitmq.says.alarm': '告警，待投递 {ready}',
   'rabbitmq.says.blocked': '已被阻塞',
   'rabbitmq.resubscribe.sentence': '<n>{node}</n> 以预取数 <b>{prefetch}</b> 重新连接：新的预取数只对新的订阅生效。',
