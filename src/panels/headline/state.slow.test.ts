@@ -256,3 +256,7 @@ test('messages that move to another group are not offered anew', () => {
   const [before, after] = [headlineAt(1.4 * SECOND), headlineAt(2.375 * SECOND)];
   expect(after.recent.offered).toBe(after.offered - before.offered);
 });
+
+test('a backlog that is in time is named beside "Healthy"', () => {
+  expect(verdictAt('broker-work-queue', 3.1)).toBe('Healthy: 9 pending, no outage so far');
+});

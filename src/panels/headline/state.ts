@@ -130,8 +130,14 @@ function pastLines(
   ];
 }
 
-function uneventfulLine({ headline: { state, pending, done } }: WorkReport, text: Translate): string {
-  if (state === 'healthy') return text('headline.no-outage');
+/** So much open work is worth a word beside "Healthy", if it is also more than the last window has completed. */
+const BACKLOG_MIN = 5;
+
+function uneventfulLine({ headline: { state, pending, done, recent } }: WorkReport, text: Translate): string {
+  if (state === 'healthy') {
+    const hasBacklog = pending >= BACKLOG_MIN && pending > recent.done;
+    return text(hasBacklog ? 'headline.backlog' : 'headline.no-outage', { count: formatCount(pending) });
+  }
   if (pending === 0) return text(done > 0 ? 'headline.finished' : 'headline.no-work');
   return done > 0 ? text('headline.unread', { count: formatCount(pending) }) : text('headline.waiting');
 }

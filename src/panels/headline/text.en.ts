@@ -63,6 +63,7 @@ export const texts = {
   'headline.failed-since': '{count} just failed',
   'headline.run-out': 'no work is offered now',
   'headline.unread': '{count} waiting, no outage',
+  'headline.backlog': '{count} pending, no outage so far',
   'headline.no-outage': 'no outage so far',
   'headline.no-users': 'Not rated',
   'headline.own-packets': 'the figures count packets, not requests',

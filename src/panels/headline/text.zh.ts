@@ -62,6 +62,7 @@ export const texts = {
   'headline.failed-since': '刚有 {count} 个失败',
   'headline.run-out': '目前没有负载',
   'headline.unread': '{count} 个在等待，没有故障',
+  'headline.backlog': '{count} 个尚未完成，至今没有故障',
   'headline.no-outage': '至今没有故障',
   'headline.no-users': '不作评定',
   'headline.own-packets': '这里统计的是数据包，不是请求',
