@@ -19,6 +19,7 @@ export const commitAppearance: ProtocolAppearance<Message> = {
   },
   versionsIn: () => [],
   marks: ({ kind }) => (kind === 'Refused' ? { refused: true } : {}),
+  remembers: true,
   roles: {
     idle: { look: 'open', hue: 'slate' },
     working: { look: 'open', hue: 'orange' },
