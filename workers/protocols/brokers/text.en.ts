@@ -10,8 +10,9 @@ export const texts = {
     '<n>{node}</n> holds message <b>{number}</b> back: <n>{to}</n> has yet to acknowledge too many earlier ones.',
   'broker.publish.sentence_keyed':
     '<n>{node}</n> sends message <b>{number}</b> with the key <b>{key}</b> to <n>{to}</n>.',
+  'broker.publish.sentence_batched': '<n>{node}</n> queues message <b>{number}</b> for <b>{to}</b>.',
   'broker.publish.sentence_hashed':
-    '<n>{node}</n> sends message <b>{number}</b> to <b>{to}</b>, like every message with the key <b>{key}</b>.',
+    '<n>{node}</n> queues message <b>{number}</b> for <b>{to}</b>, like every message with the key <b>{key}</b>.',
   'broker.publish.why_hashed': '<v>murmur2({key}) mod partitions</v>= {hash} mod {partitions} = <b>{index}</b>',
   'broker.publish.sentence_queued':
     '<n>{node}</n> queues message <b>{number}</b> for <n>{to}</n>: it cannot leave yet.',

@@ -6,8 +6,9 @@ export const texts = {
   'broker.publish.sentence_waiting': '<n>{node}</n> 尚未连上 broker，消息 <b>{number}</b> 先留在本地等待发送。',
   'broker.publish.sentence_paced': '<n>{to}</n> 尚未确认的消息已达上限，<n>{node}</n> 暂不发送消息 <b>{number}</b>。',
   'broker.publish.sentence_keyed': '<n>{node}</n> 把键为 <b>{key}</b> 的消息 <b>{number}</b> 发给 <n>{to}</n>。',
+  'broker.publish.sentence_batched': '<n>{node}</n> 把消息 <b>{number}</b> 排入发往 <b>{to}</b> 的队列。',
   'broker.publish.sentence_hashed':
-    '<n>{node}</n> 把消息 <b>{number}</b> 发往 <b>{to}</b>：键为 <b>{key}</b> 的消息都进这个分区。',
+    '<n>{node}</n> 把消息 <b>{number}</b> 排入发往 <b>{to}</b> 的队列：键为 <b>{key}</b> 的消息都进这个分区。',
   'broker.publish.why_hashed': '<v>murmur2({key}) mod 分区数</v>= {hash} mod {partitions} = <b>{index}</b>',
   'broker.publish.sentence_queued':
     '消息 <b>{number}</b> 暂时发不出去，<n>{node}</n> 把它排入发往 <n>{to}</n> 的队列。',

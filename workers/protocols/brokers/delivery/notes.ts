@@ -61,6 +61,7 @@ export const deliveryNotes: { readonly [key: string]: NoteKind } = {
     forms: {
       keyed: ['key'],
       hashed: ['key', 'hash', 'partitions', 'index'],
+      batched: [],
       subscribers: [],
       queued: [],
       waiting: [],

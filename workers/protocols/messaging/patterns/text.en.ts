@@ -70,6 +70,7 @@ export const texts = {
   'patterns.sum.cbor': '<v>CBOR</v> {bytes} B, <b>{time} ms</b>',
   'patterns.sum.messagepack': '<v>MessagePack</v> {bytes} B, <b>{time} ms</b>',
   'patterns.sum.protobuf': '<v>Protobuf</v> {bytes} B, <b>{time} ms</b>',
+  'patterns.activity.lost': 'lost or given up',
   'patterns.activity.sent': '{messages} sent',
   'patterns.activity.every': 'mean gap {time} ms',
   'patterns.activity.waiting': '{messages} queued',

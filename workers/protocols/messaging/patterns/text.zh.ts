@@ -61,6 +61,7 @@ export const texts = {
   'patterns.sum.cbor': '<v>CBOR</v> {bytes} 字节，<b>{time} ms</b>',
   'patterns.sum.messagepack': '<v>MessagePack</v> {bytes} 字节，<b>{time} ms</b>',
   'patterns.sum.protobuf': '<v>Protobuf</v> {bytes} 字节，<b>{time} ms</b>',
+  'patterns.activity.lost': '丢失或放弃',
   'patterns.activity.sent': '已发 {messages} 条',
   'patterns.activity.every': '平均间隔 {time} ms',
   'patterns.activity.waiting': '{messages} 条排队',

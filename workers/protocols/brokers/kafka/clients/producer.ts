@@ -65,7 +65,8 @@ function send(
   const to = size > limit ? topic : after.produces!.queue.at(-1)!.partition;
   const readers = readersOf(self, topic);
   const groups = readers.map(({ group }) => group);
-  const choice = key === '' || size > limit ? keyed(key) : hashed(key, partitionCount(self, counted, topic));
+  const placed = key === '' ? { form: 'batched' } : hashed(key, partitionCount(self, counted, topic));
+  const choice = size > limit ? keyed(key) : placed;
   self.note('broker.publish', { node: self.id, number, to, bytes: bytes ?? 0, groups, ...choice });
   if (bytes === null) self.note('kafka.tombstone', { node: self.id, partition: to, number, key });
   if (size > limit) {
