@@ -45,8 +45,11 @@ export interface Holdings<State = Json, Disk = Json, Message = Json> {
    * stands for a message that is discarded with its connection.
    */
   readonly removals?: readonly string[];
-  /** The note of a message that a program has ready, but that waits to be published because a send blocks. */
-  readonly backlog?: string;
+  /**
+   * The notes of a message that a program has ready, but that waits to be published because a send blocks (`grows`),
+   * and of a program that drops all such messages (`dropped`).
+   */
+  readonly backlog?: { readonly grows: string; readonly dropped: string };
   /** Whether a program answers a nack by doing its work again, which publishes a new message for the refused one. */
   retries?(origin: NodeId, worldView: WorldView): boolean;
   /** Whether the protocol writes `broker.supersede`. */

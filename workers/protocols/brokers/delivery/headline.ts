@@ -33,7 +33,7 @@ const publishedBy = ({ node, number }: NoteArgs): string =>
 function enterBacklog(
   work: AccountDraft,
   { event }: Observed,
-  note: string,
+  { grows, dropped }: NonNullable<Holdings['backlog']>,
   before: Pick<Memory, 'ledger' | 'backlog'>,
 ) {
   let { ledger, backlog } = before;
@@ -44,10 +44,11 @@ function enterBacklog(
     backlog = tableRemove(backlog, key);
     if (message) ledger = { ...ledger, unhandled: tableSet(ledger.unhandled, key, { ...message, publishedAt }) };
   }
-  for (const key of notesOf(event, note).map(publishedBy)) {
+  for (const key of notesOf(event, grows).map(publishedBy)) {
     work.request(`backlog ${key}`);
     backlog = tableSet(backlog, key, event.time);
   }
+  for (const { node } of notesOf(event, dropped)) work.failAllOf(String(node));
   return { ledger, backlog };
 }
 
@@ -132,6 +133,7 @@ function nameAfterPart(protocol: string, { processes }: Scenario, group: string)
 }
 
 export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
+  const backlogNotes = holdings.backlog ? [holdings.backlog.grows, holdings.backlog.dropped] : [];
   return {
     unit: 'messages',
     countsBelow: true,
@@ -142,7 +144,7 @@ export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
           protocol === holdings.protocol && Array.isArray(consumers) && consumers.length > 0,
       ),
     groupName: (scenario, group) => nameAfterPart(holdings.protocol, scenario, group),
-    on: [...recorded, ...(holdings.removals ?? []), ...(holdings.backlog ? [holdings.backlog] : []), HANDLING_FAILED],
+    on: [...recorded, ...(holdings.removals ?? []), ...backlogNotes, HANDLING_FAILED],
     initial: { ledger: noLedger, dead: emptyTable(), failing: emptyTable(), backlog: emptyTable() },
     observe(work, observed, memory) {
       const next = { ledger: record(memory.ledger, observed.event), backlog: memory.backlog };

@@ -49,3 +49,9 @@ test('a message that waits in a blocked program is work, and its wait is delay',
   expect(headline).toMatchObject({ offered: 40, done: 40 });
   expect(headline.delayP99Ms).toBeGreaterThan(2000);
 });
+
+test('a blocked program that is stopped drops its backlog at once, however long its socket lingers', () => {
+  const linger = builtinScenarios.find(({ id }) => id === 'broker-zeromq-linger')!;
+  const { kernel } = run(applySettings(linger, { set: { SNDHWM: 3, LINGER: -1 } }, registry), 3 * SECOND);
+  expect(kernel.folds.report(kernel.world, 3 * SECOND)!.headline).toMatchObject({ offered: 10, failed: 7, pending: 3 });
+});

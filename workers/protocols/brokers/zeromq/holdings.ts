@@ -15,5 +15,5 @@ export const zeromqHoldings: Holdings<State, Json, Message> = {
   inMessage: (message) => (message.kind === 'Message' ? held(message) : []),
   // A connection that is reset takes along what the receiver's TCP has not passed on.
   removals: ['zeromq.lost'],
-  backlog: 'zeromq.backlog',
+  backlog: { grows: 'zeromq.backlog', dropped: 'zeromq.close' },
 };
