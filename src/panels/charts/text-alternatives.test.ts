@@ -83,7 +83,7 @@ describe('a table holds all that a drawing shows', () => {
 
   test('percentiles of two runs', () => {
     const table = tableOf(group(percentiles('A', 59_000_000), percentiles('B', 33_000_000)), text);
-    expect(table.columns).toEqual(['charts.column.percentile', 'A charts.column.most', 'B charts.column.most']);
+    expect(table.columns).toEqual(['charts.column.percentile', 'A charts.column.at-most', 'B charts.column.at-most']);
     expect(table.rows).toEqual([
       { name: 'p50', cells: ['59.0 ms', '33.0 ms'] },
       { name: 'p99', cells: ['1.27 s', '1.27 s'] },

@@ -147,7 +147,7 @@ function percentilesTable(runs: readonly RunChart<'percentiles'>[], text: Transl
     }),
   }));
   return {
-    columns: [text('charts.column.percentile'), ...runs.map(({ run }) => withRun(run, text('charts.column.most')))],
+    columns: [text('charts.column.percentile'), ...runs.map(({ run }) => withRun(run, text('charts.column.at-most')))],
     rows,
   };
 }

@@ -24,6 +24,7 @@ export const texts = {
   'charts.column.line': 'Line',
   'charts.column.now': 'last',
   'charts.column.most': 'maximum',
+  'charts.column.at-most': 'at most',
   'charts.column.percentile': 'Percentile',
   'charts.column.node': 'Node',
   'charts.column.share': 'share',

@@ -24,6 +24,7 @@ export const texts = {
   'charts.column.line': '曲线',
   'charts.column.now': '最新',
   'charts.column.most': '最大值',
+  'charts.column.at-most': '不超过',
   'charts.column.percentile': '百分位数',
   'charts.column.node': '节点',
   'charts.column.share': '占比',

@@ -17,7 +17,7 @@ import { Pointer } from './input/pointer.ts';
 import { mountSurface, type Surface } from './paint/surface.ts';
 import { mountTips, type Tips } from './input/tooltips.ts';
 import { remembered, Viewer, type DiagramLayout, type View } from './model/view.ts';
-import { LifelineNames } from './words.ts';
+import { LifelineNames, reignText } from './words.ts';
 
 /** The same list each time: another one would be painted anew. */
 const nothingHidden: readonly string[] = [];
@@ -163,7 +163,7 @@ export class Diagram implements KeyHandlers {
     this.#surface.paint({
       view,
       now: valueOf(kind, frame.playhead),
-      nameOf: this.#nameOf,
+      nameOf: (reign) => reignText(reign, frame, this.#nameOf(reign.node)),
       violations: index?.violations ?? [],
       followed: this.#followed,
       matching: filter?.packets ?? null,

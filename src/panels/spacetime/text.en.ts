@@ -5,7 +5,7 @@ export const texts = {
   'spacetime.keys':
     'The up and down arrows move between the lifelines, and Enter follows one. Comma goes to the cause of a step, full stop to its effect. The Events tab lists the same as text.',
   'spacetime.lifeline': '{label}, {role}',
-  'spacetime.term': 'Term {term}, led by {node}',
+  'spacetime.term': '{term}, led by {node}',
   'spacetime.packet': '{message}, {from} to {to}, {time}',
   'spacetime.computing': 'Computing',
   'spacetime.crowded': 'Zoom in to see this part',

@@ -4,7 +4,7 @@ export const texts = {
   'spacetime.keys':
     '上下方向键在生命线之间移动，回车键跟随其中一条。逗号键跳到这一步的原因，句号键跳到它的结果。“事件”页用文字列出同样的内容。',
   'spacetime.lifeline': '{label}，{role}',
-  'spacetime.term': '任期 {term}，领导者 {node}',
+  'spacetime.term': '{term}，领导者 {node}',
   'spacetime.packet': '{message}，{from} 发往 {to}，{time}',
   'spacetime.computing': '正在计算',
   'spacetime.crowded': '放大后查看这一段',

@@ -1,9 +1,19 @@
 /** What is said of lifelines: made anew only when it changes, for there are many and they are drawn often. */
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { currentLanguage, hasText, translate } from '../../base/i18n/text.ts';
-import type { NodeAt } from '../../run/state/types.ts';
+import { capital } from '../../base/i18n/format.ts';
+import { termNameOf, termOf } from '../../base/protocols/appearance.ts';
+import type { Reign } from './model/cluster-history.ts';
+import type { Frame, NodeAt } from '../../run/state/types.ts';
 import type { LifelineWords } from './lifelines.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+
+/** Who leads in which term, ballot or view. */
+export function reignText({ term }: Reign, { nodes }: Frame, leader: string): string {
+  const counting = nodes.flatMap(({ processes }) => processes).find((process) => termOf(process) !== undefined);
+  const name = translate(runtimeKey(counting ? termNameOf(counting) : 'stage.node.term'), { term });
+  return translate('spacetime.term', { term: capital(name), node: leader });
+}
 
 export class LifelineNames {
   private readonly known = new Map<NodeId, { readonly key: string; readonly words: LifelineWords }>();

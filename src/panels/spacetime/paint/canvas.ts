@@ -14,6 +14,7 @@ import { placeOfEvent } from '../input/hit-test.ts';
 import type { Highlight } from '../model/highlight.ts';
 import { paintGround } from './background.ts';
 import { paintArrows, paintCrosses } from './arrows.ts';
+import type { Reign } from '../model/cluster-history.ts';
 import { paintCircle, paintLives, paintRegions, paintRoles, paintTerms } from './lifelines.ts';
 import { paintActions, paintPlayhead, paintPulled, paintScroll, paintValues, paintViolations } from './marks.ts';
 import { turn, type Pen } from './pen.ts';
@@ -31,7 +32,7 @@ export type DiagramFrame = {
   readonly colours: SpacetimeColours;
   readonly strengths: Strengths;
   readonly font: string;
-  readonly nameOf: (node: NodeId) => string;
+  readonly nameOf: (reign: Reign) => string;
   readonly violations: readonly Violation[];
   /** The node whose events alone are seen well. */
   readonly followed: NodeId | null;

@@ -5,7 +5,7 @@ import type { SpacetimeColours } from './colours.ts';
 import { fitted, write, type Pen } from './pen.ts';
 import type { Life } from '../model/piece.ts';
 import { toPlace } from '../model/plan.ts';
-import type { RoleStart, ClusterHistory } from '../model/cluster-history.ts';
+import type { RoleStart, ClusterHistory, Reign } from '../model/cluster-history.ts';
 import { bandsOf, reignLabels } from '../model/term-bar.ts';
 
 type Stroke = { readonly colour: string; readonly width: number; readonly dash: readonly number[] };
@@ -113,7 +113,7 @@ export function paintTerms(
   pen: Pen,
   { terms, reigns }: ClusterHistory,
   colours: SpacetimeColours,
-  nameOf: (node: string) => string,
+  nameOf: (reign: Reign) => string,
 ): void {
   const { context, plan } = pen;
   const { bar, along, edge } = plan;
@@ -128,13 +128,7 @@ export function paintTerms(
     }
   }
   for (const { reign, along: start, across, room } of reignLabels(terms, reigns, plan)) {
-    const text = fitted(
-      pen,
-      translate('spacetime.term', { term: String(reign.term), node: nameOf(reign.node) }),
-      room - 2 * INSET,
-      11,
-      560,
-    );
+    const text = fitted(pen, nameOf(reign), room - 2 * INSET, 11, 560);
     if (text !== '') write(pen, text, start + INSET, across + 4, { colour: colours.ink, weight: 560 });
   }
 }
