@@ -20,8 +20,13 @@ test('the first scenario’s button cuts the link and plays on; Undo takes it ba
 
 test('a button turns a rule off, and the badge names what has happened', async ({ page }) => {
   await openScenario(page, 'algorithm-pbft');
-  await button(page, 'Run with the bug “small-quorum”').click();
+  await button(page, 'Use a quorum of two').click();
   await expect(page.locator('.chip.bad')).toHaveText('Honest nodes committed different values', WORK);
+});
+
+test('a button without a label of its own names the bug that it turns on', async ({ page }) => {
+  await openScenario(page, 'raft-figure-8');
+  await expect(button(page, 'Run with the bug “commit-old-terms”')).toBeVisible();
 });
 
 test('a suggestion is not offered again, and a result that is far away is reached', async ({ page }) => {

@@ -17,6 +17,9 @@ const PITCH = 9;
 
 const logMarks = ['in-sync', 'out', 'held', 'done', 'same'] as const;
 
+const cellStates = ['works', 'waits', 'held', 'over'] as const;
+type CellMark = (typeof cellStates)[number] | 'attempt';
+
 type Props = {
   readonly session: Session;
   readonly lanes: LanesDescription;
@@ -42,7 +45,7 @@ function useMarksOfAllRuns(session: Session, own: LanesDescription): LanesDescri
 }
 
 /** A mark of a queue's cell, where a protocol on the page has words for it. */
-function CellKey({ session, mark }: { readonly session: Session; readonly mark: 'held' | 'attempt' }): ReactNode {
+function CellKey({ session, mark }: { readonly session: Session; readonly mark: CellMark }): ReactNode {
   const text = useText();
   const processes = useRuns(session).flatMap((run) => run.session.store.getState().info.scenario.processes);
   const keys = processes.map(({ protocol }) => `${protocol}.cell.${mark}`).filter(hasText);
@@ -97,7 +100,9 @@ export function LaneKey({ session, lanes, lines, refused, children, ref }: Props
         </>
       ) : null}
       {logEntries.slice(0, 2)}
-      <CellKey session={session} mark="held" />
+      {cellStates.map((state) => (
+        <CellKey key={state} session={session} mark={state} />
+      ))}
       {lines.filter((line) => !laterAnswers.includes(line)).flatMap(entriesOf)}
       {waits ? (
         <>

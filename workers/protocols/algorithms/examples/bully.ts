@@ -20,7 +20,7 @@ function tellOthers(self: Self<Message>, message: Message): void {
 
 /** A lower node may still lead, as after a restart of this one: it has to step down before this one takes over. */
 function haltLower(self: Self<Message>, state: State): State {
-  self.note('halts');
+  self.note(self.bug('ignores-answers') ? 'halts anyway' : 'halts');
   for (const peer of self.peers) if (rank(self, peer) < rank(self, self.id)) self.send(peer, 'Halt');
   self.setTimer('halted', self.config['timeout']);
   return state;
@@ -51,7 +51,8 @@ export default defineProtocol<State, Message>({
     return { ...state, leader: self.id, electing: false };
   },
   arrows: ({ leader }) => ({ follows: leader }),
-  role: ({ id, leader, electing }) => (leader === id ? 'leader' : electing ? 'candidate' : null),
+  role: ({ id, leader, electing }) => (leader === id ? 'leader' : electing ? 'electing' : null),
+  roles: { electing: 'orange' },
   invariants: { 'one leader': (states) => Object.values(states).filter(({ id, leader }) => leader === id).length <= 1 },
   bugs: {
     'ignores-answers': {
@@ -60,10 +61,15 @@ export default defineProtocol<State, Message>({
     },
   },
   texts: {
+    electing: { en: 'In an election', zh: '选举中' },
     follows: { en: 'follows', zh: '跟随' },
     halts: {
       en: 'No higher node has answered, so {node} halts the lower ones.',
       zh: '没有编号更大的节点应答，{node} 让编号更小的节点都停下。',
+    },
+    'halts anyway': {
+      en: '{node} heeds no answer, and halts any lower nodes.',
+      zh: '{node} 不理会任何应答，让编号更小的节点都停下。',
     },
     won: {
       en: 'The lower nodes have had time to halt, so {node} declares itself the leader.',

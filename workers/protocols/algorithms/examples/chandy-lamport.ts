@@ -2,7 +2,12 @@
 import { defineProtocol, MILLISECOND, type Self } from '../own/interface.ts';
 
 type Snapshot = { readonly balance: number; readonly inTransit: number; readonly open: readonly string[] };
-type State = { readonly balance: number; readonly transfers: number; readonly snapshot: Snapshot | null };
+type State = {
+  readonly banks: number;
+  readonly balance: number;
+  readonly transfers: number;
+  readonly snapshot: Snapshot | null;
+};
 type Message = { readonly kind: 'Transfer' | 'Marker'; readonly amount: number };
 
 const START = 100;
@@ -20,7 +25,7 @@ export default defineProtocol<State, Message>({
   start(self) {
     self.setTimer('transfer', (5 + self.random(30)) * MILLISECOND);
     if (self.id === self.peers[0]) self.setTimer('snapshot', '100ms');
-    return { balance: START, transfers: 0, snapshot: null };
+    return { banks: self.peers.length, balance: START, transfers: 0, snapshot: null };
   },
   expire(self, state, timer) {
     if (timer === 'snapshot') return { ...state, snapshot: record(self, state) };
@@ -49,8 +54,10 @@ export default defineProtocol<State, Message>({
   roles: { recording: 'orange' },
   invariants: {
     'the snapshot has all the money'(states) {
-      const snapshots = Object.values(states).map(({ snapshot }) => snapshot);
-      if (snapshots.some((snapshot) => snapshot?.open.length !== 0)) return true;
+      const all = Object.values(states);
+      // A bank that is down has no state, and a part of a snapshot proves nothing.
+      if (all.some(({ banks, snapshot }) => banks > all.length || snapshot?.open.length !== 0)) return true;
+      const snapshots = all.map(({ snapshot }) => snapshot);
       return (
         snapshots.reduce((sum, snapshot) => sum + snapshot!.balance + snapshot!.inTransit, 0) ===
         START * snapshots.length
@@ -91,6 +98,7 @@ export default defineProtocol<State, Message>({
       zh: '快照不记录途中的转账：会少多少钱？',
     },
     suggestion: {
+      label: { en: 'Ignore what is in flight', zh: '不记录在途转账' },
       bugs: ['ignores-channels'],
       expect: [{ kind: 'check', invariant: 'the snapshot has all the money', violated: true }],
     },

@@ -49,10 +49,11 @@ export default defineProtocol<State, Message>({
   table: ({ plus, minus }) => Object.fromEntries(Object.keys(plus).map((id) => [id, `+${plus[id]} −${minus[id]}`])),
   label: (state) => `= ${valueOf(state)}`,
   eventually: {
-    'all replicas count every change'(states) {
-      const total = Object.values(states).reduce((all, { own }) => all + own, 0);
-      return Object.values(states).every((state) => valueOf(state) === total);
-    },
+    // Entry by entry, because replicas rightly go on counting the changes of a node that is down.
+    'all replicas count every change': (states) =>
+      Object.entries(states).every(([id, { own }]) =>
+        Object.values(states).every(({ plus, minus }) => own === plus[id]! - minus[id]!),
+      ),
   },
   within: '3s',
   bugs: { overwrites: { en: 'A merge takes the maximum of each entry', zh: '合并时每一项都取最大值' } },
@@ -83,6 +84,7 @@ export default defineProtocol<State, Message>({
       zh: '让副本直接覆盖各项，而不是取最大值：哪些修改丢了？',
     },
     suggestion: {
+      label: { en: 'Overwrite the entries', zh: '直接覆盖各项' },
       bugs: ['overwrites'],
       expect: [{ kind: 'check', invariant: 'all replicas count every change', violated: true }],
     },

@@ -74,6 +74,7 @@ export default defineProtocol<State, Message>({
       zh: '不再把删除传给其他副本：哪个副本还留着已经删掉的元素？',
     },
     suggestion: {
+      label: { en: 'Do not pass removals on', zh: '不传递删除' },
       bugs: ['no-tombstones'],
       expect: [{ kind: 'check', invariant: 'all replicas have the same items', violated: true }],
     },

@@ -48,7 +48,10 @@ export default defineProtocol<State, Message>({
       zh: '{node} 结束这一轮，一共数到 {size} 个节点。',
     },
     'the root finishes last': { en: 'The root finishes last', zh: '根节点最后结束' },
-    'the root finishes last.violated': { en: 'The root finished too early', zh: '根节点结束得太早' },
+    'the root finishes last.violated': {
+      en: 'The root is done, but another node is not',
+      zh: '根节点已结束，却有节点没结束',
+    },
   },
   scenario: {
     title: { en: 'Echo algorithm: a wave counts the nodes', zh: '回声算法：用一次波动数清节点' },
@@ -61,6 +64,7 @@ export default defineProtocol<State, Message>({
       zh: '让节点不等所有邻居答复就回声：n1 会数出几个？',
     },
     suggestion: {
+      label: { en: 'Echo at once', zh: '立即回声' },
       bugs: ['impatient'],
       expect: [{ kind: 'check', invariant: 'the root finishes last', violated: true }],
     },

@@ -36,6 +36,7 @@ function runOf(scenario: Scenario, protocols = registry) {
     effects.flatMap((effect): Fields[] => (effect.kind === 'note' && effect.key === 'own.note' ? [effect.args] : [])),
   );
   return {
+    events,
     messages,
     notes,
     violations: kernel.world.violations,
@@ -218,4 +219,25 @@ test('a receiver without a buffer does not say that it buffers', () => {
   const saysSo = (bugs: readonly string[]) =>
     JSON.stringify(example('selective-repeat', { bugs }).notes).includes('buffers');
   expect([saysSo([]), saysSo(['no-buffer'])]).toEqual([true, false]);
+});
+
+test.each(['chandy-lamport', 'crdt-counter'])('%s raises no alarm when a node crashes after all is done', (name) => {
+  const scenario = family.scenarios.find(({ id }) => id === `algorithm-${name}`)!;
+  const crash = happens('crash', 2 * SECOND, { kind: 'crash', node: 'n2' });
+  const interventions = [...scenario.interventions, crash];
+  expect(runOf({ ...scenario, interventions, horizon: 10 * SECOND }).violations).toEqual([]);
+});
+
+test('a node whose rule is turned off does not give that rule as its reason', () => {
+  const keysOf = (name: string, bug: string) => example(name, { bugs: [bug] }).notes.map(({ key }) => key);
+  expect(keysOf('bully', 'ignores-answers')).not.toContain('halts');
+  expect(keysOf('ring-election', 'forwards-all')).not.toContain('won');
+});
+
+test('a caption tells who gets what, where a step sends different kinds to different nodes', () => {
+  const steps = example('echo', { bugs: ['impatient'] }).events.flatMap(({ effects }) =>
+    effects.flatMap((effect) => (effect.kind === 'note' && effect.key === 'own.step' ? [effect.args['to']] : [])),
+  );
+  expect(steps).toContainEqual(['n2', 'n4']);
+  expect(steps).toContainEqual(['n5 (Explore)', 'n7 (Explore)', 'n1 (Echo)']);
 });

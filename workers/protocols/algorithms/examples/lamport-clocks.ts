@@ -77,6 +77,7 @@ export default defineProtocol<State, Message>({
       zh: '让接收方不理会发送方的时钟：找出一条看上去还没发出就已到达的消息。',
     },
     suggestion: {
+      label: { en: 'Ignore the sender’s clock', zh: '不理会发送方的时钟' },
       bugs: ['no-maximum'],
       expect: [{ kind: 'check', invariant: 'a message is received after it was sent', violated: true }],
     },

@@ -98,6 +98,7 @@ export default defineProtocol<State, Message>({
       zh: '改用更小的法定人数：n2 和 n3 各提交了什么？',
     },
     suggestion: {
+      label: { en: 'Use a quorum of two', zh: '法定人数改为 2' },
       bugs: ['small-quorum'],
       expect: [{ kind: 'check', invariant: 'honest nodes commit the same value', violated: true }],
     },

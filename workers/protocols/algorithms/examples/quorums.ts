@@ -58,8 +58,8 @@ export default defineProtocol<State, Message>({
     if (kind === 'Reply') return round === state.round ? replied(self, state, { from, version }) : state;
     const newest = Math.max(state.version, version);
     self.persist(newest);
-    if (kind === 'Repair') self.note('repaired', { version });
-    else self.send(from, { kind: 'Reply', round, version: newest });
+    if (kind !== 'Repair') self.send(from, { kind: 'Reply', round, version: newest });
+    else if (version > state.version) self.note('repaired', { version });
     return { ...state, version: newest };
   },
   expire: ask,

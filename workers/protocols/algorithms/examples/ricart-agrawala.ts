@@ -43,7 +43,11 @@ export default defineProtocol<State, Message>({
     }
     const winsTie = state.asked === message.clock && self.id < from && !self.bug('no-tie-break');
     if (isInside(state) || (state.asked !== null && state.asked < message.clock) || winsTie) {
-      self.note('defers', { from, own: state.asked, theirs: message.clock });
+      self.note(isInside(state) ? 'is inside' : winsTie ? 'wins the tie' : 'defers', {
+        from,
+        own: state.asked,
+        theirs: message.clock,
+      });
       return { ...state, clock, deferred: [...state.deferred, from] };
     }
     self.send(from, { kind: 'Reply', clock });
@@ -74,6 +78,14 @@ export default defineProtocol<State, Message>({
     defers: {
       en: '{node} makes {from} wait: its own request ({own}) goes before that one ({theirs}).',
       zh: '{node} 让 {from} 等待：自己的请求（{own}）排在对方的请求（{theirs}）之前。',
+    },
+    'is inside': {
+      en: '{node} is in the critical section, and makes {from} wait.',
+      zh: '{node} 正在临界区内，让 {from} 等待。',
+    },
+    'wins the tie': {
+      en: '{node} makes {from} wait: both requests have the clock {own}, and the lower id goes first.',
+      zh: '{node} 让 {from} 等待：两个请求的时间戳都是 {own}，编号小的优先。',
     },
     'mutual exclusion': { en: 'Mutual exclusion', zh: '互斥' },
     'mutual exclusion.violated': { en: 'Two nodes in the critical section', zh: '两个节点同时进入临界区' },

@@ -18,7 +18,7 @@ export default defineProtocol<State, Message>({
       return { ...state, leader: id };
     }
     if (id === self.id) {
-      self.note('won');
+      self.note(self.bug('forwards-all') ? 'claims' : 'won');
       self.send(next(self), { kind: 'Won', id });
       return { ...state, leader: id };
     }
@@ -39,6 +39,10 @@ export default defineProtocol<State, Message>({
     won: {
       en: '{node} gets its own id back, so no id is higher: it is the leader.',
       zh: '{node} 收回了自己的编号，说明没有更大的：它当选领导者。',
+    },
+    claims: {
+      en: '{node} gets its own id back, and takes itself for the leader.',
+      zh: '{node} 收回了自己的编号，便以为自己是领导者。',
     },
     swallowed: {
       en: '{node} drops {id}, which is lower than its own id.',

@@ -77,14 +77,15 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Vector clocks: before, after, or concurrent?', zh: '向量时钟：在先、在后，还是并发？' },
     watch: {
-      en: 'A node counts its own events, and takes the larger entry of each pair from a message. One event caused another exactly if no entry of its vector is larger.',
-      zh: '节点给自己的事件计数，收到消息时逐项取较大值。一个事件是另一个事件的原因，当且仅当它的向量没有哪一项更大。',
+      en: 'A node counts its own events, and takes the larger entry of each pair from a message. One event happened before another exactly if no entry of its vector is larger.',
+      zh: '节点给自己的事件计数，收到消息时逐项取较大值。一个事件先于（happened-before）另一个事件，当且仅当它的向量没有哪一项更大。',
     },
     try: {
       en: 'Let a receiver take only the sender’s own entry: which knowledge is lost?',
       zh: '让接收方只取发送方自己的那一项：哪些信息丢了？',
     },
     suggestion: {
+      label: { en: 'Take only the sender’s entry', zh: '只取发送方那一项' },
       bugs: ['only-the-sender'],
       expect: [{ kind: 'check', invariant: 'a receiver knows all that the sender knew', violated: true }],
     },

@@ -65,6 +65,18 @@ function carryOut(
   }
 }
 
+/** Who gets something; where not all get the same kinds of messages, each with its own: `n1 (Echo)`. */
+function receiversOf(sends: readonly Action[]): readonly string[] {
+  const kinds = new Map<string, Set<string>>();
+  for (const [, , to, message] of sends) {
+    const name = textOf(to ?? null);
+    kinds.set(name, (kinds.get(name) ?? new Set<string>()).add(kindOf(message)));
+  }
+  const all = new Set(sends.map((send) => kindOf(send[3])));
+  if ([...kinds.values()].every(({ size }) => size === all.size)) return [...kinds.keys()];
+  return [...kinds].map(([to, own]) => `${to} (${[...own].slice(0, NAMED_MAX).join(', ')})`);
+}
+
 /** The default caption. `lines` has the line of each message that the step sends, in their order. */
 function stepOf(
   node: string,
@@ -74,7 +86,7 @@ function stepOf(
   changes: string,
 ): NoteArgs {
   const sends = actions.filter(([method]) => method === 'send');
-  const receivers = [...new Set(sends.map(([, , to]) => textOf(to ?? null)))];
+  const receivers = receiversOf(sends);
   return {
     node,
     handler,

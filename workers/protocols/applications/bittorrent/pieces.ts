@@ -101,7 +101,7 @@ export function take(self: Process, before: State, from: Link, piece: number, is
     pieces: all,
     damaged: isDamaged,
     hash: hash.slice(0, 8),
-    ...(have === all && { form: 'complete' }),
+    ...(have === all ? { form: 'complete' } : self.bug('have-untold') && { form: 'untold' }),
   });
   const links = state.links.map((link): Link => {
     if (link.isReady && !self.bug('have-untold')) say(self, link, { kind: 'Have', piece, length: pieceLength });

@@ -1,27 +1,29 @@
 /** What is said of a file that peers share. */
 export const texts = {
   'bittorrent.connect.sentence':
-    '<n>{node}</n> and <n>{peer}</n> are connected, and tell each other which pieces they have.',
+    '<n>{node}</n> and <n>{peer}</n> are connected. Whichever has pieces lists them for the other.',
   'bittorrent.connect.why': '<v>pieces here</v>= <b>{have}</b> of {pieces}',
   'bittorrent.lost.sentence': '<n>{node}</n> has lost its connection to <n>{peer}</n>.',
   'bittorrent.lost.why': '<v>requests to reassign</v>= <b>{asked}</b>',
   'bittorrent.ask.sentence': '<n>{node}</n> asks <n>{from}</n> for piece {piece}.',
   'bittorrent.ask.sentence_endgame':
-    'Endgame: few pieces are missing, so <n>{node}</n> also asks <n>{from}</n> for piece {piece}.',
-  'bittorrent.ask.why': '<v>peers that have it</v>= <b>{copies}</b> of {peers}',
+    'Endgame: all missing pieces are requested, so <n>{node}</n> also asks <n>{from}</n> for piece {piece}.',
+  'bittorrent.ask.why': '<v>peers known to have it</v>= <b>{copies}</b> of {peers}',
   'bittorrent.give.sentence': '<n>{node}</n> sends piece {piece} to <n>{to}</n>.',
   'bittorrent.give.why': '<v>requests still queued</v>= <b>{waiting}</b>',
   'bittorrent.piece.sentence': '<n>{node}</n> accepts piece {piece}, and announces it to its peers.',
+  'bittorrent.piece.sentence_untold': '<n>{node}</n> accepts piece {piece}, and tells no peer.',
   'bittorrent.piece.sentence_complete': '<n>{node}</n> has received all pieces. The last to arrive was piece {piece}.',
   'bittorrent.piece.why': '<v>pieces</v>= <b>{have}</b> of {pieces}, <v>SHA-1</v>= {hash}…',
   'bittorrent.damaged.sentence':
-    'Piece {piece} from <n>{from}</n> has the wrong hash. <n>{node}</n> discards it, and asks other peers from now on.',
+    'Piece {piece} from <n>{from}</n> has the wrong hash. <n>{node}</n> discards it, and disconnects from <n>{from}</n> for good.',
   'bittorrent.damaged.why': '<v>SHA-1</v>= <b>{hash}</b>… ≠ {expected}…',
   'bittorrent.choke.sentence':
     '<n>{node}</n> unchokes <n>{peer}</n>: by recent transfer rate, it ranks high enough for an upload slot.',
   'bittorrent.choke.sentence_optimistic':
     '<n>{node}</n> unchokes <n>{peer}</n> optimistically: one upload slot goes to a peer chosen at random.',
-  'bittorrent.choke.sentence_choke': '<n>{node}</n> chokes <n>{peer}</n>, which gets no upload slot in this round.',
+  'bittorrent.choke.sentence_choke':
+    '<n>{node}</n> chokes <n>{peer}</n>: it wants no piece, or others get the upload slots.',
   'bittorrent.choke.why':
     '<v>recent transfer</v>= <b>{bytes}</b> {bytes:byte|bytes}, <v>upload slots</v>= {slots}; interested peers: {interested}',
   'bittorrent.harm.sentence': 'Piece {piece} is corrupted on the disk of <n>{node}</n>, which does not notice.',
@@ -31,7 +33,11 @@ export const texts = {
   'bittorrent.timer.choke.next': '{node} decides which peers to unchoke',
   'bittorrent.node.network': 'network',
   'bittorrent.node.peer': 'peer',
-  'bittorrent.says.have': '{have} of {pieces}',
+  'bittorrent.says.have': '{have} of {pieces} intact',
+  'bittorrent.cell.works': 'intact piece',
+  'bittorrent.cell.waits': 'damaged (×)',
+  'bittorrent.cell.held': 'requested',
+  'bittorrent.cell.over': 'missing',
   'ask.damage-piece': 'Damage a piece on its disk',
   'ask.field.piece': 'piece',
   'bittorrent.panel.peers': 'Peers',

@@ -41,7 +41,7 @@ export const bittorrentAppearance: ProtocolAppearance<Message> = {
     'bittorrent.piece': {
       weight: 64,
       slots: ['node', 'from', 'piece', 'have', 'pieces', 'damaged', 'hash'],
-      forms: { complete: [] },
+      forms: { complete: [], untold: [] },
     },
     'bittorrent.damaged': { weight: 94, slots: ['node', 'from', 'piece', 'hash', 'expected'] },
     'bittorrent.choke': {

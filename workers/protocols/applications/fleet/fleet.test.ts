@@ -30,6 +30,15 @@ test('a buffer that is too small for ten seconds without a line loses readings',
   expect(gateway(ran({ buffer: 2000 })).dropped).toBe(0);
 });
 
+test('a batch whose time has run out during a short cut leaves with the next answer, and does not wait to be full', () => {
+  const interventions = [
+    happens('cut', 10 * SECOND, { kind: 'cut', link: 'port-log' }),
+    happens('back', 13 * SECOND, { kind: 'restore', link: 'port-log' }),
+  ];
+  expect(gateway(run({ ...sensorFleet, interventions }, 13 * SECOND)).waiting).toBeGreaterThan(200);
+  expect(gateway(run({ ...sensorFleet, interventions }, 14.5 * SECOND)).waiting).toBeLessThan(200);
+});
+
 test('a tenth of what sensors send is heard by nobody', () => {
   const done = ran({ radioLoss: 0.1, buffer: 2000 });
   const { readings } = (done.kernel.worldView.state('log', 'fleet') as LogState).from['hill']!;

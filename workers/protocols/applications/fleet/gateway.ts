@@ -22,6 +22,7 @@ export function startGateway(self: Process, disk: { readonly number: number } | 
     turn: 0,
     waiting: 0,
     alarms: [],
+    isDue: false,
     sending: [],
     number: disk?.number ?? 0,
     stored: 0,
@@ -56,10 +57,15 @@ function collect(self: Process, state: GatewayState, heard: number): GatewayStat
 /** One batch at a time: the next one when the log has answered. */
 export function sendBatch(self: Process, state: GatewayState): GatewayState {
   const readings = Math.min(state.waiting, self.config.batchSize);
-  if (state.sending.some(({ urgent }) => !urgent) || readings === 0) return state;
+  if (readings === 0) return state;
+  if (state.sending.some(({ urgent }) => !urgent)) return { ...state, isDue: true };
   const rest = state.waiting - readings;
   if (rest > 0) self.setTimer('linger', self.config.linger, true);
-  return send(self, { ...state, waiting: rest, alarms: [] }, { readings, alarms: state.alarms, urgent: false });
+  return send(
+    self,
+    { ...state, waiting: rest, alarms: [], isDue: false },
+    { readings, alarms: state.alarms, urgent: false },
+  );
 }
 
 function send(self: Process, state: GatewayState, content: Omit<Batch, 'number'>): GatewayState {
@@ -104,7 +110,7 @@ export function stored(self: Process, state: GatewayState, number: number): Gate
   const sending = state.sending.filter((batch) => batch !== done);
   if (sending.length === 0) self.clearTimer('again');
   const next = { ...state, sending, stored: state.stored + done.readings };
-  return next.waiting >= self.config.batchSize ? sendBatch(self, next) : next;
+  return next.isDue || next.waiting >= self.config.batchSize ? sendBatch(self, next) : next;
 }
 
 /** A device raises an alarm, and repeats it until the gateway has heard it. */

@@ -17,7 +17,7 @@ const lengthOf = grpcLengths(fleetService);
 /** Devices behind gateways, and the log that gets their readings. */
 export const fleet: Protocol<Config, State, Message, Timer, never> = {
   name: 'fleet',
-  behaviour: 1,
+  behaviour: 2,
   header: TCP_HEADERS,
   settling: ({ requestTimeout }) => 2 * requestTimeout,
   size: (message) => lengthOf(withReadings(message)),

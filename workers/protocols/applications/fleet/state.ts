@@ -28,6 +28,8 @@ export type GatewayState = {
   /** Readings in the buffer, and the alarms among them. */
   readonly waiting: number;
   readonly alarms: readonly Alarm[];
+  /** The readings have waited long enough, and leave as soon as the last batch is answered. */
+  readonly isDue: boolean;
   /** What the log has not answered yet. */
   readonly sending: readonly Batch[];
   readonly number: number;

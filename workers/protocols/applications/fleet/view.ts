@@ -6,7 +6,7 @@ const batch = ['node', 'to', 'number', 'readings', 'alarms', 'waiting'];
 /** A gateway stands for its devices: it shows how many it hears, and what waits in its buffer. */
 export const fleetAppearance: ProtocolAppearance<Message> = {
   workload: true,
-  title: { en: 'A fleet of sensors', zh: '传感器群' },
+  title: { en: 'Sensor fleet', zh: '传感器群' },
   nodes: {
     gateway: { name: 'fleet.node.gateway', outline: 'frame', column: 0, setting: 'gateways' },
     archive: { name: 'fleet.node.log', outline: 'frame', column: 1, setting: 'log' },

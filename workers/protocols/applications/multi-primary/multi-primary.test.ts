@@ -3,10 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { huntSeed } from '../../../analysis/hunt/hunt.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { survivableFaults } from '../../../core/model/fault.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { run } from '../../routing/testing/run.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { fastClock, twoPrimaries } from '../scenarios/multi-primary.ts';
-import type { Config } from './state.ts';
+import { multiPrimaryView } from './panels.ts';
+import type { Config, State } from './state.ts';
 import { merged } from './versions.ts';
 
 type Run = ReturnType<typeof run>;
@@ -30,6 +33,17 @@ describe('two databases are cut apart, take writes, and meet again', () => {
   test('a set that merges item by item loses neither', () => {
     expect(lost(ran('set'))).toEqual(new Set());
   });
+});
+
+test('a database that restarts during the cut shows no item as replicated', () => {
+  const interventions = [
+    ...twoPrimaries.interventions.slice(0, 1),
+    happens('crash', 3 * SECOND, { kind: 'crash', node: 'east' }),
+    happens('restart', 3.1 * SECOND, { kind: 'restart', node: 'east' }),
+  ];
+  const { kernel } = run({ ...twoPrimaries, interventions }, 3.2 * SECOND);
+  const { queues } = multiPrimaryView.project(kernel.worldView.state('east', 'multi-primary') as State);
+  expect(new Set(queues![0]!.cells.map(({ state }) => state))).toEqual(new Set(['works']));
 });
 
 test('a fast clock makes later writes lose without any cut; vector clocks do not ask it', () => {

@@ -2,7 +2,7 @@ import type { Nanoseconds } from '../../../core/model/time.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
+import type { Queue, QueueCell, TextRef, View } from '../../../core/model/presentation/view.ts';
 import type { Clock, Message, ServerState, State } from './state.ts';
 import { itemsOf } from './versions.ts';
 import { multiPrimaryAppearance } from './view.ts';
@@ -15,18 +15,21 @@ const secondsOf = (time: Nanoseconds): number => Math.floor(time / MILLISECOND) 
 const clockText = (clock: Clock): string => clock.map(({ node, count }) => `${node} ${count}`).join(', ');
 
 /**
- * Items are dark as long as another database may not have them; what was replaced unseen stands before them, struck
- * out.
+ * Items are dark as long as another database may not have them; what was replaced unseen stands before them, in
+ * grey.
  */
 function rowsOf({ cart, others, gone, resolution }: ServerState): readonly Queue[] {
   const cellsOf = (items: readonly string[]): readonly QueueCell[] =>
     items.map((text) => ({ text, state: others.every((other) => other.items.includes(text)) ? 'waits' : 'works' }));
-  const row = (items: readonly string[], says: Queue['says'], lost: readonly string[] = []): Queue => {
+  const row = (items: readonly string[], says: TextRef, lost: readonly string[] = []): Queue => {
     const cells = [...lost.map((text): QueueCell => ({ text, state: 'over' })), ...cellsOf(items)];
-    return { name: '', cells: cells.slice(-CELLS), length: cells.length, ...(says && { says }) };
+    return { name: '', cells: cells.slice(-CELLS), length: cells.length, says };
   };
   const { versions } = cart;
-  if (resolution === 'set' || versions.length === 0) return [row(itemsOf(cart), undefined)];
+  if (resolution === 'set' || versions.length === 0) {
+    const items = itemsOf(cart);
+    return [row(items, { key: 'multi-primary.says.items', args: { count: items.length } })];
+  }
   const says = resolution === 'siblings' ? 'multi-primary.says.version' : 'multi-primary.says.time';
   return versions
     .slice(-ROWS)

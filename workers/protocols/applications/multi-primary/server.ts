@@ -7,7 +7,9 @@ import { ahead, countOf, covers, itemsOf, joined, knows, merged, noCart, resolve
 
 export function startServer(self: Process, disk: ServerDisk | undefined): ServerState {
   const { cart, done } = disk ?? { cart: noCart, done: {} };
-  const state: ServerState = { role: 'server', resolution: self.config.resolution, cart, done, others: [], gone: [] };
+  // After a restart nothing counts as replicated until the others have said so.
+  const others = othersOf(self).map((node) => ({ node, clock: [], items: [] }));
+  const state: ServerState = { role: 'server', resolution: self.config.resolution, cart, done, others, gone: [] };
   return compare(self, state);
 }
 

@@ -5,7 +5,7 @@ export const texts = {
   'multi-primary.ask.why': '<v>items found</v>= <b>{items}</b>',
   'multi-primary.write.sentence':
     '<n>{node}</n> stores the change from <n>{client}</n>, and sends it to the other databases.',
-  'multi-primary.write.why': '<v>changes made here</v>= <b>{count}</b>, <v>not yet at another database</v>= {ahead}',
+  'multi-primary.write.why': '<v>changes made here</v>= <b>{count}</b>, <v>not known to be replicated</v>= {ahead}',
   'multi-primary.too-old.sentence':
     '<n>{node}</n> keeps the cart written on <n>{by}</n>, and discards the change from <n>{client}</n>: its timestamp is older.',
   'multi-primary.too-old.why':
@@ -13,7 +13,7 @@ export const texts = {
   'multi-primary.done.sentence': '<n>{node}</n> has been told that item {item} is in the cart.',
   'multi-primary.done.sentence_remove': '<n>{node}</n> has been told that item {item} is removed.',
   'multi-primary.done.why': '<v>read and write took</v>= <b>{took}</b> ms',
-  'multi-primary.take.sentence': '<n>{node}</n> applies the changes from <n>{from}</n>.',
+  'multi-primary.take.sentence': '<n>{node}</n> brings its cart up to date with that of <n>{from}</n>.',
   'multi-primary.take.why': '<v>new changes</v>= <b>{new}</b>; <n>{from}</n> knew of everything here',
   'multi-primary.conflict.sentence':
     'Conflict: <n>{node}</n> keeps the cart with the later timestamp, written on <n>{by}</n>, and discards the other.',
@@ -22,8 +22,7 @@ export const texts = {
   'multi-primary.conflict.sentence_set': '<n>{node}</n> merges the changes of both sides, item by item.',
   'multi-primary.conflict.why':
     '<v>only here</v>= <b>{known}</b> {known:change|changes}, <v>only on</v> <n>{from}</n>= <b>{new}</b>',
-  'multi-primary.reached.sentence':
-    '<n>{node}</n> learns from <n>{from}</n> that its own changes have all been replicated.',
+  'multi-primary.reached.sentence': '<n>{node}</n> learns that <n>{from}</n> has caught up with it.',
   'multi-primary.reached.why': '<v>changes made here</v>= <b>{count}</b>',
   'multi-primary.unite.sentence':
     '<n>{node}</n> finds {versions} versions of the cart, and takes the union of their items.',
@@ -31,15 +30,19 @@ export const texts = {
   'multi-primary.give-up.sentence':
     '<n>{node}</n> has no answer from <n>{server}</n>, and will use <n>{to}</n> for its next request.',
   'multi-primary.give-up.why': '<v>waited</v>= <b>{waited}</b> ms',
-  'multi-primary.timer.write.next': '{node} changes the cart',
+  'multi-primary.timer.write.next': '{node} asks for the cart, to change it',
   'multi-primary.timer.patience.next': '{node} stops waiting for an answer',
-  'multi-primary.timer.compare.next': '{node} compares what it has with the others',
+  'multi-primary.timer.compare.next': '{node} tells the others which changes it knows',
   'multi-primary.node.client': 'client',
   'multi-primary.node.server': 'database',
   'multi-primary.says.adds': 'adds {item}',
   'multi-primary.says.removes': 'removes {item}',
-  'multi-primary.says.time': 'written {time} s',
+  'multi-primary.says.time': 'timestamp {time} s',
   'multi-primary.says.version': 'from {node}',
+  'multi-primary.says.items': '{count} {count:item|items}',
+  'multi-primary.cell.works': 'item not known to be in all carts',
+  'multi-primary.cell.waits': 'item known to be in all carts',
+  'multi-primary.cell.over': 'item lost in the last conflict',
   'multi-primary.panel.client': 'Client',
   'multi-primary.panel.versions': 'The cart',
   'multi-primary.panel.clocks': 'Changes known, by where they were made',
@@ -70,7 +73,7 @@ export const texts = {
   'invariant.multi-primary.same-state.broken':
     '<n>{node}</n> and <n>{other}</n> have seen the same changes, but have different carts.',
   'metric.changesSaved': 'Changes saved',
-  'metric.conflicts': 'Conflicts',
+  'metric.conflicts': 'Concurrency conflicts',
   'rule.last-to-arrive-wins': 'A merge gives the same cart in whichever order versions arrive',
   'rule.context-ignored': 'A write replaces only what its client has read',
   'rule.removals-forgotten': 'A merge keeps out an item that one side has removed',

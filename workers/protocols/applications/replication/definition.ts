@@ -18,6 +18,10 @@ export const replicationDefinition = defineEntry({
   charts: replicationCharts,
   headline: replicationHeadline,
   keyMetric: 'staleReads',
+  hasKeyMetric: ({ processes }) =>
+    processes.some(
+      ({ protocol, config }) => protocol === replication.name && (config['readFrom'] ?? 'none') !== 'none',
+    ),
   bugs: replicationBugs,
   limit: { nodes: 500 },
 });

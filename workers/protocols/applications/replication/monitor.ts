@@ -7,7 +7,11 @@ import type { Message, MonitorState, Process } from './state.ts';
 export function check(self: Process, state: MonitorState): MonitorState {
   self.setTimer('check', self.config.checking, true);
   const { stopped, primary } = state;
-  if (stopped !== null) return stopped.length > 0 ? choose(self, state) : askToStop(self, state);
+  if (stopped !== null) {
+    if (stopped.length > 0) return choose(self, state);
+    self.note('replication.stop-again', { node: self.id });
+    return askToStop(self, state);
+  }
   self.send(primary, { kind: 'Check' }, undefined, true);
   if (state.missed < self.config.misses) return { ...state, missed: state.missed + 1 };
   self.note('replication.suspect', {
@@ -63,6 +67,7 @@ function choose(self: Process, state: MonitorState): MonitorState {
     heard: candidates.length,
     servers: servers.length,
     primary: state.primary,
+    ...(self.bug('any-replica') && { form: 'first' }),
   });
   const timeline = timelineOf(servers, best.node, state.timeline);
   self.send(best.node, { kind: 'Promote', timeline, heard: candidates.length });

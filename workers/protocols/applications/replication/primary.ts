@@ -54,7 +54,7 @@ function confirm(self: Process, state: ServerState): ServerState {
       timeline: state.timeline,
       copies: copies(index),
       need,
-      ...(need === 0 && { form: 'alone' }),
+      ...(need === 0 ? { form: 'alone' } : self.bug('sent-is-received') && { form: 'sent' }),
     });
     self.send(client, { kind: 'Written', number, place: placeOf(state.log, index) });
   }

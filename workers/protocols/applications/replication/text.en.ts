@@ -4,7 +4,7 @@ export const texts = {
   'replication.message.Log.small': 'heartbeat',
   'replication.ask.sentence': '<n>{node}</n> sends write {number} to <n>{to}</n>.',
   'replication.write.sentence':
-    '<n>{node}</n> appends write {number} from {client} to its log and sends it to the replicas.',
+    '<n>{node}</n> appends write {number} from {client} to its log and sends it to any replicas that it knows of.',
   'replication.write.why': '<v>position</v>= <b>{index}</b> on timeline {timeline}',
   'replication.receive.sentence': '<n>{node}</n> has stored the log on disk, up to entry {last}.',
   'replication.receive.why': '<v>new</v>= <b>{count}</b> from <n>{from}</n>',
@@ -14,6 +14,8 @@ export const texts = {
     '<n>{node}</n> tells <n>{client}</n> that write {number} is saved: {copies} {copies:replica has|replicas have} it.',
   'replication.confirm.sentence_alone':
     '<n>{node}</n> tells <n>{client}</n> that write {number} is saved, without waiting for any replica.',
+  'replication.confirm.sentence_sent':
+    '<n>{node}</n> tells <n>{client}</n> that write {number} is saved, as soon as it has sent it to {copies} {copies:replica|replicas}.',
   'replication.confirm.why': '<v>replicas</v>= <b>{copies}</b> ≥ {need}',
   'replication.done.sentence': '<n>{node}</n> has been told that write {number} is saved.',
   'replication.done.sentence_late':
@@ -27,18 +29,22 @@ export const texts = {
     '<n>{from}</n> has caught up, so <n>{node}</n> again waits for replicas before it confirms a write.',
   'replication.wait-again.why': '<v>log</v>= {index} {index:entry|entries} on both',
   'replication.suspect.sentence':
-    '<n>{node}</n> gets no answer from the primary <n>{primary}</n>, and asks the other servers to stop replicating from it.',
-  'replication.suspect.why': '<v>checks without an answer</v>= <b>{missed}</b>, in {silence} ms',
-  'replication.stop.sentence': '<n>{node}</n> stops replicating and reports the length of its log.',
+    '<n>{primary}</n> does not answer as the primary, so <n>{node}</n> asks all servers to stop replicating from it.',
+  'replication.suspect.why': '<v>failed checks</v>= <b>{missed}</b>, in {silence} ms',
+  'replication.stop.sentence': '<n>{node}</n> stops adding to its log, and reports its length.',
   'replication.stop.why': '<v>length</v>= <b>{length}</b>',
+  'replication.stop-again.sentence': 'No server has reported its log, so <n>{node}</n> asks them again.',
+  'replication.stop-again.soon': '{node} asks the servers again',
   'replication.choose.sentence':
     '<n>{node}</n> promotes <n>{to}</n> to primary: of the servers that answered, none has a more recent log.',
+  'replication.choose.sentence_first': '<n>{node}</n> promotes <n>{to}</n> to primary, only because it answered first.',
   'replication.choose.why': '<v>length</v>= <b>{length}</b>, <v>answered</v>= {heard} of {servers}',
+  'replication.choose.soon': '{node} picks a new primary',
   'replication.promote.sentence': '<n>{node}</n> becomes the primary, with a log of length {length}.',
   'replication.promote.sentence_hand': '<n>{node}</n> is manually promoted to primary, with a log of length {length}.',
-  'replication.promote.why': '<v>timeline</v>= <b>{timeline}</b>, <v>logs compared</v>= {heard} of {servers}',
+  'replication.promote.why': '<v>timeline</v>= <b>{timeline}</b>, <v>logs reported</v>= {heard} of {servers}',
   'replication.promote.why_hand': '<v>timeline</v>= <b>{timeline}</b>; no other log was looked at',
-  'replication.follow.sentence': '<n>{node}</n> now replicates from <n>{primary}</n>.',
+  'replication.follow.sentence': '<n>{node}</n> learns that <n>{primary}</n> is the primary.',
   'replication.follow.why': '<v>timeline</v>= {was} → <b>{timeline}</b>',
   'replication.step-down.sentence':
     '<n>{node}</n> learns that <n>{primary}</n> is the primary now, and takes no more writes.',
@@ -64,7 +70,7 @@ export const texts = {
   'replication.timer.keepalive.next': '{node} sends a heartbeat',
   'replication.timer.apply.next': '{node} applies an entry of the log',
   'replication.timer.fallback.next': '{node} stops waiting for its replicas',
-  'replication.timer.write.next': '{node} writes again',
+  'replication.timer.write.next': '{node} sends a write',
   'replication.timer.patience.next': '{node} stops waiting for an answer',
   'replication.timer.check.next': '{node} checks the primary',
   'replication.node.database': 'database',

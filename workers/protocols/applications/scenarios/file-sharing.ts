@@ -119,7 +119,11 @@ export const damagedPieces = sharingScenario({
       try: '关掉“哈希正确的分片才算数”。谁会收下损坏的分片？',
     },
   },
-  suggestion: { bugs: ['hash-unchecked'], expect: [violates('bittorrent.whole')] },
+  suggestion: {
+    label: { en: 'Skip the hash check', zh: '不校验哈希' },
+    bugs: ['hash-unchecked'],
+    expect: [violates('bittorrent.whole')],
+  },
   config: { joins: [0, 0, SECOND, 1200 * MILLISECOND, 1400 * MILLISECOND] },
   parameters: ['selection', 'uploadSlots'],
   workload: [0, 2, 4, 6, 8, 10].map((piece) => ({

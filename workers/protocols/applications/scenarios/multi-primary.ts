@@ -96,14 +96,14 @@ export const fastClock = multiPrimaryScenario({
     en: {
       title: 'Last write wins: a fast clock discards writes',
       watch:
-        'The later timestamp wins, and from 2.3 s on the clock of the database “west” is two seconds ahead. Mia’s changes on “east” are confirmed as saved but discarded, because their timestamps look older.',
-      try: 'Resolve conflicts by vector clocks: they do not depend on the time of day, so nothing is lost.',
+        'The later timestamp wins, and from 2.3 s on the clock of the database “west” is two seconds ahead. Once west has written, Mia’s changes on “east” look older: they are confirmed as saved, but discarded.',
+      try: 'Order the writes by vector clocks: they do not depend on the time of day, so nothing is lost.',
     },
     zh: {
       title: '最后写入胜出：偏快的时钟吞掉写入',
       watch:
-        '冲突时以时间戳较晚的为准，而 west 的时钟在 2.3 s 时被拨快了两秒。Mia 在 east 上的修改都显示“已保存”，却因为时间戳显得更旧而被丢弃。',
-      try: '改用向量时钟解决冲突：它不依赖物理时间，所以不会丢失修改。',
+        '冲突时以时间戳较晚的为准，而 west 的时钟在 2.3 s 时被拨快了两秒。west 再写入之后，Mia 在 east 上的修改都显示“已保存”，却因为时间戳显得更旧而被丢弃。',
+      try: '改用向量时钟判断写入的先后：它不依赖物理时间，所以不会丢失修改。',
     },
   },
   suggestion: {

@@ -37,14 +37,17 @@ function sendAll(self: Me, messages: readonly Message[]): Failure | null {
 
 function noteStep(self: Me, cause: string, input: Message | null, { messages, log }: Output): void {
   const first = messages.find(({ dest }) => !isClient(dest)) ?? messages[0];
-  const alike = messages.filter(({ body }) => body['type'] === first?.body['type']);
+  const sent = first ? summaryOf(first.body) : null;
+  const alike = messages.filter(
+    ({ body }) => body === first?.body || (body['type'] === first?.body['type'] && summaryOf(body) === sent),
+  );
   const to = [...new Set(alike.map(({ dest }) => dest))];
   self.note('maelstrom.step', {
     form: first ? `${cause}-sends` : cause,
     node: self.id,
     from: input?.src ?? null,
     input: input && summaryOf(input.body),
-    sent: first ? summaryOf(first.body) : null,
+    sent,
     to: to.length > NAMED_MAX ? [...to.slice(0, NAMED_MAX), '…'] : to,
     log,
   });

@@ -69,6 +69,8 @@ export const texts = {
   'maelstrom.timer.node.next': 'a timer of {node} expires',
   'maelstrom.timer.operation.next': 'a client begins an operation',
   'maelstrom.timer.limit.next': 'the time limit is reached',
+  'maelstrom.timer.limit.sentence':
+    'The time limit is reached: no operation begins any more, and the open ones are awaited.',
   'maelstrom.timer.recovery.sentence': 'The time for recovery is over, and the final reads begin.',
   'maelstrom.timer.recovery.next': 'the final reads begin',
   'maelstrom.timer.timeout.next': 'a client gives up',

@@ -63,6 +63,7 @@ export const texts = {
   'maelstrom.timer.node.next': '{node} 的定时器到期',
   'maelstrom.timer.operation.next': '客户端发起一次操作',
   'maelstrom.timer.limit.next': '测试时长已到',
+  'maelstrom.timer.limit.sentence': '测试时长已到：不再发起新的操作，等待未完成的操作结束。',
   'maelstrom.timer.recovery.sentence': '恢复时间已过，开始最终读取。',
   'maelstrom.timer.recovery.next': '开始最终读取',
   'maelstrom.timer.timeout.next': '客户端等待超时',

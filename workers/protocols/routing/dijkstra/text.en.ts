@@ -72,4 +72,5 @@ export const texts = {
   'metric.nodesSettled': 'Nodes settled',
   'metric.edgesExamined': 'Edges examined',
   'metric.distancesImproved': 'Shorter paths found',
+  'dijkstra.layer': 'Routing (Dijkstra)',
 } as const;

@@ -65,4 +65,5 @@ export const texts = {
   'metric.nodesSettled': '已确定的节点',
   'metric.edgesExamined': '已检查的边',
   'metric.distancesImproved': '找到更短路径的次数',
+  'dijkstra.layer': '路由（Dijkstra）',
 } as const;
