@@ -2,7 +2,7 @@ import { type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import type { TapeIndex } from '../../../workers/service/contract.ts';
-import { invariantText, isOffAt, violationText } from '../../run/checks/violations.ts';
+import { countsAsRested, invariantText, isOffAt, violationText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -86,7 +86,7 @@ function Checks({ session, agreement }: Props): ReactNode {
   const lost = losing.length > 0;
   const agreed = agreement();
   const weak = powerless(frame.nodes, frame.links);
-  const rested = index.marks.some(({ kind }) => kind === 'settled');
+  const rested = countsAsRested(index.marks, frame.playhead.event);
   const unbroken = index.invariants.filter(
     ({ name, isSometimes, atRest }) => !isSometimes && (rested || !atRest) && ![...broken, ...losing].includes(name),
   );
@@ -138,7 +138,7 @@ function Checks({ session, agreement }: Props): ReactNode {
   );
 }
 
-/** Says why fewer checks hold in a run that does not come to rest. */
+/** Says why fewer checks hold in a run that is not at rest. */
 function Unjudged({ index, rested }: { readonly index: TapeIndex; readonly rested: boolean }): ReactNode {
   const text = useText();
   const count = index.invariants.filter(({ atRest, offFrom }) => atRest && offFrom === undefined).length;

@@ -1,6 +1,6 @@
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { Check } from '../../../workers/service/contract.ts';
+import type { Check, TapeIndex } from '../../../workers/service/contract.ts';
 import { hasText, type Translate } from '../../base/i18n/text.ts';
 import type { Sentence } from '../interventions/sentences.ts';
 
@@ -43,4 +43,14 @@ export function isOffAt({ offFrom = Infinity, offDuring }: Check, event: number)
 export function culpritsOf({ args }: Violation, nodes: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
   const named = Object.values(args).flatMap((value) => (Array.isArray(value) ? value : [value]));
   return new Set(named.filter((value): value is NodeId => typeof value === 'string' && nodes.has(value)));
+}
+
+/**
+ * Whether the verdicts that a run gets at rest apply at an event. Between an intervention and the next rest they do
+ * not: routes that are right in the end may be broken there.
+ */
+export function countsAsRested(marks: TapeIndex['marks'], event: number): boolean {
+  const disturbed = marks.findLast((mark) => mark.kind === 'intervention' && mark.applied && mark.event <= event);
+  const rests = marks.filter(({ kind }) => kind === 'settled');
+  return rests.some((rest) => !disturbed || (disturbed.event <= rest.event && rest.event <= event));
 }
