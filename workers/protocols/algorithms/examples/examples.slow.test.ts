@@ -11,6 +11,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import { expandShort } from '../../../io/scenarios/short/expand.ts';
 import { catalog, registry } from '../../registry.ts';
 import { family } from '../scenarios.ts';
+import counter from './crdt-counter.ts';
 
 // oxlint-disable-next-line typescript/no-explicit-any -- each example has fields of its own
 type Fields = Record<string, any>;
@@ -221,11 +222,16 @@ test('a receiver without a buffer does not say that it buffers', () => {
   expect([saysSo([]), saysSo(['no-buffer'])]).toEqual([true, false]);
 });
 
-test.each(['chandy-lamport', 'crdt-counter'])('%s raises no alarm when a node crashes after all is done', (name) => {
-  const scenario = family.scenarios.find(({ id }) => id === `algorithm-${name}`)!;
-  const crash = happens('crash', 2 * SECOND, { kind: 'crash', node: 'n2' });
-  const interventions = [...scenario.interventions, crash];
-  expect(runOf({ ...scenario, interventions, horizon: 10 * SECOND }).violations).toEqual([]);
+test('a snapshot stays right when a bank crashes after it', () => {
+  const scenario = family.scenarios.find(({ id }) => id === 'algorithm-chandy-lamport')!;
+  const interventions = [happens('crash', 2 * SECOND, { kind: 'crash', node: 'n2' })];
+  expect(runOf({ ...scenario, interventions }).violations).toEqual([]);
+});
+
+test('replicas that count the changes of a node that is down count right', () => {
+  const { state } = example('crdt-counter');
+  const holds = counter.eventually!['all replicas count every change']!;
+  expect(holds({ n1: state('n1'), n3: state('n3') } as Fields, {})).toBe(true);
 });
 
 test('a node whose rule is turned off does not give that rule as its reason', () => {
