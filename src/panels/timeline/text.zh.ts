@@ -12,7 +12,7 @@ export const texts = {
   'timeline.speed.auto.means': '有消息时放慢，等待时快进',
   'timeline.speed.auto.paused': '已暂停',
   'timeline.speed.auto.skips': '正在快进',
-  'timeline.outage': '运行 {run} 的故障',
+  'timeline.outage': '运行 {run} 的服务中断',
   'timeline.mark.more': '此后再违反这项检查，不再标记',
   'timeline.mark.routes': '路由改变',
   'timeline.mark.new-leader': '领导者变为 {node}',
