@@ -71,7 +71,7 @@ export const texts = {
   'inspector.log.snapshot': 'A snapshot replaces the entries up to index {index}.',
 
   'link.up': 'up',
-  'link.node-down': 'node down',
+  'link.node-down': 'an end is down',
   'link.cut': 'cut',
   'link.cut-one-way': 'cut one way',
 

@@ -67,7 +67,7 @@ export const texts = {
   'inspector.log.snapshot': '索引 {index} 及之前的条目已由快照取代。',
 
   'link.up': '畅通',
-  'link.node-down': '节点已停机',
+  'link.node-down': '有一端已停机',
   'link.cut': '已切断',
   'link.cut-one-way': '单向切断',
 

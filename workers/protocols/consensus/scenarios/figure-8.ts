@@ -42,13 +42,13 @@ export const figure8 = raftScenario({
       title: 'Raft: on a majority, but not committed (figure 8)',
       watch:
         'Figure 8 of the Raft paper: by 1.2 s S1, leader again, has its old entry on three of five servers. It is still not committed: S5 overwrites it later.',
-      try: 'Look at S2’s log at 1.2 s, then at 1.9 s. Then turn the Figure 8 rule off, and see a committed entry lost.',
+      try: 'Look at S2’s log at 1.2 s, then at 1.9 s. Then turn the Figure 8 rule off, and see a committed entry lost. Its rival, x ← 3, counts as failed until it overwrites that entry, and then as late.',
     },
     zh: {
       title: 'Raft：多数派已有，却还没提交（图 8）',
       watch:
         'Raft 论文的图 8：到 1.2 s，重新当选的 S1 已把旧条目复制到五台中的三台，但它仍未提交：之后 S5 会将它覆盖。',
-      try: '查看 S2 在 1.2 s 和 1.9 s 的日志。然后关掉图 8 的规则，看一条已提交的条目怎样丢失。',
+      try: '查看 S2 在 1.2 s 和 1.9 s 的日志。然后关掉图 8 的规则，看一条已提交的条目怎样丢失。与它争同一位置的 x ← 3 先算作失败，覆盖它之后改算延误。',
     },
   },
   suggestion: { bugs: ['commit-old-terms'], expect: [violates('raft.leader-completeness')] },

@@ -282,5 +282,5 @@ export const texts = {
   'rule.zookeeper-older-server': 'A server refuses a client that has seen a later transaction',
   'rule.lock-without-looking': 'A notified client reads the queue again before it takes the lock',
   'rule.lock-token-ignored': 'The storage refuses old tokens',
-  'metric.sessionsExpired': 'Sessions expired',
+  'metric.sessionsExpired': 'Expired sessions',
 } as const;
