@@ -16,7 +16,7 @@ import type { ProtocolEntry } from '../model/protocol.ts';
 import type { Scenario, WorkloadRequest } from '../model/scenario.ts';
 import { MILLISECOND, SECOND, TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import type { NodeId } from '../model/topology.ts';
-import { AccountDraft, emptyAccount, type Account, type AccountRules } from '../model/work/account.ts';
+import { AccountDraft, isNamed, emptyAccount, type Account, type AccountRules } from '../model/work/account.ts';
 import {
   computeFigures,
   mergeOutages,
@@ -173,7 +173,7 @@ export class AccountFold implements Fold<Kept> {
   }
 
   #nameOf(group: string): string {
-    return group === '' ? group : (this.headline.groupName?.(this.#scenario, group) ?? group);
+    return isNamed(group) ? (this.headline.groupName?.(this.#scenario, group) ?? group) : group;
   }
 }
 
@@ -244,7 +244,7 @@ export function reportWork(
         ? groups.filter((group) => group.name === name || group.name === '')
         : [],
     );
-  const names = [...new Set(all.groups.map(({ name }) => name))].filter((name) => name !== '');
+  const names = [...new Set(all.groups.map(({ name }) => name))].filter(isNamed);
   return {
     headline: {
       ...summarise(counted, overall),

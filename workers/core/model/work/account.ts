@@ -23,6 +23,14 @@ import type { Fault, Outage } from './trouble.ts';
 import type { Allowance } from './usual-delay.ts';
 
 /**
+ * A message that is not routed yet is in the group '', which counts towards every named group. Where it is meant for
+ * several, its copies after the first are in this group, which counts only towards the totals.
+ */
+export const FURTHER_COPIES = ' ';
+
+export const isNamed = (group: string): boolean => group !== '' && group !== FURTHER_COPIES;
+
+/**
  * A request or message that has not finished. `client` is the node that waits for a request's answer; the request fails
  * if that node crashes. `had` lists the receivers that already have a message.
  */

@@ -5,7 +5,14 @@
 import { countAt } from '../../util/counts.ts';
 import { tableValues } from '../../util/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
-import { AccountDraft, outageOfAgreement, type Account, type AccountRules, type Agreement } from './account.ts';
+import {
+  AccountDraft,
+  isNamed,
+  outageOfAgreement,
+  type Account,
+  type AccountRules,
+  type Agreement,
+} from './account.ts';
 import { addDelays, collectDelays, delayAt, subtractDelays, type DelaySamples } from './delays.ts';
 import { noTotals, SLOTS, windowIndex, type Tally, type TallyDraft, type Totals, type Units } from './tally.ts';
 import { isWell, workStates, type WorkState } from './state.ts';
@@ -212,7 +219,7 @@ function groupOutages({ name, outages, open }: Pick<GroupReading, 'name' | 'outa
       bad !== null && bad.at >= outage.from && bad.at < until && since <= (outage.to ?? Infinity);
     const waiting = open.reduce((sum, units) => sum + (isOwn(units) ? units.count : 0), 0);
     const overdue = Math.min(outage.late, waiting);
-    return { ...outage, late: outage.late - overdue, overdue, groups: name === '' ? [] : [name] };
+    return { ...outage, late: outage.late - overdue, overdue, groups: isNamed(name) ? [name] : [] };
   });
 }
 

@@ -6,13 +6,14 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import type { AccountDraft } from '../../../core/model/work/account.ts';
+import { FURTHER_COPIES, type AccountDraft } from '../../../core/model/work/account.ts';
 import { emptyTable, tableDifferences, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import { keyOf, longestSetting } from '../../shared/folds/headline.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { HANDLING_FAILED, SERVICE } from '../../shared/layers/application.ts';
 import { workloadSettings } from '../workload.ts';
 import { accountsOf, mayRemove, type Holdings } from './accounts.ts';
+import type { CopyName } from './in-flight.ts';
 import { copyKey, isHandled, nameIn, noLedger, record, recorded, refusals, type Ledger } from './ledger.ts';
 import { messageKey, publishedAtOf, type UnhandledMessage } from './unhandled.ts';
 
@@ -52,6 +53,11 @@ function enterBacklog(
   return { ledger, backlog };
 }
 
+/** The keys of a copy in the account. A message without a group has a second one for its further readers. */
+function keysOf(name: CopyName): readonly string[] {
+  return name.group === '' ? [copyKey(name), copyKey({ ...name, group: FURTHER_COPIES })] : [copyKey(name)];
+}
+
 /** Enters the copies that a message has gained, and those that have ended without being handled. */
 function enterCopies(
   work: AccountDraft,
@@ -63,14 +69,18 @@ function enterCopies(
   const { origin, number, readers, publishedAt } = (is ?? was)!;
   const isUnrouted = (message?: UnhandledMessage): boolean =>
     message?.copies.some(({ group }) => group === '') ?? false;
-  if (isUnrouted(was) && !isUnrouted(is)) work.passOn(copyKey({ origin, number, group: '' }));
+  if (isUnrouted(was) && !isUnrouted(is)) for (const key of keysOf({ origin, number, group: '' })) work.passOn(key);
   for (const { group, end } of is?.copies ?? []) {
-    const key = copyKey({ origin, number, group });
-    if (retried.includes(key)) continue;
+    const keys = keysOf({ origin, number, group });
+    const [first, further] = keys;
+    if (retried.includes(first!)) continue;
     const isNew = !was?.copies.some((copy) => copy.group === group) && !tableGet(dead, messageKey({ origin, number }));
-    if (isNew) work.send(key, group === '' ? readers : 1, group, publishedAt ?? undefined);
-    if (end === 'superseded') work.passOn(key);
-    else if (end !== null) work.lose(key);
+    if (isNew) work.send(first!, 1, group, publishedAt ?? undefined);
+    if (isNew && further) work.send(further, readers - 1, FURTHER_COPIES, publishedAt ?? undefined);
+    for (const key of keys) {
+      if (end === 'superseded') work.passOn(key);
+      else if (end !== null) work.lose(key);
+    }
   }
 }
 
@@ -80,7 +90,7 @@ function withdrawRetried(work: AccountDraft, holdings: Holdings, { event, worldV
     .filter(
       ({ form, origin }) => refusals.get(String(form)) === 'refused' && holdings.retries?.(String(origin), worldView),
     )
-    .map((args) => copyKey(nameIn(args)));
+    .flatMap((args) => keysOf(nameIn(args)));
   for (const key of keys) work.withdraw(key);
   return keys;
 }
@@ -159,7 +169,7 @@ export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
       }
       if (mayRemove(holdings, observed.event) || notesOf(observed.event, 'broker.skip').length > 0) {
         const { vanished, skipped } = accountsOf(ledger, holdings, observed.worldView);
-        for (const copy of [...vanished, ...skipped]) work.lose(copyKey(copy));
+        for (const key of [...vanished, ...skipped].flatMap(keysOf)) work.lose(key);
       }
       return { ledger, dead, failing, backlog };
     },

@@ -55,3 +55,12 @@ test('a blocked program that is stopped drops its backlog at once, however long 
   const { kernel } = run(applySettings(linger, { set: { SNDHWM: 3, LINGER: -1 } }, registry), 3 * SECOND);
   expect(kernel.folds.report(kernel.world, 3 * SECOND)!.headline).toMatchObject({ offered: 10, failed: 7, pending: 3 });
 });
+
+test('a message on its way to the broker counts once for each subscriber', () => {
+  const { kernel } = run(
+    builtinScenarios.find(({ id }) => id === 'broker-retained')!,
+    20 * SECOND,
+  );
+  const { headline, groups } = kernel.folds.report(kernel.world)!;
+  expect([headline, ...groups].map(({ pending }) => pending)).toEqual([2, 1, 1]);
+});
