@@ -1,7 +1,7 @@
 // The button under a scenario's first sentence does what the sentence suggests.
 import type { Page } from 'playwright/test';
 import { expect, test } from './support/test.ts';
-import { button, link, openScenario, untilIdle, WORK } from './support/person.ts';
+import { button, caption, link, openScenario, untilIdle, WORK } from './support/person.ts';
 
 const suggestion = (page: Page) => page.locator('.caption .suggestion');
 
@@ -43,4 +43,16 @@ test('of two runs a button changes only the one that it names', async ({ page })
   await suggestion(page).click();
   await expect(page.getByRole('button', { name: /: MessagePack$/ })).toHaveCount(1);
   await expect(page.getByRole('button', { name: /: JSON$/ })).toHaveCount(1);
+});
+
+test('after a jump, the caption of a playing run does not tell what the jump has passed over', async ({ page }) => {
+  await openScenario(page, 'broker-rabbitmq-vhosts');
+  await suggestion(page).click();
+  await expect(caption(page)).toContainText('is full', WORK);
+  await page.keyboard.press('g');
+  await page.getByRole('dialog').getByRole('textbox').fill('4500 ms');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('main')).toHaveAttribute('data-time', /^(4[5-9]\d{8}|[5-9]\d{9}|\d{11})$/, WORK);
+  await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+  expect(await caption(page).textContent()).not.toContain('is full');
 });

@@ -33,12 +33,14 @@ export function useTopic(session: Session): Topic | null {
     let last = -Infinity;
     let spoken = Number.NaN;
     let reading = READING;
+    let { seeks } = session.player;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const show = (next: Topic | null): void => {
       clearTimeout(timer);
       timer = undefined;
       last = performance.now();
       spoken = session.player.playhead.event;
+      seeks = session.player.seeks;
       reading = next?.event && weigh(next.event) >= MOMENT_WEIGHT ? READING_MOMENT : READING;
       setTopic(next);
     };
@@ -60,6 +62,8 @@ export function useTopic(session: Session): Topic | null {
       show(chunk && event ? topicOf(session, chunk, event) : topicAtPlayhead(session));
     };
     const update = (): void => {
+      // What a jump has passed over is no news, and may be long over.
+      if (seeks !== session.player.seeks) return show(topicAtPlayhead(session));
       const changed = session.player.playhead.event !== spoken || session.player.chunk() !== shownChunk;
       if (!changed || timer !== undefined) return;
       shownChunk = session.player.chunk();

@@ -36,6 +36,8 @@ type Glide = {
  */
 export class Playback {
   readonly turns = new ActionQueue(() => this.arrived());
+  /** How many seeks have been completed. */
+  seeks = 0;
   /** Callbacks to call once no seek is pending and every run has a frame. */
   private arrivals: (() => void)[] = [];
   private readonly options: PlaybackOptions;
@@ -242,6 +244,7 @@ export class Playback {
     const arrivals = this.target?.reached(this.runs, this.direction);
     if (arrivals) {
       this.target = null;
+      this.seeks++;
       for (const { run, branch, playhead } of arrivals) this.show(run, branch, playhead);
       this.steps.payOwed();
     }

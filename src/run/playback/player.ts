@@ -33,6 +33,10 @@ export class TapePlayer implements Player {
     return this.screen.playhead;
   }
 
+  get seeks(): number {
+    return this.shared.seeks;
+  }
+
   frame(): Frame | null {
     return this.screen.frame();
   }

@@ -194,6 +194,8 @@ export type LoadedStep = { readonly event: TapeEvent; readonly chunk: EventChunk
 /** Controls a run's playhead, and notifies listeners of each new frame. */
 export interface Player {
   readonly playhead: Playhead;
+  /** How often the playhead has jumped. */
+  readonly seeks: number;
   /**
    * The frame at the playhead; null until the first chunk of events has loaded. The same object is returned until the
    * playhead or the chunk changes.
