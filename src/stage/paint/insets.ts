@@ -37,7 +37,8 @@ export function isCrowdedMesh({ nodes: { length }, links }: Scene): boolean {
 
 /** Where nothing stands beside nodes but a word. */
 function tightInsets({ width, height }: Size, hasDiscs: boolean): Insets {
-  if (!hasDiscs) return { top: 68, right: 30, bottom: 46, left: 26 };
+  // Half of a wide stage has a key of two lines.
+  if (!hasDiscs) return { top: 68, right: 30, bottom: width < ROOMY_WIDTH ? 46 : 68, left: 26 };
   // Each of two runs side by side has its name above its chips, and a key of two lines.
   if (height >= TALL_HEIGHT) return { top: 112, right: 56, bottom: 76, left: 56 };
   if (width > PHONE_WIDTH && height >= PHONE_HEIGHT) return { top: 88, right: 44, bottom: 72, left: 44 };

@@ -278,7 +278,9 @@ export function islandNotes(
 ): readonly IslandNote[] {
   if (!islands || !areTold(islands, scene)) return [];
   const counts = countIslands(islands, frame);
-  const taken = [...scene.nodes.map(({ box }) => box), ...labels];
+  // The legend would cover the "no" of "no majority".
+  const legend = { x: key.width / 2, y: height - key.height / 2, halfWidth: key.width / 2, halfHeight: key.height / 2 };
+  const taken = [...scene.nodes.map(({ box }) => box), ...labels, legend];
   const short = scene.detail !== 'full';
   const roomOf = ({ island }: IslandCount): number =>
     short ? NOTE_WIDTH_SHORT[island.majority ? 'majority' : 'none'] : NOTE_WIDTH;
@@ -299,7 +301,6 @@ export function islandNotes(
   if (!crack || cracks.length > 1 || counts.length !== 2 || endsAtKey(crack, pill, key, height)) {
     const below = counts.map((count) => {
       const foot = footOf(count.island, scene);
-      // The legend would cover the "no" of "no majority".
       const leftmost = foot.y + 32 > height - key.height ? key.width + roomOf(count) / 2 : 0;
       return note(count, Math.max(foot.x, leftmost), foot.y + 22, 'middle');
     });
@@ -314,16 +315,11 @@ export function islandNotes(
   const y = short ? height - 18 : place.y;
   const x = short ? crossingAt(crack, y) : place.x;
   // Where there is no room beside the label, it stands above, beside the crack itself.
-  // The key of a cluster without clients leaves a line free for it.
-  const corner = scene.nodes.some(({ kind }) => kind.end) ? key : { width: 0, height: 0 };
-  const higher = Math.min(y - (short ? RISE_SHORT : RISE), height - corner.height - 14);
+  const higher = Math.min(y - (short ? RISE_SHORT : RISE), height - key.height - 14);
   const beside = (by: number, anchor: 'start' | 'end', fits: boolean): readonly [number, number, 'start' | 'end'] =>
     fits ? [x + by * gap, y, anchor] : [crossingAt(crack, higher) + by * NARROW, higher, anchor];
   return [
-    note(
-      before,
-      ...beside(-1, 'end', x - gap - roomOf(before) > (y + 14 > height - corner.height ? corner.width : 0) + 6),
-    ),
+    note(before, ...beside(-1, 'end', x - gap - roomOf(before) > (y + 14 > height - key.height ? key.width : 0) + 6)),
     note(after, ...beside(1, 'start', x + gap + roomOf(after) < width - (short ? 6 : CORNER))),
   ];
 }
@@ -350,7 +346,7 @@ function sideBySide(
 function clearOf(box: Box, taken: readonly Box[], height: number): number {
   const free = (y: number): boolean =>
     y > 14 && y < height - 12 && taken.every((other) => overlap({ ...box, y }, other) === 0);
-  return [0, -34, 34, -68, 68, -102, 102].map((shift) => box.y + shift).find(free) ?? box.y;
+  return [0, -34, 34, -68, 68, -102, 102, -136, -170].map((shift) => box.y + shift).find(free) ?? box.y;
 }
 
 function isUpright({ line }: SheetCrack): boolean {
