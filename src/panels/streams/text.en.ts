@@ -2,7 +2,7 @@
 export const texts = {
   'streams.none': 'This view shows the open connection of two nodes that have no other. There is none at this step.',
   'streams.acknowledged': 'Acknowledged',
-  'streams.flying': 'In flight',
+  'streams.flying': 'Unacknowledged',
   'streams.allowed': 'May be sent',
   'streams.later': 'Not yet',
   'streams.received': 'In order',

@@ -2,7 +2,7 @@
 export const texts = {
   'streams.none': '这里显示两个节点之间唯一且尚未关闭的连接，当前这一步没有这样的连接。',
   'streams.acknowledged': '已确认',
-  'streams.flying': '在途',
+  'streams.flying': '未确认',
   'streams.allowed': '可以发送',
   'streams.later': '还不能发送',
   'streams.received': '按序收到',

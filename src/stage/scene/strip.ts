@@ -32,8 +32,8 @@ export function layOutStrip({ length, committed, terms, snapshot }: Strip): read
   let x = 0;
   const add = (first: number, last: number, term: number | null, gap: number): void => {
     if (last < first) return;
-    // A bare index would read as a term.
-    const text = term === null ? (first === last ? `#${first}` : `${first}–${last}`) : `${term || ''}`;
+    // A bare index would read as a term, so a single entry is a range too.
+    const text = term === null ? `${first}–${last}` : `${term || ''}`;
     const width = term === null ? textWidth(text, 11) : CELL;
     parts.push({ first, last, term, text, isCommitted: last <= committed, x, width });
     x += width + gap;
