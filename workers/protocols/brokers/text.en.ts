@@ -45,7 +45,7 @@ export const texts = {
   'broker.handle.sentence': '<n>{node}</n> has finished handling message <b>{number}</b> from <n>{origin}</n>.',
   'broker.handle.why': '<v>delivery</v>= <b>{attempt}</b>; still waiting at <n>{node}</n>: <b>{waiting}</b>',
   'broker.handle.why_log':
-    '<v>done and not committed</v>= <b>{uncommitted}</b>: if <n>{node}</n> dies before a commit, these are handled again',
+    '<v>done and not committed</v>= <b>{uncommitted}</b>; if <n>{node}</n> dies, its group goes on from the committed offset',
   'broker.reject.sentence':
     '<n>{node}</n> cannot handle message <b>{number}</b> from <n>{origin}</n>, and rejects it without requeueing.',
   'broker.reject.sentence_requeue':
@@ -57,8 +57,8 @@ export const texts = {
     'it can be acknowledged only over that connection; the broker delivers it again if it still has it',
   'broker.settle.sentence':
     '<n>{node}</n> deletes message <b>{number}</b> (sent by <n>{origin}</n>) from the queue for <b>{group}</b>.',
-  'broker.settle.why': '<v>still waiting for delivery</v>= <b>{waiting}</b>',
-  'broker.settle.why_shared': '<v>still waiting for delivery to its member {member}</v>= <b>{waiting}</b>',
+  'broker.settle.why': '<v>were waiting for delivery</v>= <b>{waiting}</b>',
+  'broker.settle.why_shared': '<v>were waiting for delivery to its member {member}</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     'A commit of <b>{group}</b> covers message <b>{number}</b> from <n>{origin}</n>, and any others before the committed offset.',
   'broker.settle.sentence_sent':

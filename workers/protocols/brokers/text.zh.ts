@@ -37,7 +37,7 @@ export const texts = {
   'broker.handle.sentence': '<n>{node}</n> 处理完 <n>{origin}</n> 的消息 <b>{number}</b>。',
   'broker.handle.why': '<v>投递次数</v>= <b>{attempt}</b>；<n>{node}</n> 处还有 <b>{waiting}</b> 条在等',
   'broker.handle.why_log':
-    '<v>处理过但没有提交</v>= <b>{uncommitted}</b> 条：<n>{node}</n> 若在提交前崩溃，它们会再处理一遍',
+    '<v>处理过但没有提交</v>= <b>{uncommitted}</b> 条；<n>{node}</n> 若崩溃，消费者组从已提交的偏移量继续',
   'broker.reject.sentence': '<n>{node}</n> 处理不了 <n>{origin}</n> 的消息 <b>{number}</b>，拒绝它且不重新入队。',
   'broker.reject.sentence_requeue':
     '<n>{node}</n> 处理不了 <n>{origin}</n> 的消息 <b>{number}</b>，请求 broker 将它重新入队。',
@@ -45,8 +45,8 @@ export const texts = {
   'broker.forget.sentence': '连接断开，<n>{node}</n> 丢弃来自 <n>{origin}</n>、尚未处理的消息 <b>{number}</b>。',
   'broker.forget.why': '只有经由原来的连接才能确认它；broker 若还存着它，会重新投递',
   'broker.settle.sentence': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 从 <b>{group}</b> 的队列中删除。',
-  'broker.settle.why': '<v>仍在等待投递</v>= <b>{waiting}</b>',
-  'broker.settle.why_shared': '<v>仍在等待投递给成员 {member}</v>= <b>{waiting}</b>',
+  'broker.settle.why': '<v>此前等待投递</v>= <b>{waiting}</b>',
+  'broker.settle.why_shared': '<v>此前等待投递给成员 {member}</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     '<b>{group}</b> 的这次提交涵盖 <n>{origin}</n> 的消息 <b>{number}</b>，以及所提交偏移量之前的其他消息。',
   'broker.settle.sentence_sent': '<n>{node}</n> 把队列里的消息 <b>{number}</b> 交给 TCP，自己不留副本。',

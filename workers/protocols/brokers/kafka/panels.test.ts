@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../core/model/time.ts';
+import { builtinScenarios } from '../../registry.ts';
 import { notes, run } from '../../routing/testing/run.ts';
 import { deadLeader } from '../scenarios/kafka/dead-leader.ts';
 import { kafkaView } from './panels.ts';
-import type { State } from './state.ts';
+import type { ClientState, State } from './state.ts';
 
 const done = run(deadLeader, 21 * SECOND);
 
@@ -20,4 +21,14 @@ test('the truncation of a topic is told before that of an internal partition', (
     'orders-0',
     '__consumer_offsets-0',
   ]);
+});
+
+test('a seek leaves the committed offset where it is, until the next commit', () => {
+  const replay = builtinScenarios.find(({ id }) => id === 'broker-replay')!;
+  const [during, after] = [8.03, 8.15].map((seconds) => {
+    const { kernel } = run(replay, seconds * SECOND);
+    return (kernel.worldView.state('audit', 'kafka') as ClientState).consumes!.reading[0]!.committed;
+  });
+  expect(during).toBe(70);
+  expect(after).toBe(80);
 });

@@ -185,7 +185,7 @@ function consumerPanel({ reading, fetched, polled, uncommitted }: ConsumerState)
         { value: committed < 0 ? '–' : committed },
         { value: countOf(uncommitted, partition) },
         { value: countOf([...polled, ...fetched], partition) },
-        { value: Math.max(0, end - Math.max(0, committed)) },
+        { value: committed < 0 ? '–' : Math.max(0, end - committed) },
       ],
     })),
   };

@@ -78,7 +78,8 @@ export function noteCommitted(
     }
   }
   return withConsumer(state, {
-    reading: reading.map((was) => ({ ...was, committed: Math.max(was.committed, told(was.partition)) })),
+    // After a seek, a commit moves the offset back.
+    reading: reading.map((was) => (told(was.partition) < 0 ? was : { ...was, committed: told(was.partition) })),
     uncommitted: uncommitted.filter(({ partition, offset }) => offset >= told(partition)),
   });
 }

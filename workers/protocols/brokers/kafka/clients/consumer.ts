@@ -229,6 +229,7 @@ export function seek(self: Process, state: ClientState, offset: number): ClientS
           ...newReading(was.partition),
           next: Math.min(offset, was.end),
           position: Math.min(offset, was.end),
+          committed: was.committed,
           end: was.end,
         },
   );

@@ -8,7 +8,7 @@ export const quorumQueue = clusterScenario({
     en: {
       title: 'RabbitMQ: a quorum queue loses its leader',
       watch:
-        'Three brokers have a copy of one queue. The shop gets a publisher confirm once two of them have stored its message; a follower shows it when it learns of the commit. The leader b1 crashes and stays down. Another broker takes over, with every message that was confirmed.',
+        'Three brokers have a copy of one queue. The shop gets a publisher confirm only after two of them have stored its message; a follower shows it when it learns of the commit. The leader b1 crashes and stays down. Another broker takes over, with every message that was confirmed.',
       try: 'Crash a second broker as well. Why does the shop get no more confirms, although one copy is left?',
     },
     zh: {
