@@ -260,3 +260,14 @@ test('messages that move to another group are not offered anew', () => {
 test('a backlog that is in time is named beside "Healthy"', () => {
   expect(verdictAt('broker-work-queue', 3.1)).toBe('Healthy: 9 pending, no outage so far');
 });
+
+test('a stall does not begin before the crash that causes it', () => {
+  const shops = builtinScenarios.find(({ id }) => id === 'system-chain-or-queue')!;
+  const crashes = ['mail-a', 'mail-b'].map((node, order): AddressedIntervention => ({
+    id: node,
+    at: { time: 7 * SECOND, done: 0, order },
+    do: { kind: 'crash', node },
+  }));
+  const { kernel } = run({ ...shops, interventions: [...shops.interventions, ...crashes] }, 8.748 * SECOND);
+  expect(kernel.folds.report(kernel.world, 8.748 * SECOND)!.headline.since).toBe(7 * SECOND);
+});

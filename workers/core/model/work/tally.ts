@@ -218,11 +218,15 @@ export class TallyDraft {
    * the group has never had a problem.
    */
   get stateSince(): Nanoseconds | null {
-    const { trouble, servedAt, backlog } = this.tally;
+    const { trouble, servedAt, backlog, allowance, usual } = this.tally;
     if (!trouble?.isOutage || this.#isOver(trouble)) {
       return this.#isGrowing ? backlog.calm.time : (this.outages.at(-1)?.to ?? null);
     }
-    return this.#isStalled(trouble) ? Math.max(trouble.unansweredSince, servedAt ?? 0) : trouble.from;
+    if (!this.#isStalled(trouble)) return trouble.from;
+    // A stall that a fault brings about begins with the fault, not with the last answer before it.
+    const silent = Math.max(trouble.unansweredSince, servedAt ?? 0);
+    const cause = causeOfTrouble(this.#moment.faults, silent, silent + slowestUsual(allowance, usual));
+    return Math.max(silent, cause?.time ?? 0);
   }
 
   get outages(): readonly Outage[] {
