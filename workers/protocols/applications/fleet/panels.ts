@@ -25,10 +25,14 @@ function devicesOf({ rounds, devices }: GatewayState): Queue {
 }
 
 /** The alarms among the readings are dark: they wait with all others. */
+function cellsOf(readings: number, alarms: number, state: QueueCell['state']): readonly QueueCell[] {
+  const urgent = Array.from({ length: alarms }, (): QueueCell => ({ text: '!', state: 'works' }));
+  return [...dots(Math.max(0, Math.ceil(readings / READINGS) - alarms), state), ...urgent];
+}
+
 function bufferOf({ waiting, alarms, sending }: GatewayState): Queue {
-  const urgent = alarms.map((): QueueCell => ({ text: '!', state: 'works' }));
-  const away = sending.flatMap(({ readings }) => dots(Math.ceil(readings / READINGS), 'held'));
-  const cells = [...dots(Math.max(0, Math.ceil(waiting / READINGS) - urgent.length), 'waits'), ...urgent, ...away];
+  const away = sending.flatMap((batch) => cellsOf(batch.readings, batch.alarms.length, 'held'));
+  const cells = [...cellsOf(waiting, alarms.length, 'waits'), ...away];
   return {
     name: '',
     cells: cells.slice(-CELLS),

@@ -72,8 +72,8 @@ export const whatSurvives: CourseLesson = {
     },
     {
       says: {
-        en: 'A server votes only for a candidate whose log is at least as up to date as its own.',
-        zh: '服务器只把票投给日志至少和自己一样新的候选者。',
+        en: 'A server votes only for a candidate whose log is at least as up to date as its own. (This run’s client asks only S1, so its later writes fail: the red band on the timeline.)',
+        zh: '服务器只把票投给日志至少和自己一样新的候选者。（这次运行的客户端只找 S1，所以它后来的写入都会失败，也就是时间轴上的红色一段。）',
       },
     },
     {

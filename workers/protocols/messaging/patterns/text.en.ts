@@ -24,7 +24,7 @@ export const texts = {
   'patterns.next.sentence': '<n>{node}</n> takes message <b>{message}</b> from <n>{origin}</n> out of its queue.',
   'patterns.next.why': '<v>waited</v>= <b>{waited}</b> ms, takes <b>{takes}</b> ms; still waiting <b>{waiting}</b>',
   'patterns.handled.sentence': '<n>{node}</n> has finished handling message <b>{message}</b> from <n>{origin}</n>.',
-  'patterns.handled.why': '<v>waiting and handling</v>= <b>{took}</b> ms; still waiting <b>{waiting}</b>',
+  'patterns.handled.why': '<v>waiting and handling</v>= <b>{took}</b> ms; left to handle <b>{waiting}</b>',
   'patterns.wait.sentence':
     'Message <b>{message}</b> from <n>{origin}</n> has to wait at <n>{node}</n>, which is busy.',
   'patterns.wait.why': '<v>waiting</v>= <b>{waiting}</b> of <b>{room}</b> places',

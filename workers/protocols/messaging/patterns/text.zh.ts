@@ -23,7 +23,7 @@ export const texts = {
   'patterns.next.sentence': '<n>{node}</n> 从队列里取出 <n>{origin}</n> 的消息 <b>{message}</b>。',
   'patterns.next.why': '<v>排队</v>= <b>{waited}</b> ms，处理需 <b>{takes}</b> ms；还有 <b>{waiting}</b> 条在等',
   'patterns.handled.sentence': '<n>{node}</n> 处理完了 <n>{origin}</n> 的消息 <b>{message}</b>。',
-  'patterns.handled.why': '<v>在此停留</v> <b>{took}</b> ms；还有 <b>{waiting}</b> 条在等',
+  'patterns.handled.why': '<v>在此停留</v> <b>{took}</b> ms；还有 <b>{waiting}</b> 条待处理',
   'patterns.wait.sentence': '<n>{node}</n> 正忙，<n>{origin}</n> 的消息 <b>{message}</b> 只能排队。',
   'patterns.wait.why': '<v>排队</v>= <b>{waiting}</b>，共 <b>{room}</b> 个位置',
   'patterns.full.sentence': '<n>{node}</n> 的队列已满，<n>{origin}</n> 的消息 <b>{message}</b> 被丢弃。',
