@@ -43,6 +43,7 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
   const layer = select(root).append('div').attr('class', 'over');
   const drawing = layer.append('svg').attr('class', 'scene').attr('aria-hidden', 'true');
   const wire = drawing.append('path').attr('class', 'penstroke');
+  const pointers = drawing.append('path').attr('class', 'cutpointer');
   const parts = drawing.append('g');
   const stroke = drawing.append('path').attr('class', 'penstroke');
   const pills = layer.append('div');
@@ -73,6 +74,8 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
         boxes.push(box);
         return { pill, box };
       });
+      // A label beside its cut may lie on a link that is whole.
+      pointers.attr('d', placed.map(pointerOf).join(''));
       drawPills(pills.node() as HTMLElement, placed, heal);
       return placed.find(({ pill }) => pill.box !== null)?.box ?? null;
     },
@@ -152,6 +155,11 @@ function inside(box: Box, { width, height }: Pick<Obstacles, 'width' | 'height'>
 }
 
 type PlacedPill = { readonly pill: Pill; readonly box: Box };
+
+/** The line from a label to its cut; none for a label on a crack of the sheet. */
+function pointerOf({ pill: { at, box: own }, box }: PlacedPill): string {
+  return own ? '' : `M${box.x.toFixed(1)} ${box.y.toFixed(1)}L${at.x.toFixed(1)} ${at.y.toFixed(1)}`;
+}
 
 function drawPills(parent: HTMLElement, placed: readonly PlacedPill[], heal: (group: CutGroup) => void): void {
   const joined = select(parent)
