@@ -113,3 +113,7 @@ export function lineName({ name, title }: ChartLine, names: DisplayNames, text: 
     .map((node) => names.node(node))
     .join(' → ');
 }
+
+export function logName({ name, copyOn }: ChartOf<'readers'>['logs'][number], text: Translate): string {
+  return copyOn === undefined ? name : text('charts.copy-on', { name, node: copyOn });
+}

@@ -3,7 +3,7 @@ import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import type { Translate } from '../../base/i18n/text.ts';
 import { formatAmount, formatTick } from './amounts.ts';
-import { lineName, ofKind, withRun, type ChartOf, type ChartGroup, type RunChart } from './groups.ts';
+import { lineName, ofKind, logName, withRun, type ChartOf, type ChartGroup, type RunChart } from './groups.ts';
 import { highest, topLine, valueAt } from './drawings/lines.ts';
 import { timeScale } from './scales.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
@@ -170,10 +170,11 @@ function sharesTable(runs: readonly RunChart<'shares'>[], text: Translate): Char
 function readersTable(runs: readonly RunChart<'readers'>[], text: Translate): ChartTable {
   const readers = [...new Set(runs.flatMap(({ chart }) => chart.readers))];
   const rows = runs.flatMap(({ run, chart }) =>
-    chart.logs.map(({ name, start, end, read }) => {
+    chart.logs.map((log) => {
+      const { start, end, read } = log;
       const at = readers.map((reader) => read[chart.readers.indexOf(reader)] ?? null);
       return {
-        name: withRun(run, name),
+        name: withRun(run, logName(log, text)),
         cells: [start, end, ...at].map((offset) => (offset === null ? NOTHING : formatCount(offset))),
       };
     }),

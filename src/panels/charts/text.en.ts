@@ -35,6 +35,7 @@ export const texts = {
   'charts.summary.both': '{one} {other}',
   'charts.summary.lines': 'The line with the highest peak is {top}: {now} at its last point, {most} at its peak.',
   'charts.summary.percentiles': '{counted}: half took at most {median}, and 99% at most {p99}.',
+  'charts.copy-on': '{name}, {node}’s copy',
   'charts.offset-unknown': 'committed offset unknown',
   'charts.summary.readers':
     'Of the committed offsets, that of {reader} in {log} is furthest from the log’s end: {count} behind.',

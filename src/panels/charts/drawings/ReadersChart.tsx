@@ -2,7 +2,7 @@ import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { formatCount } from '../../../base/i18n/format.ts';
 import { useText } from '../../../base/i18n/text.ts';
-import { hueOfRun, ofKind, withRun, type ChartOf, type ChartGroup, type Letter } from '../groups.ts';
+import { hueOfRun, logName, ofKind, withRun, type ChartOf, type ChartGroup, type Letter } from '../groups.ts';
 import { labelWidth, type ChartSize } from '../dimensions.ts';
 
 /** A log with the names of its readers below it, and one that is so low that only their marks have room (px). */
@@ -32,7 +32,7 @@ export function ReadersChart({ group, size }: { readonly group: ChartGroup; read
   const shown = rows.length > most ? rows.slice(0, most - 1) : rows;
   const hidden = rows.length - shown.length;
   const pitch = Math.min(ROW_MAX, size.height / Math.max(1, shown.length + Math.sign(hidden)));
-  const nameOf = ({ run, log }: Row): string => withRun(run, log.name);
+  const nameOf = ({ run, log }: Row): string => withRun(run, logName(log, text));
   const first = Math.min(...shown.map(({ log }) => log.start));
   const last = Math.max(first + 1, ...shown.map(({ log }) => log.end));
   const x = scaleLinear(

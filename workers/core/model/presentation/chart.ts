@@ -103,6 +103,8 @@ export type Chart =
        */
       readonly logs: readonly {
         readonly name: string;
+        /** Without a leader: the node whose copy this is, which may be incomplete. */
+        readonly copyOn?: NodeId;
         readonly start: number;
         readonly end: number;
         readonly read: readonly (number | null)[];

@@ -19,11 +19,13 @@ function offsetsOf(worldView: WorldView): Chart {
   const names = new Set(brokers.flatMap(({ replicas }) => tableKeys(replicas)).filter((name) => !isInternal(name)));
   const leading = [...names].map((name) => {
     const holders = brokers.filter(({ replicas }) => tableGet(replicas, name));
-    const holder = leaderAmong(holders, name) ?? holders[0]!;
-    return { name, log: tableGet(holder.replicas, name)!.log };
+    const leader = leaderAmong(holders, name);
+    const holder = leader ?? holders[0]!;
+    return { name, log: tableGet(holder.replicas, name)!.log, copy: !leader && { copyOn: holder.id } };
   });
-  const logs = leading.map(({ name, log: { start, end } }) => ({
+  const logs = leading.map(({ name, log: { start, end }, copy }) => ({
     name,
+    ...copy,
     start,
     end,
     read: readers.map((reader) => committedOffset(brokers, reader, name)),

@@ -114,7 +114,7 @@ export const texts = {
   'metric.operationsFailed': 'Operations that failed',
   'metric.operationsUnknown': 'Operations of unknown outcome',
   'metric.operationLatencyMeanMs': 'Mean latency of operations (ms)',
-  'metric.operationGapMaxMs': 'Longest gap in answers (ms)',
+  'metric.operationGapMaxMs': 'Longest time with no answer at all (ms)',
   'metric.operationLatencyP99Ms': '99th percentile of latency (ms)',
   'metric.operationRetries': 'Retries after a timeout',
   'metric.linearizabilityUnknown': 'Keys that the linearizability check could not decide',

@@ -95,7 +95,7 @@ export const texts = {
   'metric.operationsFailed': '失败的操作',
   'metric.operationsUnknown': '结果不明的操作',
   'metric.operationLatencyMeanMs': '操作的平均时延（ms）',
-  'metric.operationGapMaxMs': '最长多久没有答复（ms）',
+  'metric.operationGapMaxMs': '最长多久没有任何答复（ms）',
   'metric.operationLatencyP99Ms': '时延的第 99 百分位（ms）',
   'metric.operationRetries': '超时后的重试',
   'metric.linearizabilityUnknown': '线性一致性检查放弃的键',

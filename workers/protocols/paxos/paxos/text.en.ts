@@ -114,7 +114,7 @@ export const texts = {
   'paxos.column.told': 'had accepted',
   'paxos.column.accepted': 'accepted',
 
-  'paxos.chart.promises': 'Highest ballot promised',
+  'paxos.chart.promises': 'Highest ballot ever promised',
   'paxos.chart.late': '× latest refused accepts',
   'paxos.chart.prepares': 'promises {from} ballot {ballot}',
   'paxos.chart.refused': 'accept {ballot} refused',

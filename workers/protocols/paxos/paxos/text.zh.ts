@@ -102,7 +102,7 @@ export const texts = {
   'paxos.column.told': '此前接受的值',
   'paxos.column.accepted': '接受',
 
-  'paxos.chart.promises': '已承诺的最高轮次',
+  'paxos.chart.promises': '曾承诺过的最高轮次',
   'paxos.chart.late': '× 最近被拒绝的 Accept',
   'paxos.chart.prepares': '向 {from} 承诺第 {ballot} 轮',
   'paxos.chart.refused': 'Accept {ballot} 被拒绝',
