@@ -19,6 +19,8 @@ type Seen = {
   readonly waiting: Counts;
   readonly picks: Counts;
   readonly slices: Slices<Slice>;
+  /** The time of the last intervention. */
+  readonly changedAt: Nanoseconds | null;
 };
 
 /** The maximum number of time slices stored. With many servers it is lowered, so that slices × servers ≤ `KEPT`. */
@@ -34,6 +36,7 @@ const nothing: Seen = {
   waiting: noCounts,
   picks: noCounts,
   slices: slicesOf<Slice>({ waiting: noCounts, picks: noCounts }),
+  changedAt: null,
 };
 
 function slicesMax(servers: number): number {
@@ -55,7 +58,7 @@ function slicesNow({ names, waiting, slices }: Seen, time: Nanoseconds): Slices<
 }
 
 function see(value: Seen, event: TapeEvent): Seen {
-  let seen = value;
+  let seen = event.input.kind === 'intervention' ? { ...value, changedAt: event.time } : value;
   for (const effect of event.effects) {
     if (effect.kind === 'note') seen = noted(seen, event.time, effect.key, effect.args);
     else if (effect.kind === 'node' && !effect.up) seen = emptied(seen, event.time, effect.node);
@@ -84,7 +87,7 @@ function called(seen: Seen, index: number, name: NodeId): Seen {
   const names = seen.names.slice();
   while (names.length <= index) names.push('');
   names[index] = name;
-  return { names, waiting: seen.waiting, picks: seen.picks, slices: seen.slices };
+  return { ...seen, names };
 }
 
 function picked(seen: Seen, time: Nanoseconds, index: number): Seen {
@@ -99,6 +102,7 @@ function picked(seen: Seen, time: Nanoseconds, index: number): Seen {
     waiting,
     picks: withCount(picks, index, countAt(picks, index) + 1),
     slices: { step, past, current: after },
+    changedAt: seen.changedAt,
   };
 }
 
@@ -116,6 +120,7 @@ function waitingAt(seen: Seen, time: Nanoseconds, index: number, count: number):
     waiting: withCount(seen.waiting, index, count),
     picks,
     slices: { step, past, current: after },
+    changedAt: seen.changedAt,
   };
 }
 
@@ -198,9 +203,14 @@ function overloadedIn(
   });
 }
 
+/** The load before an intervention says nothing about a server after it, so only the shortest window reaches across. */
+function windowsAt({ changedAt }: Seen, time: Nanoseconds): readonly Nanoseconds[] {
+  return WINDOWS.filter((window) => changedAt === null || window <= time - changedAt || window === WINDOWS.at(-1));
+}
+
 /** One warning for each overloaded server, the worst first. */
 function warnings(seen: Seen, time: Nanoseconds, worldView: WorldView): readonly TextRef[] {
-  const all = WINDOWS.flatMap((window) => overloadedIn(window, seen, time, worldView));
+  const all = windowsAt(seen, time).flatMap((window) => overloadedIn(window, seen, time, worldView));
   const each = all.filter(({ node }, at) => all.findIndex((other) => other.node === node) === at);
   each.sort((a, b) => b.gets / b.serves - a.gets / a.serves);
   return each.map(({ node, gets, serves, seconds }) => ({
@@ -217,8 +227,7 @@ const record: Fold<Seen> = {
 
 /** A copy of the per-server statistics with the time slices advanced to `time`. */
 function seenUntil(past: Seen, time: Nanoseconds): Seen {
-  const { names, waiting, picks } = past;
-  return { names, waiting, picks, slices: slicesNow(past, time) };
+  return { ...past, slices: slicesNow(past, time) };
 }
 
 export const waitingChart: ChartFold<Seen> = {
