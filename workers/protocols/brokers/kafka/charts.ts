@@ -1,5 +1,7 @@
 /** How far the groups have come, and how far they are behind, partition by partition. */
 import type { Chart, ChartFold, ChartLine } from '../../../core/model/presentation/chart.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import { isObject } from '../../../core/util/json.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -95,20 +97,29 @@ function withLags(before: Lags, worldView: WorldView, time: Nanoseconds): Lags {
   return { curves, until: null, gaps };
 }
 
-/** The parts of `consumerLag` over time. No note says that a high watermark has moved, so these stand in for it. */
+const LAG_NOTES = [
+  'kafka.append',
+  'broker.confirm',
+  'broker.deliver',
+  'broker.settle',
+  'kafka.lead',
+  'kafka.retention',
+];
+
+/** A follower's fetch may move a high watermark, of which no note tells. */
+function mayChangeLags({ input, effects }: TapeEvent): boolean {
+  if (input.kind !== 'receive' || effects.some((effect) => effect.kind === 'note' && LAG_NOTES.includes(effect.key))) {
+    return true;
+  }
+  return isObject(input.message) && input.message['kind'] === 'Fetch' && input.message['replica'] !== null;
+}
+
+/** The parts of `consumerLag` over time. */
 export const kafkaLag: ChartFold<Lags> = {
   name: 'kafka.lag-over-time',
-  on: [
-    'kafka.append',
-    'broker.confirm',
-    'broker.deliver',
-    'broker.settle',
-    'kafka.lead',
-    'kafka.retention',
-    'intervention',
-  ],
+  on: [...LAG_NOTES, 'receive', 'intervention'],
   initial: { curves: [], until: null, gaps: [] },
-  step: (lags, { time }, worldView) => withLags(lags, worldView, time),
+  step: (lags, event, worldView) => (mayChangeLags(event) ? withLags(lags, worldView, event.time) : lags),
   read(lags, time, worldView) {
     const { curves, until, gaps } = withLags(lags, worldView, time);
     // Hues go by order, and the charts of rates are in the order of names.
