@@ -63,8 +63,8 @@ export const shortestPaths: CourseLesson = {
         goal: [{ kind: 'notes', note: 'dijkstra.settle', slots: { node: 'z', distance: 7 }, from: 1 }],
         missed: [
           {
-            en: 'The shortest path to z does not cost 7 now. Try another link, and add up the cheapest way around it.',
-            zh: '现在到 z 的最短路径代价不是 7。换一条链路，算算绕开它最少要多少代价。',
+            en: 'Once Dijkstra has run again (play on to see it), the path to z will not cost 7. Try another link, and add up the cheapest way around it.',
+            zh: '等 Dijkstra 重新算完（继续播放就能看到），到 z 的代价不会是 7。换一条链路，算算绕开它最少要多少代价。',
           },
         ],
         allow: [{ kind: 'action', action: 'cut', max: 1 }],

@@ -92,7 +92,7 @@ export const texts = {
     '<n>{node}</n> scales out from {from} to {to} instances. The new ones need {startup} ms to start.',
   'service.scale.sentence_in': '<n>{node}</n> scales in from {from} to {to} instances.',
   'service.scale.why':
-    '<v>load</v>= <b>{load}</b> on average since the last decision, <v>target</v>= {target}, <v>desired</v>= {desired}',
+    '<v>load</v>= <b>{load}</b> on average since the last decision, with an instance as idle until it was ready; <v>target</v>= {target}, <v>desired</v>= {desired}',
   'service.register.sentence': '<n>{node}</n> tells the callers that <n>{instance}</n> is ready.',
   'service.deregister.sentence': '<n>{node}</n> tells the callers to stop calling <n>{instance}</n>.',
   'service.timer.probe.next': '{node} probes its instances',

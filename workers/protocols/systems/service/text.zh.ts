@@ -82,7 +82,7 @@ export const texts = {
   'service.scale.sentence_out': '<n>{node}</n> 把实例从 {from} 个扩容到 {to} 个，新实例启动需要 {startup} ms。',
   'service.scale.sentence_in': '<n>{node}</n> 把实例从 {from} 个缩容到 {to} 个。',
   'service.scale.why':
-    '<v>负载</v>= <b>{load}</b>（上次决策以来的平均值），<v>目标</v>= {target}，<v>期望实例数</v>= {desired}',
+    '<v>负载</v>= <b>{load}</b>（上次决策以来的平均值，实例就绪之前按空闲计），<v>目标</v>= {target}，<v>期望实例数</v>= {desired}',
   'service.register.sentence': '<n>{node}</n> 通知调用方：<n>{instance}</n> 已就绪。',
   'service.deregister.sentence': '<n>{node}</n> 通知调用方：不要再调用 <n>{instance}</n>。',
   'service.timer.probe.next': '{node} 探测各个实例',
