@@ -137,7 +137,8 @@ test.each([
   ['message-cancellation', 0.085, /^No client waits: nothing done or failed so far$/],
   ['broker-poison', 6, /^Idle: 1 failed, no outage$/],
   ['broker-topic-exchange', 7, /^Idle: 36 waiting, no outage$/],
-  ['balance-slow-start', 2.5, /^Just recovered: \d+ still overdue · outage from 1 s/],
+  ['balance-slow-start', 2.3, /^Just recovered: \d+ still overdue · outage from 1 s/],
+  ['balance-slow-start', 2.5, /^Up, with errors: \d+ still overdue · outage from 1 s/],
   ['balance-slow-start', 4.6, /^Up, with errors: \d+ just failed · outage from 1 s/],
   ['routing-flapping-link', 30, /^Healthy: 4 outages, the last from 25 s/],
   ['application-layers', 5, /^Healthy: no outage so far$/],
@@ -270,4 +271,9 @@ test('a stall does not begin before the crash that causes it', () => {
   }));
   const { kernel } = run({ ...shops, interventions: [...shops.interventions, ...crashes] }, 8.748 * SECOND);
   expect(kernel.folds.report(kernel.world, 8.748 * SECOND)!.headline.since).toBe(7 * SECOND);
+});
+
+test('an outage whose requests are lost silently ends with the next answer, not when it is noticed', () => {
+  // The last request for the dead S2 is offered at 1.256 s, and the first is overdue only at 1.87 s.
+  expect(verdictAt('balance-slow-start', 8)).toMatch(/outage from 1 s to 1\.41 s/);
 });

@@ -26,6 +26,7 @@ import {
   isUnanswered,
   outageOfTrouble,
   WINDOWS_TO_FORGET,
+  type Answer,
   type Fault,
   type Outage,
   type Trouble,
@@ -76,6 +77,8 @@ export type Tally = Totals & {
   readonly served: number;
   readonly servedAt: Nanoseconds | null;
   readonly pauseMax: Nanoseconds;
+  /** Some of the answers in time to requests that are newer than the oldest pending one, in order. */
+  readonly overtakers: readonly Answer[];
   readonly offersUnserved: number;
   readonly firstOfferedAt: Nanoseconds;
   readonly lastOfferedAt: Nanoseconds;
@@ -105,6 +108,8 @@ const STALLED_PAUSES = 4;
  * Otherwise a fault would raise the threshold at which requests count as overdue.
  */
 const SUDDEN_TIMES = 2;
+/** An outage that ends before it shows has its end to this fraction of a window, or of the longest wait. */
+const OVERTAKER_STEPS = 50;
 /** A group of clients or consumers counts as idle after a silence of this many times its mean time between arrivals. */
 const IDLE_GAPS = 10;
 
@@ -118,6 +123,7 @@ export function emptyTally(allowance: Allowance, time: Nanoseconds): Tally {
     served: 0,
     servedAt: null,
     pauseMax: 0,
+    overtakers: [],
     offersUnserved: 0,
     firstOfferedAt: time,
     lastOfferedAt: time,
@@ -172,6 +178,7 @@ export class TallyDraft {
       served: before.served,
       servedAt: before.servedAt,
       pauseMax: before.pauseMax,
+      overtakers: before.overtakers,
       offersUnserved: before.offersUnserved,
       firstOfferedAt: before.firstOfferedAt,
       lastOfferedAt: before.lastOfferedAt,
@@ -504,6 +511,7 @@ export class TallyDraft {
     tally.offersUnserved = 0;
     if (trouble && bad) trouble.latePause = trouble.latePause === null ? 0 : Math.max(trouble.latePause, pause);
     tally.servedAt = now;
+    if (!bad) this.#keepOvertaker(since);
     if (trouble) countDone(trouble, since, now, bad === null);
     if (trouble && trouble === this.#lastingTrouble(bad)) this.#serveLate(trouble);
     const isLate = trouble !== null && trouble.isOutage && trouble.late > 0 && !this.#isOver(trouble);
@@ -511,6 +519,16 @@ export class TallyDraft {
       this.#moment.faults.length > 0 && now - since > SUDDEN_TIMES * slowestUsual(tally.allowance, tally.usual);
     if (!tally.usual || (!bad && !isLate && !isSudden)) tally.usual = withUsualDelay(tally.usual, since, now);
     this.#watchBacklog();
+  }
+
+  #keepOvertaker(since: Nanoseconds): void {
+    const { overtakers, pending } = this.tally;
+    const { now, window } = this.#moment;
+    const step = since - (overtakers.at(-1)?.since ?? -Infinity);
+    if (step <= window / OVERTAKER_STEPS) return;
+    const oldest = tableFirst(pending)?.value.since ?? Infinity;
+    if (oldest >= since || step <= (since - oldest) / OVERTAKER_STEPS) return;
+    this.tally.overtakers = [...overtakers.filter((answer) => answer.since > oldest), { since, at: now }];
   }
 
   /**
@@ -535,7 +553,7 @@ export class TallyDraft {
    */
   #countBad(since: Nanoseconds, count: number, wrongFrom = since): TroubleDraft {
     const trouble = (this.tally.trouble ??= this.#beginTrouble(since, wrongFrom));
-    countBad(trouble, since, count);
+    countBad(trouble, since, count, this.tally.overtakers);
     return trouble;
   }
 

@@ -22,6 +22,9 @@ export type Outage = {
   readonly cause: Fault | null;
 };
 
+/** A request that succeeded in time: when it started (`since`) and completed (`at`). */
+export type Answer = { readonly since: Nanoseconds; readonly at: Nanoseconds };
+
 export type Trouble = Omit<Outage, 'to'> & {
   readonly isOutage: boolean;
   /**
@@ -51,11 +54,13 @@ export type Trouble = Omit<Outage, 'to'> & {
    */
   readonly badSince: Nanoseconds;
   readonly badUntil: Nanoseconds;
+  /** The first request that was seen to succeed after all the failed or overdue ones. */
+  readonly recovery: Answer | null;
   /**
-   * The first request that succeeded after all the failed or overdue ones: when it started (`since`) and completed
-   * (`at`).
+   * When the first request after the newest bad one succeeded, if that was before the bad one was known as such. A
+   * request that is lost silently shows only when it is overdue.
    */
-  readonly recovery: { readonly since: Nanoseconds; readonly at: Nanoseconds } | null;
+  readonly resumedAt: Nanoseconds | null;
   /**
    * Set once enough requests in a row have succeeded to prove a recovery: the start time of the last of those requests.
    * Null until then.
@@ -112,11 +117,21 @@ export function beginTrouble(from: Nanoseconds, cause: Fault | null, isOutage: b
     badSince: 0,
     badUntil: from,
     recovery: null,
+    resumedAt: null,
     provedSince: null,
   };
 }
 
-export function countBad(trouble: TroubleDraft, since: Nanoseconds, units: number): void {
+/** @param overtakers earlier answers to requests that were newer than an unfinished one */
+export function countBad(
+  trouble: TroubleDraft,
+  since: Nanoseconds,
+  units: number,
+  overtakers: readonly Answer[],
+): void {
+  if (since >= trouble.badSince) {
+    trouble.resumedAt = overtakers.find((answer) => answer.since > since && answer.at > trouble.from)?.at ?? null;
+  }
   if (trouble.unanswered === 0) trouble.unansweredSince = Math.max(since, trouble.from);
   if (trouble.recovery && since >= trouble.recovery.since) trouble.recovery = null;
   // If `recovery` is still set, this request was submitted before the recovery began and has only now failed or become
@@ -160,7 +175,7 @@ export function isUnanswered({ unanswered, good, bad, waiting }: Trouble): boole
 }
 
 export function outageOfTrouble(trouble: Trouble, isOver: boolean): Outage {
-  const { from, failed, late, cause, recovery, badUntil, lateDoneAt } = trouble;
-  const to = isOver ? Math.max(from, recovery?.at ?? badUntil, lateDoneAt ?? 0) : null;
+  const { from, failed, late, cause, recovery, resumedAt, badUntil, lateDoneAt } = trouble;
+  const to = isOver ? Math.max(from, resumedAt ?? recovery?.at ?? badUntil, lateDoneAt ?? 0) : null;
   return { from, to, failed, late, cause };
 }
