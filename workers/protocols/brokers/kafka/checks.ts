@@ -1,7 +1,15 @@
 /** What Kafka promises, and what is measured. */
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
-import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
+import {
+  emptyTable,
+  tableFirst,
+  tableGet,
+  tableRemove,
+  tableSet,
+  tableValues,
+  type Table,
+} from '../../../core/util/table.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { configOf, stateOf, isEventOf, offUnless, triedBy } from '../../shared/folds/access.ts';
@@ -9,7 +17,7 @@ import { notesOf } from '../../shared/folds/notes.ts';
 import { untilChanged } from '../delivery/delivery.ts';
 import { read, type Log, type Batch } from './log.ts';
 import { offsetKey, replicatedOffset } from './broker/offsets.ts';
-import { partitionsIn } from './metadata.ts';
+import { isRegistered, partitionsIn } from './metadata.ts';
 import { subscriptionOf, topicOf, topicSetting } from './topics.ts';
 import type { Message } from './messages.ts';
 import { isIdempotent } from './clients/producer-state.ts';
@@ -258,6 +266,11 @@ function subscriptions(worldView: WorldView, broker: NodeId): ReadonlyMap<string
   return groups;
 }
 
+/** A broker that has restarted serves its logs only once it is registered again. */
+function isAway(broker: BrokerState | null | undefined): boolean {
+  return !broker || (!isRegistered(broker) && tableValues(broker.replicas).some(({ log }) => log.end > 0));
+}
+
 type Lag = { readonly group: string; readonly partition: string; readonly lag: number };
 
 /**
@@ -271,7 +284,7 @@ export function lagsIn(worldView: WorldView): readonly Lag[] | null {
   const groups = [...subscriptions(worldView, any.id)];
   const isCoordinated = ([group]: (typeof groups)[number]): boolean =>
     brokers.some((broker) => tableGet(broker.groups, group));
-  const isBrokerDown = configOf(kafka, worldView, any.id)!.brokers.some((node) => !brokerAt(worldView, node));
+  const isBrokerDown = configOf(kafka, worldView, any.id)!.brokers.some((node) => isAway(brokerAt(worldView, node)));
   if (isBrokerDown && !groups.every(isCoordinated)) return null;
   return groups.flatMap(([group, topics]) =>
     partitionsIn(any.metadata, topics).map((partition) => ({

@@ -3,6 +3,7 @@ import { SECOND } from '../../../core/model/time.ts';
 import { builtinScenarios } from '../../registry.ts';
 import { notes, run } from '../../routing/testing/run.ts';
 import { deadLeader } from '../scenarios/kafka/dead-leader.ts';
+import { lagsIn } from './checks.ts';
 import { kafkaView } from './panels.ts';
 import type { ClientState, State } from './state.ts';
 
@@ -31,4 +32,17 @@ test('a seek leaves the committed offset where it is, until the next commit', ()
   });
   expect(during).toBe(70);
   expect(after).toBe(80);
+});
+
+test('the lag is unknown until a restarted broker has given its offsets to a coordinator', () => {
+  const restart = builtinScenarios.find(({ id }) => id === 'broker-kafka-rolling-restart')!;
+  const { kernel } = run(restart, 33.1 * SECOND);
+  expect(lagsIn(kernel.worldView)).toBeNull();
+});
+
+test('records that the log has lost no longer wait for a commit', () => {
+  const topics = builtinScenarios.find(({ id }) => id === 'broker-topics')!;
+  const { kernel } = run(topics, 35.5 * SECOND);
+  const { uncommitted } = (kernel.worldView.state('stats', 'kafka') as ClientState).consumes!;
+  expect(uncommitted.map(({ offset }) => offset)).toEqual([0, 1, 2]);
 });

@@ -200,7 +200,7 @@ function requestAtClient(self: Process, state: ClientState, request: Request): C
 /** A topic in partitions, kept by brokers, and the programs that write and read it. */
 export const kafka: Protocol<Config, State, Message, string, Request> = {
   name: 'kafka',
-  behaviour: 5,
+  behaviour: 6,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: settlingOf,
   size: sizeOf,

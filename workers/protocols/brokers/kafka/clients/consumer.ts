@@ -124,6 +124,7 @@ export function fetchedFrom(
     }
   }
   state = withConsumer(state, { reading, fetched: [...state.consumes!.fetched, ...arrived] });
+  if (partitions.some(({ diverging }) => diverging)) state = withoutDiverged(state);
   return isStale ? refresh(self, state) : fetchMore(self, state);
 }
 
@@ -135,7 +136,15 @@ function rewound(self: Process, was: Reading, end: number): Reading {
   const offset = Math.min(was.next!, end);
   const { partition } = was;
   if (offset < was.next!) self.note('kafka.diverged', { node: self.id, partition, offset, was: was.next });
-  return { ...newReading(partition), next: offset, position: offset, end: offset };
+  return { ...newReading(partition), next: offset, position: offset, end: offset, committed: was.committed };
+}
+
+/** No commit will cover a record that the log has lost. */
+function withoutDiverged(state: ClientState): ClientState {
+  const { reading, uncommitted } = state.consumes!;
+  const remains = ({ partition, offset }: Taken): boolean =>
+    offset < (reading.find((each) => each.partition === partition)?.next ?? Infinity);
+  return withConsumer(state, { uncommitted: uncommitted.filter(remains) });
 }
 
 /** What a note says of the input that a message was written for. */
