@@ -22,7 +22,7 @@ export const texts = {
   'caption.who.lesson': 'The lesson',
   'caption.who.recording': 'Someone',
 
-  'caption.start.boot': '<n>{node}</n> starts {process}.',
+  'caption.start.boot': '<n>{node}</n> starts the process “{process}”.',
   'caption.start.restart': '<n>{node}</n> restarts {process}, with only what is left on its disk.',
   'caption.receive': '<n>{node}</n> receives {message} from <n>{from}</n>.',
   'caption.receive.self': '<n>{node}</n> receives {message} from itself.',
@@ -78,13 +78,13 @@ export const texts = {
   'caption.drop.sender-down': '{message} for <n>{to}</n> is lost: the sender went down before transmitting it.',
   'caption.drop.no-process': '<n>{to}</n> drops {message}: no process there is listening for it.',
   'caption.drop.removed': '{message} for <n>{to}</n> is lost, because part of its path was removed.',
-  'caption.drop.connection': '{message} for <n>{to}</n> is lost, because its connection has broken.',
+  'caption.drop.connection': '{message} for <n>{to}</n> is lost, because its connection was refused or has broken.',
   'caption.drop.hand': '<h>You</h> dropped {message} for <n>{to}</n>. It will never arrive.',
   'caption.drop.hand.why': '<v>lost</v>= at <b>{position}</b> of the way',
 
   'caption.no-effect': '“{action}” has no effect here: its target is gone, or already in that state.',
 
-  'caption.next.start': '{node} starts {process}',
+  'caption.next.start': '{node} starts the process “{process}”',
   'caption.next.receive': '{message} reaches {node}',
   'caption.next.timer': 'timer {timer} of {node} expires',
   'caption.next.request': '{node} gets a request',

@@ -21,7 +21,7 @@ export const texts = {
   'caption.who.lesson': '课程',
   'caption.who.recording': '有人',
 
-  'caption.start.boot': '<n>{node}</n> 启动 {process}。',
+  'caption.start.boot': '<n>{node}</n> 启动进程“{process}”。',
   'caption.start.restart': '<n>{node}</n> 重新启动 {process}，只恢复磁盘上还留着的状态。',
   'caption.receive': '<n>{node}</n> 收到 <n>{from}</n> 发来的 {message}。',
   'caption.receive.self': '<n>{node}</n> 收到自己发给自己的 {message}。',
@@ -76,7 +76,7 @@ export const texts = {
   'caption.drop.sender-down': '发给 <n>{to}</n> 的 {message} 还没发出，发送它的机器就停机了。',
   'caption.drop.no-process': '<n>{to}</n> 丢弃了 {message}：那里没有进程接收它。',
   'caption.drop.removed': '发给 <n>{to}</n> 的 {message} 丢失了：它要经过的节点或链路已被移除。',
-  'caption.drop.connection': '连接已断开，发给 <n>{to}</n> 的 {message} 随之丢失。',
+  'caption.drop.connection': '连接被拒绝或已断开，发给 <n>{to}</n> 的 {message} 随之丢失。',
   'caption.drop.hand': '<h>你</h>丢弃了发给 <n>{to}</n> 的 {message}，它不会再到达。',
   'caption.drop.hand.why': '<v>丢失位置</v>= 全程的 <b>{position}</b> 处',
 

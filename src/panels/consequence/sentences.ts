@@ -11,7 +11,7 @@ import { translate } from '../../base/i18n/text.ts';
 import { brokenLine } from '../../run/checks/violations.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { formatAmount } from '../charts/amounts.ts';
-import { outageCounts, shortInstant } from '../headline/state.ts';
+import { outageCounts, shortInstant, spanOf } from '../headline/state.ts';
 
 /** The sentences of the first line, and of the line below it. */
 export type Summary = { readonly main: readonly Sentence[]; readonly more: readonly Sentence[] };
@@ -106,7 +106,9 @@ function tellDelay(
 }
 
 function tellPackets({ done, failed, fault, end }: Consequence, unit: HeadlineUnit): Sentence {
-  const args = { count: failed, since: shortInstant(fault.time), until: shortInstant(end.time) };
+  const { from: since, to: until } = spanOf(fault.time, end.time);
+  const args = { count: failed, since, until };
+  if (since === until && failed === 0) return { key: 'consequence.nothing-yet', args };
   if (unit !== 'packets') return { key: 'consequence.no-work', args };
   if (done + failed === 0) return { key: 'consequence.packets.idle', args };
   return { key: failed > 0 ? 'consequence.packets' : 'consequence.packets.none', args };

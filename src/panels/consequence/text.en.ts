@@ -33,6 +33,7 @@ export const texts = {
   'consequence.unharmed': 'No outage: no {units} failed from {since} to {until}, and {done} completed.',
   'consequence.backlog': 'No {units} failed from {since} to {until}, but the backlog grows.',
   'consequence.strays': 'No outage from {since} to {until} ({units}: {done} done, <b>{failed}</b> failed).',
+  'consequence.nothing-yet': 'Nothing was lost at {since}.',
   'consequence.no-work': 'No outage: no work failed or was done from {since} to {until}.',
   'consequence.packets': '<b>{count}</b> {count:message was|messages were} lost from {since} to {until}.',
   'consequence.packets.none': 'No message was lost from {since} to {until}.',

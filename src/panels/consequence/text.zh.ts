@@ -32,6 +32,7 @@ export const texts = {
   'consequence.unharmed': '服务没有中断：{since} 到 {until} 之间没有{units}失败，完成了 {done} 个。',
   'consequence.backlog': '{since} 到 {until} 之间没有{units}失败，但积压在增长。',
   'consequence.strays': '{since} 到 {until} 之间服务没有中断（{units}：完成 {done}，失败 <b>{failed}</b>）。',
+  'consequence.nothing-yet': '{since} 这一刻没有任何丢失。',
   'consequence.no-work': '服务没有中断：从 {since} 到 {until} 没有工作失败，也没有工作完成。',
   'consequence.packets': '从 {since} 到 {until} 丢失了 <b>{count}</b> 条消息。',
   'consequence.packets.none': '从 {since} 到 {until} 没有丢失消息。',

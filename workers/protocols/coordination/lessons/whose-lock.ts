@@ -67,8 +67,8 @@ export const whoseLock: CourseLesson = {
     {
       when: { note: 'zookeeper.expired' },
       says: {
-        en: '{client} has been silent for more than {timeout} s, so its session expires. Since its crash, nobody has been able to use the lock.',
-        zh: '{client} 已经超过 {timeout} 秒没有音讯，会话过期。从它崩溃到现在，谁也用不了这把锁。',
+        en: '{client} has been silent for more than {timeout} s, so the leader of the servers now proposes to expire its session. Since its crash, nobody has been able to use the lock.',
+        zh: '{client} 已经超过 {timeout} 秒没有音讯，服务器中的领导者提议让它的会话过期。从它崩溃到现在，谁也用不了这把锁。',
       },
     },
     {
