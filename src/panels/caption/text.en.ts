@@ -31,7 +31,7 @@ export const texts = {
   'caption.receive.why':
     '<v>delay</v>= queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay}</b>',
   'caption.timer': 'The timer “{timer}” of <n>{node}</n> expires.',
-  'caption.timer.why': '<v>{timer}</v>= set at {set} + {wait} = <b>{now}</b>',
+  'caption.timer.why': '<v>timer “{timer}”</v>= set at {set} + {wait} = <b>{now}</b>',
   'caption.timer.purpose': 'A timer expires: {purpose}.',
   'caption.request': '<n>{node}</n> receives a request: {request}.',
   'caption.told.config': '<n>{node}</n> is given new settings. They apply from now on.',

@@ -29,7 +29,7 @@ export const texts = {
     '<v>时延</v>= 排队 {queueing} + 发送 {transmission}（{bytes} ÷ {bandwidth}）+ 传播 {propagation} = <b>{delay}</b>',
   'caption.receive.why': '<v>时延</v>= 排队 {queueing} + 发送 {transmission} + 传播 {propagation} = <b>{delay}</b>',
   'caption.timer': '<n>{node}</n> 的定时器 {timer} 到期。',
-  'caption.timer.why': '<v>{timer}</v>= 设定于 {set} + {wait} = <b>{now}</b>',
+  'caption.timer.why': '<v>定时器“{timer}”</v>= 设定于 {set} + {wait} = <b>{now}</b>',
   'caption.timer.purpose': '定时器到期：{purpose}。',
   'caption.request': '<n>{node}</n> 收到请求：{request}。',
   'caption.told.config': '<n>{node}</n> 收到新的设置，从现在起生效。',

@@ -62,7 +62,7 @@ export const texts = {
   'consul.locked.why': '<v>index</v>= <b>{index}</b>',
   'consul.delayed.sentence':
     '<n>{node}</n> refuses <n>{client}</n> the lock on <b>{key}</b>: the previous holder may still believe it has it.',
-  'consul.delayed.why': '<v>lock-delay, left</v>= <b>{left}</b> s',
+  'consul.delayed.why': '<v>lock-delay left at this request</v>= <b>{left}</b> s',
   'consul.session-ended.sentence':
     '<n>{node}</n> ends the session <b>{session}</b> and releases any locks that it holds.',
   'consul.session-ended.why': '<v>lock-delay</v>= <b>{delay}</b> s; locks released: <b>{keys}</b>',

@@ -47,7 +47,7 @@ export const texts = {
   'consul.locked.why': '<v>日志索引</v>= <b>{index}</b>',
   'consul.delayed.sentence':
     '<n>{node}</n> 暂不把 <b>{key}</b> 的锁给 <n>{client}</n>：上一个持有者可能还以为自己持有锁。',
-  'consul.delayed.why': '<v>lock-delay 还剩</v> <b>{left}</b> s',
+  'consul.delayed.why': '<v>这次请求时 lock-delay 还剩</v> <b>{left}</b> s',
   'consul.session-ended.sentence': '<n>{node}</n> 结束会话 <b>{session}</b>，并释放它持有的锁。',
   'consul.session-ended.why': '<v>lock-delay</v>= <b>{delay}</b> s；释放的锁：<b>{keys}</b>',
   'consul.session-lost.sentence': '<n>{node}</n> 得知自己的会话已经结束，因此并不持有 <b>{key}</b> 的锁。',
