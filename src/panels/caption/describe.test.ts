@@ -258,7 +258,9 @@ group('the arithmetic', () => {
   });
 
   test('of a timer is when it was set, and how long it ran', () => {
-    expect(said({ kind: 'timer', timer: 'hello' }, { cause: 0 }).why).toBe('timer “hello”= set at 0.0000 s + 3 ms = 0.0030 s');
+    expect(said({ kind: 'timer', timer: 'hello' }, { cause: 0 }).why).toBe(
+      'timer “hello”= set at 0.0000 s + 3 ms = 0.0030 s',
+    );
   });
 
   test('of a cut counts the packets that have not passed it', () => {

@@ -277,3 +277,7 @@ test('an outage whose requests are lost silently ends with the next answer, not 
   // The last request for the dead S2 is offered at 1.256 s, and the first is overdue only at 1.87 s.
   expect(verdictAt('balance-slow-start', 8)).toMatch(/outage from 1 s to 1\.41 s/);
 });
+
+test('an outage is not dated from the end of the packet loss that causes it', () => {
+  expect(verdictAt('paxos-gap', 0.3)).toMatch(/outage from 0\.0(6|76) s to/);
+});

@@ -95,6 +95,11 @@ const FAULTS_MAX = 16;
  */
 const LOST_MAX = 10_000;
 const REPAIRS: readonly Intervention['kind'][] = ['restore', 'heal', 'restart', 'resume', 'release'];
+
+function isRepair(action: Intervention): boolean {
+  const endsLoss = action.kind === 'set-link' && action.set.loss === 0 && Object.keys(action.set).length === 1;
+  return endsLoss || REPAIRS.includes(action.kind);
+}
 const NO_FAULTS: readonly Intervention['kind'][] = ['request', 'set-breakpoint', 'clear-breakpoint'];
 const nobody: readonly NodeId[] = [];
 
@@ -282,7 +287,7 @@ export class AccountDraft {
     const fault = {
       id: input.intervention.id,
       time: this.#now,
-      isRepair: REPAIRS.includes(input.intervention.do.kind),
+      isRepair: isRepair(input.intervention.do),
     };
     this.#account.faults = [...this.#account.faults.slice(1 - FAULTS_MAX), fault];
   }
