@@ -32,7 +32,11 @@ export async function performSuggestion(runs: readonly Session[], suggestion: Su
   }
   const { edits, time } = planned.value;
   if (changesRun(suggestion)) for (const run of runs) run.switchBranch(untouchedBranch(run.store.getState()));
-  for (const edit of edits) await session.edit(edit, suggestion.in !== undefined);
+  for (const edit of edits) {
+    await session.edit(edit, suggestion.in !== undefined);
+    // The run between two edits is nobody's, so what a removal changes in it is not shown.
+    if (edit.kind === 'remove' && edit !== edits.at(-1)) player.seekTime(time);
+  }
   if (changesRun(suggestion)) store.setState({ suggestedIn: store.getState().branch });
   // After an intervention the playhead stands at its event.
   if (edits.at(-1)?.kind !== 'add') player.seekTime(time);
