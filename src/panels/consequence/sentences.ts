@@ -132,13 +132,18 @@ export function summarise(
   const loss = rerouting && tellRouteLoss(rerouting);
   const route = rerouting && tellRoute(rerouting, names);
   const withoutWork = rerouting ? [loss, route] : [leader ? null : tellPackets(consequence, unit)];
-  const main = [...(work ? [work, rerouting?.carriesTraffic ? route : null] : withoutWork), leader];
+  const event = tellEvent(consequence, leader || rerouting?.carriesTraffic ? null : keyLine);
+  // A broken rule matters more than the news that nothing has failed.
+  const leads = consequence.violation !== null && consequence.outage === null;
+  const result = [...(work ? [work, rerouting?.carriesTraffic ? route : null] : withoutWork), leader];
+  const main = leads ? event : result;
   const more = [
+    ...(leads ? result : []),
     ...(work && rerouting?.example && !rerouting.carriesTraffic ? [loss, route] : []),
     explainOutage(consequence),
     tellDelay(consequence, unit),
     ...(rerouting ? countRoutes(rerouting, fault.time) : []),
-    ...tellEvent(consequence, leader || rerouting?.carriesTraffic ? null : keyLine),
+    ...(leads ? [] : event),
   ];
   return { main: main.filter((each) => each !== null), more: more.filter((each) => each !== null) };
 }
