@@ -108,9 +108,9 @@ function tellDelay(
 function tellPackets({ done, failed, fault, end }: Consequence, unit: HeadlineUnit): Sentence {
   const { from: since, to: until } = spanOf(fault.time, end.time);
   const args = { count: failed, since, until };
+  if (unit === 'packets' && done + failed === 0) return { key: 'consequence.packets.idle', args };
   if (since === until && failed === 0) return { key: 'consequence.nothing-yet', args };
   if (unit !== 'packets') return { key: 'consequence.no-work', args };
-  if (done + failed === 0) return { key: 'consequence.packets.idle', args };
   return { key: failed > 0 ? 'consequence.packets' : 'consequence.packets.none', args };
 }
 

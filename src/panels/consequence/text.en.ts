@@ -37,7 +37,7 @@ export const texts = {
   'consequence.no-work': 'No outage: no work failed or was done from {since} to {until}.',
   'consequence.packets': '<b>{count}</b> {count:message was|messages were} lost from {since} to {until}.',
   'consequence.packets.none': 'No message was lost from {since} to {until}.',
-  'consequence.packets.idle': 'No traffic is measured: no message arrived or was lost from {since} to {until}.',
+  'consequence.packets.idle': 'No traffic is measured: no message has arrived or been lost since {since}.',
   'consequence.needs-routing': 'It takes a routing protocol to tell how long traffic is lost.',
   'consequence.measure': 'Measure the loss with {title}',
   'consequence.route.outage': 'The route was broken for {span}; the outage lasts until the next probe has arrived.',

@@ -36,7 +36,7 @@ export const texts = {
   'consequence.no-work': '服务没有中断：从 {since} 到 {until} 没有工作失败，也没有工作完成。',
   'consequence.packets': '从 {since} 到 {until} 丢失了 <b>{count}</b> 条消息。',
   'consequence.packets.none': '从 {since} 到 {until} 没有丢失消息。',
-  'consequence.packets.idle': '没有可测量的流量：从 {since} 到 {until} 没有消息送达，也没有消息丢失。',
+  'consequence.packets.idle': '没有可测量的流量：从 {since} 起没有消息送达，也没有消息丢失。',
   'consequence.needs-routing': '要运行路由协议，才知道流量会中断多久。',
   'consequence.measure': '用{title}协议测量中断时间',
   'consequence.route.outage': '这条路由断了 {span}，而中断要算到下一个探测包到达为止。',
