@@ -143,7 +143,7 @@ test.each([
   ['routing-flapping-link', 30, /^Healthy: 4 outages, the last from 25 s/],
   ['application-layers', 5, /^Healthy: no outage so far$/],
   ['commit-three-phase', 2, /^Last work failed: outage from 0.052 s to 0.67 s · outcome known at .*abort/],
-  ['paxos-gap', 0.27, /^Just recovered: outage from 0.065 s to 0.258 s/],
+  ['paxos-gap', 0.27, /^Just recovered: outage from 0.076 s to 0.258 s/],
   ['application-sensor-fleet', 13, /^In trouble since 10\.1 s: port: 1 overdue/],
   ['system-metastable', 5.4, /^Stalled since 3.77 s: 1 late, \d+ overdue since 3.08 s$/],
   ['raft-lease', 8, /^Last work failed: 1 failed · no work is offered now$/],
@@ -279,5 +279,5 @@ test('an outage whose requests are lost silently ends with the next answer, not 
 });
 
 test('an outage is not dated from the end of the packet loss that causes it', () => {
-  expect(verdictAt('paxos-gap', 0.3)).toMatch(/outage from 0\.0(6|76) s to/);
+  expect(verdictAt('paxos-gap', 0.3)).toMatch(/outage from 0\.076 s to/);
 });
