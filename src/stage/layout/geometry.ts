@@ -300,3 +300,8 @@ export function lineOf(curve: Curve): { readonly tag: string; readonly attribute
     ? { tag: 'polyline', attribute: 'points', value: path.slice(1).replace('L', ' ') }
     : { tag: 'path', attribute: 'd', value: path };
 }
+
+/** The lower left corner of a stage, as far as its key reaches. */
+export function cornerOf(key: Size, { height }: Size): Box {
+  return { x: key.width / 2, y: height - key.height / 2, halfWidth: key.width / 2, halfHeight: key.height / 2 };
+}

@@ -58,11 +58,6 @@ function ground(): SVGRectElement {
   return rect;
 }
 
-/** The lower left corner of a stage, as far as its key reaches. */
-export function cornerOf(key: Size, { height }: Size): Box {
-  return { x: key.width / 2, y: height - key.height / 2, halfWidth: key.width / 2, halfHeight: key.height / 2 };
-}
-
 /** A stage's name and chips take one row of this height (px), unless they wrap. */
 const HEAD_ROW = 50;
 

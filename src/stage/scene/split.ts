@@ -3,6 +3,7 @@ import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import { boxesAlong, crackOn, sheetCrack, type SheetCrack } from './crack.ts';
 import { cutGroups, type CutGroup } from './cuts.ts';
 import {
+  cornerOf,
   anyOverlap,
   crossing,
   distance,
@@ -279,8 +280,7 @@ export function islandNotes(
   if (!islands || !areTold(islands, scene)) return [];
   const counts = countIslands(islands, frame);
   // The legend would cover the "no" of "no majority".
-  const legend = { x: key.width / 2, y: height - key.height / 2, halfWidth: key.width / 2, halfHeight: key.height / 2 };
-  const taken = [...scene.nodes.map(({ box }) => box), ...labels, legend];
+  const taken = [...scene.nodes.map(({ box }) => box), ...labels, cornerOf(key, { width, height })];
   const short = scene.detail !== 'full';
   const roomOf = ({ island }: IslandCount): number =>
     short ? NOTE_WIDTH_SHORT[island.majority ? 'majority' : 'none'] : NOTE_WIDTH;
