@@ -138,7 +138,9 @@ describe('a system', () => {
 
   test('says of an outage that lasts that it does', () => {
     const { said } = follow(scenario, [3, { kind: 'crash', node: 'api' }]);
-    expect(said).toMatch(/^The outage began at 3\S* s and was not over by \S+ s \(requests up to \S+ s: \d+ failed/);
+    expect(said).toMatch(
+      /^The outage began at 3\S* s and lasts at least until \S+ s \(requests up to \S+ s: \d+ failed/,
+    );
   });
 });
 

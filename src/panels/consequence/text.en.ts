@@ -21,7 +21,7 @@ export const texts = {
   'consequence.outages': 'There were <b>{count}</b> outages from {since} to {until}.',
   'consequence.outages.last': 'There were <b>{count}</b> outages from {since} to {until}, and the last is not over.',
   'consequence.outage.lasts':
-    'The outage began at <b>{since}</b> and was not over by {until} ({units} up to {counted}: {counts}).',
+    'The outage began at <b>{since}</b> and lasts at least until {until} ({units} up to {counted}: {counts}).',
   'consequence.outage.last': 'The last work failed ({units}: {counts}), and none follows.',
   'consequence.outage.stays': 'The outage began at <b>{since}</b> and does not end ({units}: {counts}).',
   'consequence.leaderless.stays': 'There is no leader backed by a majority since <b>{since}</b>, for good.',

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { RunOutage } from '../../../workers/core/model/headline.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Mark } from '../../../workers/service/contract.ts';
 import { formatNumber } from '../../base/i18n/format.ts';
@@ -10,6 +9,7 @@ import { actionText, changeText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { formatAmount } from '../charts/amounts.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
+import { outagesSoFar, type ToldOutage } from './hindsight.ts';
 import { outageCounts, shortInstant } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
@@ -23,14 +23,12 @@ type Line = {
 /** Older lines are left out: the rail and "Key moments" have them. */
 const LINES_MAX = 12;
 
-function outageLines(outage: RunOutage, isOfLock: boolean, text: Translate): readonly Line[] {
+function outageLines(outage: ToldOutage, isOfLock: boolean, text: Translate): readonly Line[] {
   const { from, to, groups } = outage;
   const counts = outageCounts(outage, text);
   const who = groups.length > 0 ? text('headline.in-groups', { groups, counts }) : counts;
-  const what =
-    counts === ''
-      ? text(`headline.story.${isOfLock ? 'locked' : 'leaderless'}`)
-      : text('headline.story.began', { who });
+  const uncounted = outage.isForeseen ? 'foreseen' : isOfLock ? 'locked' : 'leaderless';
+  const what = counts === '' ? text(`headline.story.${uncounted}`) : text('headline.story.began', { who });
   const began: Line = { time: from, kind: 'outage', what };
   if (to === null) return [began];
   return [
@@ -53,18 +51,17 @@ export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode 
     return what !== null && event <= now ? [{ time, event, kind: action ? 'hand' : 'note', what }] : [];
   });
   const isOfLock = report?.headline.agreement?.on === 'lock';
+  const soFar = report ? outagesSoFar(report, run.outages) : [];
   // The name of an only group tells nothing, and may be one that the page shows nowhere else.
-  const outages = (report?.outages ?? []).map((each) => (report!.groups.length > 1 ? each : { ...each, groups: [] }));
+  const outages = soFar.map((each) => (report!.groups.length > 1 ? each : { ...each, groups: [] }));
   const lines = [...actions, ...outages.flatMap((outage) => outageLines(outage, isOfLock, text))];
   const { player } = session;
-  // The report learns of an outage later than the strip and the rail do.
-  const isUneventful = report?.outages.length === 0 && !run.outages.some(({ from }) => from < report.headline.time);
   return (
     <section className="happened">
       <h2>
         <RunLabel session={session} /> {text('headline.story')}
       </h2>
-      {isUneventful ? <p className="muted">{text('headline.story.none')}</p> : null}
+      {report && outages.length === 0 ? <p className="muted">{text('headline.story.none')}</p> : null}
       <ol className="moments">
         {lines
           .toSorted((a, b) => a.time - b.time)

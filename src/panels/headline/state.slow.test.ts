@@ -134,7 +134,7 @@ test('a long backlog at one server of four does not become the median of the las
 });
 
 test.each([
-  ['message-cancellation', 0.085, /^No client waits: nothing done or failed so far$/],
+  ['message-cancellation', 0.085, /^No results: nothing done or failed so far$/],
   ['broker-poison', 6, /^Idle: 1 failed, no outage$/],
   ['broker-topic-exchange', 7, /^Idle: 36 waiting, no outage$/],
   ['balance-slow-start', 2.3, /^Just recovered: \d+ still overdue · outage from 1 s/],
@@ -145,7 +145,7 @@ test.each([
   ['commit-three-phase', 2, /^Last work failed: outage from 0.052 s to 0.67 s · outcome known at .*abort/],
   ['paxos-gap', 0.27, /^Just recovered: outage from 0.076 s to 0.258 s/],
   ['application-sensor-fleet', 13, /^In trouble since 10\.1 s: port: 1 overdue/],
-  ['system-metastable', 5.4, /^Stalled since 3.77 s: 1 late, \d+ overdue since 3.08 s$/],
+  ['system-metastable', 5.4, /^Stalled: outage since 3.08 s · 1 late, \d+ overdue$/],
   ['raft-lease', 8, /^Last work failed: 1 failed · no work is offered now$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {
   expect(verdictAt(id, seconds)).toMatch(verdict);
@@ -280,4 +280,20 @@ test('an outage whose requests are lost silently ends with the next answer, not 
 
 test('an outage is not dated from the end of the packet loss that causes it', () => {
   expect(verdictAt('paxos-gap', 0.3)).toMatch(/outage from 0\.076 s to/);
+});
+
+test('an outage has one start, although the first overdue message is not its oldest', () => {
+  expect(verdictAt('broker-rabbitmq-memory-alarm', 5.1, 15)).toBe('Stalled: outage since 0.6 s · 2 overdue');
+});
+
+test('an outage that is over before its first request times out is not denied', () => {
+  expect(verdictAt('balance-losing-a-server', 1.3, 4)).toBe('Healthy: in hindsight, an outage from 1 s to 1.22 s');
+});
+
+test('the failure of one outage is not told as the state of the next', () => {
+  expect(verdictAt('broker-dealer', 2.7, 8)).toBe('In trouble: in hindsight, an outage from 2.6 s');
+});
+
+test('a consumer that has caught up with its late messages is not falling behind', () => {
+  expect(verdictAt('broker-exactly-once', 12.42, 14)).toMatch(/^In trouble since 5.65 s/);
 });

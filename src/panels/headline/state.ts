@@ -10,6 +10,7 @@ import { isWell, type WorkState } from '../../../workers/core/model/work/state.t
 import { formatCount, formatNumber } from '../../base/i18n/format.ts';
 import type { Translate } from '../../base/i18n/text.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
+import { outagesSoFar, type ToldOutage } from './hindsight.ts';
 
 export const stateIcons: { readonly [state in WorkState]: IconName } = {
   healthy: 'check',
@@ -44,13 +45,18 @@ function hasRunOut({ headline, groups }: WorkReport): boolean {
 
 type Group = WorkReport['groups'][number];
 
+/** A report whose outages have the ends that the rail draws. */
+type ToldReport = Omit<WorkReport, 'outages'> & { readonly outages: readonly ToldOutage[] };
+
+const lastingIn = ({ outages }: ToldReport): ToldOutage | undefined => outages.find(({ to }) => to === null);
+
 /**
  * An outage outlasts its failures until enough work is in time again, or while one group hangs. Overdue work falls no
  * further behind once nothing comes, or more is done than comes. A backlog that drains in time is a recovery.
  */
-function nameOf({ state, overdue, recent }: Pick<Group, 'state' | 'overdue' | 'recent'>) {
+function nameOf({ state, overdue, recent }: Pick<Group, 'state' | 'overdue' | 'recent'>, wasLate = false) {
   if (state === 'failing' && overdue + recent.failed + recent.offered === 0 && recent.done > 0) return 'ended';
-  const isNotGrowing = overdue > 0 && (recent.offered === 0 || recent.done > recent.offered);
+  const isNotGrowing = (overdue > 0 || wasLate) && (recent.offered === 0 || recent.done > recent.offered);
   return (state === 'falling-behind' && isNotGrowing) || (state === 'failing' && recent.failed === 0)
     ? 'trouble'
     : state;
@@ -59,24 +65,39 @@ function nameOf({ state, overdue, recent }: Pick<Group, 'state' | 'overdue' | 'r
 const lookOf = (work: Parameters<typeof nameOf>[0]): WorkState =>
   nameOf(work) === 'ended' ? 'falling-behind' : work.state;
 
+const wasLate = (report: ToldReport): boolean => (lastingIn(report)?.late ?? 0) > 0;
+
+/** A state that began later than its outage has no time of its own: two starts would read as a contradiction. */
+function titleTime(report: ToldReport): string | null {
+  const { state, since } = report.headline;
+  const outage = lastingIn(report);
+  // Failures can come long after the first late work, from which the state is dated.
+  if (since === null || (state === 'failing' && wasLate(report))) return null;
+  return shortInstant(since) === shortInstant(outage?.from ?? since) ? shortInstant(since) : null;
+}
+
+function troubleTitle(report: ToldReport, text: Translate): string {
+  const name = nameOf(report.headline, wasLate(report));
+  const [state, time] = [text(`headline.state.${name}`), titleTime(report)];
+  return name === 'ended' || time === null ? state : text('headline.state.since', { state, time });
+}
+
 /** A protocol's own packets say nothing about its health: routers that count to infinity deliver them all. */
-function stateTitle(report: WorkReport, { unit }: HeadlineSubject, text: Translate): string {
-  const { state, since, pending, overdue, done, agreement } = report.headline;
+function stateTitle(report: ToldReport, { unit }: HeadlineSubject, text: Translate): string {
+  const { state, since, offered, pending, overdue, done, agreement } = report.headline;
   if (unit === 'packets') return text('headline.no-users');
   const isAwaited = pending > 0 || agreement?.value === null;
   if (isWell(state) && state !== 'healthy' && isAwaited && done === 0) return text('headline.state.begins');
   if (state === 'idle' && overdue > 0) return text('headline.state.unfinished');
-  // Servers may still be at work on requests that their clients have cancelled.
-  if (state === 'idle' && unit === 'requests' && report.headline.offered === 0) return text('headline.state.no-client');
+  // Clients may be opening sessions, and servers may be at work on requests that were cancelled.
+  if (state === 'idle' && unit === 'requests' && offered === 0) return text('headline.state.no-results');
   if (isWell(state) || since === null) return text(`headline.state.${state}`);
   // Without work nothing fails or stalls, and nothing proves a recovery.
   if (agreement?.value !== null && hasRunOut(report)) {
     const isPartial = report.groups.some((group) => isWell(group.state) && group.done > 0);
     return text(isPartial ? 'headline.state.ran-out.some' : 'headline.state.ran-out');
   }
-  const name = nameOf(report.headline);
-  const title = text(`headline.state.${name}`);
-  return name === 'ended' ? title : text('headline.state.since', { state: title, time: shortInstant(since) });
+  return troubleTitle(report, text);
 }
 
 function agreementLine({ headline }: WorkReport, text: Translate): string | null {
@@ -96,26 +117,28 @@ export function outageCounts(outage: RunOutage, text: Translate): string {
     .join(text('stage.separator'));
 }
 
-function troubleLine({ headline, groups, outages }: WorkReport, text: Translate): string {
-  const outage = outages.find(({ to }) => to === null);
+function troubleLine(report: ToldReport, text: Translate): string {
+  const { headline, groups } = report;
+  const outage = lastingIn(report);
   // The counts include groups that have recovered meanwhile.
   const suffering = groups.filter(({ name, state }) => !isWell(state) || outage?.groups.includes(name));
-  const counts = outage
-    ? outageCounts(outage, text)
-    : text('headline.growing', {
-        count: formatCount(Math.max(...[headline, ...groups].map(({ pending }) => pending))),
-      });
+  const counts =
+    outage && !outage.isForeseen
+      ? outageCounts(outage, text)
+      : text('headline.growing', {
+          count: formatCount(Math.max(...[headline, ...groups].map(({ pending }) => pending))),
+        });
   const isPartial =
     suffering.length > 0 && (suffering.length < groups.length || headline.overdue + headline.failed === 0);
   const line = isPartial ? text('headline.in-groups', { groups: suffering.map(({ name }) => name), counts }) : counts;
-  // The state above the line may have begun later than the outage whose work is counted.
-  const time = outage && shortInstant(outage.from);
-  return time && time !== shortInstant(headline.since ?? 0) ? text('headline.counted-since', { line, time }) : line;
+  if (!outage || titleTime(report) !== null) return line;
+  const key = outage.isForeseen ? 'headline.begun' : 'headline.lasting';
+  return `${text(key, { time: shortInstant(outage.from) })} · ${line}`;
 }
 
 /** The failures so far, and what is left of them: the window's figures show both, also beside "Healthy". */
 function pastLines(
-  { headline: { failed, overdue, recent, time }, outages }: WorkReport,
+  { headline: { failed, overdue, recent, time }, outages }: ToldReport,
   window: Nanoseconds,
   text: Translate,
 ) {
@@ -126,7 +149,7 @@ function pastLines(
   const span = { ...spanOf(last.from, last.to ?? 0), count: outages.length };
   return [
     counted('left', overdue) || (time - window > (last.to ?? 0) && counted('failed-since', recent.failed)),
-    text(outages.length > 1 ? 'headline.recovered.often' : 'headline.recovered', span),
+    text(`headline.recovered${outages.length > 1 ? '.often' : last.isForeseen ? '.foreseen' : ''}`, span),
   ];
 }
 
@@ -143,7 +166,7 @@ function uneventfulLine({ headline: { state, pending, done, recent } }: WorkRepo
 }
 
 /** The line below the state. */
-function stateDetail(report: WorkReport, { unit, window }: HeadlineSubject, text: Translate): string {
+function stateDetail(report: ToldReport, { unit, window }: HeadlineSubject, text: Translate): string {
   if (unit === 'packets') return text(report.headline.offered > 0 ? 'headline.own-packets' : 'headline.no-packets');
   const { state, agreement } = report.headline;
   const agreed = agreementLine(report, text);
@@ -192,11 +215,10 @@ function atRest(report: WorkReport): WorkReport {
 /** `look`: the state whose icon and colour it has. */
 type Verdict = { readonly look: WorkState; readonly title: string; readonly detail: string };
 
-/** The outage that is under way, or the one that has ended although the report still takes it for lasting. */
-function inHindsight({ headline: { state, time }, outages: known }: WorkReport, outages: readonly RunOutage[]) {
-  const begun = outages.find(({ from, to }) => from < time && time < (to ?? Infinity));
-  const lasting = !begun && state !== 'stalled' && known.find(({ to }) => to === null);
-  return { begun, ended: lasting && outages.findLast(({ to }) => to !== null && lasting.from < to && to <= time) };
+/** The outage that has ended, and was followed by no other, although the report still takes it for lasting. */
+function endedInHindsight(report: WorkReport, outages: readonly RunOutage[]): RunOutage | undefined {
+  const last = lastingIn(report) && outagesSoFar(report, outages).at(-1);
+  return last?.to === null ? undefined : last;
 }
 
 /** After an outage that the report still takes for lasting. With no work open or coming, nothing is left to prove. */
@@ -218,8 +240,11 @@ export function groupVerdict(
     const look = isOver && atRest(report).headline.state === 'idle' ? 'idle' : state;
     return { look, title: text(`headline.state.${look}`) };
   }
-  if (inHindsight(report, outages).ended) return afterOutage(report, text);
-  return { look: lookOf(group), title: text(`headline.state.${hasRunOut(report) ? 'ran-out' : nameOf(group)}`) };
+  if (endedInHindsight(report, outages)) return afterOutage(report, text);
+  return {
+    look: lookOf(group),
+    title: text(`headline.state.${hasRunOut(report) ? 'ran-out' : nameOf(group, wasLate(report))}`),
+  };
 }
 
 /**
@@ -233,17 +258,20 @@ export function verdictOf(
   subject: HeadlineSubject,
   text: Translate,
 ): Verdict {
-  const report = isOver ? atRest(measured) : measured;
+  const known = isOver ? atRest(measured) : measured;
+  const report = { ...known, outages: outagesSoFar(known, outages) };
   const { state, recent, overdue } = report.headline;
   const [title, detail] = [stateTitle(report, subject, text), stateDetail(report, subject, text)];
   if (subject.unit === 'packets') return { look: 'idle', title, detail };
-  const { begun, ended } = inHindsight(report, outages);
+  const ended = endedInHindsight(known, outages);
   if (ended) return { ...afterOutage(report, text), detail: text('headline.recovered', spanOf(ended.from, ended.to!)) };
-  if (!isWell(state)) return { look: lookOf(report.headline), title, detail };
+  const begun = lastingIn(report);
+  // The report's state may be that of the outage before, which it still takes for lasting.
+  const isStale = begun?.isForeseen && lastingIn(known);
+  if (!isWell(state) && !isStale) return { look: lookOf(report.headline), title, detail };
   if (begun) {
     // Too little has failed yet, and an intervention may still avert the outage.
-    const hasShown = report.outages.some(({ from }) => from >= begun.from);
-    const name = hasShown || overdue + recent.failed + recent.overdue > 0 ? 'trouble' : 'begun';
+    const name = !begun.isForeseen || overdue + recent.failed + recent.overdue > 0 ? 'trouble' : 'begun';
     const foreseen = text('headline.begun', { time: shortInstant(begun.from) });
     return { look: 'falling-behind', title: text(`headline.state.${name}`), detail: foreseen };
   }

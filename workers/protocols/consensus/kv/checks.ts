@@ -44,7 +44,7 @@ const longestGap: Metric<Nanoseconds> = {
   read(failedAt, _worldView, work) {
     const { time, groups } = work();
     const [clients] = groups;
-    if (!clients) return 0;
+    if (!clients) return null;
     const { pauseMax, servedAt, firstOfferedAt, lastOfferedAt } = clients.tally;
     const wantedUntil = clients.open.length > 0 ? time : Math.max(lastOfferedAt, failedAt);
     return Math.max(pauseMax, wantedUntil - (servedAt ?? firstOfferedAt)) / MILLISECOND;

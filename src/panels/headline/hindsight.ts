@@ -1,0 +1,26 @@
+/** A report learns of an outage late, and may revise its ends. The page tells of each outage as the rail draws it. */
+import type { RunOutage, WorkReport } from '../../../workers/core/model/headline.ts';
+import { joinOutages } from '../../../workers/core/model/work/reading.ts';
+
+/** `isForeseen`: only the rest of the run shows this outage, so none of its work is counted yet. */
+export type ToldOutage = RunOutage & { readonly isForeseen?: true };
+
+const noCounts = { failed: 0, late: 0, overdue: 0, groups: [] };
+
+/**
+ * The outages that have begun by the time of a report, with the counts that the report knows.
+ * @param computed the outages of all that is computed of the run
+ */
+export function outagesSoFar({ headline, outages: known }: WorkReport, computed: readonly RunOutage[]): ToldOutage[] {
+  const { time, state } = headline;
+  const wholeOf = (part: RunOutage): RunOutage | undefined =>
+    computed.find(({ from, to }) => from <= (part.to ?? time) && (part.from < (to ?? Infinity) || part.from === from));
+  const told = computed.flatMap((whole): ToldOutage[] => {
+    const parts = known.filter((part) => wholeOf(part) === whole);
+    const isStalled = state === 'stalled' && parts.at(-1)?.to === null;
+    const span = { from: whole.from, to: (whole.to ?? Infinity) <= time && !isStalled ? whole.to : null };
+    if (parts.length > 0) return [{ ...parts.reduce(joinOutages), ...span }];
+    return whole.from < time ? [{ ...whole, ...noCounts, ...span, isForeseen: true }] : [];
+  });
+  return [...told, ...known.filter((part) => !wholeOf(part))].toSorted((a, b) => a.from - b.from);
+}
