@@ -1,5 +1,5 @@
 import { expect, test } from 'playwright/test';
-import { button, drawer, goTo, now, openScenario, settle } from './support/person.ts';
+import { button, caption, drawer, goTo, now, openScenario, settle } from './support/person.ts';
 
 for (const [width, height] of [
   [1280, 720],
@@ -56,7 +56,7 @@ test('the end of an outage is a mark, and a line of what happened', async ({ pag
 });
 
 for (const [scenario, at, says] of [
-  ['system-metastable', '12s', /none done for.*of \d.*\/s offered.*Stalled since 3/s],
+  ['system-metastable', '12s', /none done for.*of \d.*\/s offered.*Stalled\s*outage since 3/s],
   ['paxos-two-proposers', '5s', /Stalled since 1 s\s*outcome awaited since/],
   ['raft-election', '2s', /Healthy\s*S\d leads since/],
   ['routing-textbook', '1s', /Nodes settled\s*\d/],
@@ -66,6 +66,17 @@ for (const [scenario, at, says] of [
     await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(says);
   });
 }
+
+test('long after the last message, the caption says how old its step is, and Activity still has bars', async ({
+  page,
+}) => {
+  await openScenario(page, 'broker-topic-exchange', '15s');
+  await expect(caption(page)).toContainText(/11\.7\ss ago: broker deletes/);
+  await expect(page.locator('.activityrows .works rect').first()).toBeInViewport();
+  await page.keyboard.press('ArrowLeft');
+  await settle(page);
+  await expect(caption(page)).not.toContainText('ago');
+});
 
 test('the drawer has five tabs, and keeps the height that it is given', async ({ page }) => {
   await openScenario(page, 'raft-wrong-side', '2 s');

@@ -59,7 +59,7 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
   const columns = isBeside ? runs.map((run) => [run]) : [runs];
   const width = Math.floor((whole + GAP) / columns.length) - GAP;
   const height = all - useHeads(box, isBeside ? 1 : runs.length) - (isBeside ? KEY_HEIGHT : 0);
-  const stretch = useTimeWindow(session, lengthOf);
+  const stretch = useTimeWindow(session, lengthOf, lastActivity(drawn.flat()));
   const isNarrow = width < NARROW;
   const left = Math.max(isNarrow ? 50 : 74, ...named.map((name) => Math.min(labelWidth(name) + 12, width / 4)));
   const x = scaleLinear(
@@ -88,6 +88,16 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
       </div>
     </section>
   );
+}
+
+/** When the last bar or mark of some rows ends; infinity while a bar lasts, or before the first. */
+function lastActivity(rows: readonly ActivityRow[]): number {
+  const ends = rows.flatMap(({ spans, marks, ladder = [] }) => [
+    ...spans.map(({ kind, from, until }) => (kind === 'pauses' ? from : (until ?? Infinity))),
+    ...marks.map(({ at }) => at),
+    ...ladder.map((packet) => packet.ends),
+  ]);
+  return ends.length === 0 ? Infinity : ends.reduce((last, end) => Math.max(last, end));
 }
 
 /** How high the heads of the first so many runs are (px): their sums may take several lines. */

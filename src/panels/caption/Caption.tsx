@@ -24,6 +24,7 @@ import { LiveRegion, type Announcement } from './LiveRegion.tsx';
 import { Opening } from './Opening.tsx';
 import { CaptionText } from './CaptionText.tsx';
 import { sceneOf } from './scene.ts';
+import { StepTime } from './StepTime.tsx';
 import { strokeLines } from './stroke.ts';
 import { ProblemBanner } from './ProblemBanner.tsx';
 import { useOpening } from './useOpening.ts';
@@ -101,7 +102,9 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
         ) : subject === 'two' ? (
           <CaptionOfTwo session={session} runs={runs} />
         ) : (
-          <Description said={said} broken={violation} />
+          <Description said={said} broken={violation}>
+            <StepTime session={session} steps={timesOf(topic)} />
+          </Description>
         )}
         <WrongStep session={session} violations={violations} event={event} />
         <AfterFault runs={runs} aftermath={aftermath} />
@@ -152,6 +155,8 @@ function Suggested({ runs, opening, violation }: SuggestedProps): ReactNode {
 
 const none: readonly Violation[] = [];
 
+const timesOf = (topic: Topic | null): readonly number[] => (topic?.event ? [topic.event.time] : []);
+
 /** What was lost at this event although nothing failed. */
 function lossAt({ index }: SessionState, event: number | undefined): Violation | null {
   return index?.losses?.find((loss) => loss.event === event) ?? null;
@@ -191,15 +196,18 @@ function announce(
 function Description({
   said,
   broken,
+  children,
 }: {
   readonly said: EventDescription | null;
   readonly broken: Violation | null;
+  readonly children?: ReactNode;
 }): ReactNode {
   const text = useText();
   if (!said) return <div className="say" />;
   return (
     <CaptionText>
       <p>
+        {children}
         {broken ? (
           <>
             <Text id="caption.broken" args={{ name: invariantText(broken.invariant, text) }} />{' '}

@@ -1,9 +1,11 @@
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { LiveRegion, type Announcement } from './LiveRegion.tsx';
 import { describeNext } from './describe.ts';
 import { CaptionText } from './CaptionText.tsx';
 import { sceneOf } from './scene.ts';
+import { StepTime } from './StepTime.tsx';
 import { useTopic, withoutStep, type Topic } from './useTopic.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -32,6 +34,7 @@ export function CaptionOfTwo({ session, runs }: Props): ReactNode {
     <>
       <CaptionText>
         <p>
+          <StepTime session={session} steps={said.steps} />
           {said.sentences.map((part, at) => (
             <Sentence key={at} part={part} names={names} />
           ))}
@@ -91,10 +94,14 @@ function leadOf(spoken: readonly Spoken[], session: Session): Spoken | undefined
 }
 
 /** What happened in one run, and what the other one made of the same. */
-function say(spoken: readonly Spoken[], session: Session, names: RunNames): PairDescription {
+function say(
+  spoken: readonly Spoken[],
+  session: Session,
+  names: RunNames,
+): PairDescription & { readonly steps: readonly Nanoseconds[] } {
   const lead = leadOf(spoken, session);
   const event = lead?.topic.event;
-  if (!event) return { sentences: [{ run: null, line: withoutStep(lead?.topic) }], whys: [], weight: 0 };
+  if (!event) return { sentences: [{ run: null, line: withoutStep(lead?.topic) }], whys: [], weight: 0, steps: [] };
   const within = session.store.getState().info.subject?.window;
   const told = spoken.flatMap(({ run, topic }): EventOfRun[] => {
     const counterpart =
@@ -109,7 +116,7 @@ function say(spoken: readonly Spoken[], session: Session, names: RunNames): Pair
         ]
       : [];
   });
-  return describeBoth(told);
+  return { ...describeBoth(told), steps: told.map((each) => each.event.time) };
 }
 
 /** For a screen reader: what is seen. */

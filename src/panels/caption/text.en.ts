@@ -3,6 +3,7 @@ export const texts = {
   'caption.before': 'Nothing has happened yet: the network is built, but no process has started.',
   'caption.quiet': 'Nothing has happened lately in the layers that are shown.',
   'caption.about': 'What to watch, and a first thing to try',
+  'caption.earlier': '{age} ago: ',
   'caption.of': '{run}: ',
   'caption.next': 'Next',
   'caption.next.later': 'a later step',

@@ -3,6 +3,7 @@ export const texts = {
   'caption.before': '运行尚未开始：网络已经搭好，进程还没有启动。',
   'caption.quiet': '当前显示的层最近没有动静。',
   'caption.about': '看什么，先试什么',
+  'caption.earlier': '{age} 前：',
   'caption.of': '{run}：',
   'caption.next': '下一步',
   'caption.next.later': '稍后的一步',

@@ -36,14 +36,15 @@ function endOf({ store }: Session): Nanoseconds {
 /**
  * The visible time window. The window changes seldom, while the playhead moves all the time. It stops at the end of the
  * runs on the page, beyond which it would be empty.
+ * @param lastDrawn the window stops here too: heartbeats keep a run going long after its last message
  */
-export function useTimeWindow(session: Session, lengthOf: WindowLength): TimeWindow {
+export function useTimeWindow(session: Session, lengthOf: WindowLength, lastDrawn = Infinity): TimeWindow {
   const follow = useCallback((changed: () => void) => session.player.onFrame(changed), [session]);
   const length = lengthOf(session);
   const runs = useRuns(session);
   const from = useSyncExternalStore(follow, () => {
     const end = Math.max(...runs.map((run) => endOf(run.session)));
-    return timeWindowAt(Math.min(session.player.playhead.time, end), length).from;
+    return timeWindowAt(Math.min(session.player.playhead.time, end, lastDrawn), length).from;
   });
   return { from, until: from + length };
 }
