@@ -56,6 +56,14 @@ test('a client leaves the stage after its last write', async ({ page }) => {
   await expect(clients).toHaveCount(0);
 });
 
+test('a write that its server refuses is not quoted', async ({ page }) => {
+  await openScenario(page, 'raft-disruptive', '2.95 s');
+  const clients = network(page).locator('.clients text');
+  await expect(clients).toHaveText([/x ← 7/]);
+  await goTo(page, '5 s');
+  await expect(clients).toHaveText(['client']);
+});
+
 /** The pairs of elements of two kinds that lie on each other, by their texts. */
 function findOverlaps(page: Page, kinds: readonly [string, string]): Promise<readonly string[]> {
   return page.evaluate((selectors) => {

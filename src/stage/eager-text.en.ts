@@ -10,6 +10,7 @@ export const texts = {
   'stage.node.paused': 'paused',
   'stage.node.clock': 'clock at {speed} speed',
   'stage.node.crashed': 'down',
+  'stage.node.starting': 'Starting',
   'stage.node.fresh': 'has the news',
   'stage.node.distance': 'distance {distance}',
   'stage.node.links_one': '{count} link',

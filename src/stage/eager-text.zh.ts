@@ -10,6 +10,7 @@ export const texts = {
   'stage.node.paused': '已暂停',
   'stage.node.clock': '时钟速度 {speed}',
   'stage.node.crashed': '已停机',
+  'stage.node.starting': '正在启动',
   'stage.node.fresh': '已收到更新',
   'stage.node.distance': '距离 {distance}',
   'stage.node.links_one': '{count} 条链路',

@@ -81,6 +81,12 @@ test('while there is no leader, the parts of an earlier gap are not told', () =>
   expect([finding.key, sums]).toEqual(['leadership.none', []]);
 });
 
+test('while there is no leader, the last time without one is the present one', () => {
+  const { figure } = told('raft-leader-crash', 2.1 * SECOND);
+  const first = told('raft-leader-crash', SECOND).figure('leader', 'leadership.without')!;
+  expect(figure('leader', 'leadership.last-gap')).toBe(figure('leader', 'leadership.without')! - first);
+});
+
 test('a transfer has no silence: the election is under way when the leader steps down', () => {
   expect(told('raft-transfer', 3 * SECOND).track('leader').sums[0]!.args).toEqual({
     silence: 0,

@@ -121,6 +121,7 @@ function Checks({ session, agreement }: Props): ReactNode {
           <span>{text('stage.chip.hold', { count: holding })}</span>
           {lapsed > 0 ? <em>{text('stage.chip.lapsed', { count: lapsed })}</em> : null}
           <Unjudged index={index} rested={rested} />
+          <Untried session={session} index={index} />
         </button>
       ) : null}
       <Undecided names={open.map(({ name }) => name)} open={openChecks} />
@@ -144,6 +145,16 @@ function Unjudged({ index, rested }: { readonly index: TapeIndex; readonly reste
   const count = index.invariants.filter(({ atRest, offFrom }) => atRest && offFrom === undefined).length;
   return rested || index.computing || count === 0 ? null : (
     <em className="only-desk">{text('stage.chip.at-rest', { count })}</em>
+  );
+}
+
+/** Says why fewer checks may hold once the user has changed the run: the case of some no longer occurs. */
+function Untried({ session, index }: { readonly session: Session; readonly index: TapeIndex }): ReactNode {
+  const text = useText();
+  const isChanged = useStore(session.store, ({ branches, branch }) => branch !== branches[0]?.branch);
+  const count = index.invariants.filter(({ isUntried }) => isUntried).length;
+  return !isChanged || index.computing || count === 0 ? null : (
+    <em className="only-desk">{text('stage.chip.untried', { count })}</em>
   );
 }
 

@@ -45,7 +45,7 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
   const what = node.processes.map(({ process }) => protocolName(process)).join(', ');
   const plain =
     up && what === ''
-      ? spec.label
+      ? text('inspector.node.empty', { label: spec.label })
       : text(up ? 'inspector.node.up' : 'inspector.node.down', { label: spec.label, what });
   const subtitle =
     (node.paused ? text('inspector.node.paused') : null) ??

@@ -2,6 +2,7 @@
 export const texts = {
   'inspector.title': 'Inspector',
   'inspector.node.up': '{label}, {what}',
+  'inspector.node.empty': '{label}, no process running',
   'inspector.node.down': '{label}, down',
   'inspector.node.paused': 'Paused',
   'inspector.node.crashed': 'Down',

@@ -2,6 +2,7 @@
 export const texts = {
   'inspector.title': '详情',
   'inspector.node.up': '{label}，{what}',
+  'inspector.node.empty': '{label}，没有进程在运行',
   'inspector.node.down': '{label}，已停机',
   'inspector.node.paused': '已暂停',
   'inspector.node.crashed': '已停机',

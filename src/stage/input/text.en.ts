@@ -20,6 +20,7 @@ export const texts = {
   'stage.chip.open': '{count} checks: not yet',
   'stage.chip.lapsed': '({count} not checked)',
   'stage.chip.at-rest': '({count} more judged only at rest)',
+  'stage.chip.untried': '({count} with nothing to judge)',
   'stage.chip.more': 'and {count} more',
   'stage.chip.powerless': '{node} leads but reaches no majority',
   'stage.chip.since': 'since {time}',

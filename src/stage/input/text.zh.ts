@@ -20,6 +20,7 @@ export const texts = {
   'stage.chip.open': '{count} 项检查尚未成立',
   'stage.chip.lapsed': '（{count} 条不再检查）',
   'stage.chip.at-rest': '（另有 {count} 条要等静止后判断）',
+  'stage.chip.untried': '（另有 {count} 条未涉及）',
   'stage.chip.more': '另有 {count} 条',
   'stage.chip.powerless': '{node} 是领导者，但联系不上多数派',
   'stage.chip.since': '自 {time} 起',

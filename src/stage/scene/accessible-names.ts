@@ -90,6 +90,8 @@ export class AccessibleNames {
   /** A role, with the log and a few words below it; on a small stage only a table, or a role that stands out. */
   private ofRole(at: NodeAt, detail: Detail): NodeWords | null {
     if (!at.up) return { text: capital(translate('stage.node.crashed')), value: '', block: null };
+    // A restart is one step, and the start of each process another.
+    if (at.processes.length === 0) return { text: translate('stage.node.starting'), value: '', block: null };
     const role = roleOf(at);
     const text = role ? capital(roleText(role.name)) : '';
     const painter = this.appearance.blockPainter;

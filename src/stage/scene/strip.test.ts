@@ -27,3 +27,9 @@ test('a snapshot is a range of its own, apart from the entries that are only fol
   const parts = layOutStrip({ length: 59, committed: 59, terms: [1, 1, 1, 1, 1, 1], snapshot: { index: 40, term: 1 } });
   expect(parts.filter(({ term }) => term === null).map(({ text }) => text)).toEqual(['1–40', '41–55']);
 });
+
+test('a single entry before the cells is a cell too, and no range', () => {
+  expect(logOf(7, 7).map(({ text }) => text)).toEqual(Array<string>(7).fill('1'));
+  const parts = layOutStrip({ length: 45, committed: 45, terms: [1, 2, 2, 2, 2], snapshot: { index: 40, term: 1 } });
+  expect(parts.map(({ text }) => text)).toEqual(['1–40', '1', '2', '2', '2', '2']);
+});

@@ -25,7 +25,10 @@ const GAP = { cell: 1, term: 4, range: 5 };
 export function layOutStrip({ length, committed, terms, snapshot }: Strip): readonly StripPart[] {
   const compacted = snapshot?.index ?? 0;
   const divisions = new Set([compacted, committed].filter((index) => index > 0 && index < length - CELLS));
-  const shown = terms.slice(2 * divisions.size - CELLS);
+  const cells = CELLS - 2 * divisions.size;
+  // A range of one entry is wider than the entry's own cell.
+  const isOneLeft = [0, compacted, committed].includes(length - cells - 1);
+  const shown = terms.slice(-cells - (isOneLeft ? 1 : 0));
   const folded = length - shown.length;
   const settled = Math.min(committed, folded);
   const parts: StripPart[] = [];

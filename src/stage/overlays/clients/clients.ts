@@ -1,4 +1,7 @@
-/** Clients that exist only as a scenario's workload: a tag on the server to which each writes, with its latest write. */
+/**
+ * Clients that exist only as a scenario's workload: a tag on the server to which each writes. It quotes the latest write
+ * only if that server leads and has appended it, so a refused write never looks accepted.
+ */
 import { select } from 'd3-selection';
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../../../workers/core/model/time.ts';
@@ -19,7 +22,7 @@ type Write = { readonly time: Nanoseconds; readonly data: string };
 
 /** A longer write is not quoted (letters). */
 const DATA_MAX = 12;
-/** A write is quoted for this long. After its last one, a client leaves the stage. */
+/** A write is quoted for at most this long. Once its last one is not quoted, a client leaves the stage. */
 const QUOTED_FOR = SECOND;
 /** The tag's half height, and the size of the tip that points at the server (px). */
 const HALF_HEIGHT = 9;
@@ -48,12 +51,14 @@ export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer
       const tags = [...writesIn(workload, () => writesOf(workload))].flatMap(([id, writes]) => {
         const node = scene.node(id);
         const latest = writes.findLast(({ time }) => time <= playhead.time);
+        const server = nodes.find(({ spec }) => spec.id === id);
         // The kernel makes no request of a server that is down.
-        if (!node?.inside || !latest || !nodes.some(({ spec, up }) => spec.id === id && up)) return [];
+        if (!node?.inside || !latest || !server?.up) return [];
         const { time, data } = latest;
-        const isRecent = playhead.time < time + QUOTED_FOR;
-        if (!isRecent && latest === writes.at(-1)) return [];
-        const isQuoted = isRecent && scene.detail === 'full' && data.length <= DATA_MAX;
+        const isTaken =
+          playhead.time < time + QUOTED_FOR && server.processes.some(({ view }) => view.lastWrite === data);
+        if (!isTaken && latest === writes.at(-1)) return [];
+        const isQuoted = isTaken && scene.detail === 'full' && data.length <= DATA_MAX;
         const text = isQuoted ? translate('stage.client.writes', { data }) : translate('stage.client');
         return [{ text, x: node.box.x, y: node.box.y - node.disc - TIP - HALF_HEIGHT }];
       });

@@ -25,6 +25,8 @@ export type View = {
   readonly ring?: Ring;
   /** The process's replicated log, drawn as a strip of its newest entries. */
   readonly strip?: Strip;
+  /** At a leader: the data of the newest entry in its log, if that is a client's write of a text or a number. */
+  readonly lastWrite?: string;
   /** The requests that wait at a server, drawn as slots in front of the node. */
   readonly line?: RequestQueue;
   /**

@@ -353,7 +353,7 @@ function end(
   operation: Operation,
   outcome: Past['outcome'],
   value: string | null,
-  form?: 'unanswered' | 'expired',
+  form?: Past['form'],
 ): ClientState {
   const { request, attempt, invokedAt, byHand } = pending;
   const { op, key } = operation;
@@ -381,6 +381,7 @@ function end(
     request,
     operation,
     outcome,
+    ...(form && { form }),
     value,
     attempts: attempt,
     took,

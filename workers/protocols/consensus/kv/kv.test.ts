@@ -4,8 +4,9 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
 import { at, metric, notes, run, violations } from '../../routing/testing/run.ts';
+import { kvView } from './panels.ts';
 import { kv } from './protocol.ts';
-import type { Operation } from './state.ts';
+import type { Operation, State } from './state.ts';
 
 const named = (id: string) => builtinScenarios.find((scenario) => scenario.id === id)!;
 
@@ -25,6 +26,17 @@ describe('raft-retry: an answer is lost, and the client asks again (dissertation
     expect(done.kernel.world.violations).toMatchObject([
       { invariant: 'linearizability', args: { client: 'C2', key: 'x', text: 'x = 2', values: ['1'] } },
     ]);
+  });
+});
+
+test('a client’s inspector says of a compare-and-set that it did not match', () => {
+  const scenario = applySettings(named('raft-retry'), { set: { sessions: false } }, registry);
+  const [operations] = kvView.panels(run(scenario, scenario.horizon).kernel.worldView.state('C1', 'kv') as State);
+  expect(operations).toMatchObject({
+    rows: [
+      { cells: [{}, { value: 'x: 1 → 2' }, { value: 'kv.outcome.mismatch' }, {}, {}] },
+      { cells: [{}, { value: 'x ← 1' }, { value: '✓' }, {}, {}] },
+    ],
   });
 });
 

@@ -2,8 +2,8 @@
 import { tableGet, tableKeys, tableValues } from '../../../core/util/table.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
-import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { ClientState, Message, ServerState, State } from './state.ts';
+import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
+import type { ClientState, Message, Past, ServerState, State } from './state.ts';
 import { operationText } from './store.ts';
 import { kvAppearance } from './view.ts';
 
@@ -48,18 +48,24 @@ function sessionsPanel({ sessions }: ServerState): Panel {
   };
 }
 
-const marks = { ok: '✓', fail: '✗', info: '?' } as const;
+const WAITING: Cell = { value: '…', style: 'muted' };
+
+/** In words unless it is a success: a compare-and-set that does not match is an answer, and no failure of the store. */
+function outcomeCell({ outcome, form }: Past): Cell {
+  if (outcome === 'ok') return { value: '✓', style: 'strong' };
+  return { value: `kv.outcome.${outcome === 'info' ? 'unknown' : (form ?? 'mismatch')}`, isText: true, style: 'muted' };
+}
 
 function operationsPanel({ pending, past }: ClientState): Panel {
   const open = pending.flatMap(({ operation, request, attempt }) =>
-    operation ? [{ request, text: operationText(operation), mark: '…', attempt, took: null }] : [],
+    operation ? [{ request, text: operationText(operation), mark: WAITING, attempt, took: null }] : [],
   );
-  const ended = past.map(({ request, operation, outcome, value, attempts, took }) => ({
-    request,
-    text: operationText(operation, operation.op === 'get' && outcome === 'ok' ? value : undefined),
-    mark: marks[outcome],
-    attempt: attempts,
-    took: Math.round(took / (MILLISECOND / 10)) / 10,
+  const ended = past.map((each) => ({
+    request: each.request,
+    text: operationText(each.operation, each.operation.op === 'get' && each.outcome === 'ok' ? each.value : undefined),
+    mark: outcomeCell(each),
+    attempt: each.attempts,
+    took: Math.round(each.took / (MILLISECOND / 10)) / 10,
   }));
   return {
     kind: 'table',
@@ -73,14 +79,8 @@ function operationsPanel({ pending, past }: ClientState): Panel {
       { title: 'kv.column.took', align: 'end' },
     ],
     rows: [...ended, ...open].reverse().map(({ request, text, mark, attempt, took }) => ({
-      cells: [
-        { value: request },
-        { value: text, style: 'code' },
-        { value: mark, style: mark === '✓' ? 'strong' : 'muted' },
-        { value: attempt },
-        { value: took },
-      ],
-      highlight: mark === '…',
+      cells: [{ value: request }, { value: text, style: 'code' }, mark, { value: attempt }, { value: took }],
+      highlight: mark === WAITING,
     })),
   };
 }

@@ -138,6 +138,8 @@ export type Past = {
   readonly request: number;
   readonly operation: Operation;
   readonly outcome: 'ok' | 'fail' | 'info';
+  /** Why it failed, unless it is a compare-and-set that found another value. */
+  readonly form?: 'unanswered' | 'expired';
   readonly value: string | null;
   readonly attempts: number;
   readonly took: Nanoseconds;

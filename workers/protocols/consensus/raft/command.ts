@@ -1,5 +1,5 @@
 import { isObject } from '../../../core/util/json.ts';
-import { dataText, valueText } from '../../shared/layers/command-text.ts';
+import { dataLabel, dataText, valueText } from '../../shared/layers/command-text.ts';
 import type { Entry } from './state.ts';
 
 /** A log entry as a short text, such as `x ← 3`. It has field names and values only, so it needs no translation. */
@@ -21,7 +21,7 @@ export function commandText(entry: Entry): string {
  * `kind name=value …`; the event log keeps the JSON, because scripts read that.
  */
 export function commandLabel(entry: Entry): string {
-  const written = commandText(entry);
+  const written = entry.kind === 'command' ? dataLabel(entry.data) : commandText(entry);
   if (entry.kind !== 'command' || !isObject(entry.data) || written !== valueText(entry.data)) return written;
   const { kind, ...fields } = entry.data;
   return typeof kind === 'string'

@@ -35,6 +35,11 @@ function stripOf({ log, commitIndex }: State): Strip {
   return log.snapshotIndex === 0 ? strip : { ...strip, snapshot: { index: log.snapshotIndex, term: log.snapshotTerm } };
 }
 
+function lastWriteOf({ role, log }: State): string | null {
+  const entry = role === 'leader' ? entryAt(log, log.lastIndex) : undefined;
+  return entry?.kind === 'command' && typeof entry.data !== 'object' ? String(entry.data) : null;
+}
+
 const rules = { bug: () => false };
 
 function saysOf(state: State): TextRef | null {
@@ -62,11 +67,13 @@ function hearsMajority({ progress, round, rounds, reads, configuration, leaderId
 function project(state: State): View {
   const { currentTerm, commitIndex, lastApplied, log, role, configuration } = state;
   const says = saysOf(state);
+  const lastWrite = lastWriteOf(state);
   return {
     glyph: 'disc',
     badge: `T${currentTerm}`,
     role,
     strip: stripOf(state),
+    ...(lastWrite !== null && { lastWrite }),
     ...(says && { says }),
     voters: configuration.voters,
     ...(configuration.votersOld.length > 0 && { votersOld: configuration.votersOld }),

@@ -59,6 +59,14 @@ describe('beside the node', () => {
     expect(raftView.project(server.state).says).toBeUndefined();
   });
 
+  test('a write is shown only at a leader that has appended it', () => {
+    const lastWriteAt = (server: Lone): string | undefined => {
+      server.request({ kind: 'propose', data: 'x ← 1' });
+      return raftView.project(server.state).lastWrite;
+    };
+    expect([new Lone().elect(), new Lone()].map(lastWriteAt)).toEqual(['x ← 1', undefined]);
+  });
+
   test('a burst of reads does not make a leader say that no majority answers', () => {
     const server = new Lone({}, { noOp: true }).elect();
     for (const follower of ['S2', 'S3']) server.reply(follower, { matchIndex: 1, round: 1 });
@@ -219,16 +227,21 @@ describe('messages', () => {
       'x ← 3',
     ],
     ['a get', { kind: 'operation', client: 'C1', sequence: 1, operation: { op: 'get', key: 'x' } }, 'x ?'],
-    [
-      'a compare-and-set',
-      { kind: 'operation', client: 'C1', sequence: 1, operation: { op: 'cas', key: 'x', expected: null, value: '3' } },
-      'x ← 3 (∅)',
-    ],
     ['a client', { kind: 'register', client: 'C1', sequence: 0 }, 'RegisterClient(C1)'],
     ['anything else as JSON', { a: 1 }, '{"a":1}'],
   ])('%s', (_what, data, text) =>
     expect([commandText, commandLabel].map((write) => write({ term: 1, kind: 'command', data }))).toEqual([text, text]),
   );
+
+  test('a compare-and-set does not read as a put in panels', () => {
+    const operation = { op: 'cas', key: 'x', expected: null, value: '3' };
+    const entry = {
+      term: 1,
+      kind: 'command',
+      data: { kind: 'operation', client: 'C1', sequence: 1, operation },
+    } as const;
+    expect([commandText(entry), commandLabel(entry)]).toEqual(['x ← 3 (∅)', 'x: ∅ → 3']);
+  });
 
   test('a record with a kind is JSON in notes, and shorter in panels', () => {
     const entry = { term: 1, kind: 'command', data: { kind: 'leader', partition: 'orders-0', epoch: 2 } } as const;

@@ -1,7 +1,7 @@
 /** What the page shows of a Multi-Paxos server: beside its node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
-import { dataText } from '../../shared/layers/command-text.ts';
+import { dataLabel } from '../../shared/layers/command-text.ts';
 import { logPanel, stripOf, type ShownLog } from '../log.ts';
 import type { Accepted, Message, State } from './state.ts';
 import { multiPaxosAppearance } from './view.ts';
@@ -12,7 +12,7 @@ function shown({ log, lastSlot, chosen }: State): ShownLog<Accepted> {
     last: lastSlot,
     committed: chosen,
     termOf: ({ ballot }) => ballot,
-    commandOf: ({ command }) => (command.kind === 'command' ? dataText(command.data) : 'no-op'),
+    commandOf: ({ command }) => (command.kind === 'command' ? dataLabel(command.data) : 'no-op'),
   };
 }
 

@@ -13,8 +13,8 @@ export function primaryOf({ peers }: Pick<Process, 'peers'>, view: number): Node
   return peers[(view - 1) % peers.length]!;
 }
 
-export function commandOf({ data }: Entry): string {
-  return data === null ? 'read' : dataText(data);
+export function commandOf({ data }: Entry, write = dataText): string {
+  return data === null ? 'read' : write(data);
 }
 
 /** Truncates the log after the operation number `after`, and appends `entries`. */

@@ -1,13 +1,20 @@
 /** What the page shows of a replica: beside its node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
+import { dataLabel } from '../../shared/layers/command-text.ts';
 import { logPanel, stripOf, type ShownLog } from '../log.ts';
 import { commandOf } from './common.ts';
 import type { Entry, Message, State } from './state.ts';
 import { viewstampedAppearance } from './view.ts';
 
 function shown({ log, op, commit }: State): ShownLog<Entry> {
-  return { log, last: op, committed: commit, termOf: ({ view }) => view, commandOf };
+  return {
+    log,
+    last: op,
+    committed: commit,
+    termOf: ({ view }) => view,
+    commandOf: (entry) => commandOf(entry, dataLabel),
+  };
 }
 
 function project(state: State): View {

@@ -171,6 +171,7 @@ function leaderTrack(seen: Seen, now: Nanoseconds, { term }: Election): Track {
     text: { key: `leadership.${term}`, args: { node: each.node, term: each.term } },
   }));
   const sofar = lostAt === null ? without : without + now - lostAt;
+  const last = lostAt !== null && elected > 0 ? now - lostAt : gap && gap.silence + gap.election;
   const parts = gap && { silence: millisecondsOf(gap.silence), election: millisecondsOf(gap.election) };
   const whole = parts ? Math.round(10 * (parts.silence + parts.election)) / 10 : 0;
   return {
@@ -184,9 +185,7 @@ function leaderTrack(seen: Seen, now: Nanoseconds, { term }: Election): Track {
     figures: [
       { name: { key: 'leadership.elected' }, value: elected, unit: 'count' },
       { name: { key: 'leadership.without' }, value: sofar, unit: 'time' },
-      ...(gap
-        ? [{ name: { key: 'leadership.last-gap' }, value: gap.silence + gap.election, unit: 'time' } as const]
-        : []),
+      ...(last === null ? [] : [{ name: { key: 'leadership.last-gap' }, value: last, unit: 'time' } as const]),
     ],
     outages: outagesOf(known, lostAt, now),
   };

@@ -17,3 +17,14 @@ export function dataText(data: Json): string {
   const set = `${key} ← ${valueText(operation['value'])}`;
   return operation['op'] === 'cas' ? `${set} (${valueText(operation['expected'] ?? '∅')})` : set;
 }
+
+/**
+ * A command in a panel. A compare-and-set is written as its client writes it, `x: 1 → 2`, because it may well set
+ * nothing. Notes keep the form of `dataText`, which scripts read.
+ */
+export function dataLabel(data: Json): string {
+  const operation = isObject(data) ? data['operation'] : undefined;
+  if (!isObject(operation) || operation['op'] !== 'cas') return dataText(data);
+  const { key, expected, value } = operation;
+  return `${valueText(key)}: ${valueText(expected ?? '∅')} → ${valueText(value)}`;
+}
