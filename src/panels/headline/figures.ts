@@ -33,8 +33,8 @@ const inMilliseconds = (value: number): string => formatAmount(value * MILLISECO
  * Work waits or fails, and none of the headline's own is done. The window's delays are then only waits and timeouts,
  * which would read as the delays of answers.
  */
-const isSilent = ({ state, recent }: HeadlineReading): boolean =>
-  recent.done === 0 && (state === 'stalled' || recent.delayP99Ms !== null);
+const isSilent = ({ state, recent, pending, overdue }: HeadlineReading): boolean =>
+  recent.done === 0 && (recent.delayP99Ms !== null || (state === 'stalled' && pending + overdue + recent.failed > 0));
 
 function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
   return {
@@ -183,11 +183,14 @@ export function figuresOf(
   const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
   // A follower's refusal is only a redirection.
   const reliabilityPeriod = unit === 'entries' ? text('headline.without-redirects', { period }) : period;
+  // A consumer may be busy with messages that were handled before.
+  const isRepeating = unit === 'messages' && readings.some(isSilent);
+  const throughputPeriod = isRepeating ? text('headline.without-repeats', { period }) : period;
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
       ? [
           delay(subject, delayPeriod, text),
-          throughput(subject, period, text),
+          throughput(subject, throughputPeriod, text),
           reliability(subject, reliabilityPeriod, text),
         ]
       : idleMetrics.map((metric) => metricFigure(metric, metric, text));

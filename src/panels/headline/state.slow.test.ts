@@ -297,3 +297,15 @@ test('the failure of one outage is not told as the state of the next', () => {
 test('a consumer that has caught up with its late messages is not falling behind', () => {
   expect(verdictAt('broker-exactly-once', 12.42, 14)).toMatch(/^In trouble since 5.65 s/);
 });
+
+test('a run is not stalled while one of its groups is served', () => {
+  expect(verdictAt('coordination-old-leader', 3.94)).toMatch(/^In trouble/);
+});
+
+test('clients that wait for a lock have no request open, so no silence is timed', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'coordination-session')!;
+  const { folds, world } = run(scenario, 7 * SECOND).kernel;
+  const reading = folds.headline(world, 7 * SECOND)!;
+  expect(reading.state).toBe('stalled');
+  expect(figuresOf(folds.subject, [reading], translate)[0]!.shown(reading)).toEqual([]);
+});

@@ -8,6 +8,7 @@ export const texts = {
   'headline.from-start': 'since the start',
   'headline.with-waits': '{period}, incl. overdue and timeouts',
   'headline.without-redirects': '{period}, without redirects',
+  'headline.without-repeats': '{period}, without repeats',
   'headline.entries.left-out':
     '{formula}. Not counted: requests to a follower or a crashed server while there is a leader, unless the clients are stuck with that server.',
   'headline.now': 'now',
@@ -77,7 +78,7 @@ export const texts = {
   'headline.decision.some': 'outcome known at {time}: {value}',
   'headline.decision.none': 'outcome awaited since {time}',
   'headline.decision.failed': 'no agreed outcome',
-  'headline.lock.none': 'the lock’s last holder crashed or paused',
+  'headline.lock.none': 'no running client holds the lock',
   'headline.story': 'What happened',
   'headline.story.none': 'No outage so far.',
   'headline.story.began': 'Outage began ({who})',

@@ -7,6 +7,7 @@ export const texts = {
   'headline.from-start': '从开始至今',
   'headline.with-waits': '{period}，含逾期和超时',
   'headline.without-redirects': '{period}，不含重定向',
+  'headline.without-repeats': '{period}，不含重复',
   'headline.entries.left-out':
     '{formula}。不计入：有领导者时发给跟随者或已崩溃服务器的请求（除非客户端一直卡在这台服务器上）。',
   'headline.now': '当前',
@@ -76,7 +77,7 @@ export const texts = {
   'headline.decision.some': '{time} 得知结果：{value}',
   'headline.decision.none': '自 {time} 起等待结果',
   'headline.decision.failed': '没有一致的结果',
-  'headline.lock.none': '锁的上一个持有者崩溃或停顿了',
+  'headline.lock.none': '没有正在运行的客户端持有锁',
   'headline.story': '事件经过',
   'headline.story.none': '至今没有服务中断。',
   'headline.story.began': '服务中断开始（{who}）',
