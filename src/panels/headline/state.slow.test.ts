@@ -179,6 +179,7 @@ test('the delay names its period, and says when it holds the waits of unfinished
 
 test('the ends of a short outage get the digits that tell them apart', () => {
   expect(spanOf(11 * SECOND, 11.04 * SECOND)).toEqual({ from: '11 s', to: '11.04 s' });
+  expect(spanOf(11 * SECOND, 11.06 * SECOND).to).toBe('11.06 s');
   expect(spanOf(11 * SECOND, 35.24 * SECOND)).toEqual({ from: '11 s', to: '35.2 s' });
 });
 

@@ -25,13 +25,17 @@ export function shortInstant(time: Nanoseconds): string {
   return `${formatNumber(time / SECOND, time < 100 * SECOND ? 3 : 6)} s`;
 }
 
-/** The ends of an outage, with as many digits as it takes to tell them apart. */
+/** The rounded ends of an outage give its length to within this share. */
+const SPAN_ERROR = 0.2;
+
+/** The ends of an outage, with as many digits as it takes to tell its length. */
 export function spanOf(from: Nanoseconds, to: Nanoseconds): { readonly from: string; readonly to: string } {
-  const write = (time: Nanoseconds, digits: number): string => `${formatNumber(time / SECOND, digits)} s`;
-  const digits = shortInstant(from) === shortInstant(to) && [4, 5, 6].find((n) => write(from, n) !== write(to, n));
-  return digits
-    ? { from: write(from, digits), to: write(to, digits) }
-    : { from: shortInstant(from), to: shortInstant(to) };
+  const [start, end] = [from / SECOND, to / SECOND];
+  const lengthIn = (digits: number): number => Number(end.toPrecision(digits)) - Number(start.toPrecision(digits));
+  const digits = [3, 4, 5, 6].find((each) => Math.abs(lengthIn(each) - (end - start)) <= SPAN_ERROR * (end - start));
+  const write = (time: Nanoseconds): string =>
+    digits && digits > 3 ? `${formatNumber(time / SECOND, digits)} s` : shortInstant(time);
+  return { from: write(from), to: write(to) };
 }
 
 /** Whether no work is open, except in queues that nobody reads, and none was offered or has ended in the window. */
