@@ -15,8 +15,6 @@ import './logs.css';
 const shades = [2, 3, 4, 5, 6];
 const PITCH = 9;
 
-const logMarks = ['in-sync', 'out', 'held', 'done', 'same'] as const;
-
 const cellStates = ['works', 'waits', 'held', 'over'] as const;
 type CellMark = (typeof cellStates)[number] | 'attempt';
 
@@ -62,7 +60,10 @@ function CellKey({ session, mark }: { readonly session: Session; readonly mark: 
 /** What the marks on lanes mean, in a row or two at the foot of the stage. */
 export function LaneKey({ session, lanes, lines, refused, children, ref }: Props): ReactNode {
   const text = useText();
-  const { waits, hasRates, chooses, appearanceAround, watches, hasLogs } = useMarksOfAllRuns(session, lanes);
+  const { waits, hasRates, chooses, appearanceAround, watches, hasLogs, follower, laggard } = useMarksOfAllRuns(
+    session,
+    lanes,
+  );
   const longest = (SHADES.at(-1) ?? 0) / 1e9;
   // A folded legend shows its first entries, for which one answer is enough.
   const laterAnswers = lines.filter(({ glyph }) => glyph.hollow).slice(1);
@@ -76,14 +77,14 @@ export function LaneKey({ session, lanes, lines, refused, children, ref }: Props
     line.kinds.some(({ kind }) => refused.has(kind))
       ? [entryOf(line), entryOf({ ...line, marks: { refused: true } })]
       : [entryOf(line)];
-  const logEntries = (hasLogs ? logMarks : []).map((mark) => (
+  const logEntry = (mark: 'in-sync' | 'out' | 'held' | 'done', log?: string): ReactNode => (
     <span key={mark}>
       <i className={`logmark ${mark} k-blue`} aria-hidden="true">
-        {mark === 'in-sync' || mark === 'out' ? 'P0 7' : null}
+        {log ? `${log} n` : null}
       </i>
       {text(`stage.key.log.${mark}`)}
     </span>
-  ));
+  );
   return (
     <FoldedLegend ref={ref} className="mapkey row" role="note" aria-label={text('stage.key')}>
       {children}
@@ -99,7 +100,8 @@ export function LaneKey({ session, lanes, lines, refused, children, ref }: Props
           <RingKey />
         </>
       ) : null}
-      {logEntries.slice(0, 2)}
+      {follower ? logEntry('in-sync', follower) : null}
+      {laggard ? logEntry('out', laggard) : null}
       {cellStates.map((state) => (
         <CellKey key={state} session={session} mark={state} />
       ))}
@@ -144,7 +146,8 @@ export function LaneKey({ session, lanes, lines, refused, children, ref }: Props
           {text('stage.key.cand')}
         </span>
       ) : null}
-      {logEntries.slice(2)}
+      {hasLogs && (follower || laggard) ? logEntry('held') : null}
+      {hasLogs ? logEntry('done') : null}
       <CellKey session={session} mark="attempt" />
       {laterAnswers.flatMap(entriesOf)}
     </FoldedLegend>

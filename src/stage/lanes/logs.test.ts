@@ -1,12 +1,18 @@
 import { expect, test } from 'vitest';
 import type { Queue } from '../../../workers/core/model/presentation/view.ts';
 import type { NodeAt } from '../../run/state/types.ts';
-import { logHuesIn, placeChips, withGaps, withStaleMark } from './logs.ts';
+import { fitCells, logHuesIn, placeChips, withGaps, withStaleMark } from './logs.ts';
 
 test('offsets that have no record any more are drawn as one gap', () => {
   const cells = withGaps([3, 4, 6, 10].map((offset) => ({ text: 'key', state: 'waits', offset })));
   expect(cells.map(({ offset, offsets }) => offsets ?? offset)).toEqual([3, 4, '5', 6, '7–9', 10]);
   expect(cells.filter(({ state }) => state === 'gap')).toHaveLength(2);
+});
+
+test('a log that is cut, by the worker or for want of room, leaves room for dots', () => {
+  expect(fitCells([1, 2, 3], false, 90, 30)).toEqual({ shown: [1, 2, 3], indent: 0 });
+  expect(fitCells([1, 2, 3], false, 80, 30)).toEqual({ shown: [2, 3], indent: 12 });
+  expect(fitCells([1, 2, 3], true, 200, 30)).toEqual({ shown: [1, 2, 3], indent: 12 });
 });
 
 test('replicas whose chips find no room are counted', () => {

@@ -23,6 +23,7 @@ const GAP = 3;
 const LETTERS = 11;
 const CHIP = 16;
 const CELL_MAX = 26;
+const DOTS = 12;
 /** Rows that are so high have the offsets above their cells, and the committed offset and the lag below them. */
 const WITH_OFFSETS = 36;
 const WITH_LAG = 48;
@@ -49,13 +50,18 @@ export function withStaleMark(log: Queue, nodes: readonly NodeAt[]): Log {
   return isStale ? { ...log, isStale } : log;
 }
 
+export function logsIn(nodes: readonly NodeAt[]): readonly Queue[] {
+  return nodes.flatMap(({ processes }) =>
+    processes.flatMap(({ view }) => view.queues?.filter(({ isLog }) => isLog) ?? []),
+  );
+}
+
 /**
  * A log has the same hue on all nodes, whichever other logs a node has.
  * @param before the hues so far: they stay while a log may be missing because its only node is down
  */
 export function logHuesIn(nodes: readonly NodeAt[], before?: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
-  const queues = nodes.flatMap(({ processes }) => processes.flatMap(({ view }) => view.queues ?? []));
-  const names = [...new Set(queues.flatMap(({ name, isLog }) => (isLog ? [name] : [])))].toSorted();
+  const names = [...new Set(logsIn(nodes).map(({ name }) => name))].toSorted();
   return before && nodes.some(({ up }) => !up) && names.every((name) => before.has(name)) ? before : huesOf(names);
 }
 
@@ -151,13 +157,25 @@ function drawChips(logs: readonly Queue[], groupOf: (log: Queue) => Group, first
   });
 }
 
+/** The newest cells that fit into `room`, and their distance from its left edge, which is for the dots. */
+export function fitCells<Cell>(
+  cells: readonly Cell[],
+  hasEarlier: boolean,
+  room: number,
+  pitch: number,
+): { shown: readonly Cell[]; indent: number } {
+  const indent = hasEarlier || cells.length * pitch > room ? DOTS : 0;
+  const fitting = Math.floor((room - indent) / pitch);
+  return fitting > 0 ? { shown: cells.slice(-fitting), indent } : { shown: [], indent: 0 };
+}
+
 /**
- * The log's name, and its newest records from left to right.
- * Those with the key of the last one are outlined, and those before the committed offset are grey.
+ * The log's name, and its newest records from left to right, after dots if there are earlier ones.
+ * Those before the committed offset are grey.
  */
 function drawLed(
   group: Group,
-  { name, says, cells: records, length, readable = length, isStale }: Log,
+  { name, says, cells: records, length, readable = length, hasEarlier, isStale }: Log,
   row: Row,
   isRoomy: boolean,
   committed: number | undefined,
@@ -172,8 +190,15 @@ function drawLed(
   const start = row.left + textWidth(title, LETTERS, true) + PAD;
   drawLabel(group.append('g').attr('class', 'tag'), title, { left: row.left, right: start, middle, height });
   const width = Math.max(CHIP, ...cells.map(({ text }) => textWidth(text, LETTERS) + (isRoomy ? 16 : 8)));
-  const fitting = Math.floor((row.right - start - GAP) / (width + GAP));
-  const shown = fitting > 0 ? cells.slice(-fitting) : [];
+  const { shown, indent } = fitCells(cells, hasEarlier === true, row.right - start - GAP, width + GAP);
+  if (indent > 0 && height >= LETTERS) {
+    group
+      .append('text')
+      .attr('class', 'qsays')
+      .attr('x', start + GAP + 1)
+      .attr('y', middle + 1)
+      .text('…');
+  }
   if (length === 0 && height >= LETTERS) {
     group
       .append('text')
@@ -182,7 +207,7 @@ function drawLed(
       .attr('y', middle + 4)
       .text(translate('stage.log.empty'));
   }
-  const leftOf = (at: number): number => start + 2 * GAP + at * (width + GAP);
+  const leftOf = (at: number): number => start + indent + 2 * GAP + at * (width + GAP);
   const isDone = (offset = Infinity): boolean => offset < (committed ?? 0);
   if (committed !== undefined && below > 0 && shown.length > 0) {
     const left = leftOf(shown.filter(({ offset }) => isDone(offset)).length) - GAP / 2;
@@ -193,11 +218,7 @@ function drawLed(
   }
   shown.forEach(({ text, state, offset, offsets }, at) => {
     const left = leftOf(at);
-    const cell = group
-      .append('g')
-      .attr('class', `record ${state}`)
-      .classed('done', isDone(offset))
-      .classed('same', text === cells.at(-1)!.text);
+    const cell = group.append('g').attr('class', `record ${state}`).classed('done', isDone(offset));
     drawLabel(cell, text, { left, right: left + width, middle, height });
     if (!hasOffsets || offset === undefined) return;
     cell

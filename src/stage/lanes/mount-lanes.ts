@@ -17,6 +17,7 @@ import { lanesOf } from './lanes.ts';
 import { lineOf, mountLines } from './lines.ts';
 import { planLanes } from './plan.ts';
 import { mountWeights } from './weights.ts';
+import { logsIn } from './logs.ts';
 import { mountQueues } from './queues.ts';
 import { planRows, rowsOf } from './rows.ts';
 import { planTiers } from './tiers.ts';
@@ -88,8 +89,9 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
       return nodes.some((node) => lineOf(node)?.rate);
     },
     get hasLogs() {
-      return nodes.some(({ processes }) => processes.some(({ view }) => view.queues?.some(({ isLog }) => isLog)));
+      return logsIn(nodes).length > 0;
     },
+    logWith: (look) => logsIn(nodes.filter(({ up }) => up)).find((log) => log.look === look)?.name,
     get chooses() {
       return choices.balancers > 0;
     },

@@ -33,6 +33,9 @@ export type LanesDescription = {
   readonly watches: boolean;
   /** Nodes show replicated logs. */
   readonly hasLogs: boolean;
+  /** The names of a log with a follower that is in sync, and of one with a follower that is not; empty without any. */
+  readonly follower: string;
+  readonly laggard: string;
 };
 
 /** Tells what is drawn whenever that has changed. What was once to be seen on the lanes stays explained. */
@@ -43,16 +46,20 @@ export function describer(
   let chooses = false;
   let appearanceAround = false;
   let watches = false;
+  let follower = '';
   return (seen, lanes) => {
     chooses ||= lanes?.chooses ?? false;
     appearanceAround ||= lanes?.hasCandidates ?? false;
     watches ||= lanes?.watches ?? false;
+    follower ||= lanes?.logWith('open') ?? '';
     const description: StageDescription = {
       ...seen,
       lanes: lanes && {
         waits: lanes.waits,
         hasRates: lanes.hasRates,
         hasLogs: lanes.hasLogs,
+        follower,
+        laggard: lanes.logWith('hatched') ?? '',
         chooses,
         appearanceAround,
         watches,

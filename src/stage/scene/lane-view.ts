@@ -31,6 +31,8 @@ export type LaneView = {
   readonly hasRates: boolean;
   readonly watches: boolean;
   readonly hasLogs: boolean;
+  /** The name of a log of which a running node has a replica with this look. */
+  logWith(look: 'open' | 'hatched'): string | undefined;
   /** Nodes stand in rows below a line of tickets. */
   readonly hasBand: boolean;
   /** A server's weight, and why it gets nothing; empty where neither is said. */

@@ -43,14 +43,15 @@ const KEY_MAX = 8;
 /** The end of a transaction takes an offset, like a record. */
 const markers = { commit: '✓', abort: '✗' } as const;
 
-/** A record is `held` until all in-sync replicas have it. */
+/** One more than a row has, if there are so many. A record is `held` until all in-sync replicas have it. */
 function newestRecords({ log, highWatermark }: Replica): readonly QueueCell[] {
+  const from = -RECORDS_MAX - 1;
   const batches = log.chunks
     .slice(-2)
-    .flatMap((chunk) => chunk.slice(-RECORDS_MAX))
-    .slice(-RECORDS_MAX);
+    .flatMap((chunk) => chunk.slice(from))
+    .slice(from);
   const cells = batches.flatMap(({ base, entries, control }) =>
-    entries.slice(-RECORDS_MAX).map(({ key, number = '', delta }): QueueCell => {
+    entries.slice(from).map(({ key, number = '', delta }): QueueCell => {
       const offset = base + delta;
       return {
         text: control ? markers[control] : key.slice(0, KEY_MAX) || String(number),
@@ -59,7 +60,7 @@ function newestRecords({ log, highWatermark }: Replica): readonly QueueCell[] {
       };
     }),
   );
-  return cells.slice(-RECORDS_MAX);
+  return cells.slice(from);
 }
 
 /** The partitions of the topic of which a broker has a copy, a row each. */
@@ -73,7 +74,8 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
     const cells = how === 'leads' ? newestRecords(replica) : [];
     rows.push({
       name,
-      cells,
+      cells: cells.slice(-RECORDS_MAX),
+      ...(cells.length > RECORDS_MAX && { hasEarlier: true }),
       isLog: true,
       epoch: partition.epoch,
       length: replica.log.end,
