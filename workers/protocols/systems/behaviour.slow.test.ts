@@ -359,3 +359,15 @@ test("the inspector's utilisation falls while an idle instance has no events", (
   };
   expect(percentAt(world.time + 5 * SECOND)).toBeLessThan(percentAt(world.time));
 });
+
+test.each([
+  [['a'], { key: 'service.bottleneck.part.down', args: { part: 'a' } }],
+  [['a', 'b'], { key: 'service.bottleneck.parts.down', args: { part: ['a', 'b'] } }],
+])('the warning names all that are down: %j', (down, warning) => {
+  const { kernel } = run(
+    { users: users({ calls: ['api'], requests: 400 }), api: fixed(1, { calls: ['a', 'b'] }), a: fixed(1), b: fixed(1) },
+    { seconds: 4, events: down.map((node) => [1, { kind: 'crash', node }]) },
+  );
+  const { folds, world } = kernel;
+  expect(folds.system(world, 'recent', folds.report(world)!)!.warning).toMatchObject(warning);
+});

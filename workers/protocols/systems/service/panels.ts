@@ -11,11 +11,12 @@ const CELLS_MAX = 32;
 
 /** The caption counts what the cells show at this moment. Means over time are in the charts and the inspector. */
 function captionOf(state: InstanceState): TextRef {
-  const { role, phase, waiting, busy, workers, held, cache } = state;
+  const { role, phase, waiting, busy, workers, held, cache, done, failed } = state;
   if (phase !== 'ready') return { key: `service.says.${phase}` };
   if (waiting.size > 0) return { key: 'service.says.waiting', args: { busy: busy.size, waiting: waiting.size } };
   if (role === 'cache') return { key: 'service.says.hits', args: { hits: hitPercent(cache) } };
   if (held.size > 0) return { key: 'service.says.held', args: { held: countHeldConnections(state) } };
+  if (done === 0 && failed > 0) return { key: 'service.says.failing', args: { failed } };
   return { key: 'service.says.busy', args: { busy: busy.size, workers } };
 }
 

@@ -1,6 +1,7 @@
 /** The bottleneck is where requests wait or are refused. Nothing is named where nothing waits and nothing is near its limit. */
 import { countWaitingForPools } from '../pools.ts';
 import type { Bottleneck, PartLoad, SystemFold } from '../../../../core/model/presentation/system.ts';
+import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { isWell } from '../../../../core/model/work/state.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { tableGet } from '../../../../core/util/table.ts';
@@ -63,12 +64,12 @@ function calleesOf(part: Part, { query: { worldView } }: Period): readonly Calle
 }
 
 /** What a caller cannot use now. With `isWhole`, only what it cannot use at all. */
-function findUnavailable(parts: readonly Part[], period: Period, isWhole: boolean): Bottleneck | undefined {
+function listUnavailable(parts: readonly Part[], period: Period, isWhole: boolean): readonly Bottleneck[] {
   const { worldView, leaderless } = period.query;
   const reachable = reachableNodes(worldView);
   const lacks = (nodes: readonly NodeId[], isMissing: (node: NodeId) => boolean): boolean =>
     nodes.length > 0 && (isWhole ? nodes.every(isMissing) : nodes.some(isMissing));
-  const check = (caller: NodeId, { name, nodes }: Callee): Bottleneck | [] => {
+  const check = (caller: NodeId, { name, nodes }: Callee): Bottleneck | readonly Bottleneck[] => {
     const reached = reachable(caller);
     const missing = (reason: Bottleneck['reason'], instance: NodeId): Bottleneck =>
       isWhole ? named(name, reason) : { ...named(name, reason), instance };
@@ -78,8 +79,7 @@ function findUnavailable(parts: readonly Part[], period: Period, isWhole: boolea
       return leaderless.includes(nodes[0]!) ? named(name, 'leaderless') : [];
     }
     const cutOff = nodes.find((node) => worldView.isUp(node) && !reached.has(node));
-    const lost = nodes.find((node) => !reached.has(node))!;
-    if (cutOff === undefined) return missing('down', lost);
+    if (cutOff === undefined) return nodes.filter((node) => !reached.has(node)).map((node) => missing('down', node));
     const link = worldView.links.find(({ ends }) => ends.includes(caller) && ends.includes(cutOff));
     return link ? named(link.id, 'unreachable', 'link') : missing('unreachable', cutOff);
   };
@@ -87,7 +87,7 @@ function findUnavailable(parts: readonly Part[], period: Period, isWhole: boolea
     const callers = part.nodes.filter((node) => worldView.isUp(node));
     if (callers.length === 0 && part.config.consumes) return [named(part.name, 'down')];
     return calleesOf(part, period).flatMap((callee) => callers.flatMap((caller) => check(caller, callee)));
-  })[0];
+  });
 }
 
 /** The time that the clients' requests have taken in a period, those that are still open included. */
@@ -194,7 +194,7 @@ function linkCandidates({ first, last, query }: Period, allTime: number): readon
 
 function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], period: Period): Bottleneck | null {
   const isSuffering = !isWell(period.query.report.headline.state);
-  const unavailable = isSuffering ? findUnavailable(parts, period, true) : undefined;
+  const unavailable = isSuffering ? listUnavailable(parts, period, true)[0] : undefined;
   if (unavailable) return unavailable;
   const allTime = requestTime(parts, period);
   const { headline } = period.query.report;
@@ -214,7 +214,7 @@ function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], peri
     ...parts.flatMap((part) => poolCandidates(part, period, allTime)),
     ...linkCandidates(period, allTime),
   ].sort((a, b) => explains(b) - explains(a) || b.harm - a.harm);
-  const partly = isSuffering ? findUnavailable(parts, period, false) : undefined;
+  const partly = isSuffering ? listUnavailable(parts, period, false)[0] : undefined;
   // A pool or a blocking worker waits for its callee, so a callee that is missing is the cause.
   const waitsForCallee =
     worst?.reason === 'pool' || parts.some(({ name, config }) => name === worst?.name && config.blocking);
@@ -229,6 +229,20 @@ function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], peri
     partly ??
     (isBusy ? { ...named(busiest.name, 'busy'), count: busiest.waiting, utilisation: busiest.utilisationMax } : null)
   );
+}
+
+const subjectOf = ({ instance, name }: Bottleneck): string => instance ?? name;
+
+/** A warning that named only one of those that are down would suggest that the others are up. */
+function warningOf(bottleneck: Bottleneck, parts: readonly Part[], period: Period): TextRef {
+  const { kind, reason, count, utilisation, instance } = bottleneck;
+  const unavailable = reason === 'down' ? listUnavailable(parts, period, instance === undefined) : [];
+  const down = [...new Set(unavailable.filter((other) => other.reason === 'down').map(subjectOf))];
+  if (down.length > 1) return { key: 'service.bottleneck.parts.down', args: { part: down } };
+  return {
+    key: `service.bottleneck.${kind}.${reason}`,
+    args: { part: subjectOf(bottleneck), count, percent: Math.round(100 * utilisation) },
+  };
 }
 
 export const systemLoad: SystemFold<Counters> = {
@@ -255,14 +269,7 @@ export const systemLoad: SystemFold<Counters> = {
       parts: loads.toSorted((a, b) => isFirst(b) - isFirst(a)),
       bottleneck,
       flows: measureFlows(period),
-      warning: bottleneck && {
-        key: `service.bottleneck.${bottleneck.kind}.${bottleneck.reason}`,
-        args: {
-          part: bottleneck.instance ?? bottleneck.name,
-          count: bottleneck.count,
-          percent: Math.round(100 * bottleneck.utilisation),
-        },
-      },
+      warning: bottleneck && warningOf(bottleneck, parts, period),
     };
   },
 };
