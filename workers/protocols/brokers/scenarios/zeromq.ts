@@ -7,8 +7,18 @@ import { brokerScenario } from './build.ts';
 
 type Draft = Omit<Parameters<typeof brokerScenario>[0], 'system' | 'protocol' | 'settings' | 'brokers'>;
 
+/** libzmq sets TCP_NODELAY on every connection. */
+const noDelay = { nagle: false };
+
 function zeromqScenario(draft: Draft): Scenario {
-  return brokerScenario({ ...draft, system: 'ZeroMQ', protocol: 'zeromq', settings: zeromqSettings, brokers: [] });
+  return brokerScenario({
+    ...draft,
+    tcp: { ...noDelay, ...draft.tcp },
+    system: 'ZeroMQ',
+    protocol: 'zeromq',
+    settings: zeromqSettings,
+    brokers: [],
+  });
 }
 
 const slowReader = zeromqScenario({
@@ -167,6 +177,7 @@ const meshed = brokerScenario({
   system: 'ZeroMQ',
   protocol: 'zeromq',
   settings: zeromqSettings,
+  tcp: noDelay,
   producers: ['source'],
   brokers: workers,
   consumers: ['sink'],
