@@ -15,7 +15,7 @@ export function Warnings({ session }: { readonly session: Session }): ReactNode 
   const measures = useMeasures(session);
   const worst = measures?.warnings[0];
   if (!worst) return null;
-  const { key, args = {} } = worst;
+  const { key, args = {}, also } = worst;
   const { node } = args;
   return (
     <NamesContext value={sessionNames(session)}>
@@ -27,6 +27,12 @@ export function Warnings({ session }: { readonly session: Session }): ReactNode 
         <Icon name="warning" size={13} />
         <span>
           <Text id={runtimeKey(key)} args={args} />
+          {also ? (
+            <>
+              {' '}
+              · <Text id={runtimeKey(also.key)} args={also.args ?? {}} />
+            </>
+          ) : null}
         </span>
       </button>
     </NamesContext>

@@ -25,8 +25,9 @@ export const texts = {
   'broker.confirm.why': '<v>waited for this confirmation</v> <b>{took}</b> ms',
   'broker.store.sentence':
     '<n>{node}</n> puts message <b>{number}</b> from <n>{origin}</n> into the queue for <b>{group}</b>.',
-  'broker.store.why': '<v>waiting in the queue</v>= <b>{waiting}</b>, this one included',
-  'broker.store.why_shared': '<v>waiting in the queue of its member {member}</v>= <b>{waiting}</b>, this one included',
+  'broker.store.why': '<v>messages waiting when it arrived</v>= <b>{waiting}</b>, this one included',
+  'broker.store.why_shared':
+    '<v>messages waiting for its member {member} when it arrived</v>= <b>{waiting}</b>, this one included',
   'broker.store.sentence_passed':
     '<n>{node}</n> passes message <b>{number}</b> from <n>{origin}</n> straight on to <n>{to}</n>.',
   'broker.store.why_passed': 'with QoS 0 it keeps no copy to send again',
@@ -57,8 +58,8 @@ export const texts = {
     'it can be acknowledged only over that connection; the broker delivers it again if it still has it',
   'broker.settle.sentence':
     '<n>{node}</n> deletes message <b>{number}</b> (sent by <n>{origin}</n>) from the queue for <b>{group}</b>.',
-  'broker.settle.why': '<v>were waiting for delivery</v>= <b>{waiting}</b>',
-  'broker.settle.why_shared': '<v>were waiting for delivery to its member {member}</v>= <b>{waiting}</b>',
+  'broker.settle.why': '<v>messages that were waiting for delivery</v>= <b>{waiting}</b>',
+  'broker.settle.why_shared': '<v>messages that were waiting for delivery to its member {member}</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     'A commit of <b>{group}</b> covers message <b>{number}</b> from <n>{origin}</n>, and any others before the committed offset.',
   'broker.settle.sentence_sent':
@@ -133,7 +134,7 @@ export const texts = {
   'broker.delivery.at': 'at {node}',
   'broker.delivery.flying': 'in flight',
   'broker.delivery.left': 'left {group} unhandled',
-  'broker.delivery.waits': 'queued for {group}',
+  'broker.delivery.waits': 'awaits delivery ({group})',
   'broker.delivery.waits-at': 'queued at {node}',
   'broker.delivery.waits-again': 'awaits redelivery ({group})',
   'broker.activity.waits': 'waits for delivery',
@@ -143,8 +144,11 @@ export const texts = {
   'broker.warning.lost_one': '{count} message lost',
   'broker.warning.lost_other': '{count} messages lost',
   'broker.warning.copies-lost': '{count} copies of {messages} {messages:message|messages} lost',
-  'broker.warning.offline': '{count} only on a node that is down',
-  'broker.warning.refused': '{count} refused, returned, aborted or given up',
+  'broker.warning.offline': '{count} stored only on a node that is down',
+  'broker.warning.refused': '{count} {count:message|messages} refused',
+  'broker.warning.returned': '{count} {count:message|messages} returned',
+  'broker.warning.abandoned': '{count} {count:message|messages} given up',
+  'broker.warning.aborted': '{count} {count:message|messages} aborted',
   'broker.warning.again': '{count} handled again ({groups})',
   'broker.chart.published': 'Published (messages per second)',
   'broker.chart.handled': 'Handled (messages per second)',
@@ -162,9 +166,9 @@ export const texts = {
     'Message {number} from <n>{origin}</n> for {group} was confirmed, but <n>{node}</n> has lost it.',
   'metric.messagesPublished': 'Messages published',
   'metric.messagesConfirmed': 'Messages confirmed',
-  'metric.messagesHandled': 'Messages handled (each group’s copy)',
+  'metric.messagesHandled': 'Messages handled (every copy counts)',
   'metric.messagesHandledAgain': 'Handled again',
-  'metric.messagesLost': 'Messages lost (each group’s copy)',
+  'metric.messagesLost': 'Messages lost (every copy counts)',
   'metric.messagesRefused': 'Messages refused, returned, aborted or given up',
   'metric.messagesSuperseded': 'Superseded by compaction',
   'metric.messagesUnderWay': 'Messages under way',

@@ -293,12 +293,15 @@ export type ChartTab = { readonly chart: string; readonly name: string; readonly
 /** An inspector panel that needs more than one node's state, such as what a node believes next to what is true. */
 export type NodePanel = { readonly node: NodeId; readonly panel: Panel };
 
+/** `also`: a second short warning, shown with this one where the page shows only the first. */
+export type ChartWarning = TextRef & { readonly also?: TextRef };
+
 /** Everything that a protocol's chart reducer (`ChartFold`) has to display at one event. */
 export type ChartReading = {
   /** The charts, in display order. */
   readonly charts: readonly Chart[];
   /** Current warnings, such as an overloaded server, the most severe first. */
-  readonly warnings: readonly TextRef[];
+  readonly warnings: readonly ChartWarning[];
   /**
    * The name of the protocol that produced each chart, in the order of `charts`. Set by the kernel, not by protocols.
    */

@@ -1,8 +1,7 @@
 /** The metrics, the check, the chart and the headline that a broker gets for its `Holdings` (`accounts.ts`). */
 import type { Headline } from '../../../core/model/headline.ts';
 import type { Invariant, Metric, WorldView } from '../../../core/model/invariant.ts';
-import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { ChartFold, ChartWarning } from '../../../core/model/presentation/chart.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { accountsOf, mayRemove, type Accounts, type Holdings } from './accounts.ts';
 import { deliveries } from './deliveries.ts';
@@ -38,7 +37,7 @@ export function accounting(holdings: Holdings): Accounting {
     metric('messagesHandled', (_accounts, { handled }) => handled),
     metric('messagesHandledAgain', (_accounts, { again }) => again),
     metric('messagesLost', ({ lost }) => lost),
-    metric('messagesRefused', ({ refused }) => refused),
+    metric('messagesRefused', ({ refused, returned, abandoned, aborted }) => refused + returned + abandoned + aborted),
     metric('messagesUnderWay', ({ underWay }) => underWay),
     metric('messagesStored', ({ stored }) => stored),
     metric('messagesOffline', ({ offline }) => offline),
@@ -62,18 +61,19 @@ function readOnce(holdings: Holdings): (ledger: Ledger, worldView: WorldView) =>
 /** Groups that a warning names. */
 const NAMED_MAX = 3;
 
-function warningsOf(
-  { lost, lostMessages, offline, refused }: Accounts,
-  { again, repeaters }: Ledger,
-): readonly TextRef[] {
+/** The first warning carries the second, because each is only a few words and a part of the answer. */
+function warningsOf(accounts: Accounts, { again, repeaters }: Ledger): readonly ChartWarning[] {
+  const { lost, lostMessages } = accounts;
   const copiesLost = { key: 'broker.warning.copies-lost', args: { count: lost, messages: lostMessages } };
-  const warnings: readonly (TextRef & { readonly args: { readonly count: number } })[] = [
+  const warnings: readonly ChartWarning[] = [
     lost > lostMessages ? copiesLost : { key: 'broker.warning.lost', args: { count: lost } },
-    { key: 'broker.warning.offline', args: { count: offline } },
-    { key: 'broker.warning.refused', args: { count: refused } },
-  ];
-  const repeated = { key: 'broker.warning.again', args: { count: again, groups: repeaters.slice(0, NAMED_MAX) } };
-  return [...warnings, repeated].filter(({ args }) => args.count > 0);
+    ...(['offline', 'refused', 'returned', 'abandoned', 'aborted'] as const).map((end) => ({
+      key: `broker.warning.${end}`,
+      args: { count: accounts[end] },
+    })),
+    { key: 'broker.warning.again', args: { count: again, groups: repeaters.slice(0, NAMED_MAX) } },
+  ].filter(({ args }) => args.count > 0);
+  return warnings.length > 1 ? warnings.with(0, { ...warnings[0]!, also: warnings[1]! }) : warnings;
 }
 
 /** `explained`: copies that vanished at a crash or a removal. `wait`: the events until the next search. */

@@ -17,7 +17,7 @@ import type { Json } from '../../../core/util/json.ts';
 import { tableForEach } from '../../../core/util/table.ts';
 import type { CopyName } from './in-flight.ts';
 import type { Ledger } from './ledger.ts';
-import { messageKey, type Awaited } from './unhandled.ts';
+import { messageKey, type Awaited, type Refusal } from './unhandled.ts';
 
 /**
  * A message in a state, on a disk or in a packet. With the group '' it serves every group, as in a producer's buffer.
@@ -65,8 +65,7 @@ export function mayRemove({ removals = [] }: Holdings, { input, effects }: TapeE
 }
 
 /** Numbers of copies. `offline` are those of `stored` that only nodes have which are down. */
-export type Accounts = {
-  readonly refused: number;
+export type Accounts = { readonly [end in Refusal]: number } & {
   readonly underWay: number;
   readonly stored: number;
   readonly offline: number;
@@ -82,19 +81,19 @@ export type Accounts = {
 
 /** A copy that is in several places counts in the first of these. */
 const places = ['stored', 'underWay', 'lost', 'offline'] as const;
-type Found = { readonly group: string; readonly place: (typeof places)[number] };
+type Found = { readonly group: string; readonly place: (typeof places)[number]; readonly isSent: boolean };
 
 /** @returns the places of each message, and how many holdings were looked at */
 function search(holdings: Holdings, worldView: WorldView): { found: Map<string, Found[]>; size: number } {
   const found = new Map<string, Found[]>();
   let size = 0;
-  const add = (held: readonly Holding[], isOffline: boolean): void => {
+  const add = (held: readonly Holding[], isOffline: boolean, isSent = false): void => {
     size += held.length;
     for (const holding of held) {
       const key = messageKey(holding);
       const place = isOffline ? 'offline' : holding.isSkipped ? 'lost' : holding.isStored ? 'stored' : 'underWay';
       if (!found.has(key)) found.set(key, []);
-      found.get(key)!.push({ group: holding.group, place });
+      found.get(key)!.push({ group: holding.group, place, isSent });
     }
   };
   for (const node of worldView.nodes) {
@@ -107,18 +106,22 @@ function search(holdings: Holdings, worldView: WorldView): { found: Map<string, 
     if (disk !== undefined) add(holdings.onDisk(disk, node, worldView), true);
     add(holdings.elsewhere?.(node, worldView) ?? [], true);
   }
-  for (const message of worldView.messages(holdings.protocol)) add(holdings.inMessage(message), false);
+  for (const message of worldView.messages(holdings.protocol)) add(holdings.inMessage(message), false, true);
   return { found, size };
 }
 
-function placeOf({ group }: Awaited, found: readonly Found[]): Found['place'] | undefined {
-  const serving = found.filter((held) => held.group === group || held.group === '' || group === '');
+function placeOf({ group, end }: Awaited, found: readonly Found[]): Found['place'] | undefined {
+  // Until its acknowledgement, a producer's TCP still has what the broker has already read and dropped.
+  const isRead = (held: Found): boolean => end === 'lost' && held.isSent && held.group === '';
+  const serving = found.filter((held) => !isRead(held) && (held.group === group || held.group === '' || group === ''));
   return places.find((place) => serving.some((held) => held.place === place));
 }
 
+const noRefusals = { refused: 0, returned: 0, abandoned: 0, aborted: 0 };
+
 /** @returns the accounts, and a measure of the work that they took */
 export function accountsOf(ledger: Ledger, holdings: Holdings, worldView: WorldView): Accounts & { size: number } {
-  const counts = { refused: 0, underWay: 0, stored: 0, offline: 0, superseded: 0, lost: 0, lostMessages: 0 };
+  const counts = { ...noRefusals, underWay: 0, stored: 0, offline: 0, superseded: 0, lost: 0, lostMessages: 0 };
   const vanished: CopyName[] = [];
   const skipped: CopyName[] = [];
   if (ledger.unhandled.size === 0) return { ...counts, vanished, skipped, size: 0 };

@@ -63,7 +63,8 @@ type Several = { readonly origins: boolean; readonly groups: boolean };
 function saysOfHandled({ attempts, keeper }: Copy, handled: readonly Attempt[]): TextRef {
   const [first, last] = [handled[0]!, attempts.at(-1)!];
   if (handled.length > 1) {
-    return { key: 'broker.delivery.again', args: { times: handled.length, nodes: handled.map(({ node }) => node) } };
+    const nodes = [...new Set(handled.map(({ node }) => node))];
+    return { key: 'broker.delivery.again', args: { times: handled.length, nodes } };
   }
   if (last.end === null) return { key: 'broker.delivery.handled-at', args: { node: last.node } };
   const waits = keeper !== null && (first.requeuedAt !== undefined || last !== first);

@@ -31,6 +31,7 @@ import {
   withDeadLetter,
   withoutCopy,
   withPublished,
+  type Refusal,
   type Unhandled,
 } from './unhandled.ts';
 
@@ -364,8 +365,8 @@ function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason:
   return ended(ledgerWith(after, { lost: after.lost + 1 }), copy, reason);
 }
 
-/** The producer knows of these ends: the broker has refused or returned the message, or the producer has given it up. */
-export const refusals: ReadonlyMap<string, 'refused' | 'returned' | 'abandoned' | 'aborted'> = new Map([
+/** The reasons of `broker.lose` of which the producer knows. */
+export const refusals: ReadonlyMap<string, Refusal> = new Map([
   ['refused', 'refused'],
   ['unavailable', 'refused'],
   ['invalid', 'refused'],
@@ -375,7 +376,7 @@ export const refusals: ReadonlyMap<string, 'refused' | 'returned' | 'abandoned' 
 ]);
 
 function ended(ledger: Ledger, name: CopyName, reason: string): Ledger {
-  const end = refusals.has(reason) ? 'refused' : 'lost';
+  const end = refusals.get(reason) ?? 'lost';
   if (name.group === '') return ledgerWith(ledger, { unhandled: withAllEnded(ledger.unhandled, name, end) });
   return isHandled(ledger, name) ? ledger : ledgerWith(ledger, { unhandled: withCopy(ledger.unhandled, name, end) });
 }

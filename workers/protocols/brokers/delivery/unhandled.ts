@@ -9,8 +9,11 @@ import { tableGet, tableRemove, tableSet, type Table } from '../../../core/util/
 import { numberKey } from '../../shared/streams/message-id.ts';
 import type { CopyName } from './in-flight.ts';
 
+/** The ends of which the producer knows. */
+export type Refusal = 'refused' | 'returned' | 'abandoned' | 'aborted';
+
 /** `end`: null until a note has said that nobody will get the copy. */
-export type Awaited = { readonly group: string; readonly end: 'refused' | 'superseded' | 'lost' | null };
+export type Awaited = { readonly group: string; readonly end: Refusal | 'superseded' | 'lost' | null };
 
 /** A message has one copy with the group '' until it is known whom it is for. */
 export type UnhandledMessage = {

@@ -1,4 +1,8 @@
-import type { ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 import { configOf } from '../../shared/folds/access.ts';
 import { mqttAccounting } from './checks.ts';
 import { mqtt } from './protocol.ts';
@@ -13,4 +17,34 @@ export const mqttDeliveries: ChartFold = {
     const carries = worldView.nodes.some((node) => configOf(mqtt, worldView, node)?.carries.length);
     return carries ? { ...reading, warnings: [] } : reading;
   },
+};
+
+/** By topic, since when its message is retained; and the newest that have reached a new subscriber. */
+type Retained = { readonly since: Table<Nanoseconds>; readonly rows: readonly ActivityRow[] };
+
+const RETAINED_ROWS_MAX = 2;
+
+/** A retained message is not counted as work again, so `deliveries` has no row for its way to a new subscriber. */
+export const retainedDeliveries: ChartFold<Retained> = {
+  name: 'mqtt.retained',
+  activity: true,
+  on: ['mqtt.retain', 'mqtt.learn'],
+  initial: { since: emptyTable(), rows: [] },
+  step({ since, rows }, event) {
+    for (const { topic } of notesOf(event, 'mqtt.retain')) since = tableSet(since, String(topic), event.time);
+    for (const { node, topic, number, form } of notesOf(event, 'mqtt.learn')) {
+      if (form !== 'retained' || number === 0) continue;
+      const row: ActivityRow = {
+        node: joinNames([String(topic), String(node)]),
+        name: String(number),
+        spans: [{ kind: 'waits', from: tableGet(since, String(topic)) ?? event.time, until: event.time, text: '' }],
+        marks: [],
+        line: null,
+        says: [{ key: 'mqtt.delivery.retained', args: { node: String(node) } }],
+      };
+      rows = [...rows.filter((other) => other.node !== row.node), row].slice(-RETAINED_ROWS_MAX);
+    }
+    return { since, rows };
+  },
+  read: ({ rows }) => ({ charts: [], warnings: [], activity: rows }),
 };

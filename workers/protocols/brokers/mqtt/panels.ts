@@ -14,9 +14,9 @@ const RETAINED_MAX = 3;
 /** Letters of a retained message on the stage. */
 const LETTERS_MAX = 8;
 
-/** A last will and a retained message have no number, and a cell has no room for their text. */
-function cellOf({ content, retain }: Copy, state: QueueCell['state'], attempt = 1): QueueCell {
-  return { text: content.number > 0 && !retain ? String(content.number) : '•', state, attempt };
+/** A last will has no number, and a cell has no room for its text. */
+function cellOf({ content }: Copy, state: QueueCell['state'], attempt = 1): QueueCell {
+  return { text: content.number > 0 ? String(content.number) : '•', state, attempt };
 }
 
 /** The next message is at the right. */

@@ -113,23 +113,24 @@ export function endConnection(self: Process, before: BrokerState, client: string
     ...before,
     sessions: tableSet(before.sessions, client, { ...session, connection: null, endedAt: self.now }),
   };
-  if (expiry === 0) return endSession(self, state, client);
+  if (expiry === 0) return endSession(self, publishWill(self, state, client, ending), client);
   tableForEach(sending.flight, (sent) => {
     if (isCounted(sent)) self.note('broker.return', { ...aboutOf(self, sent), from: node, attempt: sent.attempts });
   });
   if (expiry !== null) self.setTimer(`expiry:${client}`, expiry);
-  if (!will || will.delay === 0) return publishWill(self, state, client);
+  if (!will || will.delay === 0) return publishWill(self, state, client, ending);
   self.setTimer(`will:${client}`, will.delay);
   return state;
 }
 
 /** Publishes what a client has left for this case, once (MQTT-3.1.2-8, 3.1.2-10). */
-export function publishWill(self: Process, state: BrokerState, client: string): BrokerState {
+export function publishWill(self: Process, state: BrokerState, client: string, ending?: Ending): BrokerState {
   const session = tableGet(state.sessions, client);
   const will = session?.will;
   if (!will) return state;
   const { content } = will;
-  self.note('mqtt.will', { node: self.id, client: session.node, topic: content.topic, text: content.text ?? '' });
+  const form = ending === 'silent' ? ending : null;
+  self.note('mqtt.will', { node: self.id, client: session.node, topic: content.topic, text: content.text ?? '', form });
   return route(
     self,
     { ...state, sessions: tableSet(state.sessions, client, { ...session, will: null }) },

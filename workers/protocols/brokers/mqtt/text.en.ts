@@ -15,13 +15,14 @@ export const texts = {
   'mqtt.session.sentence': '<n>{node}</n> begins a new session for <n>{client}</n>.',
   'mqtt.session.sentence_resumed':
     '<n>{node}</n> resumes the session of <n>{client}</n>, and first resends any unacknowledged messages.',
-  'mqtt.session.why': '<v>not acknowledged</v>= <b>{unfinished}</b>; <v>waiting</v>= <b>{waiting}</b>',
+  'mqtt.session.why':
+    '<v>messages that it had kept</v>: <b>{unfinished}</b> unacknowledged, <b>{waiting}</b> never sent',
   'mqtt.gone.sentence': '<n>{node}</n> notices that the connection of <n>{client}</n> has ended.',
   'mqtt.gone.sentence_left': '<n>{client}</n> has sent DISCONNECT, so <n>{node}</n> publishes no last will for it.',
   'mqtt.gone.sentence_lost':
     '<n>{node}</n> learns that the connection of <n>{client}</n> has ended without a DISCONNECT.',
   'mqtt.gone.sentence_silent':
-    '<n>{node}</n> has received nothing from <n>{client}</n> for 1.5 times its keep-alive, and closes the connection.',
+    '<n>{node}</n> has received nothing from <n>{client}</n> for more than 1.5 times its keep-alive, and closes the connection.',
   'mqtt.gone.sentence_refused':
     '<n>{node}</n> closes the connection of <n>{client}</n> because of a protocol violation.',
   'mqtt.gone.sentence_replaced': '<n>{client}</n> has a new connection, so <n>{node}</n> closes the old one.',
@@ -32,6 +33,9 @@ export const texts = {
   'mqtt.subscribed.sentence': '<n>{client}</n> has subscribed to <b>{filter}</b> at <n>{node}</n>.',
   'mqtt.subscribed.why': '<v>at most QoS</v> <b>{qos}</b>',
   'mqtt.will.sentence': '<n>{node}</n> publishes the last will of <n>{client}</n>: <b>{text}</b>.',
+  'mqtt.will.sentence_silent':
+    '<n>{client}</n> has been silent for more than 1.5 times its keep-alive, so <n>{node}</n> publishes its last will: <b>{text}</b>.',
+  'mqtt.will.why_silent': '<v>topic</v>= <b>{topic}</b>; mosquitto looks for silent clients only every 6 s',
   'mqtt.will.why': '<v>topic</v>= <b>{topic}</b>',
   'mqtt.retain.sentence':
     '<n>{node}</n> retains this message from <n>{origin}</n> for later subscribers to <b>{topic}</b>.',
@@ -66,6 +70,7 @@ export const texts = {
   'mqtt.timer.expiry.next': 'a session expires at {node}',
   'mqtt.cell.held': 'in flight, until acknowledged',
   'mqtt.cell.attempt': 'delivery attempt',
+  'mqtt.delivery.retained': 'retained, reached {node}',
   'mqtt.says.retained': 'retained',
   'mqtt.says.apart': 'not connected',
   'mqtt.says.away': 'offline, {waiting} kept',

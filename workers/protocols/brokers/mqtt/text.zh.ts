@@ -13,7 +13,7 @@ export const texts = {
   'mqtt.leave.sentence': '<n>{node}</n> 主动断开与 <n>{broker}</n> 的连接，不会自动重连。',
   'mqtt.session.sentence': '<n>{node}</n> 为 <n>{client}</n> 建立新会话。',
   'mqtt.session.sentence_resumed': '<n>{node}</n> 恢复 <n>{client}</n> 的会话；如有未确认的消息，先重发它们。',
-  'mqtt.session.why': '<v>未确认</v>= <b>{unfinished}</b>；<v>等待中</v>= <b>{waiting}</b>',
+  'mqtt.session.why': '<v>此前保存的消息</v>：<b>{unfinished}</b> 条未确认，<b>{waiting}</b> 条还没发过',
   'mqtt.gone.sentence': '<n>{node}</n> 得知 <n>{client}</n> 的连接已结束。',
   'mqtt.gone.sentence_left':
     '<n>{client}</n> 发送了 DISCONNECT，属于正常断开，所以 <n>{node}</n> 不会为它发布遗嘱消息。',
@@ -27,6 +27,9 @@ export const texts = {
   'mqtt.subscribed.sentence': '<n>{client}</n> 在 <n>{node}</n> 订阅了 <b>{filter}</b>。',
   'mqtt.subscribed.why': '<v>最高 QoS</v> <b>{qos}</b>',
   'mqtt.will.sentence': '<n>{node}</n> 发布 <n>{client}</n> 的遗嘱消息：<b>{text}</b>。',
+  'mqtt.will.sentence_silent':
+    '<n>{client}</n> 沉默的时间已超过保活时间的 1.5 倍，<n>{node}</n> 于是发布它的遗嘱消息：<b>{text}</b>。',
+  'mqtt.will.why_silent': '<v>主题</v>= <b>{topic}</b>；mosquitto 每 6 s 才检查一次哪些客户端没有动静',
   'mqtt.will.why': '<v>主题</v>= <b>{topic}</b>',
   'mqtt.retain.sentence': '<n>{node}</n> 保留 <n>{origin}</n> 的这条消息，以后订阅 <b>{topic}</b> 的客户端也能收到。',
   'mqtt.retain.sentence_cleared': '<n>{origin}</n> 发来空的保留消息，<n>{node}</n> 清除 <b>{topic}</b> 的保留消息。',
@@ -55,6 +58,7 @@ export const texts = {
   'mqtt.timer.expiry.next': '{node} 删除一个会话',
   'mqtt.cell.held': '已发出，等待确认',
   'mqtt.cell.attempt': '第几次投递',
+  'mqtt.delivery.retained': '保留消息，{node} 已收到',
   'mqtt.says.retained': '保留消息',
   'mqtt.says.apart': '未连接',
   'mqtt.says.away': '离线，暂存 {waiting}',

@@ -77,7 +77,7 @@ export const mqttAppearance: ProtocolAppearance<Message, Request> = {
     'mqtt.expired': { weight: 83, slots: client },
     'mqtt.refuse': { weight: 83, slots: [...client, 'text'] },
     'mqtt.subscribed': { weight: 60, slots: [...client, 'filter', 'qos'] },
-    'mqtt.will': { weight: 86, slots: [...client, 'topic', 'text'] },
+    'mqtt.will': { weight: 86, slots: [...client, 'topic', 'text'], forms: { silent: [] } },
     'mqtt.retain': { weight: 42, slots: ['node', 'topic', 'origin', 'text'], forms: { cleared: [] } },
     'mqtt.learn': { weight: 85, slots: ['node', 'topic', 'text', 'origin', 'number'], forms: { retained: [] } },
     'mqtt.twice': { weight: 84, slots: ['node', 'from', 'id', 'origin', 'number', 'topic'] },

@@ -26,13 +26,15 @@ export const texts = {
   'rabbitmq.dead-letter.sentence_delivery_limit':
     'Message <b>{number}</b> has exceeded the delivery limit of <b>{group}</b>, and is dead-lettered to <b>{to}</b>.',
   'rabbitmq.dead-letter.why': '<v>deliveries</v>= <b>{attempts}</b>',
+  'rabbitmq.dead-letter.why_expired':
+    '<v>had been expired for</v> <b>{overstayed}</b> ms; the broker checks only the head of a queue',
   'rabbitmq.returned.sentence':
     'Message <b>{number}</b> is returned to <n>{node}</n>: no binding matches its routing key <b>{key}</b>.',
   'rabbitmq.refused.sentence': '<n>{node}</n> gets a nack: the broker has refused message <b>{number}</b>.',
   'rabbitmq.refused.why': '<v>answered after</v> <b>{took}</b> ms',
   'rabbitmq.lead.sentence': '<n>{node}</n> now leads the quorum queues.',
   'rabbitmq.lead.why':
-    '<v>ready in its replica so far</v>= <b>{messages}</b>; a new message needs a majority of <b>{brokers}</b> brokers',
+    '<v>ready in its replica so far</v>= <b>{messages}</b>; a new message needs a majority of the <b>{brokers}</b> brokers',
   'rabbitmq.recover.sentence':
     '<n>{node}</n> has restarted, and recovers the persistent messages of durable queues, and any quorum queues.',
   'rabbitmq.recover.why': '<v>recovered</v>= <b>{messages}</b>',

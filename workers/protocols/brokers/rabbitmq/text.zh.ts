@@ -18,6 +18,7 @@ export const texts = {
   'rabbitmq.dead-letter.sentence_delivery_limit':
     '消息 <b>{number}</b> 超过了 <b>{group}</b> 的投递上限，转入死信队列 <b>{to}</b>。',
   'rabbitmq.dead-letter.why': '<v>投递次数</v>= <b>{attempts}</b>',
+  'rabbitmq.dead-letter.why_expired': '<v>此时已过期</v> <b>{overstayed}</b> ms；broker 只检查队首',
   'rabbitmq.returned.sentence': '消息 <b>{number}</b> 被退回 <n>{node}</n>：没有绑定与路由键 <b>{key}</b> 匹配。',
   'rabbitmq.refused.sentence': '<n>{node}</n> 收到 nack：消息 <b>{number}</b> 被拒收。',
   'rabbitmq.refused.why': '<v>答复用时</v> <b>{took}</b> ms',

@@ -55,7 +55,7 @@ export const rabbitmqAppearance: ProtocolAppearance<Message> = {
       weight: 86,
       slots: [...named, 'to', 'attempts'],
       about,
-      forms: { rejected: [], expired: [], maxlen: [], delivery_limit: [] },
+      forms: { rejected: [], expired: ['overstayed'], maxlen: [], delivery_limit: [] },
     },
     'rabbitmq.unused': { weight: 88, slots: ['node', 'group', 'expires', 'messages'] },
     'rabbitmq.resubscribe': { weight: 82, slots: ['node', 'prefetch'] },

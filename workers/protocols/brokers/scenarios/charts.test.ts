@@ -16,6 +16,9 @@ import { unclean } from './kafka/unclean.ts';
 import { sameJob } from './same-job.ts';
 import { session } from './mqtt/session.ts';
 import { sharedSubscription } from './mqtt/shared-subscription.ts';
+import { sensors } from './mqtt/sensors.ts';
+import { retained } from './mqtt/retained.ts';
+import { pipeline as rabbitPipeline } from './rabbitmq/pipeline.ts';
 import { unroutable } from './rabbitmq/unroutable.ts';
 import { workQueue } from './rabbitmq/work-queue.ts';
 
@@ -148,8 +151,26 @@ test('what compaction deletes unread is superseded, and not lost', () => {
 test('an unroutable message is lost, unless it is mandatory and returns to its producer', () => {
   expect(readingOf(unroutable, 5).warnings).toEqual([{ key: 'broker.warning.lost', args: { count: 6 } }]);
   expect(readingOf(unroutable, 5, { mandatory: true }).warnings).toEqual([
-    { key: 'broker.warning.refused', args: { count: 6 } },
+    { key: 'broker.warning.returned', args: { count: 6 } },
   ]);
+});
+
+test('a retained message has a row that waits from its arrival at the broker until the late subscriber has it', () => {
+  const row = readingOf(retained, 7).activity!.at(-1)!;
+  expect(row).toMatchObject({ name: '2', says: [{ key: 'mqtt.delivery.retained', args: { node: 'phone' } }] });
+  expect(row.spans.map(({ from, until }) => [from, until!].map((time) => Math.round(time / SECOND)))).toEqual([[4, 6]]);
+});
+
+test('a message that the broker has dropped is lost at once, although its sender’s TCP awaits an acknowledgement', () => {
+  const lostAt = (seconds: number) => metric(run(sensors, seconds * SECOND), 'messagesLost');
+  expect([10.25, 10.26].map(lostAt)).toEqual([42, 44]);
+});
+
+test('a warning of refusals does not hide the orders that they made billing handle again', () => {
+  expect(readingOf(rabbitPipeline, 15, { acknowledge: 'after-confirm' }).warnings[0]).toMatchObject({
+    key: 'broker.warning.refused',
+    also: { key: 'broker.warning.again', args: { count: 11 } },
+  });
 });
 
 test('RabbitMQ is given the same work as Kafka, and only its first broker has the classic queue', () => {

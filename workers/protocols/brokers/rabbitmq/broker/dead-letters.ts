@@ -1,5 +1,5 @@
 /** A message leaves its queue unhandled: for the dead-letter exchange (rabbitmq.com/docs/dlx), or for good. */
-import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import type { QueueRules } from '../definitions/definitions.ts';
 import { unqualified } from '../definitions/names.ts';
@@ -51,7 +51,7 @@ export function bury(
   rules: QueueRules,
   { item, reason, from }: Extract<Outcome, { kind: 'dead' }>,
 ): readonly Command[] {
-  const { origin, number, attempts } = item;
+  const { origin, number, attempts, expiresAt } = item;
   const named = { node: self.id, origin, number, group: rules.name, ...(from !== null && { from }) };
   const content = deadLetter(item, rules, reason, self.now);
   const routed =
@@ -59,7 +59,8 @@ export function bury(
   const targets = (routed ?? []).filter((queue) => !isCycle(unqualified(rules.vhost, queue), content.deaths!));
   if (targets.length === 0) self.note('broker.lose', { ...named, form: losses[reason] });
   else {
-    self.note('rabbitmq.dead-letter', { ...named, to: targets.join(', '), attempts, form: reason });
+    const late = reason === 'expired' && { overstayed: Math.round((self.now - expiresAt!) / MILLISECOND) };
+    self.note('rabbitmq.dead-letter', { ...named, to: targets.join(', '), attempts, form: reason, ...late });
     self.note('broker.settle', { ...named, waiting: tableGet(queues, rules.name)!.ready.size, dead: true });
   }
   return targets.map((queue) => ({ kind: 'enqueue', queue, content, from: null, tag: null }));

@@ -9,7 +9,7 @@ export const deadConsumer = kafkaScenario({
     en: {
       title: 'Kafka: a consumer crashes before it commits',
       watch:
-        'c1 crashes. Since its last commit it has handled five orders, and it has fetched nine more. The brokers keep them all, but know only the committed offset. When c1 has been silent for 10 s its session ends; c2 learns of the rebalance at its next heartbeat, and resumes from that offset.',
+        'c1 crashes. Since its last commit it has handled five orders, and it has fetched nine more. The brokers keep them all, but know only the committed offset. Its session ends 10 s after its last heartbeat; c2 learns of the rebalance at its next heartbeat, and resumes from that offset.',
       try: 'Predict which of c1’s orders are handled twice, and whether any is lost. Then commit every 500 ms: fewer are repeated.',
     },
     zh: {

@@ -4,6 +4,7 @@ import type { JsonObject } from '../../../../core/util/json.ts';
 import { applySettings } from '../../../../io/scenarios/settings.ts';
 import { registry } from '../../../registry.ts';
 import { notes, run } from '../../../routing/testing/run.ts';
+import { lastWill } from './last-will.ts';
 import { session } from './session.ts';
 
 function formsOf(key: string, set: JsonObject, seconds: number) {
@@ -25,4 +26,9 @@ test('a producer that has too many messages unacknowledged holds the next one ba
 
 test('a clean session loses what it held as it ends, and later messages find no subscription', () => {
   expect(formsOf('broker.lose', { clean: true }, 4)).toEqual(['ended', 'unroutable']);
+});
+
+test('the last will of a client that has fallen silent says so, at the first check after 1.5 keep-alives', () => {
+  expect(notes(run(lastWill, 5.9 * SECOND), 'mqtt.will')).toEqual([]);
+  expect(notes(run(lastWill, 6.1 * SECOND), 'mqtt.will').map(({ args }) => args['form'])).toEqual(['silent']);
 });
