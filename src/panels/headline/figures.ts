@@ -158,7 +158,12 @@ function metricFigure(id: string, metric: string, text: Translate): Figure {
     series: [{ name: '', value: valueIn }],
     format: (value) => Object.values(amountOf(value)).join(' ').trim(),
     shown: (reading) => (valueIn(reading) === null ? [] : [amountOf(valueIn(reading)!)]),
-    soFar: () => '',
+    soFar({ metrics: { countedFromMs: from } }) {
+      if (id !== 'key' || typeof from !== 'number') return '';
+      return from === 0
+        ? text('headline.key.from-start')
+        : text('headline.key.from', { seconds: formatNumber(from / 1000, 6) });
+    },
     isAlarming: () => false,
     formula: () => translateOr(`metric.${metric}.how`, '') + text('headline.key.formula', { metric }),
   };

@@ -177,6 +177,16 @@ test('the delay names its period, and says when it holds the waits of unfinished
   expect(periodAt(20 * SECOND)).toBe('last 0.9–1 s, incl. overdue and timeouts');
 });
 
+test('the time to the last route change says from when it counts', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'routing-loop-of-three')!;
+  const originAt = (time: number): string => {
+    const { folds, world } = run(scenario, time).kernel;
+    const reading = folds.headline(world, time)!;
+    return figuresOf(folds.subject, [reading], translate).at(-1)!.soFar(reading).replaceAll(/\s/gu, ' ');
+  };
+  expect([30 * SECOND, 60 * SECOND].map(originAt)).toEqual(['from the start', 'from 40.5 s']);
+});
+
 test('the ends of a short outage get the digits that tell them apart', () => {
   expect(spanOf(11 * SECOND, 11.04 * SECOND)).toEqual({ from: '11 s', to: '11.04 s' });
   expect(spanOf(11 * SECOND, 11.06 * SECOND).to).toBe('11.06 s');

@@ -31,6 +31,8 @@ export const texts = {
   'headline.reliability.abort.done': '1 done: an abort after a no vote',
   'headline.reliability.abort.failed': '1 failed: an abort without a no vote',
   'headline.reliability.formula': '{done} done ÷ ({done} + {failed} failed + {overdue} overdue) = {percent}%',
+  'headline.key.from': 'from {seconds} s',
+  'headline.key.from-start': 'from the start',
   'headline.key.formula': '{metric} on the command line',
   'headline.state': 'State',
   'headline.state.healthy': 'Healthy',

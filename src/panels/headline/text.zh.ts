@@ -30,6 +30,8 @@ export const texts = {
   'headline.reliability.abort.done': '完成 1：有反对票，中止算完成',
   'headline.reliability.abort.failed': '失败 1：没有反对票，却中止了',
   'headline.reliability.formula': '完成 {done} ÷（{done} + 失败 {failed} + 逾期 {overdue}）= {percent}%',
+  'headline.key.from': '从 {seconds} s 算起',
+  'headline.key.from-start': '从开始算起',
   'headline.key.formula': '命令行中的 {metric}',
   'headline.state': '状态',
   'headline.state.healthy': '正常',

@@ -488,6 +488,9 @@ export class Folds {
         name === keyMetric || idleMetrics.includes(name) ? [[name, read(index)]] : [],
       ),
     );
+    const key = this.metrics.findIndex(({ name }) => name === keyMetric);
+    const from = this.metrics[key]?.countedFrom?.(this.#recorded(world, key));
+    if (from !== undefined) metrics['countedFromMs'] = from / MILLISECOND;
     const own = this.#readAccount(world, 0, time);
     const counted = this.#accounts.some((account, index) => this.#isCountedToo(account, index))
       ? this.#countedGroups(world, time)

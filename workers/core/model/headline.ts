@@ -138,7 +138,7 @@ export type HeadlineReading = WorkSummary & {
   readonly agreement: Omit<Agreement, 'grace'> | null;
   /**
    * The values of the protocol-specific metrics that the page shows with the live metrics, by name: the protocol's
-   * `keyMetric` and its `idleMetrics`.
+   * `keyMetric` and its `idleMetrics`. If the key metric starts anew during a run, `countedFromMs` says when it last did.
    */
   readonly metrics: { readonly [name: string]: number | null };
 };

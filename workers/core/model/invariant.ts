@@ -226,6 +226,8 @@ export interface Metric<Value extends Json = Json> extends Fold<Value> {
    * @param work returns the protocol's request or message statistics: counts, delays and outages
    */
   read(value: Value, worldView: WorldView, work: () => AccountReading): number | null;
+  /** For a metric that starts anew during a run: the time from which it counts now. */
+  countedFrom?(value: Value): Nanoseconds;
 }
 
 /**

@@ -8,13 +8,15 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 
 /** What was sent since the network changed, and when messages left and routes changed lately. */
 export type Spent = {
+  /** When an intervention last changed the network, or 0. */
+  readonly since: Nanoseconds;
   readonly messages: number;
   readonly bytes: number;
   readonly sent: Newest<Nanoseconds>;
   readonly changes: Newest<Nanoseconds>;
 };
 
-export const nothingSpent: Spent = { messages: 0, bytes: 0, sent: none, changes: none };
+export const nothingSpent: Spent = { since: 0, messages: 0, bytes: 0, sent: none, changes: none };
 
 const MARKS = 768;
 
@@ -38,7 +40,7 @@ export function withChange<Seen extends Spent>(seen: Seen, time: Nanoseconds): S
 type Parts = readonly (readonly [name: string, time: Nanoseconds])[];
 
 /** @param parts none where no route has changed */
-export function convergenceTrack(texts: string, parts: Parts, { messages, bytes, sent, changes }: Spent): Track {
+export function convergenceTrack(texts: string, parts: Parts, { since, messages, bytes, sent, changes }: Spent): Track {
   // Tenths of a millisecond, so that the parts of a sum add up to it.
   const tenths = parts.map(([name, time]) => [name, Math.round(time / 100_000)] as const);
   const time = tenths.reduce((sum, [, part]) => sum + part, 0) / 10;
@@ -58,6 +60,7 @@ export function convergenceTrack(texts: string, parts: Parts, { messages, bytes,
     ],
     figures: [
       ...(parts.length > 0 ? [whole] : []),
+      ...(since > 0 ? [{ name: { key: 'routing.converged.since' }, value: since, unit: 'time' as const }] : []),
       ...parts.map(([name, value]) => ({ name: { key: `${texts}.converged.${name}` }, value, unit: 'time' as const })),
       { name: { key: 'routing.converged.messages' }, value: messages, unit: 'count' },
       { name: { key: 'routing.converged.bytes' }, value: bytes, unit: 'bytes' },
@@ -66,8 +69,6 @@ export function convergenceTrack(texts: string, parts: Parts, { messages, bytes,
 }
 
 type Exchanged = Spent & {
-  /** When the network last changed, or 0. */
-  readonly since: Nanoseconds;
   /** When the first and the last route changed since, and what had been sent until then. */
   readonly changed: {
     readonly first: Nanoseconds;
@@ -99,7 +100,7 @@ export function exchangeConvergence(protocol: string): ChartFold<Exchanged> {
     name: `${protocol}.convergence`,
     tracks: true,
     on: ['start', 'receive', 'timer', 'link', 'intervention'],
-    initial: { ...nothingSpent, since: 0, changed: null },
+    initial: { ...nothingSpent, changed: null },
     step: (value, event) => see(protocol, value, event),
     read(seen) {
       const { since, changed } = seen;

@@ -24,5 +24,6 @@ export function convergenceTime(protocol: string, inputs: readonly string[]): Me
     read({ disturbed, changed }) {
       return changed === null ? null : (changed - disturbed) / MILLISECOND;
     },
+    countedFrom: ({ disturbed }) => disturbed,
   };
 }

@@ -18,6 +18,7 @@ export const texts = {
 
   'routing.converged': 'last route change after {time} ms',
   'routing.converged.time': 'time to last route change',
+  'routing.converged.since': 'counted from the intervention at',
   'routing.converged.sum': '<v>convergence</v> first change {first} + further updates {rest} = <b>{time} ms</b>',
   'routing.converged.first': 'until the first route changed',
   'routing.converged.rest': 'from then until the last route changed',

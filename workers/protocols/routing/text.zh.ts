@@ -18,6 +18,7 @@ export const texts = {
 
   'routing.converged': '最近一次路由变化在 {time} ms 后',
   'routing.converged.time': '到最近一次路由变化',
+  'routing.converged.since': '计时起点（最近一次干预）',
   'routing.converged.sum': '<v>收敛</v> 首次变化 {first} + 后续更新 {rest} = <b>{time} ms</b>',
   'routing.converged.first': '到第一条路由变化',
   'routing.converged.rest': '此后到最后一条路由变化',

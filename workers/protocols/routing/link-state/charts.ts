@@ -18,8 +18,6 @@ import { linkState } from './protocol.ts';
 type Parts = { readonly notice: Nanoseconds; readonly tell: Nanoseconds; readonly wait: Nanoseconds };
 
 type Seen = Spent & {
-  /** When the last intervention changed the network; 0 if there has been none. */
-  readonly since: Nanoseconds;
   readonly announcedAt: Nanoseconds | null;
   /** For each router with a pending SPF run, when it learnt of the change. */
   readonly due: Table<Nanoseconds>;
@@ -85,7 +83,7 @@ const convergenceChart: ChartFold<Seen> = {
   name: 'link-state.convergence',
   tracks: true,
   on: ['start', 'receive', 'timer', 'link', 'intervention'],
-  initial: { ...nothingSpent, since: 0, announcedAt: null, due: emptyTable<Nanoseconds>(), parts: null },
+  initial: { ...nothingSpent, announcedAt: null, due: emptyTable<Nanoseconds>(), parts: null },
   step: see,
   read: (value) => ({ charts: [], warnings: [], tracks: [trackOf(value)] }),
 };

@@ -208,6 +208,7 @@ const convergence: Metric<{ readonly change: typeof lastChange.initial; readonly
     const oscillates = hasNoStableState || (chosen === null && mayOscillate(worldView));
     return oscillates ? null : lastChange.read(change, worldView, ...rest);
   },
+  countedFrom: ({ change }) => change.disturbed,
 };
 
 export const pathVectorMetrics: readonly Metric[] = [outcomes, convergence];
