@@ -1,7 +1,6 @@
 import type { Metric } from '../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { meanDelayMetric, workMetric } from '../../shared/folds/headline.ts';
-import { counter } from '../../shared/folds/notes.ts';
 
 /** The bytes that have arrived after the first probe, and the times of the first and the last arrival. */
 type Arrivals = { readonly bytes: number; readonly firstAt: Nanoseconds; readonly lastAt: Nanoseconds };
@@ -21,11 +20,22 @@ const throughput: Metric<Arrivals | null> = {
       : (seen.bytes * 8) / 1000 / ((seen.lastAt - seen.firstAt) / SECOND),
 };
 
+const received = workMetric('probesReceived', ({ done }) => done);
+
+/** The arrivals beyond the first of each probe. The receiver cannot count them: a restarted sender repeats its numbers. */
+const duplicates: Metric<number> = {
+  name: 'probesDuplicated',
+  on: ['probe.received', 'probe.gap', 'probe.late', 'probe.duplicate'],
+  initial: 0,
+  step: (arrivals) => arrivals + 1,
+  read: (arrivals, ...rest) => arrivals - received.read(null, ...rest)!,
+};
+
 export const probeMetrics: readonly Metric[] = [
   workMetric('probesSent', ({ offered }) => offered),
-  workMetric('probesReceived', ({ done }) => done),
+  received,
   workMetric('probesLost', ({ failed }) => failed),
-  counter('probesDuplicated', 'probe.duplicate'),
+  duplicates,
   meanDelayMetric('probeDelayMeanMs'),
   workMetric('probeDelayMaxMs', ({ done, delays }) => (done === 0 ? null : delays.max / MILLISECOND)),
   throughput,

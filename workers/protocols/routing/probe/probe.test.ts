@@ -59,6 +59,12 @@ describe('the stream', () => {
     expect(track.sums[0]!.args).toMatchObject({ sent: metric(done, 'probesSent') });
   });
 
+  test('the new probes of a restarted sender are no duplicates, although their numbers are', () => {
+    const done = restarted('a');
+    expect(notes(done, 'probe.duplicate').length).toBeGreaterThan(0);
+    expect(metric(done, 'probesDuplicated')).toBe(0);
+  });
+
   test('a restarted receiver does not report the probes of its earlier life as missing', () => {
     expect(notes(restarted('c'), 'probe.gap').map(({ args }) => args['form'])).toEqual(['first']);
   });
@@ -166,6 +172,14 @@ describe('the route in use', () => {
     const { kernel } = run(abilene, time, [cut]);
     return kernel.folds.chartReading(kernel.world, kernel.worldView).route!;
   };
+
+  test('ends at a router that has given up its route', () => {
+    const ring = routingScenarios.find(({ id }) => id === 'routing-ospf-and-rip')!;
+    const processes = ring.processes.with(0, { protocol: 'distance-vector', nodes: 'all', config: {} });
+    const { kernel } = run({ ...ring, processes }, 61 * SECOND);
+    const { route } = kernel.folds.chartReading(kernel.world, kernel.worldView);
+    expect(route).toMatchObject({ links: [], earlier: ['A-C', 'C-B'] });
+  });
 
   test('is the cheapest one, ends at a cut, and then goes around the cut', () => {
     expect(routeAt(10 * SECOND)).toMatchObject({ nodes: ['DNVR', 'KSCY', 'IPLS', 'CHIN', 'NYCM'], earlier: [] });

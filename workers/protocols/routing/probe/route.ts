@@ -1,5 +1,6 @@
 /** The route that the probes take, as it is observed: among equal-cost paths, only the one in use. */
 import type { TapeEvent } from '../../../core/model/event.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { isObject } from '../../../core/util/json.ts';
@@ -34,6 +35,14 @@ function followHops(hops: Table<Hop>, from: NodeId, to: NodeId): readonly Hop[] 
   return route;
 }
 
+/** A router that has given up its route forwards no probe that would show it. */
+function isStillTaken({ from, link }: Hop, destination: NodeId, worldView: WorldView): boolean {
+  const routes = worldView.routes(from);
+  const isInTable =
+    routes.size === 0 || tableGet(routes, destination)?.next.some((next) => next.link === link) === true;
+  return isInTable && worldView.isLinkUsable(link, from);
+}
+
 export const probeRoute: ChartFold<Seen> = {
   name: 'probe.route',
   tracks: true,
@@ -45,7 +54,7 @@ export const probeRoute: ChartFold<Seen> = {
     if (!stream || other) return { charts: [], warnings: [] };
     const { from, to } = stream;
     const hops = followHops(now, from, to);
-    const broken = hops.findIndex((hop) => !worldView.isLinkUsable(hop.link, hop.from));
+    const broken = hops.findIndex((hop) => !isStillTaken(hop, to, worldView));
     const used = broken === -1 ? hops : hops.slice(0, broken);
     const links = used.map(({ link }) => link);
     const earlier = followHops(before, from, to).flatMap(({ link }) => (links.includes(link) ? [] : [link]));
