@@ -54,6 +54,20 @@ type Props = {
   readonly measured: (size: Size) => void;
 };
 
+/** A load is drawn in place of the tree's line, and beside loads a bare number would read as traffic. */
+function TreeKey({ root, hasLoads }: { readonly root: string; readonly hasLoads: boolean | undefined }): ReactNode {
+  const text = useText();
+  return (
+    <>
+      <span className="treekey">
+        <i className="kt" />
+        {text(hasLoads ? 'stage.key.tree.idle' : 'stage.key.tree', { root })}
+      </span>
+      {hasLoads ? <span>{text('stage.key.distances', { root })}</span> : null}
+    </>
+  );
+}
+
 /** What the marks mean, beside the drawing: the kinds of messages of this scenario, the tree, the news. */
 export function StageKey({
   session,
@@ -86,16 +100,12 @@ export function StageKey({
   }
   // The space-time diagram has a key of its own.
   if (cluster && told) return null;
+  const { loads } = session.store.getState().info;
   return (
     <FoldedLegend ref={ref} className={cluster ? 'mapkey column' : 'mapkey'} role="note" aria-label={text('stage.key')}>
-      {root === null ? null : (
-        <span className="treekey">
-          <i className="kt" />
-          {text('stage.key.tree', { root: sessionNames(session).node(root) })}
-        </span>
-      )}
+      {root === null ? null : <TreeKey root={sessionNames(session).node(root)} hasLoads={loads} />}
       {root === null && session.store.getState().info.route ? <RouteKey session={session} /> : null}
-      {session.store.getState().info.loads ? (
+      {loads ? (
         <span>
           <i className="kt load" />
           {text('stage.key.load')}

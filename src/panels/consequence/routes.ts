@@ -1,24 +1,42 @@
 /** How the links of a route look after a fault, and what the badge says of broken routes. Pure. */
 import type { Path, Rerouting, RouteStory } from '../../../workers/core/model/consequence.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
+import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
+import type { LinkId, LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import type { Frame } from '../../run/state/types.ts';
 
 /** `broken`: at or beyond the place where the route fails. `old`: no longer part of the route. */
 export type RouteLook = 'taken' | 'broken' | 'old';
 
-type Network = Pick<Frame, 'nodes' | 'links'>;
+/** What is read of a frame. */
+type Network = {
+  readonly nodes: readonly { readonly spec: { readonly id: NodeId }; readonly up: boolean }[];
+  readonly links: readonly {
+    readonly spec: Pick<LinkSpec, 'id' | 'ends'>;
+    readonly state: Pick<Frame['links'][number]['state'], 'cut'>;
+  }[];
+};
+type Panels = { readonly panels: readonly { readonly panels: readonly Panel[] }[] };
 
-/** The nodes that the packets of `root` reach over these links, and the links that they cross whole. */
-function findReached(root: NodeId, used: readonly LinkId[], { nodes, links }: Network): ReadonlySet<LinkId> {
+/**
+ * Of these links, those that the packets of `root` reach and cross whole.
+ * @param distances from the root: among paths of equal cost, a packet never turns back to a nearer node
+ */
+function findReached(
+  root: NodeId,
+  used: readonly LinkId[],
+  { nodes, links }: Network,
+  distances?: ReadonlyMap<NodeId, number>,
+): ReadonlySet<LinkId> {
   const down = new Set(nodes.flatMap(({ spec, up }) => (up ? [] : [spec.id])));
   const wanted = new Set(used);
   const exits = new Map<NodeId, { readonly link: LinkId; readonly to: NodeId }[]>();
   for (const { spec, state } of links.filter((link) => wanted.has(link.spec.id))) {
     for (const side of [0, 1] as const) {
       const [from, to] = [spec.ends[side], spec.ends[1 - side]!];
-      if (state.cut[side] === null && !down.has(to)) {
+      const isBack = (distances?.get(to) ?? Infinity) < (distances?.get(from) ?? 0);
+      if (state.cut[side] === null && !down.has(to) && !isBack) {
         exits.set(from, [...(exits.get(from) ?? []), { link: spec.id, to }]);
       }
     }
@@ -34,10 +52,11 @@ function findReached(root: NodeId, used: readonly LinkId[], { nodes, links }: Ne
 }
 
 /** The links of a router's tree that lie at or beyond a failure of which it does not know yet. */
-export function brokenTreeLinks({ panels, ...network }: Frame): readonly LinkId[] {
+export function brokenTreeLinks({ panels, ...network }: Network & Panels): readonly LinkId[] {
   const tree = panels.flatMap((each) => each.panels).find((panel) => panel.kind === 'tree');
   if (!tree) return [];
-  const reached = findReached(tree.root, tree.links, network);
+  const distances = new Map(tree.settled.map(({ node, distance }) => [node, distance]));
+  const reached = findReached(tree.root, tree.links, network, distances);
   return tree.links.filter((link) => !reached.has(link));
 }
 

@@ -64,9 +64,9 @@ export const texts = {
   'consequence.unnoticed.many': '{count} routers have not noticed the failure yet',
   'consequence.severed-now': 'Some destinations are unreachable',
   'consequence.still-broken': 'Some routes are still broken',
-  'consequence.key.route': 'route {from} → {to}',
-  'consequence.key.broken': 'no traffic gets here',
-  'consequence.key.old': 'old route {from} → {to}',
+  'consequence.key.route': 'forwarding path from {from} to {to}',
+  'consequence.key.broken': 'broken part of a route',
+  'consequence.key.old': 'earlier forwarding path',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

@@ -63,7 +63,7 @@ export const texts = {
   'consequence.unnoticed.many': '{count} 台路由器还没发现故障',
   'consequence.severed-now': '有些目的地不可达',
   'consequence.still-broken': '有些路由仍然不通',
-  'consequence.key.route': '路由 {from} → {to}',
-  'consequence.key.broken': '流量到不了这里',
-  'consequence.key.old': '{from} → {to} 原来的路径',
+  'consequence.key.route': '{from} 到 {to} 的转发路径',
+  'consequence.key.broken': '路径中走不通的部分',
+  'consequence.key.old': '原来的转发路径',
 } as const;
