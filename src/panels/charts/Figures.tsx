@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react';
-import { formatNumber } from '../../base/i18n/format.ts';
+import { formatCount, formatNumber } from '../../base/i18n/format.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
 import { latency, type Amount } from './amounts.ts';
-import { failedPercent, percentileOf, windowOf } from './figures.ts';
+import { countOf, failedPercent, percentileOf, windowOf } from './figures.ts';
 import { useMeasures } from '../../run/state/measures.ts';
 import './figures.css';
 
@@ -17,6 +18,7 @@ export function Figures({ session }: { readonly session: Session }): ReactNode {
   // Where no requests are measured, there is nothing to say.
   if (measures && windowOf(measures) === null) return null;
   const failed = failedPercent(measures);
+  const count = countOf(measures);
   return (
     <dl className="figures">
       <Figure
@@ -25,18 +27,19 @@ export function Figures({ session }: { readonly session: Session }): ReactNode {
         amount={amountOf(percentileOf(measures, 99))}
         className="large"
       />
-      <Figure
-        long={text('charts.median')}
-        short={text('charts.median')}
-        amount={amountOf(percentileOf(measures, 50))}
-        className="small"
-      />
+      <Figure long={text('charts.median')} amount={amountOf(percentileOf(measures, 50))} className="small" />
       {failed > 0 ? (
         <Figure
           long={text('charts.failed')}
-          short={text('charts.failed')}
           amount={{ number: `${formatNumber(failed, 2)}%`, unit: '' }}
           className="small failed"
+        />
+      ) : null}
+      {count ? (
+        <Figure
+          long={text(runtimeKey(`metric.${count.metric}.short`))}
+          amount={{ number: formatCount(count.value), unit: '' }}
+          className="small count"
         />
       ) : null}
     </dl>
@@ -49,12 +52,12 @@ function amountOf(time: number | null): Amount | null {
 
 type FigureProps = {
   readonly long: string;
-  readonly short: string;
+  readonly short?: string;
   readonly amount: Amount | null;
   readonly className: string;
 };
 
-function Figure({ long, short, amount, className }: FigureProps): ReactNode {
+function Figure({ long, short = long, amount, className }: FigureProps): ReactNode {
   return (
     <div className={className}>
       <dt>

@@ -26,3 +26,10 @@ export function failedPercent(measures: Measures | null): number {
   const metric = lately(measures)?.failed;
   return (metric !== undefined && measures?.metrics[metric]) || 0;
 }
+
+/** The protocol's own count beside the latencies; null while it is 0. */
+export function countOf(measures: Measures | null): { readonly metric: string; readonly value: number } | null {
+  const metric = lately(measures)?.beside;
+  const value = metric === undefined ? null : measures?.metrics[metric];
+  return metric !== undefined && value ? { metric, value } : null;
+}

@@ -73,6 +73,8 @@ export type Chart =
       readonly seconds?: number;
       /** The name of the metric that gives the percentage of failures over the same sliding window as this chart. */
       readonly failed?: string;
+      /** The name of a metric that stands beside this chart's numbers, as `metric.NAME.short`, once it is above 0. */
+      readonly beside?: string;
       /**
        * The value at each percentile, in ascending order of `percent` from 50 to 99.9; empty if there are no samples.
        */

@@ -5,7 +5,7 @@ import { balanceSettings } from './settings.ts';
 const pick = {
   notes: ['balance.pick'],
   steps: 'arithmetic',
-  variables: { s: '<n>{target}</n>', request: '{request}' },
+  variables: { s: '<n>{target}</n>', client: '<n>{client}</n>', request: '{request}' },
 };
 
 /** The pseudocode that the page shows for each policy. */
@@ -249,7 +249,7 @@ export const pseudocode: Pseudocode = {
         {
           code: { en: 'if the session has a server: s = that server', zh: 'if 会话已有服务器: s = 该服务器' },
           notes: ['balance.pick:sticky'],
-          variables: { s: '<n>{target}</n>', request: '{request}' },
+          variables: { s: '<n>{target}</n>', client: '<n>{client}</n>', request: '{request}' },
         },
         { code: { en: 'else: ask the policy', zh: 'else: 由策略来选' } },
       ],

@@ -73,7 +73,7 @@ export const balanceAppearance: ProtocolAppearance<Message> = {
       slots: ['node', 'from', 'to', 'requests', 'seconds', 'target', 'wanted', 'least', 'most'],
       forms: { limits: [] },
     },
-    'balance.ready': { weight: 81, slots: [...aboutServer, 'ready'] },
+    'balance.ready': { weight: 81, slots: [...aboutServer, 'ready', 'was'] },
     'balance.limit': { weight: 64, slots: [...request, 'limit'], about },
     'balance.timeout': { weight: 68, slots: [...atServer, 'attempt', 'target', 'waited'] },
     'balance.retry': {

@@ -11,13 +11,13 @@ export const autoscaling = balanceScenario({
     en: {
       title: 'Autoscaling: new servers come late',
       watch:
-        'At 8 s the load quadruples. The autoscaler measures it every 5 s, and new servers take 4 s to start; until then the two running servers are overloaded. (Kubernetes is slower: it measures every 15 s and waits 5 min to scale down.)',
+        'At 8 s the load quadruples. The autoscaler measures it every 5 s and adds servers in steps, and each takes 4 s to start. So the queues last until after 30 s. (Kubernetes is slower: it measures every 15 s and waits 5 min to scale down.)',
       try: 'Measure the load every second: the autoscaler reacts sooner, but servers still take 4 s to start.',
     },
     zh: {
       title: '自动扩容：新服务器来得太晚',
       watch:
-        '8 s 时请求量变为原来的四倍。自动扩缩每 5 s 测量一次负载，新服务器启动还要 4 s。在此之前，现有的两台服务器一直过载。（Kubernetes 更慢：每 15 s 测量一次，缩容前要等 5 分钟。）',
+        '8 s 时请求量变为原来的四倍。自动扩缩每 5 s 测量一次负载，分几批增加服务器，每台启动还要 4 s，所以积压到 30 s 之后才消除。（Kubernetes 更慢：每 15 s 测量一次，缩容前要等 5 分钟。）',
       try: '改为每秒测量一次负载：扩容反应更快，但服务器启动仍然要 4 s。',
     },
   },

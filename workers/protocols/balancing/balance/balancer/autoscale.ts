@@ -80,7 +80,13 @@ export function addBootedServers(self: Process, state: BalancerState): BalancerS
   const { scale } = state;
   const { ready, starting: late } = finishStartups(scale, self.now);
   for (let index = scale.ready; index < ready; index++) {
-    self.note('balance.ready', { node: self.id, server: index, target: self.config.servers[index]!, ready: index + 1 });
+    self.note('balance.ready', {
+      node: self.id,
+      server: index,
+      target: self.config.servers[index]!,
+      ready,
+      was: scale.ready,
+    });
   }
   const next = late.reduce((earliest, at) => Math.min(earliest, at), Infinity);
   if (next === Infinity) self.clearTimer('boot');

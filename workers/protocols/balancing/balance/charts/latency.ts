@@ -115,7 +115,7 @@ export const recentLatencyChart: ChartFold<Slots> = {
       { key: 'balance.chart.latency-lately', args: { seconds } },
       delaysLately(value, time),
     );
-    return { charts: [{ ...chart, seconds, failed: FAILED_LATELY }], warnings: [] };
+    return { charts: [{ ...chart, seconds, failed: FAILED_LATELY, beside: 'keysMoved' }], warnings: [] };
   },
 };
 
