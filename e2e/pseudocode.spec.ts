@@ -12,14 +12,14 @@ test('the pseudocode follows the steps, yields to a selection, and stays closed 
   await expect(line).toContainText('d(source) = 0');
   for (let step = 0; step < 8; step += 1) await page.keyboard.press('ArrowRight');
   await settle(page);
-  await expect(line).toContainText('d(v) = d(u) + cost');
+  await expect(line).toContainText('d(m) = d(n) + cost');
   await expect(line).toContainText('1 + 3 = 4 < 5');
   await expect(panel.getByRole('definition')).toHaveText([/x/, /w/, '1', '3', '4']);
   await isAccessible(page, '.inspector');
 
   await node(page, 'w').click();
   await expect(panel).toBeHidden();
-  await expect(button(page, 'Show all of the pseudocode')).toContainText('d(v) = d(u) + cost');
+  await expect(button(page, 'Show all of the pseudocode')).toContainText('d(m) = d(n) + cost');
   await button(page, 'Show all of the pseudocode').click();
   await button(page, 'Hide the pseudocode').click();
   await reload(page);

@@ -5,8 +5,9 @@ title:
 watch:
   en: >-
     These nodes pass each number on once, which is enough for challenge 3b of Gossip Glomers. The link between n1 and
-    n2 is cut for one second. What it drops, in either direction, is never sent again, and the final reads lack it.
-  zh: 这些节点对每个数字只转发一次，用来通过 Gossip Glomers 的挑战 3b 足够了。n1 与 n2 之间的链路断开一秒，期间两个方向上丢掉的消息不会重发，最终读取时就少了。
+    n2 is cut for one second. What it drops, in either direction, is never sent again, so the final reads on the
+    other side lack it.
+  zh: 这些节点对每个数字只转发一次，用来通过 Gossip Glomers 的挑战 3b 足够了。n1 与 n2 之间的链路断开一秒，期间两个方向上丢掉的消息不会重发，另一侧的节点最终读取时就少了。
 try:
   en: At the broken check at the end, “Why?” leads back to the cut. Then let the nodes repeat what is not acknowledged.
   zh: 在结尾未通过的检查处问“为什么？”，会一路追溯到断线。再让节点重发未被确认的消息。

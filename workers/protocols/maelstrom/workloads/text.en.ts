@@ -14,7 +14,8 @@ export const texts = {
   'maelstrom.finding.echo-differs': '{node} was sent {sent} and echoed {got}.',
   'maelstrom.finding.echo-missing': '{node} did not echo {sent}.',
   'maelstrom.finding.id-twice': 'The id {id} was generated twice, by {first} and by {node}.',
-  'maelstrom.finding.element-lost': '{element} is lost: {from} received it, and the last read of {node} lacks it.',
+  'maelstrom.finding.element-lost':
+    'The value {element} is lost: {from} received it, and the last read of {node} lacks it.',
   'maelstrom.finding.never-added': 'A read of {node} holds {element}, which no client had sent.',
   'maelstrom.finding.element-twice': 'A read of {node} holds {element} twice.',
   'maelstrom.finding.nothing-stable': 'No element was added and then read, so there is nothing to judge.',

@@ -11,7 +11,7 @@ export const texts = {
   'maelstrom.finding.echo-differs': '发给 {node} 的是 {sent}，它却回显了 {got}。',
   'maelstrom.finding.echo-missing': '{node} 没有回显 {sent}。',
   'maelstrom.finding.id-twice': 'ID {id} 重复：{first} 和 {node} 各生成了一次。',
-  'maelstrom.finding.element-lost': '{element} 丢失了：{from} 收到过它，但 {node} 的最后一次读取里没有。',
+  'maelstrom.finding.element-lost': '值 {element} 丢失了：{from} 收到过它，但 {node} 的最后一次读取里没有。',
   'maelstrom.finding.never-added': '从 {node} 读到了 {element}，但此前没有客户端发送过它。',
   'maelstrom.finding.element-twice': '{node} 的一次读取里，{element} 出现了两次。',
   'maelstrom.finding.nothing-stable': '没有元素在添加之后被读到，无从判断。',

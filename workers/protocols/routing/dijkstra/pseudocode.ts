@@ -1,6 +1,9 @@
 import type { Pseudocode } from '../../../core/model/presentation/pseudocode.ts';
 
-/** The pseudocode that the page shows: Dijkstra's 1959 algorithm, extended to keep all equal-cost paths. */
+/**
+ * The pseudocode that the page shows: Dijkstra's 1959 algorithm, extended to keep all equal-cost paths.
+ * Its variables are not the usual u and v, which are nodes of the textbook's graph.
+ */
 export const pseudocode: Pseudocode = {
   listings: [
     {
@@ -17,31 +20,31 @@ export const pseudocode: Pseudocode = {
           variables: { settled: '{settled}' },
         },
         {
-          code: { en: '  u = queued node with the least d', zh: '  u = 取出队列中 d 最小的节点' },
+          code: { en: '  n = queued node with the least d', zh: '  n = 取出队列中 d 最小的节点' },
           notes: ['dijkstra.settle'],
-          variables: { u: '<n>{node}</n>', 'd(u)': '{distance}' },
+          variables: { n: '<n>{node}</n>', 'd(n)': '{distance}' },
         },
-        { code: { en: '  for each link u–v:', zh: '  for each 链路 u–v:' } },
+        { code: { en: '  for each link n–m:', zh: '  for each 链路 n–m:' } },
         {
-          code: '    if d(u) + cost < d(v):',
+          code: '    if d(n) + cost < d(m):',
           notes: ['dijkstra.keep', 'dijkstra.already-settled'],
-          variables: { u: '<n>{via}</n>', v: '<n>{to}</n>', 'd(u)': '{distanceVia}', cost: '{cost}', 'd(v)': '{was}' },
+          variables: { n: '<n>{via}</n>', m: '<n>{to}</n>', 'd(n)': '{distanceVia}', cost: '{cost}', 'd(m)': '{was}' },
         },
         {
-          code: { en: '      d(v) = d(u) + cost, queue v', zh: '      d(v) = d(u) + cost，v 入队' },
+          code: { en: '      d(m) = d(n) + cost, queue m', zh: '      d(m) = d(n) + cost，m 入队' },
           notes: ['dijkstra.find', 'dijkstra.improve', 'dijkstra.replace'],
           variables: {
-            u: '<n>{via}</n>',
-            v: '<n>{to}</n>',
-            'd(u)': '{distanceVia}',
+            n: '<n>{via}</n>',
+            m: '<n>{to}</n>',
+            'd(n)': '{distanceVia}',
             cost: '{cost}',
-            'd(v)': '{distance}',
+            'd(m)': '{distance}',
           },
         },
         {
           code: { en: '    else if equal: keep both paths', zh: '    else if 相等: 两条路径都保留' },
           notes: ['dijkstra.equal'],
-          variables: { u: '<n>{via}</n>', v: '<n>{to}</n>', 'd(u)': '{distanceVia}', cost: '{cost}', 'd(v)': '{was}' },
+          variables: { n: '<n>{via}</n>', m: '<n>{to}</n>', 'd(n)': '{distanceVia}', cost: '{cost}', 'd(m)': '{was}' },
         },
       ],
     },

@@ -3,7 +3,7 @@ export const texts = {
   'dijkstra.on-graphs': 'Finds the shortest paths from one node, step by step.',
   'dijkstra.initialise.sentence':
     'Dijkstra starts at <n>{source}</n>: its distance is 0, that of every other node is infinite.',
-  'dijkstra.initialise.why': '<v>d({source})</v>= <b>0</b>; <v>d(v)</v>= ∞ for the rest of the <b>{nodes}</b> nodes',
+  'dijkstra.initialise.why': '<v>d({source})</v>= <b>0</b>; <v>d</v>= ∞ for the rest of the <b>{nodes}</b> nodes',
   'dijkstra.no-source.sentence': 'Dijkstra cannot start: the network has no node {source}.',
   'dijkstra.settle.sentence':
     '<n>{node}</n> is the nearest node in the queue, so it is settled: no other queued node can lower its distance.',

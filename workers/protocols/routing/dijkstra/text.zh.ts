@@ -2,7 +2,7 @@
 export const texts = {
   'dijkstra.on-graphs': '从一个节点出发，逐步求出最短路径。',
   'dijkstra.initialise.sentence': 'Dijkstra 算法从 <n>{source}</n> 开始：它自己的距离为 0，其他节点的距离为无穷大。',
-  'dijkstra.initialise.why': '<v>d({source})</v>= <b>0</b>；其余节点 <v>d(v)</v>= ∞，共 <b>{nodes}</b> 个节点',
+  'dijkstra.initialise.why': '<v>d({source})</v>= <b>0</b>；其余节点 <v>d</v>= ∞，共 <b>{nodes}</b> 个节点',
   'dijkstra.no-source.sentence': 'Dijkstra 算法无法开始：网络里没有节点 {source}。',
   'dijkstra.settle.sentence': '<n>{node}</n> 是队列中距离最小的节点，其余节点都无法再缩短它的距离，它的距离就此确定。',
   'dijkstra.settle.why':

@@ -9,13 +9,13 @@ export const routeLeak = routingScenario({
     en: {
       title: 'BGP: a route leak diverts traffic',
       watch:
-        'Shop is a customer of West and East, which peer over their own link. In run B, Shop leaks each provider’s routes to the other. Routes from a customer are preferred, so all traffic between the two now goes through Shop. The numbers count the hops to Museum.',
+        'Shop is a customer of West and East, which peer over their own link. In run B, Shop leaks each provider’s routes to the other. Routes from a customer are preferred, so all traffic between the two now goes through Shop. The numbers are the lengths of the AS paths to Museum.',
       try: 'Once the routes have settled, compare West’s routes to Museum in both runs.',
     },
     zh: {
       title: 'BGP：路由泄露带偏了流量',
       watch:
-        'Shop 同时是 West 和 East 的客户，两家提供商之间本来有对等互联的线路。运行 B 中，Shop 把一家的路由泄露给另一家。提供商优先选用客户的路由，于是两家之间的流量全部经过 Shop。数字是到 Museum 的跳数。',
+        'Shop 同时是 West 和 East 的客户，两家提供商之间本来有对等互联的线路。运行 B 中，Shop 把一家的路由泄露给另一家。提供商优先选用客户的路由，于是两家之间的流量全部经过 Shop。数字是到 Museum 的 AS 路径长度。',
       try: '等路由稳定之后，比较两次运行里 West 去往 Museum 的路由。',
     },
   },

@@ -5,10 +5,10 @@ title:
   zh: 缓存击穿：热点键一过期，请求全压到数据库
 watch:
   en: >-
-    Requests of all users read the same cache entry. When it expires, every request misses until the first query is
+    Requests of all users read the same cache entry, key-1. When it expires, every request misses until the first query is
     back, and each miss sends a query of its own. The database is overloaded for two seconds, then idle until the next
     expiry.
-  zh: 所有用户的请求都读同一个缓存键。键一过期，在第一次查询返回之前，每个请求都未命中，各自去查数据库。数据库先过载约两秒，然后一直闲到键再次过期。
+  zh: 所有用户的请求都读同一个缓存键 key-1。键一过期，在第一次查询返回之前，每个请求都未命中，各自去查数据库。数据库先过载约两秒，然后一直闲到键再次过期。
 try:
   en: >-
     Turn on cache.coalescing. How many queries does one expiry cause now?

@@ -11,7 +11,7 @@ export const texts = {
   'service.node.database': 'database',
   'service.request.sentence': 'A new request arrives at <n>{node}</n>.',
   'service.request.sentence_publishes': '<n>{node}</n> has a new message to publish.',
-  'service.request.why': '<v>request</v>= <b>{trace}</b>, <v>key</v>= {key}',
+  'service.request.why': '<v>request</v>= <b>{trace}</b>, <v>user’s key</v>= {key}',
   'service.call.sentence': '<n>{node}</n> sends a call to <n>{to}</n>.',
   'service.call.sentence_again': '<n>{node}</n> retries its call at <n>{to}</n>.',
   'service.call.why': '<v>request</v>= <b>{trace}</b>, <v>attempt</v>= {attempt}',

@@ -10,7 +10,7 @@ export const texts = {
   'service.node.database': '数据库',
   'service.request.sentence': '<n>{node}</n> 发起一个新请求。',
   'service.request.sentence_publishes': '<n>{node}</n> 有一条新消息要发布。',
-  'service.request.why': '<v>请求</v>= <b>{trace}</b>，<v>键</v>= {key}',
+  'service.request.why': '<v>请求</v>= <b>{trace}</b>，<v>用户的键</v>= {key}',
   'service.call.sentence': '<n>{node}</n> 调用 <n>{to}</n>。',
   'service.call.sentence_again': '<n>{node}</n> 向 <n>{to}</n> 重试这次调用。',
   'service.call.why': '<v>请求</v>= <b>{trace}</b>，<v>尝试次数</v>= {attempt}',
