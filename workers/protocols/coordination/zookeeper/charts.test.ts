@@ -19,6 +19,7 @@ function readingAt(id: string, time: number, more: Scenario['interventions'] = [
   return {
     rows: new Map(activity.map((row) => [row.node, row])),
     sums,
+    violated: kernel.world.violations.map(({ invariant }) => invariant),
     metrics: kernel.folds.metricValues(kernel.world),
     panels,
     warnings: warnings.map(({ key }) => key),
@@ -104,4 +105,17 @@ test('a paused holder is right until its session expires, and wrong about everyt
 
 test('who watches only the one before it does not know that the line has moved', () => {
   expect(beliefsOf(18, 'C')).toEqual(['lock another another', 'session open open', 'ahead 2 1']);
+});
+
+test('a storage that restarts still refuses an old token, and the check notices if it has lost its disk', () => {
+  // B has written with token 1, and is down before it could tell the restarted storage that token again.
+  const restart = (disk: 'kept' | 'lost') => [
+    happens('holder', 18.1 * SECOND, { kind: 'crash', node: 'B' }),
+    happens('down', 18.2 * SECOND, { kind: 'crash', node: 'storage', ...(disk === 'lost' && { disk }) }),
+    happens('up', 18.4 * SECOND, { kind: 'restart', node: 'storage' }),
+  ];
+  const kept = readingAt('coordination-fencing', 20 * SECOND, restart('kept'));
+  expect(kept.rows.get('storage')!.marks.at(-1)).toMatchObject({ kind: 'lost', text: '0' });
+  expect(kept.violated).toEqual([]);
+  expect(readingAt('coordination-fencing', 20 * SECOND, restart('lost')).violated).toEqual(['zookeeper.token']);
 });

@@ -96,21 +96,21 @@ const lowestHasLock: Invariant = {
   },
 };
 
-const noOldToken: Invariant = {
+/** The value is the highest token that the storage has accepted, kept here since a storage can lose its disk. */
+const noOldToken: Invariant<number> = {
   name: 'zookeeper.token',
   source: 'Kleppmann: Designing Data-Intensive Applications, chapter 8, "Fencing tokens"',
   sense: 'always',
   isOff: offUnless(zookeeper, ({ storage }) => storage !== ''),
   on: ['zookeeper.store'],
-  initial: null,
-  step(value, { effects, node }, worldView, broken) {
-    for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'zookeeper.store' || effect.args['form'] !== 'old') continue;
-      const { client = null, token = null, newest = null } = effect.args;
-      const { fencing } = configOf(zookeeper, worldView, node!)!;
-      broken({ node, client, token, newest }, fencing ? {} : { allowed: true });
-    }
-    return value;
+  initial: -1,
+  step(newest, event, worldView, broken) {
+    const { client = null, token, form } = notesOf(event, 'zookeeper.store')[0]!;
+    if (form === 'refused') return newest;
+    if (Number(token) >= newest) return Number(token);
+    const { fencing } = configOf(zookeeper, worldView, event.node!)!;
+    broken({ node: event.node, client, token: Number(token), newest }, fencing ? {} : { allowed: true });
+    return newest;
   },
 };
 

@@ -1,8 +1,11 @@
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
-import { isEventOf, stateOf } from '../../shared/folds/access.ts';
+import { splitNames } from '../../../core/util/names.ts';
+import { isEventOf, stateOf, type ProcessEvent } from '../../shared/folds/access.ts';
 import { HANDOVER_MAX, keyOf, processInputs, timedByNotes } from '../../shared/folds/headline.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { zookeeper } from './protocol.ts';
+import type { Message, Request } from './state.ts';
 
 const LOCK_NOTES = new Set(['lock', 'wait', 'pause', 'resume', 'close'].map((note) => `zookeeper.${note}`));
 
@@ -17,6 +20,20 @@ function followLock(work: AccountDraft, worldView: WorldView): void {
   else if (isHeld || (work.agreement && !steps.includes('looks'))) work.agree('lock', 'passed on');
 }
 
+/** Each write to the storage has a connection of its own, which does not end with the one to ZooKeeper. */
+function followWrites(work: AccountDraft, { node, input, effects }: ProcessEvent<Message, Request>): void {
+  const writeOn = (connection: number): string => keyOf(node, 'write', connection);
+  if (input.kind === 'receive' && input.message.kind === 'Written') {
+    if (input.message.accepted) work.deliver(writeOn(input.message.connection));
+    else work.fail(writeOn(input.message.connection));
+  }
+  if (input.kind === 'told') work.fail(writeOn((input.data as ConnectionEnded).connection));
+  for (const effect of effects) {
+    if (effect.kind !== 'send' || effect.message.kind !== 'Write') continue;
+    work.request(writeOn(effect.message.connection), node);
+  }
+}
+
 /**
  * The clients' requests without their pings. Those that are pending when a connection ends have failed. A client
  * without a connection asks nothing, so connecting again counts as a request. Each client is a group, since one
@@ -27,7 +44,9 @@ export const zookeeperHeadline = timedByNotes({
   notes: {
     'zookeeper.disconnected'(work, { node }) {
       const reconnect = keyOf(node, 'connect');
-      for (const key of work.openKeys(String(node))) if (key !== reconnect) work.fail(key);
+      for (const key of work.openKeys(String(node))) {
+        if (key !== reconnect && splitNames(key)[1] !== 'write') work.fail(key);
+      }
       work.request(reconnect, String(node));
     },
     'zookeeper.connected': (work, { node }) => work.deliver(keyOf(node, 'connect')),
@@ -39,6 +58,7 @@ export const zookeeperHeadline = timedByNotes({
     const changesLock = event.effects.some((effect) => effect.kind === 'note' && LOCK_NOTES.has(effect.key));
     if (changesLock || event.process === null) followLock(work, worldView);
     if (!isEventOf(zookeeper, event)) return;
+    followWrites(work, event);
     const { node, input, effects } = event;
     if (input.kind === 'receive' && input.message.kind === 'Response') work.deliver(keyOf(node, input.message.xid));
     for (const effect of effects) {

@@ -17,13 +17,13 @@ import { endAtProgram, expireAtProgram, receiveAtProgram, requestAtProgram, stop
 import { expireAtServer, hearEnd, receiveAtServer, startServer } from './server.ts';
 import { negotiated } from './sessions.ts';
 import { sizeOf } from './size.ts';
-import type { Config, Disk, Message, Request, State } from './state.ts';
+import type { Config, Disk, Message, Request, State, StorageState } from './state.ts';
 import { receiveAtStorage, startStorage } from './clients/storage.ts';
 
 /** An ensemble of servers, programs that use it, and what their lock protects, over simulated TCP. */
 export const zookeeper: Protocol<Config, State, Message, string, Request> = {
   name: 'zookeeper',
-  behaviour: 2,
+  behaviour: 3,
   header: TCP_HEADERS,
   // Until a session has ended of which nobody hears any more.
   settling: (config) => negotiated(config, config.sessionTimeout) + (config.syncLimit + 2) * config.tickTime,
@@ -31,7 +31,7 @@ export const zookeeper: Protocol<Config, State, Message, string, Request> = {
   connection: ({ connection }) => connection,
   start(self, { servers, observers, storage }, disk) {
     if (servers.includes(self.id) || observers.includes(self.id)) return startServer(self, disk as Disk | undefined);
-    return self.id === storage ? startStorage() : startClient(self);
+    return self.id === storage ? startStorage(disk as StorageState | undefined) : startClient(self);
   },
   receive(self, state, from, message) {
     if (state.role === 'server') return receiveAtServer(self, state, from, message);

@@ -9,8 +9,9 @@ import type { Message, Process, StorageState } from '../state.ts';
 /** How many writes the state keeps. */
 const KEPT = 12;
 
-export function startStorage(): StorageState {
-  return { role: 'storage', newest: -1, writes: [] };
+/** The newest token is on disk with the data: a storage that forgot it would accept an old holder's write. */
+export function startStorage(disk: StorageState | undefined): StorageState {
+  return disk ?? { role: 'storage', newest: -1, writes: [] };
 }
 
 export function receiveAtStorage(self: Process, state: StorageState, client: NodeId, message: Message): StorageState {
@@ -21,6 +22,8 @@ export function receiveAtStorage(self: Process, state: StorageState, client: Nod
   const newest = Math.max(state.newest, token);
   const acceptedAs = isOld ? 'old' : null;
   self.note('zookeeper.store', { node: self.id, client, token, newest, form: accepted ? acceptedAs : 'refused' });
+  const after = { ...state, newest, writes: [...state.writes.slice(1 - KEPT), { client, token, accepted }] };
+  self.persist(after);
   say(self, { node: client, connection }, { kind: 'Written', token, newest, accepted });
-  return { ...state, newest, writes: [...state.writes.slice(1 - KEPT), { client, token, accepted }] };
+  return after;
 }
