@@ -132,12 +132,20 @@ export function hearDead(self: Process, state: State, rumour: Accusation, from: 
   );
 }
 
+/** That a member will go is newer than that it is alive, and older than a suspicion of the same incarnation. */
+export function learntLeaving(state: State, node: NodeId, from: NodeId): State {
+  const { incarnation, standing } = tableGet(state.members, node)!;
+  if (standing !== 'alive') return state;
+  return learnt(state, { item: node, version: versionIn(incarnation, standing) + 0.5, from });
+}
+
 /** A member says that it will go. */
 function hearLeave(self: Process, state: State, rumour: Extract<Rumour, { kind: 'leave' }>, from: NodeId): State {
   const known = tableGet(state.members, rumour.node);
   if (!known || known.leaves || known.standing === 'left' || rumour.node === self.id) return state;
   self.note('gossip.leaves', { node: self.id, member: rumour.node, from });
-  return spread(self, { ...state, members: tableSet(state.members, rumour.node, { ...known, leaves: true }) }, rumour);
+  const members = tableSet(state.members, rumour.node, { ...known, leaves: true });
+  return spread(self, learntLeaving({ ...state, members }, rumour.node, from), rumour);
 }
 
 export function hearEvent(

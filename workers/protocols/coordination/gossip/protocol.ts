@@ -13,7 +13,7 @@ import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable, tableChunks, tableFrom, tableGet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { UDP_HEADERS } from '../../shared/packets/header-sizes.ts';
-import { hear, hearDead, hearEvent } from './membership.ts';
+import { hear, hearDead, hearEvent, learntLeaving } from './membership.ts';
 import { askToJoin, exchange, merge, planExchange, reconnect } from './exchange.ts';
 import { acknowledged, askOthers, judge, probeNext, send, tellSilence, tryFor, wayOut } from './probing.ts';
 import { someOf, spread, taken, untilNext } from './rumours.ts';
@@ -104,7 +104,8 @@ function leave(self: Process, state: State): State {
   if (state.phase !== 'member') return state;
   const time = state.time + 1;
   self.note('gossip.leave', { node: self.id, members: state.members.size });
-  return spread(self, { ...state, phase: 'leaving', time }, { kind: 'leave', node: self.id, time });
+  const after = learntLeaving({ ...state, phase: 'leaving', time }, self.id, self.id);
+  return spread(self, after, { kind: 'leave', node: self.id, time });
 }
 
 const timers: readonly Timer[] = [

@@ -4,6 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { at, notes, received, run, type Run } from '../../routing/testing/run.ts';
+import { leaveOrDie } from '../scenarios/leave-or-die.ts';
+import { gossipView } from './panels.ts';
 import type { State } from './state.ts';
 import { cluster } from './testing/cluster.ts';
 import { exchangeInterval, expectedShare, retransmitLimit, shortened, suspicionTimeout } from './timing.ts';
@@ -140,4 +142,16 @@ test('leaving is told by a dead message that a member sends about itself (observ
   expect(told[0]).toMatchObject({ kind: 'leave', node: 'm2' });
   expect(told.find(({ kind }) => kind === 'dead')).toEqual({ kind: 'dead', node: 'm2', incarnation: 1, from: 'm2' });
   expect([standing(done, 'm1', 'm2')?.standing, standing(done, 'm1', 'm3')?.standing]).toEqual(['left', 'dead']);
+});
+
+test('that a member is about to leave is a rumour, which the others have yet to hear', () => {
+  const versionsAt = (time: number) => {
+    const { worldView } = run(leaveOrDie, time).kernel;
+    return ['m2', 'm1'].map((node) =>
+      new Map(gossipView.project(worldView.state(node, 'gossip') as State).knows).get('m2')!,
+    );
+  };
+  const [own, others] = versionsAt(2100 * MILLISECOND);
+  expect(own).toBeGreaterThan(others!);
+  expect(versionsAt(2300 * MILLISECOND)).toEqual([own, own]);
 });

@@ -14,7 +14,7 @@ export function eventName({ name, time }: { readonly name: string; readonly time
   return `${name} #${time}`;
 }
 
-/** Null for what is no news of itself: that somebody is about to go. */
+/** Null for the rumour that somebody is about to go, which names no incarnation. */
 export function versionOf(rumour: Rumour): Version | null {
   switch (rumour.kind) {
     case 'leave':
