@@ -73,13 +73,9 @@ function Strips({
   ] as const;
   const said = {
     above: [
-      [reach.from, text('streams.acknowledged'), Math.min(sender.acknowledged, sender.written) - 1],
-      // SYN and FIN take a number each, but are no bytes.
-      [
-        sender.acknowledged,
-        text('streams.flying'),
-        Math.min(sender.next, sender.written) - Math.max(1, sender.acknowledged),
-      ],
+      [reach.from, text('streams.acknowledged'), sender.acknowledged - 1],
+      // The SYN takes the number 0, but is no byte.
+      [sender.acknowledged, text('streams.flying'), sender.next - Math.max(1, sender.acknowledged)],
       [sender.next, text('streams.allowed'), Math.max(0, Math.min(sender.allowed, sender.written) - sender.next)],
       [
         Math.max(sender.next, sender.allowed),
@@ -88,7 +84,7 @@ function Strips({
       ],
     ],
     below: [
-      [reach.from, text('streams.received'), Math.min(receiver.received, sender.written) - 1],
+      [reach.from, text('streams.received'), receiver.received - 1],
       [receiver.received, text('streams.missing'), missing],
       [receiver.received + missing, text('streams.beyond'), kept],
     ],

@@ -5,6 +5,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { notes, received, run, violations, type Run } from '../../routing/testing/run.ts';
+import { hello } from '../scenarios/tcp/hello.ts';
 import { socket } from '../scenarios/tcp/socket.ts';
 import { tcpView } from './panels.ts';
 import type { Segment, State } from './state.ts';
@@ -62,6 +63,12 @@ test('both strips of bytes when the lost segment leaves again: what is missing a
   expect(sends.flight[0]).toEqual({ from: 34_753, to: 36_201, fate: 'flying', times: 2 });
   expect(sends.flight.slice(1).every(({ times }) => times === 1)).toBe(true);
   expect([receives.received, receives.read, receives.beyond]).toEqual([34_753, 34_753, [{ from: 36_201, to: 43_441 }]]);
+});
+
+test('a FIN is no byte of a strip', () => {
+  const { kernel } = run(hello, 148 * MILLISECOND);
+  const streamOf = (node: string) => tcpView.project(kernel.worldView.state(node, 'tcp') as State).stream!;
+  expect([streamOf('C').flight.at(-1)!.to, streamOf('C').next, streamOf('S').received]).toEqual([6, 6, 6]);
 });
 
 test.each([

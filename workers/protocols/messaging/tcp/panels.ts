@@ -28,6 +28,9 @@ function waitOf({ waitsFor, written, next, edge, segmentBytes }: Sending): Sende
   return edge - next < Math.min(segmentBytes, written - next) ? 'persist' : 'retransmit';
 }
 
+/** The byte after the last one that has arrived in order. */
+const receivedOf = ({ receiving: { next, end } }: Connection): number => Math.min(next, end ?? next);
+
 function connectionPanel(connection: Connection): Panel {
   const { peer, port, peerPort, sending, receiving, congestion, timing } = connection;
   const beyond = receiving.beyond.reduce((sum, [from, to]) => sum + to - from, 0);
@@ -47,10 +50,7 @@ function connectionPanel(connection: Connection): Panel {
       { name: 'tcp.field.flying', value: String(flyingOf(connection)) },
       { name: 'tcp.field.acknowledged', value: String(Math.max(0, Math.min(sending.una, sending.written) - 1)) },
       { name: 'tcp.field.waiting', value: String(Math.max(0, sending.written - sending.next)) },
-      {
-        name: 'tcp.field.received',
-        value: String(Math.max(0, Math.min(receiving.next, receiving.end ?? receiving.next) - 1)),
-      },
+      { name: 'tcp.field.received', value: String(Math.max(0, receivedOf(connection) - 1)) },
       { name: 'tcp.field.beyond', value: String(beyond) },
       { name: 'tcp.field.round-trip', value: timing.smoothed === null ? '–' : milliseconds(timing.smoothed) },
       { name: 'tcp.field.rate', value: timing.smoothed === null ? '–' : rateOf(connection, timing.smoothed) },
@@ -83,20 +83,21 @@ function connectionsPanel(connections: readonly Connection[]): Panel {
   };
 }
 
-/** Both directions of a connection as strips of bytes. */
+/** Both directions of a connection as strips of bytes. A FIN takes a sequence number, but is no byte. */
 function streamOf(connection: Connection): Stream {
   const { peer, sending, receiving, congestion } = connection;
   return {
     peer,
     segmentBytes: sending.segmentBytes,
-    acknowledged: sending.una,
+    acknowledged: Math.min(sending.una, sending.written),
     flight: sending.flight
       .slice(0, SEGMENTS_MAX)
-      .map(({ seq, end, fate, times }) => ({ from: seq, to: end, fate, times })),
-    next: sending.next,
+      .filter(({ seq }) => seq < sending.written)
+      .map(({ seq, end, fate, times }) => ({ from: seq, to: Math.min(end, sending.written), fate, times })),
+    next: Math.min(sending.next, sending.written),
     allowed: Math.max(sending.next, Math.min(sending.edge, sending.una + windowOf(congestion) * sending.segmentBytes)),
     written: sending.written,
-    received: receiving.next,
+    received: receivedOf(connection),
     read: receiving.read,
     beyond: receiving.beyond.slice(0, SEGMENTS_MAX).map(([from, to]) => ({ from, to })),
     room: receiving.edge,
