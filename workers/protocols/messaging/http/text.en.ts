@@ -124,6 +124,7 @@ export const texts = {
   'http.activity.pauses': 'waits for data',
   'http.activity.works': 'readable',
   'http.activity.held': 'arrived, behind a gap',
+  'http.activity.lost': 'data lost',
   'http.activity.stalled': 'gap {held} ms',
   'http.activity.failed': 'failed',
   'http.activity.refused': 'refused: {refusal}',

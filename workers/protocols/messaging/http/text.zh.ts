@@ -97,6 +97,7 @@ export const texts = {
   'http.activity.pauses': '等待数据',
   'http.activity.works': '可读',
   'http.activity.held': '已到达，前面有缺口',
+  'http.activity.lost': '数据丢失',
   'http.activity.stalled': '缺口 {held} ms',
   'http.activity.failed': '失败',
   'http.activity.refused': '被拒绝：{refusal}',

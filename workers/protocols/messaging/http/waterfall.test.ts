@@ -112,3 +112,9 @@ test('a browser that has crashed waits for nothing', () => {
   expect(page!.spans.at(-1)!.until).toBe(60 * MILLISECOND);
   expect(page!.says).toEqual([{ key: 'http.activity.failed' }]);
 });
+
+test.each(['tcp', 'quic'])('over %s, a lost packet is marked in the row of its file', (transport) => {
+  const losses = rowsOf(overUdp, { transport }).flatMap(({ marks }) => marks.map(({ kind }) => kind));
+  expect(losses).toEqual(['lost']);
+  expect(rowsOf(eavesdropper).flatMap(({ marks }) => marks)).toEqual([]);
+});

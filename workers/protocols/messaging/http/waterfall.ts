@@ -5,13 +5,16 @@
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
-import type { CarriedMessage } from '../../../core/model/packet.ts';
+import type { CarriedMessage, PacketId } from '../../../core/model/packet.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
+import type { Json } from '../../../core/util/json.ts';
 import type { Span } from '../../shared/charts/spans.ts';
 import { configOf, downedBy, isEventOf, isMessageOf } from '../../shared/folds/access.ts';
 import { quic } from '../quic/protocol.ts';
+import type { Packet as QuicPacket } from '../quic/state.ts';
 import { tcp } from '../tcp/protocol.ts';
+import type { Segment } from '../tcp/state.ts';
 import { tls } from '../tls/protocol.ts';
 import { filesOf, ORDERS, PAGE, queuedAfter } from './paths.ts';
 import { http } from './protocol.ts';
@@ -33,13 +36,22 @@ type Row = {
   /** The status and phrase of an answer that refuses the request. */
   readonly refusal?: string;
   readonly at: Nanoseconds;
+  /** When a packet with bytes of the file was lost. */
+  readonly losses?: readonly Nanoseconds[];
 };
 /** A connection that is being made, by its port, and whether keys have to be agreed on after that. */
 type Opening = { readonly port: number; readonly connection: number; readonly secure: boolean };
-type Value = { readonly browser: string; readonly rows: readonly Row[]; readonly opening: readonly Opening[] };
+/** `flying`: the newest packets with bytes of files, since the event of a loss names only the packet. */
+type Value = {
+  readonly browser: string;
+  readonly rows: readonly Row[];
+  readonly opening: readonly Opening[];
+  readonly flying: readonly { readonly packet: PacketId; readonly paths: readonly string[] }[];
+};
 
 const ROWS_MAX = 24;
 const SPANS_MAX = 100;
+const FLYING_MAX = 512;
 
 /** Ends the open span of a row and begins a new one, unless both would be alike. */
 function turned(row: Row, kind: Span['kind'], time: Nanoseconds, text = ''): Row {
@@ -90,20 +102,38 @@ function onConnection(value: Value, server: string, connection: number, change: 
   };
 }
 
-/** The messages that end in the segment or datagram which the event receives. */
-function carriedAt(event: TapeEvent): readonly CarriedMessage[] {
-  if (isEventOf(tcp, event) && event.input.kind === 'receive') {
-    return (event.input.message.carries ?? []).flatMap(({ parcel }) => parcel ?? []);
-  }
-  if (!isEventOf(quic, event) || event.input.kind !== 'receive') return [];
-  const packet = event.input.message;
-  return packet.kind === 'Stream' && packet.frame.parcel ? [packet.frame.parcel] : [];
-}
-
 /** The path of the file that a message is a piece of, or nothing. The simulation can see through TLS. */
 function pathIn(carried: CarriedMessage): readonly string[] {
   if (isMessageOf(tls, carried)) return carried.message.kind === 'Record' ? pathIn(carried.message.parcel) : [];
   return isMessageOf(http, carried) && carried.message.kind === 'Data' ? [carried.message.path] : [];
+}
+
+/** The paths of the files of which a piece ends in a packet of a process. */
+function pathsIn(process: string | null, message: Json): readonly string[] {
+  if (process === tcp.name) {
+    return ((message as Segment).carries ?? []).flatMap(({ parcel }) => (parcel ? pathIn(parcel) : []));
+  }
+  const packet = message as QuicPacket;
+  return process === quic.name && packet.kind === 'Stream' && packet.frame.parcel ? pathIn(packet.frame.parcel) : [];
+}
+
+/** Follows the packets with bytes of files, and marks the row of each file that loses one. */
+function withLosses(before: Value, { process, input, effects, time }: TapeEvent): Value {
+  let value = before;
+  for (const happened of [input, ...effects]) {
+    if (happened.kind === 'send') {
+      const sent = { packet: happened.packet, paths: pathsIn(process, happened.message) };
+      if (sent.paths.length > 0) value = { ...value, flying: [...value.flying.slice(1 - FLYING_MAX), sent] };
+    } else if (happened.kind === 'drop' || happened.kind === 'lost') {
+      for (const path of new Set(value.flying.find(({ packet }) => packet === happened.packet)?.paths)) {
+        value = withRow(value, path, time, (row) => ({
+          ...row,
+          losses: [...(row.losses ?? []), time].slice(-SPANS_MAX),
+        }));
+      }
+    }
+  }
+  return value;
 }
 
 /** A transport was handed a request, and begins to open a connection for it. */
@@ -126,7 +156,7 @@ function below(value: Value, event: TapeEvent, key: string, time: Nanoseconds): 
   if (event.input.kind !== 'receive') return value;
   if (key === 'quic.open') return { ...value, rows: value.rows.map((row) => turned(row, 'pauses', time)) };
   if (key === 'tcp.gap' || key === 'quic.gap') {
-    const paths = carriedAt(event).flatMap(pathIn);
+    const paths = pathsIn(event.process, event.input.message);
     return { ...value, rows: value.rows.map((row) => (paths.includes(row.path) ? turned(row, 'held', time) : row)) };
   }
   if (isEventOf(tls, event) && event.input.kind === 'receive') {
@@ -225,10 +255,10 @@ const others: readonly string[] = [
 export const waterfall: ChartFold<Value> = {
   name: 'http.waterfall',
   activity: true,
-  on: [...own, ...others, 'start', 'intervention', 'exit'],
-  initial: { browser: '', rows: [], opening: [] },
+  on: [...own, ...others, 'start', 'receive', 'timer', 'told', 'drop', 'intervention', 'exit'],
+  initial: { browser: '', rows: [], opening: [], flying: [] },
   step(before, event, worldView) {
-    let value = before;
+    let value = withLosses(before, event);
     const { effects, time, node } = event;
     // A browser that starts again loads the page anew.
     if (event.input.kind === 'start' && event.process === 'http' && node === value.browser) value = waterfall.initial;
@@ -259,7 +289,8 @@ export const waterfall: ChartFold<Value> = {
       // Nothing has come since the last bytes, and perhaps nothing will.
       const isReading = row.spans.at(-1)?.kind === 'works' && row.spans.at(-1)?.until === null;
       const { spans } = isReading ? turned(row, 'pauses', now) : row;
-      return { node: path, name: path, spans, marks: [], line: null, says: saysOf(row, now) };
+      const marks = (row.losses ?? []).map((at) => ({ kind: 'lost' as const, at, text: '' }));
+      return { node: path, name: path, spans, marks, line: null, says: saysOf(row, now) };
     });
     return { charts: [], warnings: [], activity };
   },
