@@ -49,8 +49,8 @@ export default defineProtocol<State, Message>({
     },
     'the root finishes last': { en: 'The root finishes last', zh: '根节点最后结束' },
     'the root finishes last.violated': {
-      en: 'The root is done, but another node is not',
-      zh: '根节点已结束，却有节点没结束',
+      en: 'The root finished before another node',
+      zh: '根节点比别的节点先结束了',
     },
   },
   scenario: {

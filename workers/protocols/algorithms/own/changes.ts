@@ -1,9 +1,11 @@
 /** What a step has changed in a state, for the caption and the inspector. */
 import { isObject, type Json } from '../../../core/util/json.ts';
+import { lookUp } from '../../../core/util/names.ts';
 
 export type Change = { readonly field: string; readonly was: string; readonly now: string };
 
 const TEXT_MAX = 80;
+const SAID_MAX = 4;
 
 /** How much of their common beginning two long texts show before their first difference. */
 const CONTEXT = 20;
@@ -39,6 +41,38 @@ export function changesOf(before: Json, after: Json): readonly Change[] {
     changes.push({ field, ...differenceOf(old === undefined ? '–' : wholeTextOf(old), wholeTextOf(value)) });
   }
   return changes;
+}
+
+/** A value without the quotation marks of JSON. */
+function plainTextOf(value: Json | undefined): string {
+  if (value === undefined) return '–';
+  if (Array.isArray(value)) return `[${value.map(plainTextOf).join(', ')}]`;
+  if (!isObject(value)) return wholeTextOf(value) || '""';
+  return `{${Object.entries(value)
+    .map(([key, each]) => `${key}: ${plainTextOf(each)}`)
+    .join(', ')}}`;
+}
+
+/** The innermost values that differ, each under its path: `distance.x: 4 → 6`. */
+function* differencesOf(was: Json | undefined, now: Json | undefined, path: readonly string[]): Generator<string> {
+  if (isObject(was) && isObject(now)) {
+    for (const key of new Set([...Object.keys(now), ...Object.keys(was)])) {
+      yield* differencesOf(lookUp(was, key), lookUp(now, key), [...path, key]);
+    }
+  } else if (JSON.stringify(was) !== JSON.stringify(now)) {
+    const shown = differenceOf(plainTextOf(was), plainTextOf(now));
+    yield `${textOf(path.join('.')) || 'state'}: ${shown.was} → ${shown.now}`;
+  }
+}
+
+/** The first changes of a step in one line, for the caption. */
+export function describeChanges(before: Json, after: Json): string {
+  const said: string[] = [];
+  for (const difference of differencesOf(before, after, [])) {
+    if (said.length === SAID_MAX) return `${said.join('; ')}; …`;
+    said.push(difference);
+  }
+  return said.join('; ');
 }
 
 /** Beside the state, which is the algorithm's own and holds nothing of ours. A replay computes the same again. */

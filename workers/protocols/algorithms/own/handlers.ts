@@ -5,7 +5,7 @@ import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts
 import { STORE } from '../../shared/layers/served-store.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { jsonSize } from '../../shared/packets/json-size.ts';
-import { changesOf, rememberChange, textOf } from './changes.ts';
+import { changesOf, describeChanges, rememberChange, textOf } from './changes.ts';
 import { durationOf } from './description.ts';
 import { valueOf, type Program } from './program.ts';
 import type { Action, HandlerName } from './runner.ts';
@@ -115,10 +115,9 @@ function handled(self: Process, program: Program, handler: HandlerName, state: J
     self.note('own.step', {});
     return next;
   }
-  const changes = handler === 'start' || next === state ? [] : changesOf(state, next);
-  rememberChange(next, changes);
-  const said = changes.slice(0, 3).map(({ field, was, now: value }) => `${field}: ${was} → ${value}`);
-  self.note('own.step', stepOf(id, handler, args, actions, said.join('; ')));
+  const isChanged = handler !== 'start' && next !== state;
+  if (isChanged) rememberChange(next, changesOf(state, next));
+  self.note('own.step', stepOf(id, handler, args, actions, isChanged ? describeChanges(state, next) : ''));
   return next;
 }
 
