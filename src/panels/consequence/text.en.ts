@@ -10,6 +10,7 @@ export const texts = {
   'consequence.unit.packets': 'packets',
   'consequence.unit.probes': 'probes',
   'consequence.unit.messages': 'messages',
+  'consequence.unit.deliveries': 'deliveries',
   'consequence.unit.requests': 'requests',
   'consequence.unit.writes': 'writes',
   'consequence.unit.entries': 'entries',

@@ -9,6 +9,7 @@ export const texts = {
   'consequence.unit.packets': '数据包',
   'consequence.unit.probes': '探测包',
   'consequence.unit.messages': '消息',
+  'consequence.unit.deliveries': '投递',
   'consequence.unit.requests': '请求',
   'consequence.unit.writes': '写入',
   'consequence.unit.entries': '日志条目',

@@ -109,6 +109,8 @@ export const texts = {
   'headline.probes.rate': 'packets/s',
   'headline.messages.delay': 'sent to handled',
   'headline.messages.rate': 'messages/s',
+  'headline.deliveries.delay': 'sent to handled',
+  'headline.deliveries.rate': 'deliveries/s',
   'headline.requests.delay': 'request to response',
   'headline.requests.rate': 'requests/s',
   'headline.entries.delay': 'proposed to committed',

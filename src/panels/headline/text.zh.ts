@@ -108,6 +108,8 @@ export const texts = {
   'headline.probes.rate': '包/秒',
   'headline.messages.delay': '发出到处理完',
   'headline.messages.rate': '条/秒',
+  'headline.deliveries.delay': '发出到处理完',
+  'headline.deliveries.rate': '次投递/秒',
   'headline.requests.delay': '请求到响应',
   'headline.requests.rate': '请求/秒',
   'headline.entries.delay': '提议到提交',

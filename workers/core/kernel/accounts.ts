@@ -70,8 +70,9 @@ function topLayer(scenario: Scenario, entries: readonly ProtocolEntry[]): Protoc
 }
 
 export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEntry[]): HeadlineSubject {
+  const headline = topLayer(scenario, entries)?.headline;
   return {
-    unit: topLayer(scenario, entries)?.headline?.unit ?? 'packets',
+    unit: headline?.fansOut?.(scenario) ? 'deliveries' : (headline?.unit ?? 'packets'),
     keyMetric:
       entries.findLast((entry) => entry.keyMetric && (entry.hasKeyMetric?.(scenario) ?? true))?.keyMetric ?? null,
     idleMetrics: topLayer(scenario, entries)?.idleMetrics ?? [],

@@ -35,6 +35,7 @@ export type HeadlineUnit =
   | 'packets'
   | 'probes'
   | 'messages'
+  | 'deliveries'
   | 'requests'
   | 'writes'
   | 'entries'
@@ -56,6 +57,8 @@ export type Observed = {
  */
 export interface Headline<Memory extends Json = Json> {
   readonly unit: HeadlineUnit;
+  /** Whether a message may have several receivers in this scenario. It counts once for each: the unit is `deliveries`. */
+  readonly fansOut?: (scenario: Scenario) => boolean;
   /**
    * Whether this scenario gives the protocol any work to measure. If not, the protocol layer below is measured instead.
    * Default: true.

@@ -41,6 +41,8 @@ const isForgetful = (worldView: WorldView, node: NodeId): boolean =>
 
 export const patternsHeadline: Headline<Memory> = {
   unit: 'messages',
+  fansOut: ({ processes }) =>
+    processes.some(({ config }) => config['pattern'] === 'broadcast' || config['pattern'] === 'publish-subscribe'),
   needs: longestSetting('patterns', patternsSettings, 'handling'),
   on: [...tallied.on, 'start', 'told'],
   initial: { tally: tallied.initial, unsent: emptyTable() },

@@ -11,6 +11,7 @@ import { patternsAppearance } from './view.ts';
 /** Rows of a list that a person can take in, and those who wait that are drawn. */
 const ROWS_MAX = 40;
 const WAITING_MAX = 64;
+const HELD_MAX = 3;
 
 function lineOf({ line, working }: State): RequestQueue {
   return {
@@ -120,6 +121,14 @@ function saysOf({ waitsSince, held, due, begun }: State): Pick<View, 'says'> {
   return held.size > 0 ? { says: { key: 'patterns.says.holds', args: { messages: held.size } } } : {};
 }
 
+/** The first messages that wait for their turn in the order, by sender and number. */
+function heldOf({ held }: State): Pick<View, 'table'> {
+  const names = tableValues(held)
+    .slice(0, HELD_MAX)
+    .map(({ data }) => data.of ?? data);
+  return { table: names.map((name) => ({ heading: '', value: `${name.origin} ${labelOf(name)}` })) };
+}
+
 /** A view lists at most this many versions. */
 const STREAMS_MAX = 64;
 
@@ -142,6 +151,7 @@ export const patternsView: ProtocolView<State, Message> = {
       glyph: role,
       ...(role === 'subscriber' && { badge: String(line.size), line: lineOf(state) }),
       ...(role === 'relay' && broadcastOf(state)),
+      ...(role === 'peer' && state.held.size > 0 && heldOf(state)),
       ...saysOf(state),
       numbers: { sent: begun, underway: open, waiting: line.size, handled, refused },
     };
