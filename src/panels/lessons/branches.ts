@@ -41,9 +41,10 @@ export function idsIn({ interventions }: BranchInfo, wanted: Interventions): rea
   return without(interventions, without(interventions, wanted)).map(({ id }) => id);
 }
 
+/** A packet is lost all the same, wherever on its way it is dropped. */
 export function isSameAttempt(one: Attempt, other: Attempt): boolean {
   const essenceOf = ({ interventions, set = {}, code = '' }: Attempt): Json => [
-    interventions.map(({ at, do: action }) => [at, action]),
+    interventions.map(({ at, do: action }) => (action.kind === 'drop' ? action : [at, action])),
     set,
     code,
   ];

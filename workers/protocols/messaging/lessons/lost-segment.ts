@@ -45,10 +45,10 @@ export const lostSegment: CourseLesson = {
             facts: [{ kind: 'notes', note: 'tcp.fast-retransmit', from: 1 }],
           },
         ],
-        reveal: { note: 'tcp.gap-closed' },
+        reveal: { note: 'tcp.fast-retransmit' },
         explains: {
-          en: 'Each later segment makes S repeat its ACK. At the third duplicate, C resends: a fast retransmit.',
-          zh: '后面每到一个报文段，S 就重复一次同样的确认。收到第三个重复确认，C 立即重传，这叫“快速重传”。',
+          en: 'Each later segment makes S repeat its ACK. At the third duplicate, C resends: a fast retransmit. It also halves its window, which had grown to {before} segments.',
+          zh: '后面每到一个报文段，S 就重复一次同样的确认。收到第三个重复确认，C 立即重传，这叫“快速重传”。同时，它把已经涨到 {before} 个报文段的窗口减半。',
         },
       },
     },
