@@ -12,6 +12,7 @@ test('offsets that have no record any more are drawn as one gap', () => {
 test('a log that is cut, by the worker or for want of room, leaves room for dots', () => {
   expect(fitCells([1, 2, 3], false, 90, 30)).toEqual({ shown: [1, 2, 3], indent: 0 });
   expect(fitCells([1, 2, 3], false, 80, 30)).toEqual({ shown: [2, 3], indent: 12 });
+  expect(fitCells([1, 2, 3], false, 20, 30)).toEqual({ shown: [], indent: 12 });
   expect(fitCells([1, 2, 3], true, 200, 30)).toEqual({ shown: [1, 2, 3], indent: 12 });
 });
 

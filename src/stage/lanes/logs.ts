@@ -166,7 +166,7 @@ export function fitCells<Cell>(
 ): { shown: readonly Cell[]; indent: number } {
   const indent = hasEarlier || cells.length * pitch > room ? DOTS : 0;
   const fitting = Math.floor((room - indent) / pitch);
-  return fitting > 0 ? { shown: cells.slice(-fitting), indent } : { shown: [], indent: 0 };
+  return fitting > 0 ? { shown: cells.slice(-fitting), indent } : { shown: [], indent: room >= indent ? indent : 0 };
 }
 
 /**

@@ -80,15 +80,17 @@ export function drawCell(
       .text(text);
   }
   if (attempt < 2 || width <= PLAIN) return;
+  // On a low cell the badge stands higher, clear of the digits.
+  const badge = Math.min(0, height - 22);
   cell
     .append('circle')
     .attr('cx', width - 1)
-    .attr('cy', 0)
+    .attr('cy', badge)
     .attr('r', 7);
   cell
     .append('text')
     .attr('class', 'attempt')
     .attr('x', width - 1)
-    .attr('y', 3.5)
+    .attr('y', badge + 3.5)
     .text(attempt);
 }

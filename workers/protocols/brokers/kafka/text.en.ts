@@ -63,7 +63,7 @@ export const texts = {
   'kafka.assign.why': '<v>strategy</v>= <b>{strategy}</b>',
   'kafka.assigned.sentence': 'As a member of <b>{group}</b>, <n>{node}</n> now reads <b>{partitions}</b>.',
   'kafka.assigned.sentence_none': '<n>{node}</n> is a member of <b>{group}</b>, but has no partition to read.',
-  'kafka.assigned.why': '<v>new to it</v>= <b>{added}</b>; generation <b>{generation}</b>',
+  'kafka.assigned.why': '<v>newly assigned</v>= <b>{added}</b>; generation <b>{generation}</b>',
   'kafka.revoke.sentence':
     '<n>{node}</n> gives up <b>{partitions}</b>, and stops reading {partitions:it|them} for <b>{group}</b>.',
   'kafka.revoke.why': '<v>fetched messages discarded</v>= <b>{fetched}</b>',
