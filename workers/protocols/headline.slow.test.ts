@@ -160,6 +160,7 @@ type Sent = {
   readonly kind?: string;
   readonly xid?: number;
   readonly number?: number;
+  readonly connection?: number;
   readonly client?: string;
   readonly status?: string;
   readonly operation?: { readonly type: string };
@@ -170,8 +171,8 @@ test.each<[string, string, (sent: Sent, node: string) => boolean, (sent: Sent, n
   [
     'coordination-lock',
     'zookeeper',
-    ({ kind, operation }) => kind === 'Request' && operation?.type !== 'ping',
-    ({ kind }) => kind === 'Response',
+    ({ kind, operation }) => kind === 'Write' || (kind === 'Request' && operation?.type !== 'ping'),
+    ({ kind }) => kind === 'Written' || kind === 'Response',
   ],
   [
     'coordination-split-registry',
@@ -184,7 +185,7 @@ test.each<[string, string, (sent: Sent, node: string) => boolean, (sent: Sent, n
   const asked = new Map<string, number>();
   const delays: number[] = [];
   for (const { node, time, input, effects } of events.filter(({ process }) => process === protocol)) {
-    const nameOf = ({ xid, number }: Sent): string => `${node} ${xid ?? number}`;
+    const nameOf = ({ xid, number, connection }: Sent): string => `${node} ${xid ?? number ?? `on ${connection}`}`;
     const received = input.kind === 'receive' ? (input.message as Sent) : {};
     const since = answers(received, node!) ? asked.get(nameOf(received)) : undefined;
     if (since !== undefined) delays.push((time - since) / 1e6);
