@@ -18,6 +18,13 @@ test('the first scenario’s button cuts the link and plays on; Undo takes it ba
   await expect(suggestion(page)).toBeVisible();
 });
 
+test('on a phone the page that a button opens takes the place of the inspector', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openScenario(page, 'raft-figure-7');
+  await suggestion(page).click();
+  await expect(page.locator('.logs table')).toBeVisible();
+});
+
 test('a button turns a rule off, and the badge names what has happened', async ({ page }) => {
   await openScenario(page, 'algorithm-pbft');
   await button(page, 'Use a quorum of two').click();

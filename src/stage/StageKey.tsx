@@ -13,7 +13,7 @@ import type { MessageGlyph } from '../../workers/core/model/presentation/appeara
 import type { EventChunk } from '../../workers/service/contract.ts';
 import type { Session } from '../run/state/types.ts';
 import { carriedOf } from './paint/glyphs.ts';
-import { linesOf, nameOf, type MetKind } from './key-lines.ts';
+import { linesOf, nameOf, type KeyLine, type MetKind } from './key-lines.ts';
 import type { LanesDescription } from './scene/description.ts';
 import { RouteKey } from './overlays/route/StageRoute.tsx';
 import { RingKey } from './RingKey.tsx';
@@ -117,15 +117,14 @@ export function StageKey({
         <span key={key}>{text(key)}</span>
       ))}
       {lines
-        // In a cluster, requests and replies come in pairs: one line explains all that is hollow.
-        .filter(({ glyph }) => !cluster || !glyph.hollow)
+        .filter((line) => !cluster || !isReply(line))
         .map((line) => (
           <span key={JSON.stringify([line.glyph, line.marks])} data-above={line.kinds[0]!.isAbove}>
             <Glyph glyph={line.glyph} marks={line.marks} />
             {nameOf(line)}
           </span>
         ))}
-      {cluster && hasReplies(seen) ? (
+      {cluster && lines.some(isReply) ? (
         <span>
           <Glyph glyph={replyGlyph} />
           {text('stage.key.reply')}
@@ -207,13 +206,12 @@ function NodeKey({ session }: Pick<Props, 'session'>): ReactNode {
 type Seen = {
   readonly kinds: ReadonlyMap<string, MessageGlyph>;
   readonly empty: ReadonlySet<string>;
-  readonly replies: ReadonlySet<string>;
   readonly refused: ReadonlySet<string>;
   /** Whether one of them carried something that spreads. */
   readonly news: boolean;
 };
 
-const nothing: Seen = { kinds: new Map(), empty: new Set(), replies: new Set(), refused: new Set(), news: false };
+const nothing: Seen = { kinds: new Map(), empty: new Set(), refused: new Set(), news: false };
 
 /** The kinds met in run A, where `session` is run B: two runs have one legend, below the second. */
 function useKindsAbove(session: Session): readonly MetKind[] {
@@ -259,7 +257,6 @@ function useSeen(session: Session, isWanted = true): Seen {
 function withChunk(before: Seen, chunk: EventChunk, hidden: readonly string[] | undefined): Seen {
   const kinds = new Map(before.kinds);
   const empty = new Set(before.empty);
-  const replies = new Set(before.replies);
   const refused = new Set(before.refused);
   let { news } = before;
   const meet = (message: EventChunk['opening']['flights'][number]['message'], process: string): void => {
@@ -269,7 +266,6 @@ function withChunk(before: Seen, chunk: EventChunk, hidden: readonly string[] | 
     if (marksOf(message, process).small === true && !glyph.hollow) empty.add(kind);
     else kinds.set(kind, glyph);
     news ||= carriedOf(process, message).length > 0;
-    if (glyph.hollow) replies.add(kind);
     if (marksOf(message, process).refused) refused.add(messageName(message, process));
   };
   for (const { message, process } of chunk.opening.flights) meet(message, process);
@@ -282,11 +278,15 @@ function withChunk(before: Seen, chunk: EventChunk, hidden: readonly string[] | 
     refused.size === before.refused.size &&
     news === before.news
     ? before
-    : { kinds, empty, replies, refused, news };
+    : { kinds, empty, refused, news };
 }
 
-function hasReplies({ replies }: Seen): boolean {
-  return replies.size > 0;
+/**
+ * In a cluster, requests and replies come in pairs: one line explains all that is hollow. A connection's acknowledgement
+ * is no such reply, which travels in a segment like any other data.
+ */
+function isReply({ glyph, kinds }: KeyLine): boolean {
+  return glyph.hollow === true && !kinds.every(({ process }) => appearanceOf(process)?.streams);
 }
 
 /** Stands for all replies: hollow, whatever they answer. */

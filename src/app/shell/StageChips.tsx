@@ -7,6 +7,7 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
+import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
 import { useIsSheet } from '../../stage/useIsSheet.ts';
@@ -53,7 +54,7 @@ const RunsButton = lazyComponent(
 );
 
 /** More would cover the network; the first are the cause. */
-const BROKEN_NAMED = 2;
+const BROKEN_NAMED = { desk: 2, phone: 1 };
 
 type Props = { readonly session: Session; readonly agreement: () => ReturnType<VersionSpread['agreement']> };
 
@@ -77,6 +78,7 @@ function Checks({ session, agreement }: Props): ReactNode {
   const fixed = useStore(session.store, (state) => state.info.fixed);
   const frame = useFrame(session);
   const followed = useStore(session.store, (state) => state.followed);
+  const named = BROKEN_NAMED[useMedia(PHONE) ? 'phone' : 'desk'];
   if (!index || !frame) return null;
   const misrouted = followed?.rerouting && routingBadge(followed.rerouting, followed.action, frame.playhead.event);
   const failedIn = (failures: readonly Violation[] = []): readonly string[] => [
@@ -100,12 +102,12 @@ function Checks({ session, agreement }: Props): ReactNode {
     <>
       {fixed ? <RecordedChips session={session} /> : null}
       {index.marks.some((mark) => mark.do?.kind === 'set-breakpoint') ? <Breakpoints session={session} /> : null}
-      {broken.slice(0, BROKEN_NAMED).map((invariant, at) => (
+      {broken.slice(0, named).map((invariant, at) => (
         <button key={invariant} type="button" className="chip bad" onClick={openChecks}>
           <Icon name="close" size={13} />
           <span>{violationText(invariant, text)}</span>
-          {at === BROKEN_NAMED - 1 && broken.length > BROKEN_NAMED ? (
-            <em>{text('stage.chip.more', { count: broken.length - BROKEN_NAMED })}</em>
+          {at === named - 1 && broken.length > named ? (
+            <em>{text('stage.chip.more', { count: broken.length - named })}</em>
           ) : null}
         </button>
       ))}
@@ -120,8 +122,7 @@ function Checks({ session, agreement }: Props): ReactNode {
           <Icon name="check" size={13} />
           <span>{text('stage.chip.hold', { count: holding })}</span>
           {lapsed > 0 ? <em>{text('stage.chip.lapsed', { count: lapsed })}</em> : null}
-          <Unjudged index={index} rested={rested} />
-          <Untried session={session} index={index} />
+          <Unjudged session={session} index={index} rested={rested} />
         </button>
       ) : null}
       <Undecided names={open.map(({ name }) => name)} open={openChecks} />
@@ -139,22 +140,16 @@ function Checks({ session, agreement }: Props): ReactNode {
   );
 }
 
-/** Says why fewer checks hold in a run that is not at rest. */
-function Unjudged({ index, rested }: { readonly index: TapeIndex; readonly rested: boolean }): ReactNode {
-  const text = useText();
-  const count = index.invariants.filter(({ atRest, offFrom }) => atRest && offFrom === undefined).length;
-  return rested || index.computing || count === 0 ? null : (
-    <em className="only-desk">{text('stage.chip.at-rest', { count })}</em>
-  );
-}
+type UnjudgedProps = { readonly session: Session; readonly index: TapeIndex; readonly rested: boolean };
 
-/** Says why fewer checks may hold once the user has changed the run: the case of some no longer occurs. */
-function Untried({ session, index }: { readonly session: Session; readonly index: TapeIndex }): ReactNode {
+/** Says why fewer checks hold: the run is not at rest, or since the user's change the case of some does not occur. */
+function Unjudged({ session, index, rested }: UnjudgedProps): ReactNode {
   const text = useText();
   const isChanged = useStore(session.store, ({ branches, branch }) => branch !== branches[0]?.branch);
-  const count = index.invariants.filter(({ isUntried }) => isUntried).length;
-  return !isChanged || index.computing || count === 0 ? null : (
-    <em className="only-desk">{text('stage.chip.untried', { count })}</em>
+  const waiting = rested ? 0 : index.invariants.filter(({ atRest, offFrom }) => atRest && offFrom === undefined).length;
+  const count = waiting || (isChanged ? index.invariants.filter(({ isUntried }) => isUntried).length : 0);
+  return index.computing || count === 0 ? null : (
+    <em className="only-desk">{text(waiting ? 'stage.chip.at-rest' : 'stage.chip.untried', { count })}</em>
   );
 }
 

@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
@@ -8,7 +8,7 @@ import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { Tabs, type Tab } from '../../base/ui/Tabs.tsx';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import type { Session } from '../../run/state/types.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import type { ChartFilter } from '../charts/chart-filter.ts';
 import { Charts } from '../charts/Charts.page.ts';
@@ -116,17 +116,26 @@ function PhonePage({ session }: Props): ReactNode {
   );
 }
 
+const inspectedIn = ({ asked, selection }: SessionState) => asked ?? selection;
+
 /** On a phone the drawer is always there, and the inspector is a tab of it. */
 export function PhonePanel({ session }: Props): ReactNode {
   const text = useText();
   const { tabs, tab, openTab } = useDrawer(session);
-  const selection = useStore(session.store, (state) => state.asked ?? state.selection);
-  const figure = useStore(session.store, (state) => state.figure);
-  // What has just been selected is what one wants to read about, until one turns to another tab or to a figure.
+  const { store } = session;
+  const selection = useStore(store, inspectedIn);
+  // What has just been selected is what one wants to read about, until one turns to another tab, page or figure.
   // A run that has charts is read in them, whatever its opening has selected.
-  const [left, setLeft] = useState({ selection: figure || firstPage(session) === 'charts' ? selection : null, figure });
-  if (figure !== left.figure) setLeft({ selection, figure });
-  const isInspecting = selection !== null && left.selection !== selection;
+  const [left, setLeft] = useState(store.getState().figure || firstPage(session) === 'charts' ? selection : null);
+  useEffect(
+    () =>
+      store.subscribe((now, before) => {
+        const hasTurned = now.figure !== before.figure || now.drawer !== before.drawer;
+        if (hasTurned && inspectedIn(now) === inspectedIn(before)) setLeft(inspectedIn(now));
+      }),
+    [store],
+  );
+  const isInspecting = selection !== null && left !== selection;
   const [tall, setTall] = useState(false);
   // Six names would not fit the row.
   const inspectorTab: Tab<'inspector'> = { id: 'inspector', name: text('inspector.title'), icon: 'select' };
@@ -137,7 +146,7 @@ export function PhonePanel({ session }: Props): ReactNode {
         tabs={[...(selection ? [inspectorTab] : []), ...tabs]}
         selected={isInspecting ? 'inspector' : tab}
         select={(id) => {
-          setLeft({ selection: id === 'inspector' ? null : selection, figure });
+          setLeft(id === 'inspector' ? null : selection);
           if (id !== 'inspector') openTab(id);
         }}
         className="seg"

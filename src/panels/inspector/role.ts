@@ -1,7 +1,7 @@
 import { capital } from '../../base/i18n/format.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
-import type { Translate } from '../../base/i18n/text.ts';
+import { hasText, type Translate } from '../../base/i18n/text.ts';
 import { kindOf, kindOfNode, termNameOf, termOf, appearanceOf } from '../../base/protocols/appearance.ts';
 import type { NodeAt } from '../../run/state/types.ts';
 import { roleOf, roleText } from '../../stage/scene/roles.ts';
@@ -19,10 +19,15 @@ export function roleLine(node: NodeAt, text: Translate, names: DisplayNames): st
   const term = shown && termOf(shown);
   const name = roleText(role.name);
   const says = shown?.view.says;
+  // A role that is no noun has a wording of its own with the term.
+  const own = `role.${role.name}.with-term`;
   const played =
     !shown || term === undefined
       ? name
-      : text('inspector.role', { role: name, term: text(runtimeKey(termNameOf(shown)), { term }) });
+      : text(hasText(own) ? own : 'inspector.role', {
+          role: name,
+          term: text(runtimeKey(termNameOf(shown)), { term }),
+        });
   // A broker that follows in its Raft may well lead its partitions.
   const isBelow =
     shown && node.processes.some((each) => each !== shown && kindOf(each) && appearanceOf(each.process)?.seenThrough);

@@ -9,6 +9,16 @@ import './logs.css';
 
 /** As many of the newest entries have room for what they say; those before them show their terms. */
 const TOLD = 10;
+/** So many entries in a row that all say the same show only their terms. */
+const SAME_MIN = 5;
+/** More logs than this get low rows, to fit into the drawer. */
+const ROOMY_MAX = 5;
+
+/** The first index at which an entry says something else than the first entry. */
+function endOfSame(rows: readonly LogRow[], last: number): number {
+  const cells = rows.flatMap(({ entries }) => entries);
+  return Math.min(last + 1, ...cells.filter(({ text }) => text !== cells[0]!.text).map(({ index }) => index));
+}
 
 /** All logs of a cluster, aligned by index, and the story of the run beside them. */
 export function Logs({ session }: { readonly session: Session }): ReactNode {
@@ -36,7 +46,8 @@ function LogsTable({ session, rows, name }: TableProps): ReactNode {
   );
   const first = Math.min(last, ...rows.flatMap(({ entries }) => entries[0]?.index ?? last));
   const indexes = last === 0 ? [] : Array.from({ length: last - first + 1 }, (_item, at) => first + at);
-  const isNarrow = (index: number): boolean => index <= last - TOLD;
+  const same = endOfSame(rows, last);
+  const isNarrow = (index: number): boolean => index <= last - TOLD || (same - first >= SAME_MIN && index < same);
   // The newest entries are at the right.
   useLayoutEffect(() => {
     if (box.current) box.current.scrollLeft = box.current.scrollWidth;
@@ -45,7 +56,7 @@ function LogsTable({ session, rows, name }: TableProps): ReactNode {
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
     <section ref={box} className="drawerpage scrolls logs" aria-label={name} tabIndex={0}>
       <LogsKey />
-      <table>
+      <table className={rows.length > ROOMY_MAX ? 'low' : undefined}>
         <thead>
           <tr>
             <th scope="col">

@@ -21,7 +21,7 @@ export const texts = {
   'stage.chip.lapsed': '（{count} 条不再检查）',
   'stage.chip.at-rest': '（另有 {count} 条要等静止后判断）',
   'stage.chip.untried': '（另有 {count} 条未涉及）',
-  'stage.chip.more': '另有 {count} 条',
+  'stage.chip.more': '+{count}',
   'stage.chip.powerless': '{node} 是领导者，但联系不上多数派',
   'stage.chip.since': '自 {time} 起',
   'stage.chip.agree': '{of} 台路由器中有 {agree} 台已同步',

@@ -155,12 +155,16 @@ function overlapOf([one, other]: readonly Majority[]): readonly TextRef[] {
  */
 function outcomeOf({ ballots, majority, tallies, refused, chosen }: Stairs): readonly TextRef[] {
   if (chosen.length > 0) {
-    return chosen.map((args) => {
+    const known = chosen.map((args) => {
       const won = tallies.filter(({ value, by }) => value === args['value'] && by.length >= majority);
       const ballot = Math.min(Number(args['ballot']), ...won.map((each) => each.ballot));
       if (ballot === args['ballot']) return { key: 'paxos.chart.chosen', args };
       return { key: 'paxos.chart.chosen-twice', args: { ...args, ballot, again: Number(args['ballot']) } };
     });
+    const other = tallies.find(
+      ({ value, by }) => by.length >= majority && chosen.every((args) => args['value'] !== value),
+    );
+    return other ? [...known, { key: 'paxos.chart.also', args: { value: other.value, ballot: other.ballot } }] : known;
   }
   const [tally] = tallies;
   const most = tally && { ballot: tally.ballot, value: tally.value, accepts: tally.by.length };

@@ -178,6 +178,15 @@ test('the chart names the ballot that chose the value, not the later one in whic
   expect(chart?.kind === 'lines' && chart.findings?.[0]).toMatchObject({ args: { value: 'tea', ballot: 2 } });
 });
 
+test('the chart names a second chosen value of which nobody has learned', () => {
+  const { kernel } = toEnd({ ...count, bugs: ['no-promise'] });
+  const [chart] = kernel.folds.chartReading(kernel.world, kernel.worldView).charts;
+  expect(chart?.kind === 'lines' && chart.findings?.slice(0, 2)).toMatchObject([
+    { key: 'paxos.chart.chosen', args: { value: 'coffee', ballot: 4 } },
+    { key: 'paxos.chart.also', args: { value: 'tea', ballot: 3 } },
+  ]);
+});
+
 test('a value that is forwarded to the crashed proposer counts as a proposal that is never done', () => {
   const { kernel } = run(distinguished, distinguished.horizon, [at(1050 * MILLISECOND, { kind: 'crash', node: 'S1' })]);
   expect(kernel.folds.report(kernel.world, distinguished.horizon)!.headline).toMatchObject({ offered: 2, done: 0 });

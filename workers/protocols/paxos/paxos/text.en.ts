@@ -122,6 +122,7 @@ export const texts = {
   'paxos.chart.chosen': '“{value}” is chosen in ballot {ballot}',
   'paxos.chart.chosen-twice': '“{value}” is chosen in ballot {ballot}, and again in ballot {again}',
   'paxos.chart.unlearned': '“{value}” is chosen, but nobody knows it yet',
+  'paxos.chart.also': '“{value}” is chosen too, in ballot {ballot}, but nobody has learned that.',
   'paxos.chart.short':
     'Ballot {ballot} ({value}) is accepted by <b>{accepts}</b> of the <b>{majority}</b> acceptors that it needs.',
   'paxos.chart.open_one': '{count} ballot, no decision yet',

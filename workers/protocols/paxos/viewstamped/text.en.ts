@@ -75,6 +75,7 @@ export const texts = {
   'role.view-primary': 'Primary',
   'role.backup': 'Backup',
   'role.view-change': 'Changing view',
+  'role.view-change.with-term': 'Changing to {term}',
   'role.recovering': 'Recovering',
 
   'viewstamped.panel.state': 'State',

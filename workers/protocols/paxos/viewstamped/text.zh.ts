@@ -66,6 +66,7 @@ export const texts = {
   'role.view-primary': '主副本',
   'role.backup': '备份副本',
   'role.view-change': '切换视图中',
+  'role.view-change.with-term': '正在切换到{term}',
   'role.recovering': '恢复中',
 
   'viewstamped.panel.state': '状态',

@@ -42,6 +42,7 @@ export const linkStateAppearance: ProtocolAppearance<Message> = {
   requestText: (request) => (request as Request).kind,
   versionsIn: (message) => (message.kind === 'LinkStateUpdate' ? message.lsas.map(({ lsa }) => versionOfLsa(lsa)) : []),
   pseudocode: true,
+  times: ['spfInitial'],
   notes: {
     'link-state.hello-sent': { weight: 2, slots: ['node', 'count', 'interval'] },
     'link-state.hello': { weight: 2, slots: ['node', 'neighbour'] },
