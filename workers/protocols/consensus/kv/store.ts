@@ -5,7 +5,8 @@
 import { emptyTable, tableGet, tableSet } from '../../../core/util/table.ts';
 import type { Command, Operation, Result, Session, Store } from './state.ts';
 
-export const emptyStore: Store = { values: emptyTable(), sessions: emptyTable() };
+// The page takes only `operationText` from here, and must not load the tables for it.
+export const emptyStore: Store = { values: /* @__PURE__ */ emptyTable(), sessions: /* @__PURE__ */ emptyTable() };
 
 /**
  * How a command came out. A duplicate is answered from memory; a command of a client that is not known is not carried
