@@ -58,7 +58,7 @@ test('the end of an outage is a mark, and a line of what happened', async ({ pag
 for (const [scenario, at, says] of [
   ['system-metastable', '12s', /none done for.*of \d.*\/s offered.*Stalled\s*outage since 3/s],
   ['paxos-two-proposers', '5s', /Stalled since 1 s\s*outcome awaited since/],
-  ['raft-election', '2s', /Healthy\s*S\d leads since/],
+  ['raft-election', '2s', /Healthy\s*S\d leads a majority since/],
   ['routing-textbook', '1s', /Nodes settled\s*\d/],
 ] as const) {
   test(`the strip of ${scenario} says what its users get`, async ({ page }) => {

@@ -12,7 +12,7 @@ const noCounts = { failed: 0, late: 0, overdue: 0, groups: [] };
  * @param computed the outages of all that is computed of the run
  */
 export function outagesSoFar({ headline, outages: known }: WorkReport, computed: readonly RunOutage[]): ToldOutage[] {
-  const { time, state } = headline;
+  const { time, state, agreement } = headline;
   const wholeOf = (part: RunOutage): RunOutage | undefined =>
     computed.find(({ from, to }) => from <= (part.to ?? time) && (part.from < (to ?? Infinity) || part.from === from));
   const told = computed.flatMap((whole): ToldOutage[] => {
@@ -20,7 +20,8 @@ export function outagesSoFar({ headline, outages: known }: WorkReport, computed:
     const isStalled = state === 'stalled' && parts.at(-1)?.to === null;
     const span = { from: whole.from, to: (whole.to ?? Infinity) <= time && !isStalled ? whole.to : null };
     if (parts.length > 0) return [{ ...parts.reduce(joinOutages), ...span }];
-    return whole.from < time ? [{ ...whole, ...noCounts, ...span, isForeseen: true }] : [];
+    const hasBegun = whole.from < time || (whole.from === time && agreement?.value === null);
+    return hasBegun ? [{ ...whole, ...noCounts, ...span, isForeseen: true }] : [];
   });
   return [...told, ...known.filter((part) => !wholeOf(part))].toSorted((a, b) => a.from - b.from);
 }

@@ -190,6 +190,7 @@ test('the time to the last route change says from when it counts', () => {
 test('the ends of a short outage get the digits that tell them apart', () => {
   expect(spanOf(11 * SECOND, 11.04 * SECOND)).toEqual({ from: '11 s', to: '11.04 s' });
   expect(spanOf(11 * SECOND, 11.06 * SECOND).to).toBe('11.06 s');
+  expect(spanOf(2.005 * SECOND, 2.254 * SECOND).from).toBe('2.005 s');
   expect(spanOf(11 * SECOND, 35.24 * SECOND)).toEqual({ from: '11 s', to: '35.2 s' });
 });
 

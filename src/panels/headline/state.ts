@@ -20,9 +20,11 @@ export const stateIcons: { readonly [state in WorkState]: IconName } = {
   idle: 'minus',
 };
 
-/** An instant to three digits, and all of its whole seconds: `4.52 s`. */
+/** An instant to three digits, and all of its whole seconds: `4.52 s`. A whole second would read as exact: `2.005 s`. */
 export function shortInstant(time: Nanoseconds): string {
-  return `${formatNumber(time / SECOND, time < 100 * SECOND ? 3 : 6)} s`;
+  const seconds = time / SECOND;
+  const digits = Number.isInteger(Number(seconds.toPrecision(3))) ? 4 : 3;
+  return `${formatNumber(seconds, seconds < 100 ? digits : 6)} s`;
 }
 
 /** The rounded ends of an outage give its length to within this share. */

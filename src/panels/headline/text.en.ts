@@ -75,7 +75,7 @@ export const texts = {
   'headline.no-work': 'nothing done or failed so far',
   'headline.waiting': 'waiting for the first result',
   'headline.finished': 'no work pending, no outage',
-  'headline.leader.some': '{value} leads since {time}',
+  'headline.leader.some': '{value} leads a majority since {time}',
   'headline.leader.none': 'no leader backed by a majority since {time}',
   'headline.decision.some': 'outcome known at {time}: {value}',
   'headline.decision.none': 'outcome awaited since {time}',

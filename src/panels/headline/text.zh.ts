@@ -74,7 +74,7 @@ export const texts = {
   'headline.no-work': '还没有完成或失败的工作',
   'headline.waiting': '正在等待第一个结果',
   'headline.finished': '目前没有未完成的负载，没有服务中断',
-  'headline.leader.some': '{value} 自 {time} 起担任领导者',
+  'headline.leader.some': '{value} 自 {time} 起领导多数派',
   'headline.leader.none': '自 {time} 起没有得到多数支持的领导者',
   'headline.decision.some': '{time} 得知结果：{value}',
   'headline.decision.none': '自 {time} 起等待结果',
