@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import type { TapeIndex } from '../../../workers/service/contract.ts';
 import { countsAsRested, invariantText, isOffAt, violationText } from '../../run/checks/violations.ts';
+import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -146,8 +147,10 @@ type UnjudgedProps = { readonly session: Session; readonly index: TapeIndex; rea
 function Unjudged({ session, index, rested }: UnjudgedProps): ReactNode {
   const text = useText();
   const isChanged = useStore(session.store, ({ branches, branch }) => branch !== branches[0]?.branch);
+  // On half a stage the longer chip would reach the nodes.
+  const hasRoom = useRuns(session).length === 1;
   const waiting = rested ? 0 : index.invariants.filter(({ atRest, offFrom }) => atRest && offFrom === undefined).length;
-  const count = waiting || (isChanged ? index.invariants.filter(({ isUntried }) => isUntried).length : 0);
+  const count = waiting || (isChanged && hasRoom ? index.invariants.filter(({ isUntried }) => isUntried).length : 0);
   return index.computing || count === 0 ? null : (
     <em className="only-desk">{text(waiting ? 'stage.chip.at-rest' : 'stage.chip.untried', { count })}</em>
   );

@@ -24,12 +24,12 @@ export const chaos = raftScenario({
       title: 'Raft: try to break a linearizable store',
       watch:
         'Three clients read and write two keys, replicated on five servers. Whichever servers and links fail, the clients must see one consistent store.',
-      try: 'Crash the leader or cut links, and see the clients retry. Then use “Find a bug…” to test a thousand seeds with random faults.',
+      try: 'Crash the leader or cut links, and see the clients retry. Then use “Find a bug…” to test hundreds of seeds with random faults.',
     },
     zh: {
       title: 'Raft：试着破坏线性一致的存储',
       watch: '三个客户端读写两个键，数据复制在五台服务器上。无论哪些服务器或链路出故障，客户端看到的数据都必须一致。',
-      try: '让领导者崩溃或切断链路，观察客户端重试。再用“找出错误…”，以随机故障测试一千个种子。',
+      try: '让领导者崩溃或切断链路，观察客户端重试。再用“找出错误…”，以随机故障测试几百个种子。',
     },
   },
   suggestion: {
