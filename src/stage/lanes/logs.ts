@@ -191,13 +191,11 @@ function drawLed(
   drawLabel(group.append('g').attr('class', 'tag'), title, { left: row.left, right: start, middle, height });
   const width = Math.max(CHIP, ...cells.map(({ text }) => textWidth(text, LETTERS) + (isRoomy ? 16 : 8)));
   const { shown, indent } = fitCells(cells, hasEarlier === true, row.right - start - GAP, width + GAP);
-  if (indent > 0 && height >= LETTERS) {
+  if (indent > 0) {
     group
-      .append('text')
-      .attr('class', 'qsays')
-      .attr('x', start + GAP + 1)
-      .attr('y', middle + 1)
-      .text('…');
+      .append('path')
+      .attr('class', 'more')
+      .attr('d', `M${start + 5} ${middle}h.01m4 0h.01m4 0h.01`);
   }
   if (length === 0 && height >= LETTERS) {
     group
