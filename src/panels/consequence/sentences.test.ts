@@ -108,6 +108,13 @@ test('probes tell their outage and their new route', () => {
   );
 });
 
+test('of several streams, one that was hit is the example, and the others are counted', () => {
+  const europe = builtinScenarios.find(({ id }) => id === 'routing-europe')!;
+  const { detail } = follow(europe, [11, cut('FRA-GVA')]);
+  expect(detail).toContain('The route is now MAD → GVA → MIL → VIE → PRG → POZ.');
+  expect(detail).toContain('1 of 5 streams lost its path; 0 of the others changed path.');
+});
+
 test('a link that no probe takes breaks routes, and loses no traffic', () => {
   const abilene = builtinScenarios.find(({ id }) => id === 'routing-abilene')!;
   const { id } = abilene.topology.links.find(({ ends }) => ends.includes('HSTN') && ends.includes('KSCY'))!;

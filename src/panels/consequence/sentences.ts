@@ -72,19 +72,24 @@ function tellRoute({ example }: Rerouting, names: DisplayNames): Sentence | null
   return { key: path.links.join() === before.links.join() ? 'consequence.route.same' : 'consequence.route.new', args };
 }
 
-function countRoutes({ routes, mended, severed, isSample, mendedAt }: Rerouting, fault: Nanoseconds): Sentence[] {
+function countRoutes(rerouting: Rerouting, fault: Nanoseconds): Sentence[] {
+  const { routes, mended, severed, isSample, mendedAt, streams } = rerouting;
   const all = isSample ? translate('consequence.routes.sample', { count: routes }) : routes;
   const span = formatSpan((mendedAt?.time ?? fault) - fault);
+  const repairs = mended > 0 ? [{ key: 'consequence.routes.mended', args: { count: mended, all, span } } as const] : [];
+  const isMixed = streams && streams.broken > 0 && streams.broken < streams.all;
   return [
-    ...(mended > 0 ? [{ key: 'consequence.routes.mended', args: { count: mended, all, span } } as const] : []),
+    ...(isMixed ? [{ key: 'consequence.streams', args: streams } as const] : repairs),
     ...(severed > 0 ? [{ key: 'consequence.routes.severed', args: { count: severed, all } } as const] : []),
   ];
 }
 
-/** The probes' outage is longer than the break in their route. */
+/** The outage of one stream is longer than the break in its route, and that of several can be shorter. */
 function explainOutage({ rerouting, outage }: Consequence): Sentence | null {
-  const lostFor = rerouting?.carriesTraffic ? (rerouting.example?.lostFor ?? 0) : 0;
-  if (lostFor === 0 || !outage?.to || outage.to - outage.from <= lostFor) return null;
+  if (!rerouting?.example?.lostFor || !outage?.to) return null;
+  const [{ lostFor }, span] = [rerouting.example, outage.to - outage.from];
+  if (rerouting.streams?.broken && span < lostFor) return { key: 'consequence.streams.outage', args: {} };
+  if (!rerouting.carriesTraffic || span <= lostFor) return null;
   return { key: 'consequence.route.outage', args: { span: formatSpan(lostFor) } };
 }
 
@@ -120,6 +125,11 @@ function tellEvent({ violation, keyEvent }: Consequence, keyLine: Sentence | nul
   return line ? [{ key: 'consequence.at', args: { time: shortInstant(time) } }, line] : [];
 }
 
+/** Whether the sentences on routes say what has become of the probes, so that the key event would repeat it. */
+function tellsTraffic(rerouting: Rerouting | null): boolean {
+  return rerouting !== null && (rerouting.carriesTraffic || (rerouting.streams?.broken ?? 0) > 0);
+}
+
 /** @param keyLine what the caption says of the consequence's key event */
 export function summarise(
   consequence: Consequence,
@@ -132,7 +142,7 @@ export function summarise(
   const loss = rerouting && tellRouteLoss(rerouting);
   const route = rerouting && tellRoute(rerouting, names);
   const withoutWork = rerouting ? [loss, route] : [leader ? null : tellPackets(consequence, unit)];
-  const event = tellEvent(consequence, leader || rerouting?.carriesTraffic ? null : keyLine);
+  const event = tellEvent(consequence, leader || tellsTraffic(rerouting) ? null : keyLine);
   // A broken rule matters more than the news that nothing has failed.
   const leads = consequence.violation !== null && consequence.outage === null;
   const result = [...(work ? [work, rerouting?.carriesTraffic ? route : null] : withoutWork), leader];

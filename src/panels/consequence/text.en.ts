@@ -52,6 +52,8 @@ export const texts = {
   'consequence.routes.unharmed': 'No route was broken.',
   'consequence.routes.mended': '{count} of {all} routes {count:was|were} broken; the last was repaired {span} later.',
   'consequence.routes.severed': '{count} of {all} routes {count:has|have} no working path.',
+  'consequence.streams': '{broken} of {all} streams lost {broken:its|their} path; {moved} of the others changed path.',
+  'consequence.streams.outage': 'The outage ends with the first arrival after the last loss.',
   'consequence.routes.sample': '{count} sampled',
   'consequence.leader': '<n>{node}</n> leads now.',
   'consequence.leader.new': '<n>{node}</n> leads now, in place of <n>{peer}</n>.',

@@ -51,6 +51,8 @@ export const texts = {
   'consequence.routes.unharmed': '没有路由中断过。',
   'consequence.routes.mended': '{all} 条路由中有 {count} 条一度中断，最后一条在 {span} 后恢复。',
   'consequence.routes.severed': '{all} 条路由中有 {count} 条走不通。',
+  'consequence.streams': '{all} 条数据流中，{broken} 条的路径中断过；其余的有 {moved} 条改了道。',
+  'consequence.streams.outage': '最后一次丢包之后一有探测包到达，中断就算结束。',
   'consequence.routes.sample': '抽查的 {count}',
   'consequence.leader': '现在的领导者是 <n>{node}</n>。',
   'consequence.leader.new': '<n>{node}</n> 接替 <n>{peer}</n> 成为领导者。',

@@ -27,7 +27,7 @@ export class RouteFollower {
   readonly #intact: readonly LinkSpec[];
   readonly #routes: readonly Followed[];
   readonly #isSample: boolean;
-  readonly #stream: { readonly from: NodeId; readonly to: NodeId } | undefined;
+  readonly #streams: readonly { readonly from: NodeId; readonly to: NodeId }[];
   readonly #noticed = new Map<NodeId, number | null>();
 
   /**
@@ -38,10 +38,10 @@ export class RouteFollower {
     const { world, worldView, folds } = kernel;
     this.#kernel = kernel;
     this.#intact = worldView.links.filter((link) => this.#isIntact(link));
-    this.#stream = folds.chartReading(world, worldView).streams?.[0];
+    this.#streams = folds.chartReading(world, worldView).streams ?? [];
     const all = worldView.nodes;
     const spread = all.filter((_node, at) => at % Math.ceil(all.length / NODES_MAX) === 0);
-    const ends = this.#stream ? [this.#stream.from, this.#stream.to] : [];
+    const ends = this.#streams.flatMap(({ from, to }) => [from, to]).slice(0, NODES_MAX);
     const nodes = [...new Set([...ends, ...near.slice(0, NODES_MAX), ...spread])];
     this.#isSample = nodes.length < all.length;
     this.#routes = nodes.flatMap((from) =>
@@ -81,10 +81,12 @@ export class RouteFollower {
     const mended = stories.filter((story) => pathNow(story) && story.lostFor > 0);
     const mendings = mended.map(({ paths }) => paths[paths.findLastIndex(({ path }) => !path) + 1]!);
     const last = mendings.toSorted((a, b) => b.event - a.event)[0];
-    const example = this.#chooseExample(stories);
+    const own = stories.filter((story) => this.#carriesTraffic(story));
+    const example = findWorst(own) ?? findWorst(stories);
     return {
       example,
-      carriesTraffic: example !== null && this.#carriesTraffic(example),
+      carriesTraffic: example !== null && this.#streams.length === 1 && this.#carriesTraffic(example),
+      streams: own.length > 1 ? countStreams(own) : null,
       routes: stories.length,
       mended: mended.length,
       severed: stories.filter((story) => !pathNow(story)).length,
@@ -94,15 +96,8 @@ export class RouteFollower {
     };
   }
 
-  /** The route of the scenario's own traffic if that has changed, or else the one that has fared worst. */
-  #chooseExample(stories: readonly RouteStory[]): RouteStory | null {
-    const changed = stories.filter((story) => story.lostFor > 0 || !isSamePath(story.before, pathNow(story)));
-    const own = changed.find((story) => this.#carriesTraffic(story));
-    return own ?? changed.toSorted((a, b) => b.lostFor - a.lostFor)[0] ?? null;
-  }
-
   #carriesTraffic({ from, to }: RouteStory): boolean {
-    return from === this.#stream?.from && to === this.#stream.to;
+    return this.#streams.some((stream) => stream.from === from && stream.to === to);
   }
 
   #findNeighbours(): void {
@@ -134,6 +129,18 @@ export class RouteFollower {
     }
     return { nodes, links };
   }
+}
+
+/** Of the routes that have changed, the one that was broken for longest. */
+function findWorst(stories: readonly RouteStory[]): RouteStory | null {
+  const changed = stories.filter((story) => story.lostFor > 0 || !isSamePath(story.before, pathNow(story)));
+  return changed.toSorted((a, b) => b.lostFor - a.lostFor)[0] ?? null;
+}
+
+function countStreams(stories: readonly RouteStory[]): Rerouting['streams'] {
+  const intact = stories.filter(({ lostFor }) => lostFor === 0);
+  const moved = intact.filter((story) => pathNow(story) && !isSamePath(story.before, pathNow(story)));
+  return { all: stories.length, broken: stories.length - intact.length, moved: moved.length };
 }
 
 function tellStory(route: Followed, end: Place): RouteStory {

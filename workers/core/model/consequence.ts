@@ -48,8 +48,13 @@ export type RouteStory = {
 export type Rerouting = {
   /** One changed route, chosen as the best example to show the user; null if no route has changed. */
   readonly example: RouteStory | null;
-  /** Whether the changed route that is shown as the `example` is the one that the scenario's own traffic takes. */
+  /** Whether the changed route that is shown as the `example` is that of the scenario's only stream. */
   readonly carriesTraffic: boolean;
+  /**
+   * With several streams between running routers: how many were without a path for a time (`broken`), and how many of
+   * the others have changed their path (`moved`).
+   */
+  readonly streams: { readonly all: number; readonly broken: number; readonly moved: number } | null;
   /**
    * Counts of routes between running routers: all that were examined (`routes`), those that were broken for a time
    * (`mended`), and those left without a path (`severed`). In a large network only a sample is examined (`isSample`).
