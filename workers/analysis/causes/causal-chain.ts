@@ -18,7 +18,7 @@ function reasonOf(facts: Facts, event: number): number | null {
   if (loss) return facts.sourceOf(loss);
   const cause = facts.causeOf(event);
   const action = facts.actionOf(event);
-  if (action.kind !== 'timer' || cause === null || isBeat(facts, cause, event)) return cause;
+  if (!facts.isWait(event) || cause === null || isBeat(facts, cause, event)) return cause;
   return missedSince(facts, cause, event, action.node)?.event ?? cause;
 }
 

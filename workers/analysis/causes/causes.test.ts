@@ -152,3 +152,9 @@ test('a heartbeat is not sent because the last one to a dead server was lost', (
   const beat = events.findLast(({ node, input }) => node === 'S3' && input.kind === 'timer')!;
   expect(told(finish(new CausesReader(tape).why(beat.event, null)).happened)).toEqual(['timer']);
 });
+
+test('the time limit of a test is reached whether or not a packet was lost before it', () => {
+  const { tape, events } = tapeOf('maelstrom-lost-message', 4 * SECOND);
+  const limit = events.find(({ input }) => input.kind === 'timer' && input.timer === 'limit')!;
+  expect(told(finish(new CausesReader(tape).why(limit.event, null)).happened)).not.toContain('lost: cut');
+});

@@ -1,6 +1,7 @@
 /** What is kept of a tape so that one can go back on it from effect to cause. */
 import type { Effect, TapeEvent } from '../../core/model/event.ts';
 import type { DropReason, PacketId } from '../../core/model/packet.ts';
+import type { ProtocolEntry } from '../../core/model/protocol.ts';
 import type { LinkId, NodeId } from '../../core/model/topology.ts';
 
 /** A packet that did not arrive. */
@@ -42,9 +43,18 @@ export class Facts {
   readonly #carried = new Map<string, number>();
   /** Of notes, by their keys. */
   readonly #weights: ReadonlyMap<string, number>;
+  /** By protocol. */
+  readonly #fixedTimers: ReadonlyMap<string | null, readonly string[] | undefined>;
 
-  constructor(weights: ReadonlyMap<string, number>) {
-    this.#weights = weights;
+  constructor(registry: readonly ProtocolEntry[]) {
+    this.#weights = new Map(
+      registry.flatMap(({ view: { notes } }) =>
+        Object.keys(notes)
+          .sort()
+          .map((key) => [key, notes[key]!.weight] as const),
+      ),
+    );
+    this.#fixedTimers = new Map(registry.map(({ protocol, view }) => [protocol.name, view.fixedTimers]));
   }
 
   get events(): number {
@@ -115,6 +125,12 @@ export class Facts {
 
   actionOf(event: number): Action {
     return this.#actions[event] ?? nothing;
+  }
+
+  /** Whether an event is a timer that a message could have ended. */
+  isWait(event: number): boolean {
+    const { kind, process, name } = this.actionOf(event);
+    return kind === 'timer' && !this.#fixedTimers.get(process)?.includes(name);
   }
 
   /** Whether an event follows from another, over whatever came between. */

@@ -24,15 +24,7 @@ export class CausesReader {
   constructor(tape: Tape) {
     this.#tape = tape;
     const { setup } = tape;
-    this.#facts = new Facts(
-      new Map(
-        setup.registry.flatMap(({ view: { notes } }) =>
-          Object.keys(notes)
-            .sort()
-            .map((key) => [key, notes[key]!.weight] as const),
-        ),
-      ),
-    );
+    this.#facts = new Facts(setup.registry);
     // Nothing is judged on the way: the tape itself does that.
     this.#kernel = new Kernel({ ...setup, folds: 'none' });
   }

@@ -150,6 +150,8 @@ export interface ProtocolAppearance<Message, Request = Json> {
    * heartbeats and empty fetches. Nothing is skipped while all protocol layers are visible.
    */
   readonly stepsAtNotes?: true;
+  /** Timers that keep a schedule, which no message would have ended: "Why?" never blames a lost packet for them. */
+  readonly fixedTimers?: readonly string[];
   /** The page's drawer opens on the charts tab instead of the activity timeline. */
   readonly opensAtCharts?: true;
   /** The real system or standard that the protocol follows, with its version: `Kafka 4.0`. */

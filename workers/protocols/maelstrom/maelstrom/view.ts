@@ -28,6 +28,7 @@ export const maelstromAppearance: ProtocolAppearance<Message, NodeRequest> = {
   models: 'Maelstrom 0.2.4',
   fatalFaults: ['crash'],
   hidesLatency: true,
+  fixedTimers: ['operation', 'limit', 'recovery'],
   nodes: {
     program: { name: 'maelstrom.node.program', outline: 'circle' },
     'test-clients': { name: 'maelstrom.node.clients', outline: 'tag', setting: 'clients' },
