@@ -19,6 +19,7 @@ export function Figures({ session }: { readonly session: Session }): ReactNode {
   if (measures && windowOf(measures) === null) return null;
   const failed = failedPercent(measures);
   const count = countOf(measures);
+  const counted = count ? text(runtimeKey(`metric.${count.metric}.short`)) : '';
   return (
     <dl className="figures">
       <Figure
@@ -37,7 +38,8 @@ export function Figures({ session }: { readonly session: Session }): ReactNode {
       ) : null}
       {count ? (
         <Figure
-          long={text(runtimeKey(`metric.${count.metric}.short`))}
+          long={text('charts.so-far', { name: counted })}
+          short={counted}
           amount={{ number: formatCount(count.value), unit: '' }}
           className="small count"
         />

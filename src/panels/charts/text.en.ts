@@ -3,6 +3,7 @@ export const texts = {
   'charts.p99.long': 'p99 of answers, last {seconds} s',
   'charts.p99': 'p99',
   'charts.median': 'median',
+  'charts.so-far': '{name} so far',
   'charts.failed': 'failed',
   'charts.table': 'Table: {title}',
   'charts.capacity': 'share of capacity now',

@@ -3,6 +3,7 @@ export const texts = {
   'charts.p99.long': '最近 {seconds} s 内响应的 p99',
   'charts.p99': 'p99',
   'charts.median': '中位数',
+  'charts.so-far': '累计{name}',
   'charts.failed': '失败',
   'charts.table': '表格：{title}',
   'charts.capacity': '当前处理能力占比',

@@ -57,6 +57,8 @@ export class AccessibleNames {
       detail === 'compact' && !isShort && (distance === 0 || !this.appearance.isLookedAt(id))
         ? shortWord(badge)
         : value;
+    // A path begins with its node's name, and `1 1→0` would read as 11.
+    if (shown.startsWith(`${text}→`)) return { text: '', value: shown, block: null };
     return text || shown ? { text, value: shown, block: null } : null;
   }
 

@@ -237,7 +237,7 @@ export const texts = {
   'metric.utilisation': 'Utilisation of the servers',
   'metric.fairnessOfRequests': 'Fairness (Jain’s index of requests per server)',
   'metric.keysMoved': 'Keys that moved to another server',
-  'metric.keysMoved.short': 'key moves so far',
+  'metric.keysMoved.short': 'key moves',
   'balance.chart.waiting': 'Waiting at each server (peaks)',
   'balance.chart.latency': 'Latency of answers since the start',
   'balance.chart.shares': 'Share of requests',

@@ -218,7 +218,7 @@ export const texts = {
   'metric.utilisation': '服务器的利用率',
   'metric.fairnessOfRequests': '公平性（各服务器请求数的 Jain 指数）',
   'metric.keysMoved': '换了服务器的键',
-  'metric.keysMoved.short': '键的累计迁移次数',
+  'metric.keysMoved.short': '键迁移次数',
   'balance.chart.waiting': '各服务器上的等待数（峰值）',
   'balance.chart.latency': '自开始以来各响应的时延',
   'balance.chart.shares': '请求的份额',

@@ -70,9 +70,9 @@ export const texts = {
   'metric.stableOutcomes': '网络能够稳定下来的状态数',
   'rule.tells-everybody': '经过对等方和提供商的路径，只告诉客户',
   'setting.path-vector.aigp': '链路代价优先于 AS 路径长度（AIGP）',
-  'setting.path-vector.leaks': '泄漏路由的网络',
+  'setting.path-vector.leaks': '泄露路由的网络',
   'setting.path-vector.advertisementInterval': '两次更新的间隔',
   'setting.path-vector.destination': '显示的目的网络',
-  'setting.leaks."".short': '无泄漏',
-  'setting.leaks.short': '{value} 泄漏',
+  'setting.leaks."".short': '无泄露',
+  'setting.leaks.short': '{value} 泄露',
 } as const;
