@@ -16,7 +16,15 @@ import type { ProtocolEntry } from '../model/protocol.ts';
 import type { Scenario, WorkloadRequest } from '../model/scenario.ts';
 import { MILLISECOND, SECOND, TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import type { NodeId } from '../model/topology.ts';
-import { AccountDraft, isNamed, emptyAccount, type Account, type AccountRules } from '../model/work/account.ts';
+import {
+  AccountDraft,
+  destinationOf,
+  isNamed,
+  unroutedFor,
+  emptyAccount,
+  type Account,
+  type AccountRules,
+} from '../model/work/account.ts';
 import {
   computeFigures,
   mergeOutages,
@@ -174,6 +182,8 @@ export class AccountFold implements Fold<Kept> {
   }
 
   #nameOf(group: string): string {
+    const destination = destinationOf(group);
+    if (destination !== null) return unroutedFor(this.#nameOf(destination));
     return isNamed(group) ? (this.headline.groupName?.(this.#scenario, group) ?? group) : group;
   }
 }
@@ -238,11 +248,12 @@ export function reportWork(
   const highest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
   const overall = overallState(all);
   // Collects the counts for one named group of messages (such as a queue) from every protocol layer. The unnamed
-  // group ('') is added, because a message that no broker has routed yet may end up in any group.
+  // group ('') is added, because a message that no broker has routed yet may end up in any group, unless its
+  // destination is known.
   const partsOfGroup = (name: string): readonly GroupReading[] =>
     [own, ...below].flatMap(({ groups }) =>
       groups.some((group) => group.name === name)
-        ? groups.filter((group) => group.name === name || group.name === '')
+        ? groups.filter((group) => [name, unroutedFor(name), ''].includes(group.name))
         : [],
     );
   const names = [...new Set(all.groups.map(({ name }) => name))].filter(isNamed);

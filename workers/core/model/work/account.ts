@@ -28,7 +28,13 @@ import type { Allowance } from './usual-delay.ts';
  */
 export const FURTHER_COPIES = ' ';
 
-export const isNamed = (group: string): boolean => group !== '' && group !== FURTHER_COPIES;
+/** The place of messages that are not routed yet, but known to be for this group: they count towards it alone. */
+export const unroutedFor = (group: string): string => `\n${group}`;
+
+export const destinationOf = (group: string): string | null => (group.startsWith('\n') ? group.slice(1) : null);
+
+export const isNamed = (group: string): boolean =>
+  group !== '' && group !== FURTHER_COPIES && destinationOf(group) === null;
 
 /**
  * A request or message that has not finished. `client` is the node that waits for a request's answer; the request fails

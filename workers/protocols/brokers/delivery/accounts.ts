@@ -50,6 +50,8 @@ export interface Holdings<State = Json, Disk = Json, Message = Json> {
    * and of a program that drops all such messages (`dropped`).
    */
   readonly backlog?: { readonly grows: string; readonly dropped: string };
+  /** The groups to which a broker will route a message that is published in this event. */
+  meantFor?(name: CopyName, event: TapeEvent, worldView: WorldView): readonly string[];
   /** Whether a program answers a nack by doing its work again, which publishes a new message for the refused one. */
   retries?(origin: NodeId, worldView: WorldView): boolean;
   /** Whether the protocol writes `broker.supersede`. */

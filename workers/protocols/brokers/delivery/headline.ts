@@ -6,7 +6,7 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import { FURTHER_COPIES, type AccountDraft } from '../../../core/model/work/account.ts';
+import { FURTHER_COPIES, unroutedFor, type AccountDraft } from '../../../core/model/work/account.ts';
 import { emptyTable, tableDifferences, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import { keyOf, longestSetting } from '../../shared/folds/headline.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
@@ -58,11 +58,18 @@ function keysOf(name: CopyName): readonly string[] {
   return name.group === '' ? [copyKey(name), copyKey({ ...name, group: FURTHER_COPIES })] : [copyKey(name)];
 }
 
+/** A message that is not routed yet counts towards every group, unless it is known to be for one alone. */
+function unroutedGroupOf(name: CopyName, holdings: Holdings, { event, worldView }: Observed): string {
+  const groups = holdings.meantFor?.(name, event, worldView) ?? [];
+  return groups.length === 1 ? unroutedFor(groups[0]!) : '';
+}
+
 /** Enters the copies that a message has gained, and those that have ended without being handled. */
 function enterCopies(
   work: AccountDraft,
   dead: Memory['dead'],
   retried: readonly string[],
+  countedIn: (name: CopyName) => string,
   was?: UnhandledMessage,
   is?: UnhandledMessage,
 ): void {
@@ -75,7 +82,7 @@ function enterCopies(
     const [first, further] = keys;
     if (retried.includes(first!)) continue;
     const isNew = !was?.copies.some((copy) => copy.group === group) && !tableGet(dead, messageKey({ origin, number }));
-    if (isNew) work.send(first!, 1, group, publishedAt ?? undefined);
+    if (isNew) work.send(first!, 1, group || countedIn({ origin, number, group }), publishedAt ?? undefined);
     if (isNew && further) work.send(further, readers - 1, FURTHER_COPIES, publishedAt ?? undefined);
     for (const key of keys) {
       if (end === 'superseded') work.passOn(key);
@@ -164,7 +171,7 @@ export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
       const retried = withdrawRetried(work, holdings, observed);
       if (ledger.unhandled !== memory.ledger.unhandled) {
         tableDifferences(memory.ledger.unhandled, ledger.unhandled, (_key, was, is) =>
-          enterCopies(work, dead, retried, was, is),
+          enterCopies(work, dead, retried, (name) => unroutedGroupOf(name, holdings, observed), was, is),
         );
       }
       if (mayRemove(holdings, observed.event) || notesOf(observed.event, 'broker.skip').length > 0) {

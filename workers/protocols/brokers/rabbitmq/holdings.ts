@@ -1,4 +1,5 @@
 /** Where RabbitMQ's messages are, for the shared accounts. */
+import type { TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
@@ -6,12 +7,14 @@ import { tableValues } from '../../../core/util/table.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { commandsOnDisk } from '../../shared/layers/replicated-log.ts';
 import type { Holding, Holdings } from '../delivery/accounts.ts';
+import type { CopyName } from '../delivery/in-flight.ts';
 import { queueOnDisk } from './broker/broker.ts';
 import { isEntry } from './broker/cluster.ts';
 import { LOG } from './broker/quorum-queues.ts';
 import { acknowledgesAfterConfirm } from './clients/consumer.ts';
 import type { QueueRules } from './definitions/definitions.ts';
 import { rabbitmq } from './protocol.ts';
+import { queuesMeantFor } from './readers.ts';
 import type {
   BrokerDisk,
   BrokerState,
@@ -97,6 +100,17 @@ function inClient({ unsent, unconfirmed, line }: ClientState): readonly Holding[
   ];
 }
 
+/** A message that is published has left in this event, or is the last that waits for a connection. */
+function meantFor({ origin, number }: CopyName, { effects }: TapeEvent, worldView: WorldView): readonly string[] {
+  const [state, config] = [stateOf(rabbitmq, worldView, origin), configOf(rabbitmq, worldView, origin)];
+  if (!state || !config || state.role === 'broker') return [];
+  const sent = effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message as Message] : []));
+  const content = [state.unsent.at(-1)?.content, ...sent.filter((frame) => frame.kind === 'Publish')].find(
+    (each) => each?.number === number,
+  );
+  return content ? queuesMeantFor(content, config, configOf(rabbitmq, worldView, state.link.broker)) : [];
+}
+
 export const rabbitmqHoldings: Holdings<State, BrokerDisk | ClientDisk, Message> = {
   protocol: rabbitmq.name,
   inState: (state, node, worldView) => (state.role === 'broker' ? inBroker(state, node, worldView) : inClient(state)),
@@ -108,6 +122,7 @@ export const rabbitmqHoldings: Holdings<State, BrokerDisk | ClientDisk, Message>
       : [],
   inMessage: inFrame,
   elsewhere: inLog,
+  meantFor,
   retries(origin, worldView) {
     const config = configOf(rabbitmq, worldView, origin);
     return config !== undefined && config.consumers.includes(origin) && acknowledgesAfterConfirm(config);

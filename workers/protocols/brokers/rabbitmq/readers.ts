@@ -1,15 +1,14 @@
-/** The queues that a message is meant for. A producer does not know them; the tape needs their number for its counts. */
+/** The queues that a message is meant for. A producer does not know them; the counts need them. */
 import { definitionsOf, usualVhost, type Definitions } from './definitions/definitions.ts';
 import { withSelectedKeys } from './headers.ts';
 import { route } from './routing.ts';
-import type { Config, Content, Process } from './state.ts';
+import type { Config, Content } from './state.ts';
 
 const parsed = new WeakMap<Config, Definitions>();
 
-export function queuesMeantFor(self: Process, broker: string, content: Content): number {
-  const config = self.peerConfig?.(broker);
-  if (!config) return 0;
-  const definitions = parsed.get(config) ?? definitionsOf(config);
-  parsed.set(config, definitions);
-  return route(definitions, self.config.vhost || usualVhost(definitions), withSelectedKeys(content))?.length ?? 0;
+export function queuesMeantFor(content: Content, { vhost }: Config, broker: Config | undefined): readonly string[] {
+  if (!broker) return [];
+  const definitions = parsed.get(broker) ?? definitionsOf(broker);
+  parsed.set(broker, definitions);
+  return route(definitions, vhost || usualVhost(definitions), withSelectedKeys(content)) ?? [];
 }

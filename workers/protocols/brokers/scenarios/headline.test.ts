@@ -6,6 +6,7 @@ import { builtinScenarios, registry } from '../../registry.ts';
 import { notes, run } from '../../routing/testing/run.ts';
 import { topics } from './kafka/topics.ts';
 import { mqttShutdown } from './mqtt/shutdown.ts';
+import { memoryAlarm } from './rabbitmq/memory-alarm.ts';
 import { pipeline } from './rabbitmq/pipeline.ts';
 import { brokerRestart } from './rabbitmq/restart.ts';
 
@@ -63,4 +64,12 @@ test('a message on its way to the broker counts once for each subscriber', () =>
   );
   const { headline, groups } = kernel.folds.report(kernel.world)!;
   expect([headline, ...groups].map(({ pending }) => pending)).toEqual([2, 1, 1]);
+});
+
+test('a message that the broker has not read counts only for the queue that it is meant for', () => {
+  const { kernel } = run(memoryAlarm, memoryAlarm.horizon);
+  expect(kernel.folds.report(kernel.world, memoryAlarm.horizon)!.groups).toMatchObject([
+    { name: 'invoices', offered: 6, overdue: 1 },
+    { name: 'orders', offered: 30, overdue: 24 },
+  ]);
 });

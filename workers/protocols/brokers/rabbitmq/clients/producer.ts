@@ -27,7 +27,7 @@ export function publish(
     to: state.link.broker,
     bytes,
     sure: confirms,
-    readers: queuesMeantFor(self, state.link.broker, content),
+    readers: queuesMeantFor(content, self.config, self.peerConfig?.(state.link.broker)).length,
     ...(isOpen(state) ? keyed(draft.key) : { form: 'waiting' }),
   });
   self.persist({ number, produced: state.produced } satisfies ClientDisk);
