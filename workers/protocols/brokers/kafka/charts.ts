@@ -8,6 +8,7 @@ import type { Nanoseconds } from '../../../core/model/time.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { offsetKey } from './broker/offsets.ts';
 import { brokerAt, committedOffset, lagsIn, leaderAmong } from './checks.ts';
+import { isRegistered } from './metadata.ts';
 import { isInternal } from './topics.ts';
 import type { Partition } from './state.ts';
 
@@ -67,10 +68,11 @@ function warningOf(key: string, concerns: (partition: Partition, worldView: Worl
   };
 }
 
-export const leaderless = warningOf(
-  'kafka.warning.leaderless',
-  ({ leader }, worldView) => leader === null || !brokerAt(worldView, leader),
-);
+/** A restarted broker leads nothing until it is registered, whatever the metadata says. */
+export const leaderless = warningOf('kafka.warning.leaderless', ({ leader }, worldView) => {
+  const broker = leader !== null && brokerAt(worldView, leader);
+  return !broker || !isRegistered(broker);
+});
 export const underReplicated = warningOf(
   'kafka.warning.under-replicated',
   ({ isr, replicas }) => isr.length < replicas.length,

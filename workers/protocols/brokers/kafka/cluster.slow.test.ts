@@ -202,7 +202,9 @@ describe('the scenarios show what their texts say', () => {
   });
 
   test('pipeline: bills are lost unless the program flushes before it commits', () => {
-    expect(numbersHandled(played(pipeline), 'books').length).toBeLessThan(60);
+    const crashed = played(pipeline);
+    expect(counts(crashed, 'Lost', 'HandledAgain')).toEqual([9, 1]);
+    expect(numbersHandled(crashed, 'books')).toHaveLength(60 - 8);
     expect(numbersHandled(played(pipeline, { 'enable.auto.commit': false }), 'books')).toHaveLength(60);
   });
 

@@ -11,6 +11,7 @@ import { compaction } from './kafka/compaction.ts';
 import { deadLeader } from './kafka/dead-leader.ts';
 import { exactlyOnce } from './kafka/exactly-once.ts';
 import { replay } from './kafka/replay.ts';
+import { rollingRestart } from './kafka/rolling-restart.ts';
 import { topics } from './kafka/topics.ts';
 import { unclean } from './kafka/unclean.ts';
 import { sameJob } from './same-job.ts';
@@ -128,8 +129,11 @@ test('a commit that only a cut-off coordinator has does not lower the lag', () =
   expect(lagAt(4.9)).toBe(lagAt(4.2));
 });
 
-test('a partition whose leader is down is warned of', () => {
-  expect(readingOf(deadLeader, 6).warnings).toContainEqual({ key: 'kafka.warning.leaderless', args: { count: 1 } });
+test.each([
+  ['is down', deadLeader, 6],
+  ['has restarted and is not registered yet', rollingRestart, 9.08],
+])('a partition whose leader %s is warned of', (_what, scenario, seconds) => {
+  expect(readingOf(scenario, seconds).warnings).toContainEqual({ key: 'kafka.warning.leaderless', args: { count: 1 } });
 });
 
 test.each<[string, Scenario, JsonObject, number]>([

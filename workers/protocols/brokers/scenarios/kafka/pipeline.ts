@@ -9,13 +9,13 @@ export const pipeline = kafkaScenario({
     en: {
       title: 'Kafka pipeline: committed, but never written',
       watch:
-        'billing reads orders and writes bills, which wait up to 2 s for their batch (linger.ms). In A the automatic commit does not wait for them: billing crashes, the orders count as done, and their bills are lost. In B it flushes its producer and only then commits, so every order gets its bill.',
+        'billing reads orders and writes bills, which wait up to 2 s for their batch (linger.ms). In A the automatic commit does not wait for them: billing crashes, and nine bills are lost. Eight of their orders count as done; only the last is read again. In B it flushes its producer and only then commits, so every order gets its bill.',
       try: 'In A, stop billing gracefully instead of crashing it. Is a bill still lost?',
     },
     zh: {
       title: 'Kafka 流水线：提交了，却没写出去',
       watch:
-        'billing 读订单、写账单，账单最多要等 2 s 才凑成批次发出（linger.ms）。A 里自动提交不等账单：billing 一崩溃，订单算是处理过了，账单却丢了。B 里它先 flush 生产者再提交，每份订单都有账单。',
+        'billing 读订单、写账单，账单最多要等 2 s 才凑成批次发出（linger.ms）。A 里自动提交不等账单：billing 一崩溃，九张账单就丢了。其中八份订单已算处理过，只有最后一份会重读。B 里它先 flush 生产者再提交，每份订单都有账单。',
       try: '在 A 里把 billing 的崩溃换成正常停止。还会丢账单吗？',
     },
   },
