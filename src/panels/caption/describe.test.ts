@@ -12,6 +12,7 @@ import { slotsOf } from '../../base/i18n/markup.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { describe, describeNext, type CaptionContext } from './describe.ts';
+import { shownArgs } from './notes.ts';
 
 const chinese = await importAllTexts('zh');
 const protocols = ['link-state', 'dijkstra', 'probe'];
@@ -313,4 +314,24 @@ test('a note of the protocol goes before what is said of the input, and the heav
   expect(describe(event(3, { kind: 'timer', timer: 'step' }, { effects: notes }), scene).sentence.key).toBe(
     'dijkstra.settle.sentence',
   );
+});
+
+group('a lost message', () => {
+  test('is said to reach a receiver that is down, whether or not its link is known', () => {
+    const input: Input = { kind: 'drop', packet: 'a.1', reason: 'receiver-down', to: 'b' };
+    expect(said(input, { node: 'b' }).sentence).toBe('LSA reaches b, which is down, and is lost.');
+    expect(said(input, { node: 'c' }).sentence).toBe('LSA for b is lost, because a node on its path is down.');
+  });
+
+  test('of which only the id is known is called a packet', () => {
+    const next = describeNext(event(3, { kind: 'drop', packet: 'a.103', reason: 'connection', to: 'b' }), scene);
+    expect(translate(next.key, next.args)).toBe('Packet a.103 is lost');
+  });
+});
+
+test('a note may give a slot a value that is only shown', () => {
+  expect(shownArgs({ request: 470, requestShown: 'users/235', attempt: 1 })).toMatchObject({
+    request: 'users/235',
+    attempt: 1,
+  });
 });

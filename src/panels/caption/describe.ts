@@ -4,14 +4,14 @@ import type { AddressedIntervention, Intervention } from '../../../workers/core/
 import type { Json } from '../../../workers/core/util/json.ts';
 import { timeAtPosition } from '../../../workers/core/model/packet.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
-import { currentLanguage, hasText } from '../../base/i18n/text.ts';
+import { currentLanguage, hasText, translate } from '../../base/i18n/text.ts';
 import { formatBandwidth, formatBytes, formatDuration, formatInstant, formatPercent } from '../../base/i18n/format.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { messageName, appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame } from '../../run/state/types.ts';
 import { actionLabel, actionSentence, type Actor, type Sentence } from '../../run/interventions/sentences.ts';
 import { inputWeight } from './choose.ts';
-import { heaviestNote } from './notes.ts';
+import { heaviestNote, shownArgs } from './notes.ts';
 import { packetsOf } from './packets.ts';
 import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
 
@@ -42,7 +42,7 @@ export function describe(event: TapeEvent, scene: CaptionContext): EventDescript
   const args: NoteArgs = {
     node: event.node,
     ...(typeof packet === 'string' && { message: nameOf(packet, scene) }),
-    ...note.args,
+    ...shownArgs(note.args),
   };
   const whyKey = `${note.key}.why`;
   const why = hasText(whyKey) ? { key: whyKey, args } : plain.why;
@@ -184,9 +184,10 @@ function short(data: Json): string {
   return text.length <= SHORT ? text : `${text.slice(0, SHORT - 1)}…`;
 }
 
+/** A chunk does not know the messages that were waiting in a connection when it began. */
 function nameOf(packet: string, { chunk }: CaptionContext): string {
   const facts = packetsOf(chunk).get(packet);
-  return facts ? messageName(facts.message, facts.process) : packet;
+  return facts ? messageName(facts.message, facts.process) : translate('caption.packet', { packet });
 }
 
 /**
@@ -258,7 +259,7 @@ function carrier(event: TapeEvent, args: NoteArgs, scene: CaptionContext): Said 
 function dropped(event: TapeEvent, args: NoteArgs, scene: CaptionContext): Said {
   const { input } = event;
   if (input.kind !== 'drop') throw new Error('Only a drop is told as a drop');
-  const isAtReceiver = input.reason === 'receiver-down' && endsAt(input.link, input.to, scene);
+  const isAtReceiver = input.reason === 'receiver-down' && event.node === input.to;
   const sentence: Sentence = {
     key: isAtReceiver ? 'caption.drop.receiver-down.itself' : `caption.drop.${input.reason}`,
     args,
@@ -291,11 +292,6 @@ function dropped(event: TapeEvent, args: NoteArgs, scene: CaptionContext): Said 
     default:
       return { sentence, why: null };
   }
-}
-
-/** Whether a link leads to a packet's destination itself: then no router on the way is meant. */
-function endsAt(link: LinkId | undefined, to: NodeId, { frame }: CaptionContext): boolean {
-  return frame?.links.find(({ spec }) => spec.id === link)?.spec.ends.includes(to) ?? false;
 }
 
 function lossOn(link: LinkId | undefined, from: string | null, { frame }: CaptionContext): number | null {

@@ -49,6 +49,7 @@ export const texts = {
   'caption.link.down': '<n>{node}</n> notices that {link} is down: the carrier signal is gone.',
   'caption.link.cost': '<n>{node}</n> is told that {link} now costs {cost}.',
   'caption.link.why': '<v>detection</v>= <b>{delay}</b> after the link changed',
+  'caption.packet': 'Packet {packet}',
   'caption.hop': '<n>{node}</n> forwards {message} towards <n>{to}</n>, according to its forwarding table.',
   'caption.hop.why': '<v>TTL</v>= <b>{ttl}</b> {ttl:hop|hops} left',
   'caption.try.set': 'Set {setting} to {value}',

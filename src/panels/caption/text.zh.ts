@@ -47,6 +47,7 @@ export const texts = {
   'caption.link.down': '<n>{node}</n> 发现 {link} 断了：载波信号消失。',
   'caption.link.cost': '<n>{node}</n> 得知 {link} 的代价现在是 {cost}。',
   'caption.link.why': '<v>检测用时</v>= 链路变化之后 <b>{delay}</b>',
+  'caption.packet': '数据包 {packet}',
   'caption.hop': '<n>{node}</n> 根据转发表，转发发往 <n>{to}</n> 的 {message}。',
   'caption.hop.why': '<v>TTL</v>= 还剩 <b>{ttl}</b> 跳',
   'caption.try.set': '把“{setting}”设为 {value}',

@@ -121,6 +121,7 @@ export type Effect<Message = Json> =
 
 /**
  * The arguments of a note (a protocol's log message) or other message: flat values for the placeholders of its text.
+ * A caption shows `<slot>Shown`, where a note has it, in the place of `<slot>`.
  */
 export type NoteArgs = { readonly [slot: string]: string | number | boolean | null | readonly (string | null)[] };
 

@@ -61,3 +61,20 @@ test('a retry budget of 0 is no budget, at a balancer as at a service', () => {
   expect(failed(0)).toBe(0);
   expect(failed(0.01)).toBeGreaterThan(100);
 });
+
+test('a balancer names a request by its trace, as the other parts do', () => {
+  const { notes } = run(
+    {
+      users: { is: 'clients', rate: 10, calls: ['lb'] },
+      lb: { is: 'balancer', calls: ['api'] },
+      api: { is: 'service' },
+    },
+    { seconds: 1, ideal: true },
+    ['balance.pick'],
+  );
+  expect(
+    notes('balance.pick')
+      .slice(0, 2)
+      .map((note) => note['requestShown']),
+  ).toEqual(['users/1', 'users/2']);
+});

@@ -8,6 +8,7 @@ import { numberMapFirst, numberMapRemove, numberMapSet } from '../../../../core/
 import { balancerWith, knownWith } from '../copies.ts';
 import type { Backlog, BalancerConfig, BalancerState, Known, Message, PendingRetry, Timer } from '../state.ts';
 import { serverHasRoom } from './available.ts';
+import { traced } from './traced.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
@@ -31,7 +32,7 @@ export function addToBacklog(self: Process, state: BalancerState, asked: Pending
   const backlog = numberMapSet(backlogFor(state, server), place, { asked, place, at: self.now });
   const args = { node: self.id, client: asked.client, request: asked.request, waiting: backlog.size };
   const target = self.config.servers[server];
-  self.note('balance.backlog', target === undefined ? args : { ...args, form: 'server', target });
+  self.note('balance.backlog', traced(target === undefined ? args : { ...args, form: 'server', target }, asked));
   const after = withBacklog(balancerWith(state, { streams: place }), server, backlog);
   planBacklogTimeout(self, after);
   return after;

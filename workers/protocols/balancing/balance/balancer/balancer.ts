@@ -28,6 +28,7 @@ import { checkAll, checkAnswered, checkFailed, checkOne, knowsNothing, planCheck
 import { recordServerResult, planSweep, sweepOutliers } from './outliers.ts';
 import { reconfigureKeyAssignment, startKeyAssignment } from './key-assignment.ts';
 import type { PendingRetry, BalancerState, BalancerConfig, Message, Timer, ForwardedRequest } from '../state.ts';
+import { traced } from './traced.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
@@ -184,7 +185,7 @@ function expireBacklogs(self: Process, state: BalancerState): BalancerState {
   for (let next; (next = nextBacklogTimeout(self.config, after)) && next.due <= self.now;) {
     const { asked, rest } = takeFromBacklog(after, next.from);
     const { client, request } = asked;
-    self.note('balance.expire', { node: self.id, client, request, waited: next.limit / MILLISECOND });
+    self.note('balance.expire', traced({ node: self.id, client, request, waited: next.limit / MILLISECOND }, asked));
     after = replyToClient(self, rest, asked, 503, '', 0);
   }
   planBacklogTimeout(self, after);
@@ -196,7 +197,10 @@ function overdue(self: Process, state: BalancerState): BalancerState {
   const giveUp = (before: BalancerState, asked: ForwardedRequest): BalancerState => {
     const { client, request, attempt, server, at } = asked;
     const waited = (self.now - at) / MILLISECOND;
-    self.note('balance.timeout', { node: self.id, client, request, attempt, server, target: servers[server]!, waited });
+    self.note(
+      'balance.timeout',
+      traced({ node: self.id, client, request, attempt, server, target: servers[server]!, waited }, asked),
+    );
     return failedWithoutResponse(self, before, asked, 'timeout');
   };
   return timeOutCalls(self, attemptTimeout, state, ({ underway }) => underway, giveUp);
@@ -230,7 +234,10 @@ function endedBadly(
   const { like, servers, ejectAfter: limit } = self.config;
   const { client, request, server } = asked;
   const [target, status] = [servers[server]!, ownStatuses[like][failure]];
-  self.note('balance.bad', { node: self.id, client, request, server, target, status, limit, form: failure });
+  self.note(
+    'balance.bad',
+    traced({ node: self.id, client, request, server, target, status, limit, form: failure }, asked),
+  );
   return failedWithoutResponse(self, state, asked, failure);
 }
 
@@ -290,15 +297,21 @@ function answered(
   const last = state.servers[underway.server]!;
   const known = self.config.reports && queue !== last.queue ? knownWith(last, { queue }) : last;
   if (status >= 500) {
-    self.note('balance.bad', {
-      node: self.id,
-      client,
-      request,
-      server: underway.server,
-      target: server,
-      status,
-      limit: self.config.ejectAfter,
-    });
+    self.note(
+      'balance.bad',
+      traced(
+        {
+          node: self.id,
+          client,
+          request,
+          server: underway.server,
+          target: server,
+          status,
+          limit: self.config.ejectAfter,
+        },
+        underway,
+      ),
+    );
   }
   const isError = status >= 500 && !self.bug('errors-ignored');
   const after = recordServerResult(self, settled(self, state, underway, known), underway.server, isError);

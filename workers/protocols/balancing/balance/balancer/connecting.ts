@@ -5,6 +5,7 @@
 import type { Handshake, Self } from '../../../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { BalancerConfig, ForwardedRequest, Message, Timer } from '../state.ts';
+import { traced } from './traced.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
@@ -27,7 +28,10 @@ export function connectLimit({ connectTimeout }: BalancerConfig): Nanoseconds {
 export function beginConnecting(self: Process, forwarded: ForwardedRequest): void {
   const { client, request, server } = forwarded;
   const seconds = connectLimit(self.config) / SECOND;
-  self.note('balance.connect', { node: self.id, client, request, target: self.config.servers[server]!, seconds });
+  self.note(
+    'balance.connect',
+    traced({ node: self.id, client, request, target: self.config.servers[server]!, seconds }, forwarded),
+  );
   planHandshake(self, forwarded);
 }
 

@@ -26,6 +26,7 @@ import type {
   Status,
   Timer,
 } from '../state.ts';
+import { traced } from './traced.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
@@ -36,7 +37,10 @@ export function admitByTokenBucket(self: Process, state: BalancerState, asked: P
   const { bucket, granted } = takeToken(state.bucket, self.now, rateLimit, rateBurst);
   const after = { ...state, bucket };
   if (granted) return dispatchRequest(self, after, asked);
-  self.note('balance.limit', { node: self.id, client: asked.client, request: asked.request, limit: rateLimit });
+  self.note(
+    'balance.limit',
+    traced({ node: self.id, client: asked.client, request: asked.request, limit: rateLimit }, asked),
+  );
   return replyToClient(self, after, asked, 429, '', 0);
 }
 
@@ -54,10 +58,16 @@ export function dispatchRequest(self: Process, state: BalancerState, asked: Pend
   const { client, request } = asked;
   const waiting = state.waiting.size;
   if (waiting >= pendingMax) {
-    self.note('balance.overflow', { node: self.id, client, request, underway: state.underway.size, waiting });
+    self.note(
+      'balance.overflow',
+      traced({ node: self.id, client, request, underway: state.underway.size, waiting }, asked),
+    );
     return replyToClient(self, state, asked, 503, '', 0);
   }
-  self.note('balance.wait', { node: self.id, client, request, underway: state.underway.size, waiting: waiting + 1 });
+  self.note(
+    'balance.wait',
+    traced({ node: self.id, client, request, underway: state.underway.size, waiting: waiting + 1 }, asked),
+  );
   const streams = state.streams + 1;
   return { ...state, streams, waiting: enqueue(state.waiting, 'FIFO', asked, streams, 0) };
 }
@@ -195,15 +205,21 @@ function refuseForNoServer(
   asked: PendingRetry,
   candidates: number,
 ): BalancerState {
-  self.note('balance.nobody', {
-    node: self.id,
-    client: asked.client,
-    request: asked.request,
-    out: state.servers.length - candidates,
-    servers: state.servers.length,
-    threshold: self.config.panicThreshold,
-    ...(self.config.panicThreshold === 0 && { form: 'plain' }),
-  });
+  self.note(
+    'balance.nobody',
+    traced(
+      {
+        node: self.id,
+        client: asked.client,
+        request: asked.request,
+        out: state.servers.length - candidates,
+        servers: state.servers.length,
+        threshold: self.config.panicThreshold,
+        ...(self.config.panicThreshold === 0 && { form: 'plain' }),
+      },
+      asked,
+    ),
+  );
   return replyToClient(
     self,
     { ...state, chosen: { to: null, among: [] } },
@@ -217,7 +233,7 @@ function refuseForNoServer(
 function notePick(
   self: Process,
   state: BalancerState,
-  { client, request, attempt, key }: PendingRetry,
+  { client, request, attempt, key, context }: PendingRetry,
   { server, why, how: instead }: Chosen,
 ): void {
   const { config } = self;
@@ -227,7 +243,7 @@ function notePick(
   if (why.after) arithmetic.push(why.after);
   const how = instead ?? state.policy;
   const args = { node: self.id, client, request, attempt, key, server, target, policy: config.policy, how, arithmetic };
-  self.note('balance.pick', instead ? { ...args, form: instead } : args);
+  self.note('balance.pick', traced(instead ? { ...args, form: instead } : args, { context }));
 }
 
 /** The servers that a sampling policy, such as power of two choices, considered and did not choose. */
@@ -267,7 +283,7 @@ export function replyToClient(
   bytes = 0,
 ): BalancerState {
   const args = { node: self.id, client, request, status, attempt, target: server };
-  self.note('balance.reply', status === 200 ? args : { ...args, form: 'failed' });
+  self.note('balance.reply', traced(status === 200 ? args : { ...args, form: 'failed' }, { context }));
   self.send(context?.via ?? client, {
     kind: 'Response',
     client,

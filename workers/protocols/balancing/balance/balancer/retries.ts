@@ -17,6 +17,7 @@ import type {
 import { goesByKey } from './choosing.ts';
 import { countAttempt } from './fails.ts';
 import { dispatchRequest, replyToClient } from './forwarding.ts';
+import { traced } from './traced.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
@@ -57,30 +58,36 @@ export function failedAt(self: Process, before: BalancerState, asked: ForwardedR
   const state = countAttempt(self, before, asked.server, rule === null || !isResponse);
   if (rule !== null) {
     const args = { node: self.id, client, request, target, status, attempts, form: rule };
-    if (attempts > 1) self.note('balance.final', args);
+    if (attempts > 1) self.note('balance.final', traced(args, asked));
     return replyToClient(self, state, asked, status, target, queue);
   }
   const retries = state.retrying + state.again.length;
   const load = { attempt, retrying: retries, others: state.underway.size + state.waiting.size };
   const { isAllowed, allowed, delay } = judgeRetry(self, config, load, ['back-off', client, request, attempt]);
   if (!isAllowed && !self.bug('no-retry-budget')) {
-    self.note('balance.budget', { node: self.id, client, request, retries, allowed });
+    self.note('balance.budget', traced({ node: self.id, client, request, retries, allowed }, asked));
     return replyToClient(self, state, asked, status, target, queue);
   }
   const again = retryFor(self, state, asked, failure, delay);
-  self.note('balance.retry', {
-    node: self.id,
-    client,
-    request,
-    attempt: attempt + 1,
-    attempts,
-    target,
-    status,
-    delay: (again.due - self.now) / MILLISECOND,
-    retries: retries + 1,
-    allowed: allowed === Infinity ? '∞' : allowed,
-    ...(config.like !== 'generic' && { form: isResponse ? 'status' : failure }),
-  });
+  self.note(
+    'balance.retry',
+    traced(
+      {
+        node: self.id,
+        client,
+        request,
+        attempt: attempt + 1,
+        attempts,
+        target,
+        status,
+        delay: (again.due - self.now) / MILLISECOND,
+        retries: retries + 1,
+        allowed: allowed === Infinity ? '∞' : allowed,
+        ...(config.like !== 'generic' && { form: isResponse ? 'status' : failure }),
+      },
+      asked,
+    ),
+  );
   return withRetry(self, state, again);
 }
 
