@@ -5,6 +5,7 @@ import { glyphRadius, type Detail } from '../layout/detail.ts';
 import {
   bowedCurve,
   loopCurve,
+  nearestOn,
   rimPoint,
   straightCurve,
   textWidth,
@@ -151,7 +152,7 @@ export class Scene {
   }
 
   private curveOf(link: LinkMark): Curve {
-    return this.lanes?.curveOf(link) ?? curveOf(link);
+    return this.lanes?.curveOf(link) ?? curveOf(link, link.lane * LANE || detourOf(link, this.nodes));
   }
 
   private placeNode(node: NodeMark, camera: Transform): void {
@@ -192,15 +193,30 @@ function marksOf(links: readonly LinkSpec[], nodes: ReadonlyMap<NodeId, NodeMark
   });
 }
 
-function curveOf({ ends: [a, b], lane }: LinkMark): Curve {
+/** The bows that a client's link tries, the slightest first (px). */
+const DETOURS = [0, 8, -8, 16, -16, 24, -24, 32, -32, 40, -40, 48, -48];
+
+/** The bow that takes a client's link past the servers in its way. Behind one, it would seem to end there. */
+function detourOf(link: LinkMark, nodes: readonly NodeMark[]): number {
+  if (nodes.length > SOME || !link.ends.some(({ outline }) => outline === 'circle')) return 0;
+  const servers = nodes.filter((node) => node.outline === 'disc' && !link.ends.includes(node));
+  return (
+    DETOURS.find((bow) => {
+      const curve = curveOf(link, bow);
+      return servers.every(({ box }) => nearestOn(curve, box).distance >= box.halfWidth);
+    }) ?? 0
+  );
+}
+
+function curveOf({ ends: [a, b], lane }: LinkMark, bow: number): Curve {
   if (a === b) return loopCurve(a.box, a.box.halfHeight, 26 + lane * 12);
-  const aside = lane === 0 ? null : bowedCurve(a.box, b.box, lane * LANE);
+  const aside = bow === 0 ? null : bowedCurve(a.box, b.box, bow);
   const from = rimPoint(a.box, aside?.first ?? b.box, a.round);
   const to = rimPoint(b.box, aside?.second ?? a.box, b.round);
   const forward = (to.x - from.x) * (b.box.x - a.box.x) + (to.y - from.y) * (b.box.y - a.box.y);
   // Nodes that lie on each other: their rims have changed sides.
   if (forward <= 0) return straightCurve(a.box, b.box);
-  return aside ? bowedCurve(from, to, lane * LANE) : straightCurve(from, to);
+  return aside ? bowedCurve(from, to, bow) : straightCurve(from, to);
 }
 
 /** Room for the ring around a disc, with a gap to the links (px). */
