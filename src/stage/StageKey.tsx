@@ -116,6 +116,7 @@ export function StageKey({
       {badgeKeysOf(session).map((key) => (
         <span key={key}>{text(key)}</span>
       ))}
+      <PastQuorumKey session={session} />
       {lines
         .filter((line) => !cluster || !isReply(line))
         .map((line) => (
@@ -156,6 +157,14 @@ export function StageKey({
 function badgeKeysOf(session: Session): readonly RuntimeKey[] {
   const { processes } = session.store.getState().info.scenario;
   return [...new Set(processes.map(({ protocol }) => `${protocol}.badge`))].filter(hasText);
+}
+
+function PastQuorumKey({ session }: Pick<Props, 'session'>): ReactNode {
+  const text = useText();
+  const isDrawn = useFrame(session)?.nodes.some(
+    ({ up, processes }) => up && processes.some(({ view }) => view.isQuorumPast),
+  );
+  return isDrawn ? <span>{text('stage.key.past-quorum')}</span> : null;
 }
 
 /** @returns an end to it */

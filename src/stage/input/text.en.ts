@@ -30,6 +30,7 @@ export const texts = {
   'stage.key.fewer': 'fewer symbols',
   'stage.key.reply': 'hollow: reply',
   'stage.key.ring': 'timer running out',
+  'stage.key.past-quorum': 'faint outline: past majority',
   'stage.key.snapshot': 'entries in a snapshot',
   'stage.key.strip': 'committed; digits: term, ballot or view',
   'stage.key.watch': 'watch',

@@ -30,6 +30,7 @@ export const texts = {
   'stage.key.fewer': '收起图例',
   'stage.key.reply': '空心：应答',
   'stage.key.ring': '定时器的剩余时间',
+  'stage.key.past-quorum': '浅色轮廓：先前轮次的多数派',
   'stage.key.snapshot': '已并入快照的条目',
   'stage.key.strip': '已提交；数字是任期、轮次或视图',
   'stage.key.watch': '监视',

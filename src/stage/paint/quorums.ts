@@ -20,13 +20,18 @@ const CHIPS = 50;
 const INSIDE = 24;
 
 /** `name`: what is written beside the outline. */
-type Quorum = { readonly of: string; readonly members: readonly NodeId[]; readonly name?: string };
+type Quorum = {
+  readonly of: string;
+  readonly members: readonly NodeId[];
+  readonly name?: string;
+  readonly isPast?: boolean;
+};
 
 /** Who has been answered, and by whom; one answer makes no set. */
 function quorumsIn(frame: Frame): readonly Quorum[] {
   return frame.nodes.flatMap(({ spec, up, processes }) =>
-    processes.flatMap(({ view: { quorum = [] } }) =>
-      up && quorum.length > 1 ? [{ of: spec.id, members: quorum }] : [],
+    processes.flatMap(({ view: { quorum = [], isQuorumPast = false } }) =>
+      up && quorum.length > 1 ? [{ of: spec.id, members: quorum, isPast: isQuorumPast }] : [],
     ),
   );
 }
@@ -87,13 +92,13 @@ export function mountQuorums(svg: SVGSVGElement): DrawnLayer {
   let written = '';
   return {
     draw(scene, frame) {
-      const shapes = [...quorumsIn(frame), ...groupsIn(frame)].flatMap(({ of, members, name }) => {
+      const shapes = [...quorumsIn(frame), ...groupsIn(frame)].flatMap(({ of, members, name, isPast = false }) => {
         const marks = members.flatMap((member) => scene.node(member) ?? []);
         if (marks.length < 2) return [];
         const distance =
           Math.max(...marks.map(({ box }) => box.halfWidth)) + (name === undefined ? MARGIN.quorum : MARGIN.group);
         const places = marks.map(({ box }) => box);
-        return [{ of, path: outlineAround(places, distance), name: name ?? '', at: nameAt(places, distance) }];
+        return [{ of, isPast, path: outlineAround(places, distance), name: name ?? '', at: nameAt(places, distance) }];
       });
       const next = JSON.stringify(shapes);
       if (next === written) return;
@@ -103,6 +108,7 @@ export function mountQuorums(svg: SVGSVGElement): DrawnLayer {
         .data(shapes, ({ of }) => of)
         .join('path')
         .attr('class', (_shape, at) => (at % 2 === 0 ? 'quorum' : 'quorum other'))
+        .classed('past', ({ isPast }) => isPast)
         .attr('d', ({ path }) => path);
       group
         .selectAll<SVGTextElement, (typeof shapes)[number]>('text')

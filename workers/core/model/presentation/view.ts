@@ -63,6 +63,8 @@ export type View = {
   readonly watches?: NodeId;
   /** The nodes that have answered the process's current round of requests. The page draws an outline around them. */
   readonly quorum?: readonly NodeId[];
+  /** `quorum` is the majority of an earlier round, since the current round has none yet. Its outline is faint. */
+  readonly isQuorumPast?: boolean;
   /** The named groups to which the node belongs, such as OSPF areas. The page draws an outline around each group. */
   readonly groups?: readonly TextRef[];
   /** Labels for the node's links that say what each neighbour is to it, such as "customer" or "provider". */

@@ -49,6 +49,7 @@ function project(state: State): View {
     ...(says && { says }),
     ...(isInBallot(state) && {
       quorum: state.majority.length > 0 ? state.majority : state.promises.map(({ from }) => from),
+      isQuorumPast: state.promises.length < state.majority.length,
     }),
     numbers: { ballot: state.ballot, accepted: state.accepted?.ballot ?? 0 },
   };

@@ -227,6 +227,16 @@ test('a proposer that has promised a higher ballot does not seem to propose in i
   ]);
 });
 
+test('a proposer that tries again shows the majority of its previous ballot as past, until it has a new one', () => {
+  const viewAt = (ms: number): unknown =>
+    paxosView.project(stateOf(run(twoProposersNoDecision, ms * MILLISECOND), 'S1'));
+  expect([1100, 1150, 1240].map(viewAt)).toMatchObject([
+    { badge: 'B2', quorum: ['S3', 'S4'], isQuorumPast: false },
+    { badge: 'B4', quorum: ['S3', 'S4'], isQuorumPast: true },
+    { badge: 'B4', quorum: ['S3', 'S4'], isQuorumPast: false },
+  ]);
+});
+
 test('a reply to a proposer that has restarted is not called late', () => {
   const faults = [
     at(20 * MILLISECOND, { kind: 'crash', node: 'S1' }),
