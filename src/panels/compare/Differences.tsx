@@ -7,7 +7,7 @@ import { labelChange } from '../settings/labels.ts';
 import type { Session } from '../../run/state/types.ts';
 import { differingSettings, differingParameters, parameterValues } from '../../run/settings/compared.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
-import { shortly } from '../settings/run-name.ts';
+import { shortly, withMeaningOfZero } from '../settings/run-name.ts';
 import { currentValues, ownActions, useRunName } from '../settings/RunLabel.tsx';
 import { useOriginal } from '../settings/useOriginal.ts';
 
@@ -71,7 +71,9 @@ function DifferingParameters({ session, other }: Props): ReactNode {
     const isInName = [value, `${setting} ${value}`, `${setting}=${value}`].some(
       (way) => way.toLowerCase() === name.toLowerCase(),
     );
-    return isInName ? null : <Difference key={parameter.name} name={setting} value={value} />;
+    return isInName ? null : (
+      <Difference key={parameter.name} name={setting} value={withMeaningOfZero(label.setting, value)} />
+    );
   });
 }
 

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { builtinScenarios } from '../../../workers/protocols/registry.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { parameterValues } from '../../run/settings/compared.ts';
-import { runName, shortly } from './run-name.ts';
+import { runName, shortly, withMeaningOfZero } from './run-name.ts';
 
 const compared = builtinScenarios.filter(({ opening }) => opening.beside);
 
@@ -33,4 +33,15 @@ test('the runs of every comparison have two different names', () => {
 test('a name loses its explanation, and a value such as JSON keeps its colons', () => {
   expect(['Tree: no loops', 'Timeout (ms)', '生成树：没有环'].map(shortly)).toEqual(['Tree', 'Timeout', '生成树']);
   expect(shortly('{"sku":"tea"}')).toBe('{"sku":"tea"}');
+});
+
+test.each([
+  ['timeout for replicas (0: none)', '0', '0 (none)'],
+  ['timeout for replicas (0: none)', '400 ms', '400 ms'],
+  ['delivery limit (0: the default; −1: none)', '0', '0 (the default)'],
+  ['等待副本的超时（0：不超时）', '0', '0 (不超时)'],
+  ['队列最大长度（0 为不限）', '0', '0 (不限)'],
+  ['retries', '0', '0'],
+])('beside the short name of “%s”, the value %s is written %s', (setting, value, written) => {
+  expect(withMeaningOfZero(setting, value)).toBe(written);
 });

@@ -19,6 +19,12 @@ export function shortly(name: string): string {
   return name.split(/: |[：(（]/)[0]!.trim();
 }
 
+/** A value of 0 with the meaning that its setting's name gives it in brackets: a bare "timeout 0" would read as "at once". */
+export function withMeaningOfZero(setting: string, value: string): string {
+  const meaning = value === '0' ? /[(（]0(?:: |：| 为| 表示)([^;，)）]+)/.exec(setting)?.[1] : undefined;
+  return meaning ? `0 (${meaning})` : value;
+}
+
 /**
  * A run's name, from the first parameter in which the runs differ; a policy comes before all others.
  * @param values of the run's parameters, and of the other run's

@@ -101,13 +101,13 @@ export const semiSynchronous = replicationScenario({
     en: {
       title: 'Semi-sync replication: how long to wait?',
       watch:
-        'The primary confirms a write when one replica has it. In A it waits for ever: after the cut the shop gets no answer, and nothing is lost. In B it gives up after 400 ms, confirms alone, and loses writes.',
+        'The primary confirms a write when one replica has it. In A it waits for ever: during the cut the shop gets no answer, and no confirmed write is lost. In B it gives up after 400 ms, confirms alone, and loses writes.',
       try: 'Make A asynchronous: the shop never waits for a replica, and now A loses writes too.',
     },
     zh: {
       title: '半同步复制：等从库要等多久？',
       watch:
-        '有一个副本收到写入后，主库才确认。A 中主库一直等：切断后 shop 得不到答复，但不会丢失写入。B 中主库等 400 ms 就放弃，直接确认，结果丢了写入。',
+        '有一个副本收到写入后，主库才确认。A 中主库一直等：断开期间 shop 得不到答复，但已确认的写入不会丢。B 中主库等 400 ms 就放弃，直接确认，结果丢了写入。',
       try: '把 A 改为异步：shop 不再等副本，这下 A 也会丢写入。',
     },
   },

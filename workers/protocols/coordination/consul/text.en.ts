@@ -90,7 +90,7 @@ export const texts = {
   'consul.chart.believe_one': '{nodes} believes that it holds the lock',
   'consul.chart.believe_other': '{nodes} believe that they hold the lock',
   'consul.chart.delay':
-    'A holder’s session ended at {ended} s. The lock-delay bars a new holder until {ended} + {delay} = <b>{free} s</b>.',
+    'A holder’s session ended at {ended} s. With the lock-delay, the earliest time for a new holder: {ended} + {delay} = <b>{free} s</b>.',
   'consul.panel.catalogue': 'Catalogue',
   'consul.panel.index': 'index {index}',
   'consul.panel.locks': 'Locks',
