@@ -29,7 +29,7 @@ test(
     const strip = page.getByRole('region', { name: 'Live metrics' });
     const [state, reliability] = [/^State/, /^Reliability/].map((name) => strip.getByRole('button', { name }));
     await expect(state!).toContainText('Stalled since 11 s');
-    await expect(reliability!).toContainText(/last 0.9–1 s\s*0%/);
+    await expect(reliability!).toContainText(/last ~1 s\s*0%/);
     await goTo(page, '50 s');
     await expect(state!).toContainText(/Healthy\s*outage from 11 s to 35.2 s/);
     await expect(reliability!).toContainText(/100%\s*so far 5\d(\.\d)?%/);

@@ -169,12 +169,6 @@ function metricFigure(id: string, metric: string, text: Translate): Figure {
   };
 }
 
-/** The window's start moves in steps of a tenth, so its length varies. */
-function lastWindow(window: number, text: Translate): string {
-  const shortest = (0.9 * window) / (window < SECOND ? MILLISECOND : SECOND);
-  return text('headline.last', { shortest: formatNumber(shortest, 3), window: formatDuration(window) });
-}
-
 /** @param readings of each run, at the playhead */
 export function figuresOf(
   subject: HeadlineSubject,
@@ -183,7 +177,8 @@ export function figuresOf(
 ): readonly Figure[] {
   const { unit, keyMetric, idleMetrics, window } = subject;
   const isEarly = readings.every(({ time }) => time < window);
-  const period = isEarly ? text('headline.from-start') : lastWindow(window, text);
+  // The window's start moves in steps of a tenth, so its length varies.
+  const period = isEarly ? text('headline.from-start') : text('headline.last', { window: formatDuration(window) });
   const hasWaits = unit !== 'packets' && readings.some(({ failed, overdue }) => failed + overdue > 0);
   const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
   // A follower's refusal is only a redirection.

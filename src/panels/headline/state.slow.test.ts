@@ -94,7 +94,7 @@ test('nodes that have decided differently await no outcome', () => {
     return verdictOf(folds.report(world, time)!, { outages: [], hasErrors: false }, folds.subject, translate).detail;
   };
   expect(detailAt(0.1 * SECOND)).toMatch(/^outcome awaited/);
-  expect(detailAt(SECOND)).toBe('no agreed outcome');
+  expect(detailAt(SECOND)).toBe('no outcome that all know');
 });
 
 test('a run that loses confirmed writes is not healthy', () => {
@@ -174,7 +174,7 @@ test('the delay names its period, and says when it holds the waits of unfinished
     return figuresOf(folds.subject, [folds.headline(world, time)!], translate)[0]!.period.replaceAll(/\s/gu, ' ');
   };
   expect(periodAt(0.2 * SECOND)).toBe('since the start');
-  expect(periodAt(20 * SECOND)).toBe('last 0.9–1 s, incl. overdue and timeouts');
+  expect(periodAt(20 * SECOND)).toBe('last ~1 s, incl. overdue and timeouts');
 });
 
 test('the time to the last route change says from when it counts', () => {
