@@ -30,5 +30,5 @@ export const texts = {
   'leadership.latency.sum': '<v>from proposal to commit</v>: p50 <b>{median}</b>, p99 <b>{p99} ms</b>; n = {entries}',
   'leadership.percentile': 'commit latency, p{percent}',
   'leadership.first': 'first command committed at',
-  'leadership.pause': 'longest gap up to the last commit',
+  'leadership.pause': 'longest gap up to the last command',
 } as const;

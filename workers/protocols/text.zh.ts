@@ -30,5 +30,5 @@ export const texts = {
   'leadership.latency.sum': '<v>从提议到提交</v>，共 {entries} 条：p50 <b>{median}</b>，p99 <b>{p99} ms</b>',
   'leadership.percentile': '提交时延 p{percent}',
   'leadership.first': '第一条命令提交于',
-  'leadership.pause': '截至上次提交的最长间隔',
+  'leadership.pause': '截至上一条命令的最长间隔',
 } as const;

@@ -40,7 +40,7 @@ export const texts = {
   'multi-primary.says.time': 'timestamp {time} s',
   'multi-primary.says.version': 'from {node}',
   'multi-primary.says.items': '{count} {count:item|items}',
-  'multi-primary.cell.works': 'item not known to have reached all databases',
+  'multi-primary.cell.works': 'item not known to be in all databases',
   'multi-primary.cell.waits': 'item whose addition has reached all',
   'multi-primary.cell.over': 'item lost in the last conflict',
   'multi-primary.panel.client': 'Client',

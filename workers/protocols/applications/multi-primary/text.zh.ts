@@ -36,7 +36,7 @@ export const texts = {
   'multi-primary.says.time': '时间戳 {time} s',
   'multi-primary.says.version': '来自 {node}',
   'multi-primary.says.items': '{count} 件商品',
-  'multi-primary.cell.works': '添加操作未确认传到各库的商品',
+  'multi-primary.cell.works': '未确认各库都有的商品',
   'multi-primary.cell.waits': '添加操作已传到各库的商品',
   'multi-primary.cell.over': '上次冲突中丢失的商品',
   'multi-primary.panel.client': '客户端',
