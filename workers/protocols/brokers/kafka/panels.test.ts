@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../core/model/time.ts';
-import { builtinScenarios } from '../../registry.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { builtinScenarios, registry } from '../../registry.ts';
 import { notes, run } from '../../routing/testing/run.ts';
 import { deadLeader } from '../scenarios/kafka/dead-leader.ts';
+import { exactlyOnce } from '../scenarios/kafka/exactly-once.ts';
 import { lagsIn } from './checks.ts';
 import { kafkaView } from './panels.ts';
 import type { ClientState, State } from './state.ts';
@@ -45,4 +47,11 @@ test('records that the log has lost no longer wait for a commit', () => {
   const { kernel } = run(topics, 35.5 * SECOND);
   const { uncommitted } = (kernel.worldView.state('stats', 'kafka') as ClientState).consumes!;
   expect(uncommitted.map(({ offset }) => offset)).toEqual([0, 1, 2]);
+});
+
+test('offsets that a transaction has committed are not said to await a confirmation', () => {
+  const transactional = applySettings(exactlyOnce, { set: { 'transactional.id': 'billing' } }, registry);
+  const commits = notes(run(transactional, 2.5 * SECOND), 'kafka.commit');
+  const formsOf = (at: string) => new Set(commits.flatMap(({ node, args }) => (node === at ? [args['form']] : [])));
+  expect([formsOf('billing'), formsOf('books')]).toEqual([new Set(['transaction']), new Set([undefined])]);
 });

@@ -72,6 +72,10 @@ export const texts = {
   'kafka.commit.sentence': '<n>{node}</n> commits the offsets of <b>{group}</b> for <b>{partitions}</b>.',
   'kafka.commit.why':
     '<v>next offset</v>= <b>{offsets}</b>, valid once the coordinator confirms; messages done since the last commit <b>{records}</b>',
+  'kafka.commit.sentence_transaction':
+    '<n>{node}</n> learns that its transaction is committed, and with it the offsets of <b>{group}</b> for <b>{partitions}</b>.',
+  'kafka.commit.why_transaction':
+    '<v>next offset</v>= <b>{offsets}</b>; messages handled in this transaction <b>{records}</b>',
   'kafka.seek.sentence':
     '<n>{node}</n> reads its partitions from offset <b>{offset}</b> on, or from the end of one that is shorter.',
   'kafka.seek.why': '<v>partitions</v>= <b>{partitions}</b>; nothing changes for other groups',

@@ -63,6 +63,9 @@ export const texts = {
   'kafka.commit.sentence': '<n>{node}</n> 提交 <b>{group}</b> 在 <b>{partitions}</b> 上的偏移量。',
   'kafka.commit.why':
     '<v>下一个偏移量</v>= <b>{offsets}</b>，协调者确认后才生效；上次提交以来处理了 <b>{records}</b> 条消息',
+  'kafka.commit.sentence_transaction':
+    '<n>{node}</n> 得知事务已提交，<b>{group}</b> 在 <b>{partitions}</b> 上的偏移量也随之提交。',
+  'kafka.commit.why_transaction': '<v>下一个偏移量</v>= <b>{offsets}</b>；这个事务处理了 <b>{records}</b> 条消息',
   'kafka.seek.sentence': '<n>{node}</n> 改从偏移量 <b>{offset}</b> 起读取它的分区；没有这么长的分区从末尾读起。',
   'kafka.seek.why': '<v>分区</v>= <b>{partitions}</b> 个；对其他消费者组没有影响',
   'kafka.fenced.sentence': '<n>{node}</n> 已不是 <b>{group}</b> 的成员，它的分区可能已分配给其他成员。',

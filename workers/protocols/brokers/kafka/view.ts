@@ -69,7 +69,12 @@ const notes: { readonly [key: string]: NoteKind } = {
   },
   'kafka.revoke': { weight: 83, slots: [...group, 'partitions', 'fetched'], about: group },
   'kafka.resume': { weight: 74, slots: [...group, 'partition', 'offset'], about: ['group', 'partition'] },
-  'kafka.commit': { weight: 60, slots: [...group, 'partitions', 'offsets', 'records'], about: group },
+  'kafka.commit': {
+    weight: 60,
+    slots: [...group, 'partitions', 'offsets', 'records'],
+    about: group,
+    forms: { transaction: [] },
+  },
   'kafka.seek': { weight: 84, slots: [...group, 'offset', 'partitions'], about: group },
   'kafka.fenced': { weight: 85, slots: [...group, 'partitions', 'uncommitted'], about: group },
   'kafka.too-slow': { weight: 86, slots: [...group, 'records', 'waited'], about: group },

@@ -48,13 +48,19 @@ export function commitFailed(state: ClientState): ClientState {
   return withConsumer(state, { reading: state.consumes!.reading.map((was) => ({ ...was, offered: -1 })) });
 }
 
-export function noteCommit(self: Process, state: ClientState, offsets: readonly OffsetOf[]): void {
+export function noteCommit(
+  self: Process,
+  state: ClientState,
+  offsets: readonly OffsetOf[],
+  form?: 'transaction',
+): void {
   self.note('kafka.commit', {
     node: self.id,
     group: self.config['group.id'],
     partitions: offsets.map(({ partition }) => partition),
     offsets: offsets.map(({ offset }) => String(offset)),
     records: state.consumes!.uncommitted.length,
+    ...(form && { form }),
   });
 }
 

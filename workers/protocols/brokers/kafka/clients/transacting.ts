@@ -134,7 +134,7 @@ function ended(self: Process, state: ClientState, commit: boolean): ClientState 
   const over = withProducer(state, { ending: 'no', partitions: [] });
   if (!commit) return forgetWork(self, over);
   const offsets = offsetsDone(over.consumes!);
-  noteCommit(self, over, offsets);
+  noteCommit(self, over, offsets, 'transaction');
   return withConsumer(noteCommitted(self, over, { offsets }), { uncommitted: [] });
 }
 
