@@ -88,7 +88,7 @@ export function drawQueuesBeside(group: Group, queues: readonly Queue[], { box }
   });
 }
 
-/** Dots stand on the side where cells are left out; small places leave no room for them. */
+/** Dots stand on the side where cells are left out; small places have no room beside them, so below. */
 function drawPlaces(
   row: Group,
   { cells, room = 0, length }: Queue,
@@ -99,8 +99,8 @@ function drawPlaces(
   const first = firstVisibleCell(cells, fitting);
   const shown = cells.slice(first, first + fitting);
   const places = Math.max(shown.length, Math.min(fitting, room));
-  const hasDots = width !== SMALL_PLACE;
-  const left = first > 0 && hasDots ? DOTS : 0;
+  const isSmall = width === SMALL_PLACE;
+  const left = first > 0 && !isSmall ? DOTS : 0;
   for (let place = 0; place < places; place += 1) {
     drawCell(row, shown[place] ?? { text: '', state: 'free' }, {
       x: left + place * (width + GAP),
@@ -109,10 +109,8 @@ function drawPlaces(
       height,
     });
   }
-  if (length > shown.length && hasDots) {
-    row
-      .append('path')
-      .attr('class', 'more')
-      .attr('d', `M${first > 0 ? 0 : places * (width + GAP)} 0h.01m5 0h.01m5 0h.01`);
-  }
+  if (length <= shown.length) return;
+  const end = first > 0 ? 0 : (isSmall ? places - 1 : places) * (width + GAP);
+  const start = isSmall ? `${end + 4} ${height / 2 + 5}` : `${end} 0`;
+  row.append('path').attr('class', 'more').attr('d', `M${start}h.01m5 0h.01m5 0h.01`);
 }
