@@ -23,7 +23,7 @@ export function BrokenRoutes({
   const showsLoads = useStore(session.store, ({ info }) => info.loads);
   const story = showsLoads || (hasOwnRoute && !rerouting?.carriesTraffic) ? null : rerouting?.example;
   const frame = useFrame(session);
-  const ofStory = story && frame ? [...routeLooks(story, frame.playhead.event, frame)] : [];
+  const ofStory = story && frame ? [...routeLooks(story, rerouting!.neighbours, frame.playhead.event, frame)] : [];
   const looks = new Map(ofStory.filter(([, look]) => !hasOwnRoute || look === 'broken'));
   for (const link of frame ? brokenTreeLinks(frame) : []) if (!looks.has(link)) looks.set(link, 'broken');
   const drawn = JSON.stringify([...looks]);

@@ -60,10 +60,18 @@ export function brokenTreeLinks({ panels, ...network }: Network & Panels): reado
   return tree.links.filter((link) => !reached.has(link));
 }
 
-export function routeLooks(story: RouteStory, event: number, network: Network): ReadonlyMap<LinkId, RouteLook> {
+/** A route that gets no new path is drawn as broken only until the routers at the failure have noticed it. */
+export function routeLooks(
+  story: RouteStory,
+  neighbours: Rerouting['neighbours'],
+  event: number,
+  network: Network,
+): ReadonlyMap<LinkId, RouteLook> {
   const past = story.paths.filter((each) => each.event <= event);
   const last: Path | null = past.findLast(({ path }) => path)?.path ?? story.before;
-  const links = last?.links ?? [];
+  const isSevered = story.paths.at(-1)?.path === null && past.length === story.paths.length;
+  const isGivenUp = isSevered && neighbours.every(({ noticesAt }) => event >= (noticesAt ?? Infinity));
+  const links = isGivenUp ? [] : (last?.links ?? []);
   const reached = findReached(story.from, links, network);
   return new Map([
     ...(story.before?.links ?? []).map((link) => [link, 'old'] as const),
