@@ -335,3 +335,14 @@ test('a note may give a slot a value that is only shown', () => {
     attempt: 1,
   });
 });
+
+test('a switch forwards without a word of the TTL', () => {
+  const hop = event(1, { kind: 'hop', packet: 'a.1', from: 'b', to: 'c', ttl: 63 });
+  const at = (glyph: string) => {
+    const processes = [{ process: 'link-state', view: { glyph, numbers: {} } }];
+    const nodes = [{ spec: { id: 'a', label: 'A' }, up: true, processes }];
+    return describe(hop, { ...scene, frame: { ...frame, nodes } });
+  };
+  expect(at('segment')).toMatchObject({ sentence: { key: 'link-state.hop.segment' }, why: null });
+  expect(at('router').why?.key).toBe('caption.hop.why');
+});

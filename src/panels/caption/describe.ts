@@ -119,7 +119,7 @@ function describeInput(event: TapeEvent, scene: CaptionContext): Said {
     case 'link':
       return carrier(event, args, scene);
     case 'hop':
-      return { sentence: { key: 'caption.hop', args }, why: { key: 'caption.hop.why', args } };
+      return forwarded(event, args, scene);
     case 'drop':
       return dropped(event, args, scene);
     case 'stop':
@@ -133,6 +133,13 @@ function describeInput(event: TapeEvent, scene: CaptionContext): Said {
     case 'intervention':
       return done(input, event, scene);
   }
+}
+
+/** A protocol has words of its own for a kind of node that is no router, such as a switch, which counts no hops. */
+function forwarded({ node }: TapeEvent, args: NoteArgs, { frame, chunk }: CaptionContext): Said {
+  const processes = (frame ?? chunk.opening).nodes.find(({ spec }) => spec.id === node)?.processes ?? [];
+  const key = processes.map(({ process, view }) => `${process}.hop.${view.glyph}`).find(hasText);
+  return { sentence: { key: key ?? 'caption.hop', args }, why: key ? null : { key: 'caption.hop.why', args } };
 }
 
 /** What has no name is not spelled out. */

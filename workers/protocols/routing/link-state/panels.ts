@@ -7,6 +7,7 @@ import type { Version, View } from '../../../core/model/presentation/view.ts';
 import { forwardingPanel } from '../forwarding-panel.ts';
 import { eachTightEdge } from '../shortest-path/equal-cost.ts';
 import { linksMissing, sequenceText, subjectOf } from './lsa.ts';
+import { segmentOf } from './neighbours.ts';
 import { eachRecord, findLsaRecord } from './records.ts';
 import { areaStatesOf } from './area-states.ts';
 import { listedCount } from './retransmission.ts';
@@ -78,13 +79,23 @@ function forwardingOf(state: State): Panel {
   return panel;
 }
 
-/** A neighbour's state as routers print it, with its role on a shared segment: `Full/DR`. */
-function phaseOf({ phase, node, shared }: Neighbour): string {
+/**
+ * A neighbour's state as routers print it, with its role on a shared segment: `Full/DR`. The role is that of this
+ * router's own election, for the neighbour's Hellos confirm it only later.
+ */
+function phaseOf({ phase, node, shared }: Neighbour, state: State): string {
   if (!shared || phase === 'Down') return phase;
-  return `${phase}/${shared.designated === node ? 'DR' : shared.backup === node ? 'BDR' : 'DROther'}`;
+  const { designated, backup } = segmentOf(state, shared.over) ?? shared;
+  return `${phase}/${designated === node ? 'DR' : backup === node ? 'BDR' : 'DROther'}`;
 }
 
-const neighboursPanel = remember((neighbours: readonly Neighbour[]): Panel => ({
+function neighboursPanel(state: State): Panel {
+  const areas = areaStatesOf(state);
+  const neighbours = state.beyond ? areas.flatMap((area) => area.neighbours) : state.neighbours;
+  return neighbourTable(neighbours, ...areas.flatMap((area) => area.neighbours.map((each) => phaseOf(each, area))));
+}
+
+const neighbourTable = remember((neighbours: readonly Neighbour[], ...phases: readonly string[]): Panel => ({
   kind: 'table',
   id: 'neighbours',
   title: { key: 'link-state.panel.neighbours' },
@@ -94,10 +105,10 @@ const neighboursPanel = remember((neighbours: readonly Neighbour[]): Panel => ({
     { title: 'routing.column.cost', align: 'end' },
     { title: 'link-state.column.waiting', align: 'end' },
   ],
-  rows: neighbours.map((neighbour) => ({
+  rows: neighbours.map((neighbour, at) => ({
     cells: [
       { value: neighbour.node, node: neighbour.node },
-      { value: phaseOf(neighbour), style: neighbour.phase === 'Full' ? 'code' : 'strong' },
+      { value: phases[at]!, style: neighbour.phase === 'Full' ? 'code' : 'strong' },
       { value: neighbour.cost, style: neighbour.carrier ? 'muted' : 'was' },
       { value: listedCount(neighbour) },
     ],
@@ -274,7 +285,7 @@ export const linkStateView: ProtocolView<State, Message> = {
           ]
         : []),
       ...(last ? [lastPanel(last)] : []),
-      neighboursPanel(state.beyond ? areaStatesOf(state).flatMap(({ neighbours }) => neighbours) : state.neighbours),
+      neighboursPanel(state),
       ...areaStatesOf(state).map(databasePanel),
     ];
   },

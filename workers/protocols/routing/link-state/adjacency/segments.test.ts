@@ -4,6 +4,7 @@ import { tableGet } from '../../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { designatedRouter } from '../../scenarios/designated-router.ts';
 import { at, network, notes, received, run, stateOf, violations, type Run } from '../../testing/run.ts';
+import { linkStateView } from '../panels.ts';
 import { findLsaRecord } from '../records.ts';
 import type { Message } from '../state.ts';
 
@@ -157,4 +158,13 @@ test('10.3: a neighbour whose Hellos never list this router stays in Init, and n
   expect(phases(done, 'a')).toEqual(['b Init']);
   expect(notes(done, 'link-state.hello-first')).toHaveLength(1);
   expect(notes(done, 'link-state.one-way')).toEqual([]);
+});
+
+test.each([
+  [4.5, 'Full/BDR'],
+  [23.5, 'Full/DR'],
+])('at %s s the table of R1 has R4 as %s, before a Hello of R4 says so', (seconds, phase) => {
+  const panels = linkStateView.panels(stateOf(run(designatedRouter, seconds * SECOND), 'R1'));
+  const rows = panels.flatMap((panel) => (panel.kind === 'table' && panel.id === 'neighbours' ? panel.rows : []));
+  expect(rows.find(({ cells }) => cells[0]!.value === 'R4')!.cells[1]!.value).toBe(phase);
 });
