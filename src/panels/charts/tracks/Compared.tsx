@@ -3,6 +3,7 @@ import { useMeasuresOf } from '../../../run/state/measures.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import type { RunOnPage } from '../../../run/state/runs.ts';
 import { formatFigure } from './FigureTable.tsx';
+import { mergeOrders } from './merge-orders.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { RunLabel } from '../../settings/RunLabel.tsx';
 
@@ -23,7 +24,7 @@ export function Compared({ runs }: { readonly runs: readonly RunOnPage[] }): Rea
         ),
       ),
   );
-  const names = [...new Set(figures.flatMap((ofRun) => [...ofRun.keys()]))];
+  const names = mergeOrders(figures.map((ofRun) => [...ofRun.keys()]));
   const columns = Array.from({ length: Math.ceil(names.length / ROWS) }, (_column, at) =>
     names.slice(at * ROWS, (at + 1) * ROWS),
   );

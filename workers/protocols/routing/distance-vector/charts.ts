@@ -20,7 +20,11 @@ export const distanceCharts: ChartFold<readonly Curve[]> = {
       id: 'distance-vector.distances',
       title: { key: 'distance-vector.chart.distances' },
       unit: 'count',
-      lines,
+      // A bare "A" after the name of a run would read as the letter of that run.
+      lines: lines.map((line) => ({
+        ...line,
+        title: { key: 'distance-vector.chart.router', args: { node: line.name } },
+      })),
     });
   },
 };

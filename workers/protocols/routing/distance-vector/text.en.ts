@@ -51,6 +51,7 @@ export const texts = {
   'distance-vector.timer.trigger.sentence':
     'The pause after a triggered update is over. <n>{node}</n> has no further change to send.',
   'distance-vector.timer.age.next': '{node} checks for routes that have timed out',
+  'distance-vector.chart.router': 'router {node}',
   'distance-vector.chart.distances': 'Distance to the destination in each router’s table',
   'invariant.distance-vector.routes-optimal': 'Every route below infinity is a shortest path',
   'invariant.distance-vector.routes-optimal.violated': 'A route is not a shortest path',

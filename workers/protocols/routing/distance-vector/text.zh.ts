@@ -41,6 +41,7 @@ export const texts = {
   'distance-vector.timer.trigger.next': '{node} 又可以把变化告诉邻居',
   'distance-vector.timer.trigger.sentence': '触发更新后的间隔已过，<n>{node}</n> 没有新的变化要发送。',
   'distance-vector.timer.age.next': '{node} 检查超时的路由',
+  'distance-vector.chart.router': '路由器 {node}',
   'distance-vector.chart.distances': '各路由器表中到目的节点的距离',
   'invariant.distance-vector.routes-optimal': '小于无穷大的路由都是最短路径',
   'invariant.distance-vector.routes-optimal.violated': '有路由不是最短路径',
