@@ -17,6 +17,8 @@ const BLOCKS_MAX = 10;
 const LABEL_MAX = 31;
 /** Without room in the box only the number is shown, and ends this far to the right of the box (px). */
 const OUTSIDE_END = 43;
+/** A fraction would reach the number of those who wait, so it stands this much higher (px). */
+const RAISED = 8;
 
 type Block = { readonly x: number; readonly width: number };
 
@@ -71,11 +73,12 @@ function drawInside(element: SVGGElement, { box, weight }: Row, all: readonly nu
 }
 
 function drawOutside(element: SVGGElement, { box, weight }: Row): void {
+  const number = formatNumber(weight, 2);
   select(element)
     .append('text')
     .attr('class', 'number')
     .attr('x', box.x + box.halfWidth + OUTSIDE_END)
-    .attr('y', box.y + 4)
+    .attr('y', box.y + (number.includes('.') ? -RAISED : 4))
     .attr('text-anchor', 'end')
-    .text(`×${formatNumber(weight, 2)}`);
+    .text(`×${number}`);
 }

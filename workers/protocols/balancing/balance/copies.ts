@@ -83,7 +83,7 @@ export function copyBalancer(state: BalancerState): Draft<BalancerState> {
     held: state.held,
     placing: state.placing,
     chosen: state.chosen,
-    isEased: state.isEased,
+    eased: state.eased,
     open: state.open,
     spare: state.spare,
     out: state.out,

@@ -156,3 +156,21 @@ test('a view shows a line as it stands: who waits since when, what is in service
   expect(line!.waiting.map(ms)).toEqual([12, 13, 14]);
   expect(line!.serving.map(({ from, until }) => [ms(from), ms(until)])).toEqual([[11, 61]]);
 });
+
+test('a server in slow start is shown with the weight that it had in the last choice', () => {
+  const back = (['crash', 'restart'] as const).map((kind, at) => ({
+    id: kind,
+    at: { time: (at + 1) * SECOND, done: 0, order: 0 },
+    do: { kind, node: 'S2' },
+  }));
+  const scenario = system({ policy: 'edf', requests: 0, slowStart: 4 * SECOND, healthInterval: 100 * MILLISECOND });
+  const weightsAt = (horizon: number) =>
+    balanceView.project(
+      runSystem({ ...scenario, horizon }, undefined, back).worldView.state('LB', 'balance') as BalancerState,
+    ).choice!.weights;
+  expect(weightsAt(4.2 * SECOND)).toEqual([
+    ['S1', 1],
+    ['S2', expect.closeTo(0.5, 1)],
+  ]);
+  expect(weightsAt(7 * SECOND)).toBeUndefined();
+});

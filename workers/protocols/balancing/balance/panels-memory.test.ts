@@ -40,7 +40,7 @@ function after(id: PolicyId, choices: number): readonly string[] {
       0,
     ),
   );
-  return memoryFields({ policy: id, memory, servers, open: [0, 1, 2], isEased: false }).map(
+  return memoryFields({ policy: id, memory, servers, open: [0, 1, 2], eased: [] }).map(
     ({ name, value, nodes = [] }) =>
       `${name as string}: ${[...nodes.map(({ node, value: own }) => (own === undefined ? node : `${node} ${own}`)), value as string].join(', ').replace(/, $/, '')}`,
   );

@@ -7,7 +7,7 @@ import type { BalancerState } from './state.ts';
 
 type Field = Extract<Panel, { kind: 'fields' }>['fields'][number];
 
-type Told = Pick<BalancerState, 'policy' | 'memory' | 'servers' | 'open' | 'isEased'>;
+type Told = Pick<BalancerState, 'policy' | 'memory' | 'servers' | 'open' | 'eased'>;
 
 /** The maximum number of servers that one field of the panel lists. */
 const TOLD_MAX = 16;
@@ -25,8 +25,8 @@ type Memory = {
 const NEXT_MAX = 8;
 
 /** The servers that a round-robin policy chooses next if nothing changes; none during a slow start. */
-function nextOf({ policy: id, memory, servers, open, isEased }: Told): NodeList {
-  if (!inTurn.includes(id) || isEased || open.length === 0) return [];
+function nextOf({ policy: id, memory, servers, open, eased }: Told): NodeList {
+  if (!inTurn.includes(id) || eased.length > 0 || open.length === 0) return [];
   const policy = policyOf(id);
   const candidates = open.map((index) => servers[index]!);
   let state = memory;

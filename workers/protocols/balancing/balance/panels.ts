@@ -25,7 +25,13 @@ function availabilityCell(known: Known, open: readonly number[]): Cell {
     : { value: 'balance.panicked', isText: true };
 }
 
-function serversPanel({ servers, open }: BalancerState): Panel {
+/** The weight that a server had in the last choice: in slow start, a part of its own. */
+function effectiveWeight({ index, weight }: Known, eased: BalancerState['eased']): number {
+  const reduced = eased.find((each) => each.index === index);
+  return reduced ? Number(reduced.weight.toPrecision(2)) : weight;
+}
+
+function serversPanel({ servers, open, eased }: BalancerState): Panel {
   const all = servers.reduce((sum, { picked }) => sum + picked, 0);
   return {
     kind: 'table',
@@ -44,7 +50,7 @@ function serversPanel({ servers, open }: BalancerState): Panel {
       cells: [
         { value: known.server, node: known.server },
         availabilityCell(known, open),
-        { value: known.weight },
+        { value: effectiveWeight(known, eased) },
         { value: known.active },
         { value: known.queue },
         { value: known.latency === 0 ? null : tenths(known.latency) },
@@ -142,10 +148,10 @@ function lineOf({ waiting, discipline, serving, workers, rate }: ServerState): R
 /** With more servers than this, the page has no room to show each server's weight. */
 const WEIGHTS_MAX = 60;
 
-function weightsOf({ policy, servers }: BalancerState): Pick<LaneChoice, 'weights'> {
+function weightsOf({ policy, servers, eased }: BalancerState): Pick<LaneChoice, 'weights'> {
   if (servers.length > WEIGHTS_MAX || unweighted.includes(policy)) return {};
-  const differ = servers.some(({ weight }) => weight !== servers[0]!.weight);
-  return differ ? { weights: servers.map(({ server, weight }) => [server, weight] as const) } : {};
+  const weights = servers.map((known) => [known.server, effectiveWeight(known, eased)] as const);
+  return weights.some(([, weight]) => weight !== weights[0]![1]) ? { weights } : {};
 }
 
 export function balancerView(state: BalancerState): View {

@@ -226,8 +226,8 @@ export type BalancerState = {
   readonly placing: KeyAssignment;
   /** The server chosen for the last request, and the other servers that the policy sampled, for the page to show. */
   readonly chosen: { readonly to: NodeId | null; readonly among: readonly NodeId[] };
-  /** Whether a candidate was in slow start at the last choice. */
-  readonly isEased: boolean;
+  /** The candidates that were in slow start at the last choice, with their reduced weights. */
+  readonly eased: readonly Pick<Known, 'index' | 'weight'>[];
   /**
    * The indices of the servers that may get requests. Like `out` and `panic`, recomputed when a server's status
    * changes, not for every request.

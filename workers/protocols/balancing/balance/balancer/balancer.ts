@@ -60,7 +60,7 @@ export function startBalancer(self: Process, config: BalancerConfig): BalancerSt
     held: emptyTable(),
     placing: startKeyAssignment(self),
     chosen: { to: null, among: [] },
-    isEased: false,
+    eased: [],
     ...availability(self, { servers, scale }),
   });
 }

@@ -182,8 +182,8 @@ function forward(
   if (attempt > 1) after.retrying++;
   if (config.sticky) after.held = tableSet(state.held, key, server);
   if (candidates.length > 0) after.placing = keyAssignmentAfter(state.placing, state.policy, candidates);
-  after.isEased =
-    config.slowStart > 0 && candidates.some(({ index, weight }) => weight !== state.servers[index]!.weight);
+  after.eased =
+    config.slowStart > 0 ? candidates.filter(({ index, weight }) => weight !== state.servers[index]!.weight) : [];
   after.chosen = { to: target, among: runnersUp(config, drawn, server) };
   armTimeout(self, after);
   return after;
