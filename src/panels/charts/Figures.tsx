@@ -10,7 +10,7 @@ import './figures.css';
 
 /**
  * How the requests before the playhead fared: the 99th percentile of the answers of late large, their median small, and
- * how many failed, where some did. On a phone one line.
+ * how many failed, where some did. On a phone only one of them.
  */
 export function Figures({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
@@ -24,7 +24,7 @@ export function Figures({ session }: { readonly session: Session }): ReactNode {
     <dl className="figures">
       <Figure
         long={text('charts.p99.long', { seconds: windowOf(measures) })}
-        short={text('charts.p99')}
+        short={text('charts.p99', { seconds: windowOf(measures) })}
         amount={amountOf(percentileOf(measures, 99))}
         className="large"
       />

@@ -1,7 +1,7 @@
 /** Words of the charts. */
 export const texts = {
   'charts.p99.long': 'p99 of answers, last {seconds} s',
-  'charts.p99': 'p99',
+  'charts.p99': 'p99, last {seconds} s',
   'charts.median': 'median',
   'charts.so-far': '{name} so far',
   'charts.failed': 'failed',

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { RequestQueue } from '../../../workers/core/model/presentation/view.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
-import type { Box } from '../layout/geometry.ts';
+import { textWidth, type Box } from '../layout/geometry.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 import { shadeOf, type Slots } from './slots.ts';
 
@@ -20,6 +20,8 @@ const COUNT_GAP_NARROW = 8;
 export const HEAD_GAP = 7;
 /** A box this wide has room for the rate with its unit (px). */
 const WIDE = 70;
+/** What a narrow box needs beside its name and its rate (px). */
+const NARROW_MARGINS = 14;
 /** A box this high has room for words (px). */
 export const HIGH = 9;
 /** Lower ones have small letters (px). */
@@ -152,7 +154,7 @@ function drawServer(
 function drawStill(
   element: SVGGElement,
   parts: Parts,
-  { box }: NodeMark,
+  { box, spec }: NodeMark,
   slots: Slots,
   line: RequestQueue | null,
 ): void {
@@ -166,7 +168,7 @@ function drawStill(
   }
   write(
     parts.rate,
-    line && line.rate !== null && high ? rateText(line.rate, wide) : '',
+    line && line.rate !== null && high ? rateText(line.rate, spec.label, 2 * box.halfWidth) : '',
     box.halfWidth - (wide ? 10 : 6),
     4,
     'end',
@@ -183,8 +185,11 @@ function drawStill(
   drawSlots(parts, slots, line?.length ?? 0);
 }
 
-function rateText(rate: number, wide: boolean): string {
-  return wide ? translate('stage.lane.rate', { rate: Math.round(rate) }) : String(Math.round(rate));
+/** A narrow box has the unit where the server's name leaves room for it. */
+function rateText(rate: number, label: string, width: number): string {
+  const whole = translate('stage.lane.rate', { rate: Math.round(rate) });
+  const fits = width >= WIDE || textWidth(label, 13, true) + textWidth(whole, 11) + NARROW_MARGINS <= width;
+  return fits ? whole : String(Math.round(rate));
 }
 
 export function lineOf({ processes }: NodeAt): RequestQueue | null {

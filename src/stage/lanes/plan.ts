@@ -67,7 +67,7 @@ function groundOf({ width, height }: Size, boxes: number): Ground {
       firstBow: 0,
       second: 76,
       right: 44,
-      boxWidth: 52,
+      boxWidth: 60,
       reach: 34,
       top: height < 200 ? 50 : 64,
       bottom: height < 200 && boxes > CROWD ? 16 : 28,

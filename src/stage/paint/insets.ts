@@ -37,6 +37,8 @@ export function isCrowdedMesh({ nodes: { length }, links }: Scene): boolean {
 
 /** Where nothing stands beside nodes but a word. */
 function tightInsets({ width, height }: Size, hasDiscs: boolean): Insets {
+  // Each of two runs on a phone has a chip below its name, and no key.
+  if (!hasDiscs && width <= PHONE_WIDTH && height < PHONE_HEIGHT) return { top: 80, right: 30, bottom: 34, left: 26 };
   // Half of a wide stage has a key of two lines.
   if (!hasDiscs) return { top: 68, right: 30, bottom: width < ROOMY_WIDTH ? 46 : 68, left: 26 };
   // Each of two runs side by side has its name above its chips, and a key of two lines.
