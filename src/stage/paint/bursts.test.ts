@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { burstSpreader } from './bursts.ts';
+import { straightCurve } from '../layout/geometry.ts';
+import { burstSpreader, freerSide } from './bursts.ts';
 
 test('packets with room between them stay on their link, as do packets of opposite directions', () => {
   const spread = burstSpreader(10);
@@ -22,4 +23,13 @@ test('no two glyphs of a burst overlap', () => {
 test('a burst does not reach back beyond its sender', () => {
   const spread = burstSpreader(10);
   for (let sent = 0; sent < 20; sent += 1) expect(spread('a', 3).back).toBeLessThanOrEqual(3);
+});
+
+test('packets wait on the outer sides of two links that leave a node at a narrow angle', () => {
+  const node = { x: 0, y: 0 };
+  const links = [
+    { spec: { id: 'upper', ends: ['a', 'b'] }, curve: straightCurve(node, { x: 100, y: 0 }) },
+    { spec: { id: 'lower', ends: ['c', 'a'] }, curve: straightCurve({ x: 100, y: 10 }, node) },
+  ] as const;
+  expect([freerSide(links, 'upper', 'a'), freerSide(links, 'lower', 'a')]).toEqual([-1, 1]);
 });

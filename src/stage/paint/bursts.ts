@@ -1,4 +1,5 @@
-import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { LinkId, LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
+import { angleAt, type Curve } from '../layout/geometry.ts';
 
 /** The rows of a burst: on the link first, then to both sides. */
 const ROWS = [0, -1, 1, -2, 2];
@@ -22,4 +23,18 @@ export function burstSpreader(pitch: number): (from: NodeId, travelled: number) 
     rows[row] = place - pitch;
     return { back: travelled - Math.max(0, place), aside: ROWS[row]! * pitch };
   };
+}
+
+type Drawn = { readonly spec: Pick<LinkSpec, 'id' | 'ends'>; readonly curve: Curve };
+
+/** The side of a link, seen from a node, that is turned away from the node's nearest other link: 1 is the right. */
+export function freerSide(links: readonly Drawn[], id: LinkId, from: NodeId): 1 | -1 {
+  const heading = ({ spec, curve }: Drawn): number =>
+    spec.ends[0] === from ? angleAt(curve, 0) : angleAt(curve, 1) + Math.PI;
+  const own = heading(links.find(({ spec }) => spec.id === id)!);
+  const [nearest] = links
+    .filter(({ spec }) => spec.id !== id && spec.ends.includes(from))
+    .map((other) => heading(other) - own)
+    .toSorted((a, b) => Math.cos(b) - Math.cos(a));
+  return nearest !== undefined && Math.cos(nearest) > 0 && Math.sin(nearest) > 0 ? -1 : 1;
 }

@@ -7,7 +7,7 @@ import { positionBeforeCut } from './position-before-cut.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
 import { drawBar, drawBatch, keyOf, type PacketBatch } from './batches.ts';
-import { burstSpreader, type Shift } from './bursts.ts';
+import { burstSpreader, freerSide, type Shift } from './bursts.ts';
 import type { Colours } from './colours.ts';
 import type { Density } from './density.ts';
 import { GLYPHS_MAX } from '../layout/detail.ts';
@@ -292,9 +292,13 @@ function shifter(scene: Scene): Shifter {
     if (scene.lanes || spread) return { back: 0, aside: asideInLine(before, scene.glyphRadius, scene, from) };
     // In a mesh the next link is near, so a waiting packet still touches its own.
     const step = Math.min(2 * scene.glyphRadius + 2, lengthOf(scene.link(link)!.curve) / (3 * IN_LINE));
-    return { back: -step * Math.min(before, IN_LINE - 1), aside: scene.glyphRadius / 2 };
+    const side = scene.links.length > SIDES_MAX ? 1 : freerSide(scene.links, link, from);
+    return { back: -step * Math.min(before, IN_LINE - 1), aside: (side * scene.glyphRadius) / 2 };
   };
 }
+
+/** Among more links than these it takes too long to look for the freer side of each. */
+const SIDES_MAX = 60;
 
 /** More packets than these in a line for a transmitter lie on each other. */
 const IN_LINE = 7;
