@@ -1,5 +1,5 @@
 import { scaleLinear } from 'd3-scale';
-import { useLayoutEffect, useRef, useState, type ReactNode, type RefObject } from 'react';
+import { useLayoutEffect, useRef, useState, type CSSProperties, type ReactNode, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
 import { joinNames } from '../../../workers/core/util/names.ts';
@@ -45,7 +45,8 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
   const runs = useRuns(session);
   const page = useRef<HTMLElement>(null);
   const box = useRef<HTMLDivElement>(null);
-  const whole = useWidth(box);
+  const key = useRef<HTMLDivElement>(null);
+  const [whole, keyWidth] = [useWidth(box), useWidth(key)];
   const all = useHeight(page);
   // When the end of the run is found, the stretch may become shorter.
   useStore(session.store, ({ index }) => index?.ended);
@@ -75,8 +76,8 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
       tabIndex={0}
     >
-      <ActivityKey session={session} rows={drawn.flat()} />
-      <div ref={box} className="activitycolumns" style={{ gap: GAP }}>
+      <ActivityKey ref={key} session={session} rows={drawn.flat()} />
+      <div ref={box} className="activitycolumns" style={{ gap: GAP, '--key-width': `${keyWidth}px` } as CSSProperties}>
         {columns.map((column) => (
           <div key={column[0]?.letter}>
             {column.map((run) => (

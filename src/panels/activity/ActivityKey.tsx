@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { ReactNode, Ref } from 'react';
 import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -9,9 +9,11 @@ import type { TextKey } from '../../base/i18n/keys.ts';
  * hatching itself is drawn from here.
  */
 export function ActivityKey({
+  ref,
   session,
   rows,
 }: {
+  readonly ref: Ref<HTMLDivElement>;
   readonly session: Session;
   readonly rows: readonly ActivityRow[];
 }): ReactNode {
@@ -21,7 +23,7 @@ export function ActivityKey({
     [...processes.map(({ protocol }) => protocol), family].map((name) => `${name}.activity.${kind}`).find(hasText);
   const [pauses, held] = [own('pauses'), own('held')];
   return (
-    <div className="legend activitykey">
+    <div ref={ref} className="legend activitykey">
       <svg width={0} height={0} aria-hidden="true">
         <pattern id="activity-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
           <path d="M0 0V6" />

@@ -24,7 +24,8 @@ export function summariseFault(session: Session): Summary | null {
   const chunk = session.player.chunk();
   if (!followed || !chunk) return null;
   const keyLine = followed.keyEvent && describe(followed.keyEvent, sceneOf(session, chunk, null)).sentence;
-  const summary = summarise(followed, info.subject?.unit ?? 'packets', sessionNames(session), keyLine);
+  const unit = followed.outage && info.subject?.countsBelow ? 'work' : (info.subject?.unit ?? 'packets');
+  const summary = summarise(followed, unit, sessionNames(session), keyLine);
   return needsRouting(state) ? { ...summary, more: [{ key: 'consequence.needs-routing', args: {} }] } : summary;
 }
 

@@ -16,6 +16,9 @@ import { outageCounts, shortInstant, spanOf } from '../headline/state.ts';
 /** The sentences of the first line, and of the line below it. */
 export type Summary = { readonly main: readonly Sentence[]; readonly more: readonly Sentence[] };
 
+/** `work`: requests and messages together. */
+type Unit = HeadlineUnit | 'work';
+
 /** A median delay is told where it has changed by this factor. */
 const DELAY_FACTOR = 1.25;
 /** Of a longer path, the middle is left out. */
@@ -43,7 +46,7 @@ function tellOutage(outage: RunOutage, units: string, { followedUntil, leader, e
 }
 
 /** Null where no useful work was measured. */
-function tellWork(consequence: Consequence, unit: HeadlineUnit): Sentence | null {
+function tellWork(consequence: Consequence, unit: Unit): Sentence | null {
   const { outage, done, failed, state, fault, end } = consequence;
   const units = translate(runtimeKey(`consequence.unit.${unit}`));
   if (outage) return tellOutage(outage, units, consequence);
@@ -100,17 +103,14 @@ function tellLeader({ leader }: Consequence): Sentence | null {
   return { key: leader.before === leader.after ? 'consequence.leader.same' : 'consequence.leader.new', args };
 }
 
-function tellDelay(
-  { delay: { before, after, window }, outage, end }: Consequence,
-  unit: HeadlineUnit,
-): Sentence | null {
+function tellDelay({ delay: { before, after, window }, outage, end }: Consequence, unit: Unit): Sentence | null {
   if (unit === 'packets' || before === null || after === null || outage?.to === null) return null;
   if (Math.max(before, after) <= DELAY_FACTOR * Math.min(before, after)) return null;
   const args = { before: formatSpan(before * MILLISECOND), after: formatSpan(after * MILLISECOND) };
   return { key: 'consequence.delay', args: { ...args, window: formatSpan(window), until: shortInstant(end.time) } };
 }
 
-function tellPackets({ done, failed, fault, end }: Consequence, unit: HeadlineUnit): Sentence {
+function tellPackets({ done, failed, fault, end }: Consequence, unit: Unit): Sentence {
   const { from: since, to: until } = spanOf(fault.time, end.time);
   const args = { count: failed, since, until };
   if (unit === 'packets' && done + failed === 0) return { key: 'consequence.packets.idle', args };
@@ -133,7 +133,7 @@ function tellsTraffic(rerouting: Rerouting | null): boolean {
 /** @param keyLine what the caption says of the consequence's key event */
 export function summarise(
   consequence: Consequence,
-  unit: HeadlineUnit,
+  unit: Unit,
   names: DisplayNames,
   keyLine: Sentence | null,
 ): Summary {

@@ -12,6 +12,7 @@ export const texts = {
   'consequence.unit.messages': 'messages',
   'consequence.unit.deliveries': 'deliveries',
   'consequence.unit.requests': 'requests',
+  'consequence.unit.work': 'work',
   'consequence.unit.writes': 'writes',
   'consequence.unit.entries': 'entries',
   'consequence.unit.proposals': 'proposals',

@@ -11,6 +11,7 @@ export const texts = {
   'consequence.unit.messages': '消息',
   'consequence.unit.deliveries': '投递',
   'consequence.unit.requests': '请求',
+  'consequence.unit.work': '工作',
   'consequence.unit.writes': '写入',
   'consequence.unit.entries': '日志条目',
   'consequence.unit.proposals': '提案',

@@ -182,7 +182,10 @@ export function figuresOf(
   const hasWaits = unit !== 'packets' && readings.some(({ failed, overdue }) => failed + overdue > 0);
   const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
   // A follower's refusal is only a redirection.
-  const reliabilityPeriod = unit === 'entries' ? text('headline.without-redirects', { period }) : period;
+  const counted = readings.some(({ recent }) => recent.overdue > 0)
+    ? text('headline.with-overdue', { period })
+    : period;
+  const reliabilityPeriod = unit === 'entries' ? text('headline.without-redirects', { period }) : counted;
   // A consumer may be busy with messages that were handled before.
   const isRepeating = unit === 'messages' && readings.some(isSilent);
   const throughputPeriod = isRepeating ? text('headline.without-repeats', { period }) : period;

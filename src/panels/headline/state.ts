@@ -84,8 +84,8 @@ function titleTime(report: ToldReport): string | null {
 
 function troubleTitle(report: ToldReport, text: Translate): string {
   const { since, lastDoneAt, recent, agreement } = report.headline;
-  // One group may stall while another finishes its own work.
-  const isServing = !agreement && recent.done > 0 && (lastDoneAt ?? 0) > (since ?? 0);
+  // One group may stall while another finishes its own work, and a pause within an outage may be only a moment old.
+  const isServing = !agreement && recent.done > 0 && ((lastDoneAt ?? 0) > (since ?? 0) || titleTime(report) === null);
   const name = report.headline.state === 'stalled' && isServing ? 'trouble' : nameOf(report.headline, wasLate(report));
   const [state, time] = [text(`headline.state.${name}`), titleTime(report)];
   return name === 'ended' || time === null ? state : text('headline.state.since', { state, time });

@@ -7,6 +7,7 @@ export const texts = {
   'headline.last': 'last ~{window}',
   'headline.from-start': 'since the start',
   'headline.with-waits': '{period}, incl. overdue and timeouts',
+  'headline.with-overdue': '{period}, incl. overdue',
   'headline.without-redirects': '{period}, without redirects',
   'headline.without-repeats': '{period}, without repeats',
   'headline.entries.left-out':

@@ -6,6 +6,7 @@ export const texts = {
   'headline.last': '最近约 {window}',
   'headline.from-start': '从开始至今',
   'headline.with-waits': '{period}，含逾期和超时',
+  'headline.with-overdue': '{period}，计入逾期',
   'headline.without-redirects': '{period}，不含重定向',
   'headline.without-repeats': '{period}，不含重复',
   'headline.entries.left-out':

@@ -77,9 +77,17 @@ function topLayer(scenario: Scenario, entries: readonly ProtocolEntry[]): Protoc
   return entries.findLast(({ headline }) => headline?.concerns?.(scenario) ?? true);
 }
 
+function isCountedBelow(headline: Headline, scenario: Scenario): boolean {
+  return headline.countsBelow === true && (headline.concerns?.(scenario) ?? true);
+}
+
 export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEntry[]): HeadlineSubject {
   const headline = topLayer(scenario, entries)?.headline;
+  const countsBelow = entries.some(
+    ({ headline: other }) => other && other !== headline && isCountedBelow(other, scenario),
+  );
   return {
+    ...(countsBelow && { countsBelow }),
     unit: headline?.fansOut?.(scenario) ? 'deliveries' : (headline?.unit ?? 'packets'),
     keyMetric:
       entries.findLast((entry) => entry.keyMetric && (entry.hasKeyMetric?.(scenario) ?? true))?.keyMetric ?? null,
@@ -124,7 +132,7 @@ export class AccountFold implements Fold<Kept> {
     this.initial = { account: emptyAccount, memory: headline.initial, unheard: [] };
     this.entry = own;
     this.headline = headline;
-    this.countsBelow = headline.countsBelow === true && (headline.concerns?.(scenario) ?? true);
+    this.countsBelow = isCountedBelow(headline, scenario);
     this.#scenario = scenario;
     this.#present = present;
     // A group's expected latency is the maximum that any protocol layer declares for it. A higher layer may declare

@@ -109,6 +109,8 @@ export interface Headline<Memory extends Json = Json> {
  */
 export type HeadlineSubject = {
   readonly unit: HeadlineUnit;
+  /** Set if the outages also count the work of a lower layer, such as a broker's messages below requests. */
+  readonly countsBelow?: true;
   readonly keyMetric: string | null;
   /**
    * The names of the metrics shown in place of delay, throughput and reliability until the first request or message.
