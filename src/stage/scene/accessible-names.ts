@@ -58,7 +58,7 @@ export class AccessibleNames {
         ? shortWord(badge)
         : value;
     // A path begins with its node's name, and `1 1→0` would read as 11.
-    if (shown.startsWith(`${text}→`)) return { text: '', value: shown, block: null };
+    if (shown.startsWith(`${text}→`)) return { text, value: shown.slice(text.length), block: null };
     return text || shown ? { text, value: shown, block: null } : null;
   }
 
