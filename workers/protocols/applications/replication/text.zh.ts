@@ -96,7 +96,7 @@ export const texts = {
   'invariant.replication.kept.violated': '已保存的写入丢失了',
   'invariant.replication.kept.broken':
     '<n>{client}</n> 的第 {number} 次写入丢失了：<n>{client}</n> 已收到保存成功的确认，但新主库 <n>{node}</n> 上没有这次写入。',
-  'invariant.replication.kept.lost_other': '{count} 次已保存的写入丢失',
+  'invariant.replication.kept.lost_other': '丢失 {count} 次已保存的写入',
   'invariant.replication.same-log': '同一时间线内，各服务器在同一位置的日志相同',
   'invariant.replication.same-log.violated': '日志在同一位置不一致',
   'invariant.replication.same-log.broken': '<n>{node}</n> 和 <n>{other}</n> 的第 {index} 条日志不一致。',
