@@ -156,6 +156,17 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
     expect(unnamed).toEqual([]);
   });
 
+  test('a table stands nearer to its own node than to another', () => {
+    const strays = pictures.flatMap(({ scene, labels, stage }) =>
+      [...labels.places].flatMap(([id, { box }]) => {
+        if (!box || !labels.words.get(id)?.block?.table) return [];
+        const nearest = Math.min(...scene.nodes.map((node) => distance(node.box, box)));
+        return nearest < 0.9 * distance(scene.node(id)!.box, box) ? `${stage}: ${id}` : [];
+      }),
+    );
+    expect(strays).toEqual([]);
+  });
+
   test('a node that has the room of a frame is drawn as one', () => {
     const diamonds = pictures.flatMap(({ scene }) => scene.nodes.filter(({ outline }) => outline === 'diamond'));
     expect(diamonds.filter(({ round }) => !round).map(({ spec }) => spec.id)).toEqual([]);

@@ -1,7 +1,7 @@
 import { defaultDirection, type LinkDirection, type NodeId } from '../../../workers/core/model/topology.ts';
 import { labelsAll, wordDetailFor } from '../layout/detail.ts';
 import { chords, lengthOf, pointAt, textWidth, type Box, type Point, type LabelOffset } from '../layout/geometry.ts';
-import { placeBeside, placeOn, type Obstacles } from './labels.ts';
+import { isAstray, placeBeside, placeOn, type Obstacles } from './labels.ts';
 import { coveredBy } from './layers.ts';
 import { isLegible, shortenAll } from './shortening.ts';
 import { crackScale, type LinkText } from './links.ts';
@@ -196,6 +196,7 @@ function placeWords(
   const rank = (id: NodeId): number => Number(id === selected || first.includes(id));
   // Among blocks, "Down" stands outside too: the inner side of a dead node is where its lost packets lie.
   const hasBlocks = [...words.values()].some(({ block }) => block);
+  const nodes = scene.nodes.map(({ box }) => box);
   for (let round = 1; ; round++) {
     const spoken = [...shortenAll(scene, words, shortened)].toSorted(([a], [b]) => rank(b) - rank(a));
     const beside = placeBeside(
@@ -204,12 +205,14 @@ function placeWords(
         width: textWidth(`${text} `, 12) + textWidth(value, 12, true),
         block: block && block.painter.measure(text, block),
         side: hasBlocks ? outward(scene.node(id)!, scene) : 'right',
+        others: block?.table ? nodes : [],
       })),
       obstacles,
     );
     const written = beside.map(({ box }) => box);
     const crowded = spoken.filter(([id, { block, value }], at) => {
       if (first.includes(id) && !scene.node(id)!.inside && value === '') return false;
+      if (block?.table && isAstray(written[at]!, scene.node(id)!.box, nodes)) return true;
       const others = [...written.slice(0, at), ...(block?.table ? coveredBy(obstacles, scene.detail) : [])];
       return !isLegible(written[at]!, scene, others, obstacles);
     });

@@ -1,4 +1,5 @@
 import {
+  distance,
   lengthInside,
   overlap,
   pointAt,
@@ -105,20 +106,30 @@ function candidatesOfBlock(node: Box, { width, halfHeight, lower }: BlockSize, f
   ];
 }
 
-/** Finds each text a place beside its node, one after the other; each becomes an obstacle to the next. */
+/** Whether a text would be taken for that of one of the other nodes, being clearly nearer to it than to its own. */
+export function isAstray(text: Box, own: Box, others: readonly Box[]): boolean {
+  return others.some((other) => distance(other, text) < 0.9 * distance(own, text));
+}
+
+/**
+ * Finds each text a place beside its node, one after the other; each becomes an obstacle to the next. `others` are the
+ * nodes that it should not seem to belong to.
+ */
 export function placeBeside(
   texts: readonly {
     readonly node: Box;
     readonly width: number;
     readonly block?: BlockSize | null;
     readonly side?: Side;
+    readonly others?: readonly Box[];
   }[],
   obstacles: Obstacles,
 ): readonly (LabelOffset & { readonly box: Box })[] {
   const boxes = [...obstacles.boxes];
-  return texts.map(({ node, width, block, side = 'right' }) => {
+  return texts.map(({ node, width, block, side = 'right', others = [] }) => {
     const candidates = block ? candidatesOfBlock(node, block, side) : candidatesBeside(node, width, side);
-    const place = best(candidates, (candidate) => candidate.box, { ...obstacles, boxes });
+    const near = candidates.filter(({ box }) => !isAstray(box, node, others));
+    const place = best(near.length > 0 ? near : candidates, (candidate) => candidate.box, { ...obstacles, boxes });
     boxes.push(place.box);
     return place;
   });
