@@ -12,7 +12,7 @@ import { lanesOf } from './lanes.ts';
 import { isLong } from './lines.ts';
 import { laneSizes, planLanes } from './plan.ts';
 import { firstVisibleCell } from './queue-places.ts';
-import { truncateName } from './queue-cells.ts';
+import { fitCells, GAP, truncateName } from './queue-cells.ts';
 import { shadeOf, slotsOf } from './slots.ts';
 import { identity } from '../layout/transform.ts';
 
@@ -296,6 +296,14 @@ test('of a name that has no room as a whole, its end is written', () => {
   expect(truncateName('/locks/export', 100)).toBe('/locks/export');
   expect(truncateName('/locks/export', 60)).toBe('…/export');
   expect(truncateName('/locks/export', 10)).toBe('');
+});
+
+test('the parts of a whole fill their strip, where messages leave its rest empty', () => {
+  const cells = Array.from({ length: 12 }, (_, at) => ({ text: String(at), state: 'works' as const }));
+  const filled = (isWhole?: true): number =>
+    12 * (fitCells({ name: '', cells, length: 12, ...(isWhole && { isWhole }) }, 500, 12).width + GAP) - GAP;
+  expect(filled(true)).toBeCloseTo(500);
+  expect(filled()).toBeLessThan(400);
 });
 
 test('where messages stand in places beside the last column, it leaves them room', () => {

@@ -28,18 +28,26 @@ export const GAP = 5;
 export const PLAIN = 9;
 const BROADEST = 34;
 
-/** The last cell stands at the right. Where not all have room, the first ones are left out. */
-export function drawCells(
-  row: Group,
-  { cells, length, readers = [] }: Queue,
-  { left, right, middle, height }: Strip,
-): void {
+/** The width of a queue's cells in a strip of `wide` × `height` (px), and how many of them the strip holds. */
+export function fitCells({ cells, isWhole }: Queue, wide: number, height: number): { width: number; count: number } {
+  const share = (wide + GAP) / cells.length - GAP;
+  if (isWhole && share >= PLAIN) return { width: share, count: cells.length };
   const whole = Math.max(height, ...cells.map(({ text }) => textWidth(text, NAME, true) + 9));
-  const fits = (width: number): number => Math.floor((right - left + GAP) / (width + GAP));
+  const fits = (width: number): number => Math.floor((wide + GAP) / (width + GAP));
   const width = [whole, Math.min(whole, BROADEST)].find((each) => cells.length <= fits(each)) ?? PLAIN;
-  const shown = cells.slice(-Math.max(1, fits(width) - (length > fits(width) ? 1 : 0)));
+  return { width, count: fits(width) };
+}
+
+/** The last cell stands at the right. Where not all have room, the first ones are left out. */
+export function drawCells(row: Group, queue: Queue, { left, right, middle, height }: Strip): void {
+  const { cells, length, readers = [] } = queue;
+  const { width, count } = fitCells(queue, right - left, height);
+  const shown = cells.slice(-Math.max(1, count - (length > count ? 1 : 0)));
   const xOf = (place: number): number => right - (shown.length - place) * (width + GAP) + GAP;
-  shown.forEach((cell, place) => drawCell(row, cell, { x: xOf(place), y: middle - height / 2, width, height }));
+  const isMute = queue.isWhole && cells.some(({ text }) => textWidth(text, NAME, true) > width);
+  shown.forEach((cell, place) =>
+    drawCell(row, isMute ? { ...cell, text: '' } : cell, { x: xOf(place), y: middle - height / 2, width, height }),
+  );
   if (length > shown.length) {
     row
       .append('path')

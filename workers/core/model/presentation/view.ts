@@ -166,6 +166,8 @@ export type Queue = {
   readonly cells: readonly QueueCell[];
   /** The number of messages, including those that are not drawn. */
   readonly length: number;
+  /** The cells are the parts of one whole, such as the pieces of a file, and fill the queue's width. */
+  readonly isWhole?: true;
   /** The queue's capacity, if free slots are to be drawn. */
   readonly room?: number;
   /**

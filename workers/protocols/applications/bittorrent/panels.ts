@@ -23,7 +23,7 @@ function project(state: State): View {
   const says = { key: 'bittorrent.says.have', args: { have: have - state.damaged.length, pieces } };
   return {
     glyph: 'sharer',
-    queues: [{ name: '', cells: cellsOf(state), length: Math.min(pieces, CELLS), says }],
+    queues: [{ name: '', cells: cellsOf(state), length: Math.min(pieces, CELLS), isWhole: true, says }],
     numbers: { have, peers: state.links.length },
   };
 }
