@@ -26,3 +26,9 @@ test('a caption names the innermost values that have changed, without the quotat
 test('a caption shows that it leaves changes out', () => {
   expect(describeChanges({}, { a: 1, b: 1, c: 1, d: 1, e: 1 })).toMatch(/d: – → 1; …$/);
 });
+
+test('of a long list that has only grown, a caption names the new items', () => {
+  const seen = Array.from({ length: 50 }, (_, at) => 2 * at);
+  expect(describeChanges({ seen }, { seen: [...seen.toSpliced(4, 0, 7), 99] })).toBe('seen: + [7, 99]');
+  expect(describeChanges({ seen }, { seen: seen.with(4, 7) })).toContain('→');
+});

@@ -53,6 +53,18 @@ function plainTextOf(value: Json | undefined): string {
     .join(', ')}}`;
 }
 
+/** The new items of a list that is too long to be shown whole and has only gained some; otherwise null. */
+function gainsOf(was: Json | undefined, now: Json | undefined): Json[] | null {
+  if (!Array.isArray(was) || !Array.isArray(now) || plainTextOf(now).length <= TEXT_MAX) return null;
+  const gains: Json[] = [];
+  let kept = 0;
+  for (const item of now) {
+    if (JSON.stringify(item) === JSON.stringify(was[kept])) kept++;
+    else gains.push(item);
+  }
+  return kept === was.length ? gains : null;
+}
+
 /** The innermost values that differ, each under its path: `distance.x: 4 → 6`. */
 function* differencesOf(was: Json | undefined, now: Json | undefined, path: readonly string[]): Generator<string> {
   if (isObject(was) && isObject(now)) {
@@ -60,8 +72,10 @@ function* differencesOf(was: Json | undefined, now: Json | undefined, path: read
       yield* differencesOf(lookUp(was, key), lookUp(now, key), [...path, key]);
     }
   } else if (JSON.stringify(was) !== JSON.stringify(now)) {
+    const name = textOf(path.join('.')) || 'state';
+    const gains = gainsOf(was, now);
     const shown = differenceOf(plainTextOf(was), plainTextOf(now));
-    yield `${textOf(path.join('.')) || 'state'}: ${shown.was} → ${shown.now}`;
+    yield gains ? `${name}: + ${textOf(plainTextOf(gains))}` : `${name}: ${shown.was} → ${shown.now}`;
   }
 }
 
