@@ -1,5 +1,5 @@
 export const texts = {
-  'hearsay.key.from': 'who told it the latest news',
+  'hearsay.key.from': 'how its latest news came',
   'hearsay.key.doubted': 'share that suspects it',
   'hearsay.key.gone': 'share that thinks it dead',
 } as const;

@@ -90,8 +90,8 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Chandy–Lamport: a snapshot while money moves', zh: 'Chandy–Lamport：转账不停，照样拍快照' },
     watch: {
-      en: 'Three banks with 100 each keep transferring. A marker on each channel divides before from after; the balances and what was in flight add up to 300.',
-      zh: '三家银行各有 100，不停地互相转账。每条通道上的标记把消息分成快照之前和之后；各家余额加上在途的金额，正好是 300。',
+      en: 'Three banks with 100 each keep transferring. A marker on each channel divides before from after; the recorded balances and what was in flight add up to 300.',
+      zh: '三家银行各有 100，不停地互相转账。每条通道上的标记把消息分成快照之前和之后；记录下的各家余额加上在途的金额，正好是 300。',
     },
     try: {
       en: 'Leave what is in flight out of the snapshot: how much money is missing?',

@@ -53,15 +53,15 @@ export default defineProtocol<State, Message>({
   bugs: { 'only-the-sender': { en: 'A receiver takes the maximum of every entry', zh: '接收方要对每一项都取最大值' } },
   texts: {
     after: {
-      en: 'By the vectors, {from} sent {theirs} after {node}’s last event, {own}: no entry is smaller.',
+      en: 'By the vectors, {from} sent {theirs} after {node}’s previous event, {own}: no entry is smaller.',
       zh: '按向量来看，{from} 发出的 {theirs} 晚于 {node} 的上一个事件 {own}：没有哪一项更小。',
     },
     before: {
-      en: 'By the vectors, {from} sent {theirs} before {node}’s last event, {own}: no entry is larger.',
+      en: 'By the vectors, {from} sent {theirs} before {node}’s previous event, {own}: no entry is larger.',
       zh: '按向量来看，{from} 发出的 {theirs} 早于 {node} 的上一个事件 {own}：没有哪一项更大。',
     },
     concurrent: {
-      en: 'By the vectors, {from} sent {theirs} concurrently with {node}’s last event, {own}: each has a larger entry.',
+      en: 'By the vectors, {from} sent {theirs} concurrently with {node}’s previous event, {own}: each has a larger entry.',
       zh: '按向量来看，{from} 发出的 {theirs} 与 {node} 的上一个事件 {own} 并发：各有一项比对方大。',
     },
     'a receiver knows all that the sender knew': {

@@ -8,7 +8,7 @@ export const texts = {
   'http.get.sentence_post': '<n>{node}</n> posts an order to <n>{server}</n>: <b>{length}</b> bytes of {type}.',
   'http.get.why_post':
     '<v>Content-Length</v>= <b>{length}</b>: so <n>{server}</n> knows where the body ends; connection {connection}',
-  'http.answer.sentence': '<n>{node}</n> begins to answer the request for <b>{path}</b>.',
+  'http.answer.sentence': '<n>{node}</n> begins to prepare the response for <b>{path}</b>.',
   'http.answer.why': '<v>connection</v>= <b>{connection}</b>',
   'http.answer.sentence_created': '<n>{node}</n> has stored the order, and its answer will be <b>201 Created</b>.',
   'http.answer.why_created': '<v>Location</v>= <b>{location}</b>: the address of the new order',

@@ -7,7 +7,7 @@ export const texts = {
   'http.get.sentence_post': '<n>{node}</n> 用 POST 向 <n>{server}</n> 提交订单：<b>{length}</b> 字节的 {type}。',
   'http.get.why_post':
     '<v>Content-Length</v>= <b>{length}</b>：<n>{server}</n> 据此知道正文在哪里结束；连接 {connection}',
-  'http.answer.sentence': '<n>{node}</n> 开始响应对 <b>{path}</b> 的请求。',
+  'http.answer.sentence': '<n>{node}</n> 开始准备 <b>{path}</b> 的响应。',
   'http.answer.why': '<v>连接</v>= <b>{connection}</b>',
   'http.answer.sentence_created': '<n>{node}</n> 已保存订单，将返回 <b>201 Created</b>。',
   'http.answer.why_created': '<v>Location</v>= <b>{location}</b>：以后可以在这个地址查询新订单',
