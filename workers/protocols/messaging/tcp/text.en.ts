@@ -48,27 +48,27 @@ export const texts = {
   'tcp.acknowledge-late.sentence': '<n>{node}</n> sends a delayed ACK: there was no outgoing data to carry it.',
   'tcp.acknowledge-late.why': '<v>waited</v>= <b>{waited}</b> ms, at most',
   'tcp.acknowledged.sentence':
-    '<n>{peer}</n> has everything up to byte {until}: the congestion window of <n>{node}</n> grows.',
+    '<n>{peer}</n> has acknowledged up to byte {until}: the congestion window of <n>{node}</n> grows.',
   'tcp.acknowledged.why':
     '<v>window</v><b>{was}</b> → <b>{window}</b> segments: slow start, one more for each that is acknowledged',
   'tcp.acknowledged.sentence_room':
-    '<n>{peer}</n> has everything up to byte {until}. Its receive window limits how much <n>{node}</n> sends.',
+    '<n>{peer}</n> has acknowledged up to byte {until}. Its receive window limits how much <n>{node}</n> sends.',
   'tcp.acknowledged.why_room':
     '<v>receive window</v>= <b>{room}</b> bytes at {peer}; the congestion window of <b>{window}</b> segments would allow more',
-  'tcp.acknowledged.sentence_unused': '<n>{peer}</n> has everything up to byte {until}.',
+  'tcp.acknowledged.sentence_unused': '<n>{peer}</n> has acknowledged up to byte {until}.',
   'tcp.acknowledged.why_unused':
     '<v>window</v>= <b>{window}</b> {window:segment|segments}: it was not full, so it does not grow',
   'tcp.acknowledged.sentence_fin': '<n>{peer}</n> has acknowledged the FIN of <n>{node}</n>, which sent no data.',
   'tcp.acknowledged.why_fin': '<v>ack</v>= <b>{ack}</b>: the SYN and the FIN take one sequence number each',
   'tcp.acknowledged.sentence_recovery':
-    '<n>{peer}</n> has everything up to byte {until}. <n>{node}</n> is still in loss recovery.',
+    '<n>{peer}</n> has acknowledged up to byte {until}. <n>{node}</n> is still in loss recovery.',
   'tcp.acknowledged.why_recovery': '<v>window</v>= <b>{window}</b> segments: it does not grow during recovery',
   'tcp.acknowledged.sentence_threshold':
-    '<n>{peer}</n> has everything up to byte {until}: the slow start of <n>{node}</n> ends.',
+    '<n>{peer}</n> has acknowledged up to byte {until}: the slow start of <n>{node}</n> ends.',
   'tcp.acknowledged.why_threshold':
     '<v>window</v><b>{was}</b> → <b>{window}</b> segments: it has reached the threshold of <b>{threshold}</b>',
   'tcp.acknowledged-steadily.sentence':
-    '<n>{peer}</n> has everything up to byte {until}. <n>{node}</n> is in congestion avoidance.',
+    '<n>{peer}</n> has acknowledged up to byte {until}. <n>{node}</n> is in congestion avoidance.',
   'tcp.acknowledged-steadily.why':
     '<v>window</v><b>{was}</b> → <b>{window}</b> {window:segment|segments}: at or above the threshold of <b>{threshold}</b>, at most one more each round trip',
   'tcp.acknowledged-steadily.why_cubic':
