@@ -16,7 +16,7 @@ export function StepTime({ session, steps }: Props): ReactNode {
   const text = useText();
   const now = usePlayheadTime(session);
   const playing = useStore(session.store, (state) => state.playing);
-  if (playing || steps.length === 0 || Math.max(...steps) >= now) return null;
+  if (playing || steps.length === 0 || Math.min(...steps) >= now) return null;
   const ages = new Set(steps.toSorted((a, b) => b - a).map((time) => formatAmount(now - time, 'time')));
   return <small className="steptime">{text('caption.earlier', { age: [...ages].join('–') })}</small>;
 }

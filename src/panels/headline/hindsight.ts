@@ -13,12 +13,15 @@ const noCounts = { failed: 0, late: 0, overdue: 0, groups: [] };
  */
 export function outagesSoFar({ headline, outages: known }: WorkReport, computed: readonly RunOutage[]): ToldOutage[] {
   const { time, state, agreement } = headline;
+  const isStall = (part: RunOutage | undefined): boolean => state === 'stalled' && part?.to === null;
+  // A report may take several outages for one. Its counts begin with the first of them, but a stall is that of the last.
   const wholeOf = (part: RunOutage): RunOutage | undefined =>
-    computed.find(({ from, to }) => from <= (part.to ?? time) && (part.from < (to ?? Infinity) || part.from === from));
+    computed
+      .filter(({ from, to }) => from <= (part.to ?? time) && (part.from < (to ?? Infinity) || part.from === from))
+      .at(isStall(part) ? -1 : 0);
   const told = computed.flatMap((whole): ToldOutage[] => {
     const parts = known.filter((part) => wholeOf(part) === whole);
-    const isStalled = state === 'stalled' && parts.at(-1)?.to === null;
-    const span = { from: whole.from, to: (whole.to ?? Infinity) <= time && !isStalled ? whole.to : null };
+    const span = { from: whole.from, to: (whole.to ?? Infinity) <= time && !isStall(parts.at(-1)) ? whole.to : null };
     if (parts.length > 0) return [{ ...parts.reduce(joinOutages), ...span }];
     const hasBegun = whole.from < time || (whole.from === time && agreement?.value === null);
     return hasBegun ? [{ ...whole, ...noCounts, ...span, isForeseen: true }] : [];

@@ -6,6 +6,7 @@ import { TemplateText, Text } from '../../base/i18n/Text.tsx';
 import { classes } from '../../stage/scene/classes.ts';
 import type { Position } from './position.ts';
 import type { Algorithm } from './useAlgorithm.ts';
+import { shownArgs } from '../caption/notes.ts';
 
 const KEYWORD = /\b(on|every|if|else|for each|while|repeat|until|send|wait)\b/;
 
@@ -82,7 +83,7 @@ function Arithmetic({ position: { line, note, event } }: { readonly position: Po
   const why = `${note.key}.why`;
   return hasText(why) ? (
     <p className="arithmetic">
-      <Text id={why} args={{ node: event.node, ...note.args }} />
+      <Text id={why} args={{ node: event.node, ...shownArgs(note.args) }} />
     </p>
   ) : null;
 }
@@ -95,7 +96,7 @@ function Variables({ position: { line, note } }: { readonly position: Position }
         <div key={name}>
           <dt>{name}</dt>
           <dd>
-            <TemplateText text={template} args={note.args} />
+            <TemplateText text={template} args={shownArgs(note.args)} />
           </dd>
         </div>
       ))}

@@ -138,7 +138,10 @@ export class AccountFold implements Fold<Kept> {
     // A group's expected latency is the maximum that any protocol layer declares for it. A higher layer may declare
     // more, as a service does when it adds its processing time to a broker's delivery time.
     const needs = (group: string): Nanoseconds =>
-      Math.max(0, ...entries.map((entry) => entry.headline?.needs?.(scenario, this.#nameOf(group)) ?? 0));
+      Math.max(
+        0,
+        ...entries.map((entry) => entry.headline?.needs?.(scenario, this.#nameOf(destinationOf(group) ?? group)) ?? 0),
+      );
     this.#rules = {
       window: windowOfScenario(scenario),
       allowance: (group) => ({

@@ -7,6 +7,7 @@ import { tableValues } from '../../util/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
 import {
   AccountDraft,
+  destinationOf,
   isNamed,
   outageOfAgreement,
   type Account,
@@ -219,7 +220,7 @@ function groupOutages({ name, outages, open }: Pick<GroupReading, 'name' | 'outa
       bad !== null && bad.at >= outage.from && bad.at < until && since <= (outage.to ?? Infinity);
     const waiting = open.reduce((sum, units) => sum + (isOwn(units) ? units.count : 0), 0);
     const overdue = Math.min(outage.late, waiting);
-    return { ...outage, late: outage.late - overdue, overdue, groups: isNamed(name) ? [name] : [] };
+    return { ...outage, late: outage.late - overdue, overdue, groups: [destinationOf(name) ?? name].filter(isNamed) };
   });
 }
 

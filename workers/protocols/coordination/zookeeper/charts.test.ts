@@ -21,6 +21,7 @@ function readingAt(id: string, time: number, more: Scenario['interventions'] = [
     sums,
     violated: kernel.world.violations.map(({ invariant }) => invariant),
     metrics: kernel.folds.metricValues(kernel.world),
+    outages: kernel.folds.report(kernel.world)!.outages,
     panels,
     warnings: warnings.map(({ key }) => key),
   };
@@ -118,4 +119,11 @@ test('a storage that restarts still refuses an old token, and the check notices 
   expect(kept.rows.get('storage')!.marks.at(-1)).toMatchObject({ kind: 'lost', text: '0' });
   expect(kept.violated).toEqual([]);
   expect(readingAt('coordination-fencing', 20 * SECOND, restart('lost')).violated).toEqual(['zookeeper.token']);
+});
+
+test('a dead storage is one outage, although the lock still passes from client to client', () => {
+  const crash = happens('down', 2 * SECOND, { kind: 'crash', node: 'storage' });
+  expect(readingAt('coordination-lock', 30 * SECOND, [crash]).outages).toMatchObject([
+    { to: null, groups: ['storage'] },
+  ]);
 });

@@ -20,7 +20,10 @@ function followLock(work: AccountDraft, worldView: WorldView): void {
   else if (isHeld || (work.agreement && !steps.includes('looks'))) work.agree('lock', 'passed on');
 }
 
-/** Each write to the storage has a connection of its own, which does not end with the one to ZooKeeper. */
+/**
+ * Each write to the storage has a connection of its own, which does not end with the one to ZooKeeper. The writes are
+ * the storage's group: among a client's requests, taking the lock would count as the recovery of a dead storage.
+ */
 function followWrites(work: AccountDraft, { node, input, effects }: ProcessEvent<Message, Request>): void {
   const writeOn = (connection: number): string => keyOf(node, 'write', connection);
   if (input.kind === 'receive' && input.message.kind === 'Written') {
@@ -30,7 +33,7 @@ function followWrites(work: AccountDraft, { node, input, effects }: ProcessEvent
   if (input.kind === 'told') work.fail(writeOn((input.data as ConnectionEnded).connection));
   for (const effect of effects) {
     if (effect.kind !== 'send' || effect.message.kind !== 'Write') continue;
-    work.request(writeOn(effect.message.connection), node);
+    work.request(writeOn(effect.message.connection), effect.to);
   }
 }
 

@@ -65,7 +65,7 @@ export const texts = {
   'dijkstra.panel.distances.near': 'current node and its neighbours',
   'dijkstra.panel.tree': 'Shortest-path run {run}',
   'dijkstra.column.node': 'v',
-  'dijkstra.column.distance': 'd(v)',
+  'dijkstra.column.distance': 'd',
   'dijkstra.column.predecessors': 'from',
   'dijkstra.column.settled': 'settled',
   'rule.keep-latest-path': 'A path replaces the known one only if it is shorter',

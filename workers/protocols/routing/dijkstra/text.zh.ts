@@ -58,7 +58,7 @@ export const texts = {
   'dijkstra.panel.distances.near': '当前节点及其邻居',
   'dijkstra.panel.tree': '第 {run} 次最短路径计算',
   'dijkstra.column.node': '节点 v',
-  'dijkstra.column.distance': '距离 d(v)',
+  'dijkstra.column.distance': '距离 d',
   'dijkstra.column.predecessors': '前驱',
   'dijkstra.column.settled': '确定次序',
   'rule.keep-latest-path': '只有更短的路径才能替换已知的路径',
