@@ -8,10 +8,12 @@ type Note = { readonly key: string; readonly args: NoteArgs };
 
 export type Position = { readonly event: TapeEvent; readonly note: Note; readonly line: CodeLine };
 
-/** The listings that apply to these settings. A note's arguments override the settings, which may have changed since. */
+/** The listings and lines that apply to these settings. A note's arguments override the settings, which may have changed since. */
 export function listingsOf({ listings, defaults }: Pseudocode, settings: JsonObject, note?: Note): readonly Listing[] {
   const valueOf = (name: string): unknown => note?.args[name] ?? settings[name] ?? defaults?.[name];
-  return listings.filter(({ when = {} }) => Object.entries(when).every(([name, value]) => valueOf(name) === value));
+  const applies = ({ when = {} }: Listing | CodeLine): boolean =>
+    Object.entries(when).every(([name, value]) => valueOf(name) === value);
+  return listings.filter(applies).map((listing) => ({ ...listing, lines: listing.lines.filter(applies) }));
 }
 
 function lineOf(pseudocode: Pseudocode, settings: JsonObject, note: Note): CodeLine | undefined {

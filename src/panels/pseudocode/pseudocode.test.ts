@@ -89,3 +89,9 @@ describe('the line that ran last', () => {
     expect(codeAt('balance', 0, run, { policy: 'random' })).toBe('until weight[s] ≥ threshold');
   });
 });
+
+test('a coordinator whose managers vote by themselves has no line that asks them', () => {
+  const asks = (settings: { told?: boolean }) =>
+    listingsOf(declared.get('commit')!, settings)[0]!.lines.some(({ notes }) => notes?.includes('commit.begin'));
+  expect([{}, { told: false }].map(asks)).toEqual([true, false]);
+});

@@ -4,14 +4,11 @@ import { MILLISECOND } from '../../core/model/time.ts';
 type Convergence = { readonly disturbed: number; readonly changed: number | null };
 const undisturbed: Convergence = { disturbed: 0, changed: null };
 
-/**
- * From the last thing that was done to the network (at first: its start) to the last change of a forwarding table.
- * @param inputs those at which the protocol changes its tables
- */
-export function convergenceTime(protocol: string, inputs: readonly string[]): Metric<Convergence> {
+/** From the last thing that was done to the network (at first: its start) to the last change of a forwarding table. */
+export function convergenceTime(protocol: string): Metric<Convergence> {
   return {
     name: 'convergenceTimeMs',
-    on: ['intervention', ...inputs],
+    on: ['intervention', 'receive', 'timer', 'link'],
     initial: undisturbed,
     step(value, event) {
       if (event.input.kind === 'intervention') {

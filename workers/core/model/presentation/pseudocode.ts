@@ -19,6 +19,8 @@ export type CodeLine = {
    * place of the usual explanation (translation key `<key>.why`).
    */
   readonly steps?: string;
+  /** A condition for showing this line, like that of a listing. */
+  readonly when?: JsonObject;
 };
 
 /** One procedure or role of an algorithm. */
@@ -34,7 +36,7 @@ export type Listing = {
 
 /** A protocol's algorithm. `pseudocode.ts` in the protocol's folder exports this as `pseudocode`. */
 export type Pseudocode = {
-  /** The default values of the settings that the listings' `when` conditions test. */
+  /** The default values of the settings that the `when` conditions test. */
   readonly defaults?: JsonObject;
   readonly listings: readonly Listing[];
   /** The keys of the protocol's notes (log messages) that correspond to no line of the pseudocode. */

@@ -3,7 +3,7 @@ import { commitSettings } from './settings.ts';
 
 /** Two-phase commit (Gray 1978) and three-phase commit (Skeen 1981). */
 export const pseudocode: Pseudocode = {
-  defaults: { phases: commitSettings.phases.default },
+  defaults: { phases: commitSettings.phases.default, told: commitSettings.told.default },
   listings: [
     {
       title: { en: 'Two-phase commit: coordinator', zh: '两阶段提交：协调者' },
@@ -11,6 +11,7 @@ export const pseudocode: Pseudocode = {
       lines: [
         {
           code: { en: 'ask all managers to vote', zh: '请所有参与者投票' },
+          when: { told: true },
           notes: ['commit.begin'],
           variables: { managers: '{managers}' },
         },
@@ -62,6 +63,7 @@ export const pseudocode: Pseudocode = {
       lines: [
         {
           code: { en: 'ask all managers to vote', zh: '请所有参与者投票' },
+          when: { told: true },
           notes: ['commit.begin'],
           variables: { managers: '{managers}' },
         },

@@ -16,7 +16,7 @@ export const distanceVectorDefinition = defineEntry({
   view: distanceVectorView,
   settings: distanceVectorSettings,
   invariants: distanceVectorInvariants,
-  metrics: [convergenceTime('distance-vector', ['receive', 'timer', 'link'])],
+  metrics: [convergenceTime('distance-vector')],
   charts: [distanceCharts, exchangeConvergence('distance-vector')],
   bytes: distanceVectorBytes,
   placements: [distanceVectorPlacement],

@@ -187,5 +187,5 @@ export const linkStateMetrics: readonly Metric[] = [
   sends('linkStateUpdates', 'LinkStateUpdate'),
   sends('linkStateAcks', 'LinkStateAck'),
   spfRuns,
-  convergenceTime('link-state', ['timer']),
+  convergenceTime('link-state'),
 ];

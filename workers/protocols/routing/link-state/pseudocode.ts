@@ -83,17 +83,17 @@ export const pseudocode: Pseudocode = {
             'link-state.learn-old',
             'link-state.learn-flushed',
           ],
-          variables: { origin: '<n>{origin}</n>', seq: '{sequence}' },
+          variables: { about: '<n>{origin}</n>', seq: '{sequence}' },
         },
         {
           code: { en: 'else if the same: acknowledge', zh: 'else if 相同: 只确认' },
           notes: ['link-state.duplicate', 'link-state.implied-ack'],
-          variables: { origin: '<n>{origin}</n>', seq: '{sequence}' },
+          variables: { about: '<n>{origin}</n>', seq: '{sequence}' },
         },
         {
           code: { en: 'else: send the newer copy back', zh: 'else: 回送较新的那份' },
           notes: ['link-state.older'],
-          variables: { origin: '<n>{origin}</n>', seq: '{sequence}' },
+          variables: { about: '<n>{origin}</n>', seq: '{sequence}' },
         },
         {
           code: { en: 'until acknowledged: resend', zh: 'until 收到确认: 重传' },
@@ -106,7 +106,7 @@ export const pseudocode: Pseudocode = {
       title: { en: 'Routes', zh: '路由计算' },
       lines: [
         {
-          code: { en: 'on a database change: wait briefly', zh: 'on 数据库变化: 稍等片刻' },
+          code: { en: 'on a topology change: wait briefly', zh: 'on 拓扑变化: 稍等片刻' },
           notes: ['link-state.spf-scheduled'],
           variables: { delay: '{delay} ms' },
         },

@@ -192,7 +192,7 @@ const outcomes: Metric = {
   },
 };
 
-const lastChange = convergenceTime('path-vector', ['receive', 'timer', 'link']);
+const lastChange = convergenceTime('path-vector');
 
 /** Routes that oscillate have no time of convergence. Rankings without a stable state oscillate from the start. */
 const convergence: Metric<{ readonly change: typeof lastChange.initial; readonly chosen: Chosen }> = {
