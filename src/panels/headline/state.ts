@@ -115,7 +115,8 @@ function agreementLine({ headline }: WorkReport, text: Translate): string | null
   const { on, value, since } = agreement;
   if (on === 'lock') return value === null ? text('headline.lock.none') : null;
   if (hasEndedWithoutOutcome(headline)) return text('headline.decision.failed');
-  return text(`headline.${on}.${value === null ? 'none' : 'some'}`, { value: value ?? '', time: shortInstant(since) });
+  const shown = value === 'commit' || value === 'abort' ? text(`headline.outcome.${value}`) : (value ?? '');
+  return text(`headline.${on}.${value === null ? 'none' : 'some'}`, { value: shown, time: shortInstant(since) });
 }
 
 /** What has become of the units of an outage. */

@@ -49,12 +49,14 @@ function namesOf(scenario: Scenario, parameter: Parameter, value: Json, text: Tr
   const assignment = `${parameter.name}=${typed}`;
   const abbreviated = `${parameter.name.slice(0, Math.max(STEM, LONGEST - 2 - typed.length))}…=${typed}`;
   const last = abbreviated.length < assignment.length ? abbreviated : assignment;
-  const setting = `setting.${parameter.sets[0]?.config}`;
-  const shortKey = [`${setting}.${typed}.short`, `${setting}.short`].find(hasText);
+  const { protocol, config } = parameter.sets[0] ?? {};
+  const shortKey = [`${protocol}.${config}.${typed}`, `${config}.${typed}`, config]
+    .map((name) => `setting.${name}.short`)
+    .find(hasText);
   const worded = shortly(label.value) || '–';
   const inWords = `${shortly(label.setting)} ${worded}`;
   if (shortKey !== undefined) return [text(shortKey, { value: typed }), assignment, last];
-  if (parameter.sets.some(({ protocol }) => knownByIdentifiers.has(protocol))) {
+  if (parameter.sets.some((set) => knownByIdentifiers.has(set.protocol))) {
     return [assignment, parameter.choices ? typed : inWords, last];
   }
   // A choice in words speaks for itself; a number needs the name of its setting.
