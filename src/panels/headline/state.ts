@@ -6,7 +6,7 @@ import {
   type WorkReport,
 } from '../../../workers/core/model/headline.ts';
 import { SECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
-import { isWell, type WorkState } from '../../../workers/core/model/work/state.ts';
+import { BACKLOG_MIN, isWell, type WorkState } from '../../../workers/core/model/work/state.ts';
 import { formatCount, formatNumber } from '../../base/i18n/format.ts';
 import type { Translate } from '../../base/i18n/text.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
@@ -162,9 +162,6 @@ function pastLines(
     text(`headline.recovered${outages.length > 1 ? '.often' : last.isForeseen ? '.foreseen' : ''}`, span),
   ];
 }
-
-/** So much open work is worth a word beside "Healthy", if it is also more than the last window has completed. */
-const BACKLOG_MIN = 5;
 
 function uneventfulLine({ headline: { state, pending, done, recent } }: WorkReport, text: Translate): string {
   if (state === 'healthy') {

@@ -26,6 +26,14 @@ describe('the headline', () => {
     expect((await json('run', file)).headline.state).toBe('stalled');
   });
 
+  test('names a silence in which nothing is overdue yet, and none of a calm run', async () => {
+    const firstLine = async (...args: string[]) => (await say(['run', ...args])).out.split('\n')[0];
+    expect(await firstLine('broker-rabbitmq-memory-alarm', '--until', '4s')).toMatch(
+      /But 25 are pending, and none has been done since 2 s/,
+    );
+    expect(await firstLine(system(calm))).toBe('Healthy at the end, no outage.');
+  });
+
   test('counts a timeout with its time, so a slower backend does not look faster', async () => {
     const [slow, stuck] = [await run('timeouts-hidden', '--set', 'stuck.work=500ms'), await run('timeouts-hidden')];
     expect(stuck.headline).toMatchObject({ delayP99Ms: 1000, state: 'failing' });

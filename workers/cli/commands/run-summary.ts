@@ -14,7 +14,7 @@ import { firstViolations, type Violation } from '../../core/model/invariant.ts';
 import type { Bottleneck, PartLoad } from '../../core/model/presentation/system.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
-import { isWell } from '../../core/model/work/state.ts';
+import { BACKLOG_MIN, isWell } from '../../core/model/work/state.ts';
 import { table } from '../system/terminal.ts';
 
 type Summary = ReturnType<typeof summaryOf> & { readonly halted?: boolean };
@@ -65,6 +65,12 @@ const stateNames = {
   idle: 'Idle',
 };
 
+/** A run can end within a stall, before any of its work is overdue. */
+function silenceNote({ state, pending, recent, lastDoneAt }: WorkReport['headline']): string {
+  if (state !== 'healthy' || pending < BACKLOG_MIN || recent.done > 0) return '';
+  return ` But ${pending} are pending, and none has been done since ${seconds(lastDoneAt ?? 0)}.`;
+}
+
 function stateLine({ headline, outages }: WorkReport, unit: HeadlineUnit, hasErrors: boolean): string {
   const { state, since, agreement, offered } = headline;
   if (unit === 'packets') return "No user traffic is measured: the figures count the protocol's own packets.";
@@ -73,14 +79,14 @@ function stateLine({ headline, outages }: WorkReport, unit: HeadlineUnit, hasErr
   const said = isWell(state)
     ? `${hasErrors ? 'Up, with errors,' : stateNames[state]} at the end, ${past}.`
     : `${stateNames[state]} since ${seconds(since ?? 0)}.`;
-  if (!agreement) return offered === 0 ? 'No work was offered.' : said;
+  if (!agreement) return offered === 0 ? 'No work was offered.' : said + silenceNote(headline);
   const at = seconds(agreement.since);
   if (agreement.on === 'lock') return agreement.value === null ? `${said} No running client holds the lock.` : said;
   if (hasEndedWithoutOutcome(headline)) return `${said} No agreed outcome.`;
   if (agreement.on === 'decision') {
     return `${said} ${agreement.value === null ? `Outcome awaited since ${at}` : `Outcome known at ${at}: ${agreement.value}`}.`;
   }
-  return `${said} ${agreement.value === null ? 'No leader with a majority' : `${agreement.value} leads`} since ${at}.`;
+  return `${said} ${agreement.value === null ? 'No leader with a majority' : `${agreement.value} leads a majority`} since ${at}.`;
 }
 
 function workLine(summary: WorkSummary): string {

@@ -6,3 +6,6 @@ export type WorkState = (typeof workStates)[number];
 export function isWell(state: WorkState): boolean {
   return state === 'healthy' || state === 'idle';
 }
+
+/** So much pending work is worth a word beside "Healthy", if little is being done. */
+export const BACKLOG_MIN = 5;
