@@ -8,7 +8,7 @@ import { actionsOnPacket } from '../../run/actions/actions.ts';
 import { packetsOf, type PacketFacts } from '../caption/packets.ts';
 import { formatBytes, formatDuration, formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { useText, type Translate } from '../../base/i18n/text.ts';
+import { hasText, useText, type Translate } from '../../base/i18n/text.ts';
 import { Glyph } from '../../base/protocols/Glyph.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { glyphOf, marksOf, messageName, appearanceOf } from '../../base/protocols/appearance.ts';
@@ -48,6 +48,7 @@ export function PacketInspector({ session, frame, packet }: Props): ReactNode {
   const bytes = <BytesSection session={session} packet={packet} inReach={flying !== undefined && !fixed} />;
   // Beside the list of packets the bytes come first, unless the fields are being changed.
   const bytesFirst = readsPackets && changing !== packet;
+  const aboutFields = `${process}.about-fields`;
   return (
     <>
       <InspectorHeader
@@ -77,6 +78,7 @@ export function PacketInspector({ session, frame, packet }: Props): ReactNode {
         ) : (
           <JsonFields value={message} without="kind" note={comparison(frame, process, to, text)} />
         )}
+        {hasText(aboutFields) && !fixed ? <p className="muted">{text(aboutFields)}</p> : null}
       </Section>
       {bytesFirst ? null : bytes}
       <Sender session={session} frame={frame} packet={packet} />

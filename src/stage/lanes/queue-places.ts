@@ -109,7 +109,7 @@ function drawPlaces(
       height,
     });
   }
-  if (length <= shown.length) return;
+  if (length <= shown.length && room <= places) return;
   const end = first > 0 ? 0 : (isSmall ? places - 1 : places) * (width + GAP);
   const start = isSmall ? `${end + 4} ${height / 2 + 5}` : `${end} 0`;
   row.append('path').attr('class', 'more').attr('d', `M${start}h.01m5 0h.01m5 0h.01`);

@@ -35,7 +35,7 @@ export const texts = {
   'bittorrent.node.peer': 'peer',
   'bittorrent.says.have': '{have} of {pieces} intact',
   'bittorrent.cell.works': 'intact piece',
-  'bittorrent.cell.waits': 'damaged (×)',
+  'bittorrent.cell.waits': 'damaged',
   'bittorrent.cell.held': 'requested',
   'bittorrent.cell.over': 'missing',
   'ask.damage-piece': 'Damage a piece on its disk',

@@ -31,7 +31,7 @@ export const texts = {
   'bittorrent.node.peer': '对等节点',
   'bittorrent.says.have': '完好 {have} / {pieces}',
   'bittorrent.cell.works': '完好的分片',
-  'bittorrent.cell.waits': '已损坏（×）',
+  'bittorrent.cell.waits': '已损坏',
   'bittorrent.cell.held': '已请求',
   'bittorrent.cell.over': '缺少',
   'ask.damage-piece': '损坏它磁盘上的一个分片',

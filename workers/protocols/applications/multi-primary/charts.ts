@@ -3,7 +3,7 @@ import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { lineChart } from '../../shared/charts/readings.ts';
 
-const changing = ['multi-primary.write', 'multi-primary.take', 'multi-primary.conflict', 'multi-primary.reached'];
+const changing = ['write', 'too-old', 'take', 'conflict', 'reached'].map((note) => `multi-primary.${note}`);
 
 const divergenceChart: ChartFold<readonly Curve[]> = {
   name: 'multi-primary.apart',

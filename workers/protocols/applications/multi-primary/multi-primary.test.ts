@@ -101,3 +101,10 @@ test.each([
   expect(seed).toBeDefined();
   expect(found([], seed!)).toBeNull();
 });
+
+test('a write that loses at once is still a change to be replicated, in the chart too', () => {
+  const { folds, world, worldView } = run(fastClock, 2.75 * SECOND).kernel;
+  const chart = folds.chartReading(world, worldView).charts.find(({ id }) => id === 'apart');
+  const east = chart?.kind === 'lines' ? chart.lines.find(({ name }) => name === 'east') : undefined;
+  expect(east?.points.at(-1)?.[1]).toBe(1);
+});

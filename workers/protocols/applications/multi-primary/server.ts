@@ -75,6 +75,7 @@ export function write(
       count,
       by: winner.node,
       behind: millisecondsOf(winner.time - written[0].time),
+      ahead: aheadOf(next),
     };
     self.note('multi-primary.too-old', args);
   } else {

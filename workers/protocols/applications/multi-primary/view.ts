@@ -25,7 +25,7 @@ export const multiPrimaryAppearance: ProtocolAppearance<Message> = {
   notes: {
     'multi-primary.ask': { weight: 42, slots: ['node', 'to', 'number', 'item', 'items'], forms: { remove: [] } },
     'multi-primary.write': { weight: 52, slots: ['node', 'client', 'number', 'count', 'items', 'ahead'] },
-    'multi-primary.too-old': { weight: 86, slots: ['node', 'client', 'number', 'count', 'by', 'behind'] },
+    'multi-primary.too-old': { weight: 86, slots: ['node', 'client', 'number', 'count', 'by', 'behind', 'ahead'] },
     'multi-primary.done': { weight: 60, slots: ['node', 'from', 'number', 'item', 'took'], forms: { remove: [] } },
     'multi-primary.take': { weight: 50, slots: reconciled },
     'multi-primary.conflict': {

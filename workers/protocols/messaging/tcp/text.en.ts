@@ -134,8 +134,10 @@ export const texts = {
   'tcp.timer.write.next': 'the program on {node} writes its next bytes',
   'tcp.timer.read.next': 'the program on {node} begins to read',
 
+  'tcp.about-fields':
+    'The simulation’s own view, before any encryption. Here every server has port 80; on the wire, its protocol’s usual one.',
   'invariant.tcp.read-as-written': 'Programs read what was written: in order, once, unchanged',
-  'invariant.tcp.read-as-written.violated': 'What was read is not what was written',
+  'invariant.tcp.read-as-written.violated': 'TCP delivered other bytes than were sent',
   'invariant.tcp.read-as-written.broken': 'What <n>{node}</n> read differs from what <n>{peer}</n> wrote.',
   'invariant.tcp.acknowledged-arrived': 'Nothing is acknowledged that did not arrive',
   'invariant.tcp.acknowledged-arrived.violated': 'Missing data was acknowledged',

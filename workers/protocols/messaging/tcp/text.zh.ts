@@ -104,8 +104,9 @@ export const texts = {
   'tcp.timer.write.next': '{node} 上的程序写入下一批字节',
   'tcp.timer.read.next': '{node} 上的程序开始读取',
 
+  'tcp.about-fields': '这是仿真内部的内容，未经加密。这里所有服务器都用 80 端口，线路上则是各协议的常用端口。',
   'invariant.tcp.read-as-written': '程序读到的就是写入的：按顺序、只一次、不改变',
-  'invariant.tcp.read-as-written.violated': '读到的与写入的不一致',
+  'invariant.tcp.read-as-written.violated': 'TCP 交付的字节与发送的不一致',
   'invariant.tcp.read-as-written.broken': '<n>{node}</n> 读到的内容与 <n>{peer}</n> 写入的不一致。',
   'invariant.tcp.acknowledged-arrived': '只确认已经到达的数据',
   'invariant.tcp.acknowledged-arrived.violated': '确认了没有到达的数据',
