@@ -16,7 +16,10 @@ function wholeTextOf(value: Json): string {
 
 export function textOf(value: Json): string {
   const text = wholeTextOf(value);
-  return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text;
+  if (text.length <= TEXT_MAX) return text;
+  // Half a name would read as another name, so a list is cut after an item.
+  const lastItem = text.lastIndexOf(', ', TEXT_MAX);
+  return `${text.slice(0, lastItem > TEXT_MAX / 2 ? lastItem + 2 : TEXT_MAX)}…`;
 }
 
 /** Two long values that begin alike are cut at the front, or both would read the same. */
