@@ -136,12 +136,12 @@ export class AccountFold implements Fold<Kept> {
     this.#scenario = scenario;
     this.#present = present;
     // A group's expected latency is the maximum that any protocol layer declares for it. A higher layer may declare
-    // more, as a service does when it adds its processing time to a broker's delivery time.
-    const needs = (group: string): Nanoseconds =>
-      Math.max(
-        0,
-        ...entries.map((entry) => entry.headline?.needs?.(scenario, this.#nameOf(destinationOf(group) ?? group)) ?? 0),
-      );
+    // more, as a service does when it adds its processing time to a broker's delivery time. A message that is not
+    // routed yet waits for no consumer, however slow its own will be.
+    const needs = (group: string): Nanoseconds => {
+      const name = destinationOf(group) === null ? this.#nameOf(group) : '';
+      return Math.max(0, ...entries.map((entry) => entry.headline?.needs?.(scenario, name) ?? 0));
+    };
     this.#rules = {
       window: windowOfScenario(scenario),
       allowance: (group) => ({

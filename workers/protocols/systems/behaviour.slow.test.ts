@@ -372,19 +372,16 @@ test.each([
   expect(folds.system(world, 'recent', folds.report(world)!)!.warning).toMatchObject(warning);
 });
 
-test('a dead broker is an outage for a fast consumer, however slow another consumer is', () => {
+test('a dead broker is an outage at once, however slow its consumer is', () => {
   const { kernel, headline } = run(
     {
-      users: users({ calls: ['shop'], requests: 400 }),
-      shop: fixed(5, { publishes: ['bus/fast'] }),
-      staff: users({ calls: ['office'], rate: 0.2 }),
-      office: fixed(5, { publishes: ['bus/slow'] }),
+      users: users({ calls: ['shop'], rate: 1 }),
+      shop: fixed(5, { publishes: ['bus/orders'] }),
       bus: { is: 'rabbitmq' },
-      fast: fixed(5, { consumes: ['bus/fast'] }),
-      slow: fixed(3000, { consumes: ['bus/slow'] }),
+      slow: fixed(3000, { workers: 4, consumes: ['bus/orders'] }),
     },
     { seconds: 12, events: [[5, { kind: 'crash', node: 'bus' }]] },
   );
   expect(headline.state).toBe('failing');
-  expect(kernel.folds.report(kernel.world)!.outages).toMatchObject([{ to: null, groups: ['fast'] }]);
+  expect(kernel.folds.report(kernel.world)!.outages).toMatchObject([{ to: null, groups: ['slow'] }]);
 });
