@@ -8,7 +8,7 @@ import {
 import { SECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import { BACKLOG_MIN, isWell, type WorkState } from '../../../workers/core/model/work/state.ts';
 import { formatCount, formatNumber } from '../../base/i18n/format.ts';
-import type { Translate } from '../../base/i18n/text.ts';
+import { translateOr, type Translate } from '../../base/i18n/text.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
 import { outagesSoFar, type ToldOutage } from './hindsight.ts';
 
@@ -115,7 +115,7 @@ function agreementLine({ headline }: WorkReport, text: Translate): string | null
   const { on, value, since } = agreement;
   if (on === 'lock') return value === null ? text('headline.lock.none') : null;
   if (hasEndedWithoutOutcome(headline)) return text('headline.decision.failed');
-  const shown = value === 'commit' || value === 'abort' ? text(`headline.outcome.${value}`) : (value ?? '');
+  const shown = translateOr(`outcome.${value}`, value ?? '');
   return text(`headline.${on}.${value === null ? 'none' : 'some'}`, { value: shown, time: shortInstant(since) });
 }
 

@@ -81,8 +81,6 @@ export const texts = {
   'headline.decision.some': 'outcome known at {time}: {value}',
   'headline.decision.none': 'outcome awaited since {time}',
   'headline.decision.failed': 'no outcome that all know',
-  'headline.outcome.commit': 'commit',
-  'headline.outcome.abort': 'abort',
   'headline.lock.none': 'no running client holds the lock',
   'headline.story': 'What happened',
   'headline.story.none': 'No outage so far.',

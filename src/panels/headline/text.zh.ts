@@ -80,8 +80,6 @@ export const texts = {
   'headline.decision.some': '{time} 得知结果：{value}',
   'headline.decision.none': '自 {time} 起等待结果',
   'headline.decision.failed': '没有各方都知道的结果',
-  'headline.outcome.commit': '提交',
-  'headline.outcome.abort': '中止',
   'headline.lock.none': '没有正在运行的客户端持有锁',
   'headline.story': '事件经过',
   'headline.story.none': '至今没有服务中断。',

@@ -136,6 +136,8 @@ export const texts = {
   'commit.disagree.answer':
     'With two phases, cuts and crashes cannot do it: a manager that has voted yes waits for the coordinator’s one decision, however long that takes. With three phases crashes cannot do it either, but a partition can: cut a manager off just before the pre-commit reaches it. A lost disk can cause it in either protocol.',
 
+  'outcome.commit': 'commit',
+  'outcome.abort': 'abort',
   'invariant.commit.atomic': 'All commit, or none does',
   'invariant.commit.atomic.violated': 'Some committed, and some aborted',
   'invariant.commit.atomic.broken': '<n>{node}</n> committed the transaction that <n>{other}</n> aborted.',

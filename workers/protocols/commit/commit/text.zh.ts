@@ -108,6 +108,8 @@ export const texts = {
   'commit.disagree.answer':
     '两阶段提交下，断网和崩溃都做不到：投了赞成票的资源管理器会一直等待协调者唯一的决定。三阶段提交下，单靠崩溃也做不到，但网络分区可以：在预提交到达某个资源管理器之前把它隔离。如果丢失磁盘，两种协议都可能出错。',
 
+  'outcome.commit': '提交',
+  'outcome.abort': '中止',
   'invariant.commit.atomic': '要么全部提交，要么全不提交',
   'invariant.commit.atomic.violated': '有的提交，有的中止',
   'invariant.commit.atomic.broken': '<n>{node}</n> 提交了事务，<n>{other}</n> 却中止了它。',
