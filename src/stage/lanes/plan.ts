@@ -56,6 +56,9 @@ export type Ground = {
 export const NARROW = 560;
 const LOW = 300;
 
+/** On a phone, frames leave only so much width to a box beside them (px). */
+const BOX_BESIDE_FRAMES = 52;
+
 /** So many boxes are a crowd in half the height: it is taken up to the edges. */
 const CROWD = 6;
 
@@ -191,14 +194,13 @@ export function planLanes(
   };
   const closest = (shape: Shape): number =>
     Math.min(...columns.filter((column) => column.shape === shape).map(pitchOf));
-  const boxHalfWidth = boxWidthOf(ground, kinds, size) / 2;
+  const hasFrames = columns.some(({ shape }) => shape === 'frame');
+  const boxHalfWidth = (hasFrames && ground.narrow ? BOX_BESIDE_FRAMES : boxWidthOf(ground, kinds, size)) / 2;
   const hasPlaces = !given && last.nodes.some((id) => rows.has(id));
   const right = size.width - (hasPlaces ? placesRoom[ground.narrow ? 'narrow' : 'wide'] : ground.right + boxHalfWidth);
   /** Columns between the first and the last share the way from the second place to where the last lanes begin. */
   const between = (right - boxHalfWidth - ground.reach - ground.second) / Math.max(1, columns.length - 2);
-  const framed = columns.some(({ shape }) => shape === 'frame')
-    ? placeFrames(columns, size, ground.narrow, room, rows)
-    : null;
+  const framed = hasFrames ? placeFrames(columns, size, ground.narrow, room, rows) : null;
   const xOf = (column: Column, place: number, aside: number): number => {
     if (framed) return framed.xs[place]!;
     if (column === last) return right;
