@@ -20,6 +20,7 @@ import type { SweepOptions } from './commands/sweep.ts';
 import { EFFORT_USUAL, faultKinds } from '../core/model/fault.ts';
 import { codecNames } from '../wire/codec-names.ts';
 import { CommandError, escaping } from './system/terminal.ts';
+import type { TryOptions } from './commands/try.ts';
 import type { Terminal } from './system/terminal.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import type { ShowOptions } from './commands/show.ts';
@@ -276,10 +277,12 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     });
   command(
     'try <scenario>',
-    'does what a scenario suggests, and says whether the expected result comes, with the suggestion and without',
+    'answers a scenario’s question: runs it without its suggested action and with it, and says the difference',
   )
+    .option('--seed <n>', 'another seed')
+    .option('--set <name=value>', 'a parameter of the scenario, in both runs; may repeat', repeated)
     .option('--json', 'print one JSON document')
-    .action(async (scenario: string, options: { readonly json?: true }) => {
+    .action(async (scenario: string, options: TryOptions) => {
       const { trySuggestion } = await import('./commands/try.ts');
       finished(await trySuggestion(scenario, options, terminal, catalog));
     });

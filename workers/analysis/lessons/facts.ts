@@ -51,7 +51,7 @@ export function resolveAction(action: LessonAction, { world }: Kernel): Interven
   return { kind: 'drop', packet: flight.packet };
 }
 
-function viewsOf({ processes }: World, node: NodeRecord | undefined): View[] {
+export function viewsOf({ processes }: World, node: NodeRecord | undefined): View[] {
   if (!node?.up || node.removed) return [];
   return node.processes.flatMap((index) => {
     const { state, entry } = processes[index]!;

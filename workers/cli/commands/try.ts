@@ -1,11 +1,26 @@
-import { judgeSuggestion } from '../../analysis/lessons/suggestion.ts';
+import type { Answered } from '../../analysis/answer/answer.ts';
+import { answerSuggestion } from '../../analysis/answer/suggestion.ts';
+import { texts } from '../../analysis/answer/text.en.ts';
+import {
+  formatFigure,
+  splitAnswer,
+  type AnswerSentence,
+  type ComparedFigure,
+} from '../../core/model/presentation/answer.ts';
+import { textInLanguage } from '../../core/model/presentation/lesson.ts';
+import { comparesTwoRuns } from '../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { lookUp } from '../../core/util/names.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
+import { filled } from '../../io/text/input-error.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { findScenario } from '../system/input.ts';
 import { jsonText, table, type Terminal } from '../system/terminal.ts';
+import { prepared } from './prepare.ts';
 import { warn } from './warnings.ts';
+
+export type TryOptions = { readonly json?: true; readonly seed?: string; readonly set?: readonly string[] };
 
 /** A result that only a search finds is missed by a single run, so the output names the search. */
 function searchHint(name: string, { suggestion }: Scenario): string {
@@ -14,30 +29,73 @@ function searchHint(name: string, { suggestion }: Scenario): string {
   return `\nThis is one run. The suggestion goes on with a search, which "try" does not run: ${command.join(' ')}\n`;
 }
 
-/** Runs a scenario with its suggestion and without. @returns 1 where an expected result is missed */
-export async function trySuggestion(
-  name: string,
-  options: { readonly json?: true },
-  terminal: Terminal,
-  catalog: Catalog,
-): Promise<number> {
-  const { scenario } = await findScenario(name, catalog, { terminal });
-  // A setting may exchange the scenario's protocols for others.
-  const registry = await registryFor(scenario, catalog);
-  warn(warningsOf(scenario, registry), terminal);
-  const work = judgeSuggestion({ scenario, registry });
-  let step = work.next();
-  while (!step.done) step = work.next();
-  const results = step.value;
-  const cell = ({ met, value }: (typeof results)[number]['without']): string => {
+/** A sentence without the page's marks. The command line knows a check by its name alone. */
+function sentenceText({ key, args }: AnswerSentence, { topology }: Scenario): string {
+  const nameOf = (id: unknown): string => {
+    const node = topology.nodes.find((each) => each.id === id);
+    return node?.name ?? node?.label ?? String(id);
+  };
+  const isOne = args['count'] === 1;
+  const template = lookUp<string>(texts, key) ?? lookUp<string>(texts, `${key}_${isOne ? 'one' : 'other'}`)!;
+  const nodes = [...template.matchAll(/<n>\{(\w+)/g)].map(([, slot = '']) => [slot, nameOf(args[slot])]);
+  const plain = template.replace(/<\/?\w>/g, '').replace(/\{count:(.*?)\|(.*?)\}/g, isOne ? '$1' : '$2');
+  const violation = `The check "${String(args['violation'])}" fails`;
+  return filled(plain, { ...args, ...Object.fromEntries(nodes), violation });
+}
+
+function answerText({ written, sentences }: Answered, scenario: Scenario): string {
+  if (!written) return sentences.map((sentence) => sentenceText(sentence, scenario)).join(' ');
+  const pieces = splitAnswer(textInLanguage('en', written.text));
+  return pieces.map((piece, at) => (at % 2 === 0 ? piece : written.slots[piece])).join('');
+}
+
+function figureRow({ name, label = name, without, with: now }: ComparedFigure): string[] {
+  return [textInLanguage('en', label), ...[without, now].map((value) => formatFigure(name, value ?? 'none'))];
+}
+
+function resultRow({ text, without, ...result }: Answered['results'][number]): string[] {
+  const cell = ({ met, value }: typeof without): string => {
     const figure = typeof value === 'number' ? Number(value.toPrecision(6)) : value;
     return `${met ? 'met' : 'missed'}${figure === null ? '' : ` (${figure})`}`;
   };
-  const rows = results.map((result) => [result.text, cell(result), cell(result.without)]);
-  await terminal.write(
-    options.json
-      ? jsonText({ scenario: scenario.id, expectations: results })
-      : table(['expected', 'with the suggestion', 'without'], rows) + searchHint(name, scenario),
-  );
-  return results.every(({ met }) => met) ? 0 : 1;
+  return [text, cell(result), cell(without)];
+}
+
+function reportText(scenario: Scenario, answered: Answered): string {
+  const { figures, results, stoppedAt } = answered;
+  const [without, changed] = comparesTwoRuns(scenario) ? ['A', 'B'] : ['without', 'with'];
+  const period = stoppedAt === null ? [] : [`The runs are compared up to ${formatFigure('Ms', stoppedAt / 1e6)}.`];
+  const lines = [scenario.text.en.try, answerText(answered, scenario), ...period].filter((line) => line !== '');
+  return [
+    lines.map((line) => table([line], [])).join(''),
+    ...(figures.length === 0 ? [] : [table(['figure', without, changed], figures.map(figureRow))]),
+    ...(results.length === 0 ? [] : [table(['expected', changed, without], results.map(resultRow))]),
+  ].join('\n');
+}
+
+/** Runs a scenario without its suggestion and with it, and answers its question. @returns 1 where an expectation is missed */
+export async function trySuggestion(
+  name: string,
+  options: TryOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+): Promise<number> {
+  const found = await findScenario(name, catalog, { terminal });
+  // A setting may exchange the scenario's protocols for others.
+  const registry = await registryFor(found.scenario, catalog);
+  const { scenario, warnings } = prepared({ scenario: found.scenario, registry }, options);
+  warn([...warnings, ...warningsOf(scenario, registry)], terminal);
+  const work = answerSuggestion({ scenario, registry });
+  let step = work.next();
+  while (!step.done) step = work.next();
+  const answered = step.value;
+  const document = {
+    scenario: scenario.id,
+    question: scenario.text.en.try,
+    answer: answerText(answered, scenario),
+    figures: answered.figures.map(({ label: _label, ...figure }) => figure),
+    expectations: answered.results,
+  };
+  await terminal.write(options.json ? jsonText(document) : reportText(scenario, answered) + searchHint(name, scenario));
+  return answered.results.every(({ met }) => met) ? 0 : 1;
 }

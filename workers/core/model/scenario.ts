@@ -9,7 +9,7 @@ import type { NodeId, Topology } from './topology.ts';
 /** The version of the scenario file format. */
 export const SCENARIO_VERSION = 1;
 
-/** A scenario's title, a sentence on what to watch, and a first thing to try. */
+/** A scenario's title, a sentence on what to watch, and the question that it asks (`try`). */
 export type ScenarioText = { readonly title: string; readonly watch: string; readonly try: string };
 
 /** A protocol, and the nodes that run it. */
@@ -101,7 +101,7 @@ export type Scenario = {
   /** The id of the scenario's protocol family, which is its section in the gallery. */
   readonly family: string;
   readonly text: InEachLanguage<ScenarioText>;
-  /** The machine-readable form of the scenario's hint `text.try`: the action, and its expected result. */
+  /** The action that goes with the question `text.try`, and the answer. */
   readonly suggestion?: Suggestion;
   readonly seed: number;
   readonly topology: Topology;

@@ -131,6 +131,8 @@ function suggestion(label: JsonObject): JsonObject {
     select: name,
     open: { enum: suggestedViews },
     expect: oneOrList({ anyOf: [{ type: 'string' }, { type: 'object' }] }),
+    answer: label,
+    figures: oneOrList({ type: 'object', required: ['name'] }),
   });
 }
 

@@ -136,6 +136,8 @@ export const texts = {
   'replay.unnamed': 'This run violates no invariant: if it was saved for a violation, that no longer happens.',
   'replay.scenario-changed': 'The built-in scenario {id} has changed since; this run keeps the recorded one.',
   'suggestion.none': 'The scenario has no "suggestion".',
+  'suggestion.figure':
+    '{path}: a figure has only one of metric, since, count, first, last, sent, role, number and route.',
   'suggestion.never': 'The moment that the suggestion waits for never comes in this run.',
 
   'trace.fields': 'Line {line}: {found} fields; as many as there are columns are expected, {expected}.',

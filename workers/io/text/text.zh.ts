@@ -122,6 +122,8 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'replay.unnamed': '这次运行没有违反任何不变式；如果当初保存的是一次违反，它已不再出现。',
   'replay.scenario-changed': '内置场景 {id} 后来有过改动，这次运行仍使用录制时的定义。',
   'suggestion.none': '这个场景没有 "suggestion"。',
+  'suggestion.figure':
+    '{path}：一个指标只能使用 metric、since、count、first、last、sent、role、number、route 中的一项。',
   'suggestion.never': '建议的操作要等的时刻在这次运行中没有出现。',
 
   'trace.fields': '第 {line} 行：有 {found} 个字段，应当和列数相同，即 {expected} 个。',

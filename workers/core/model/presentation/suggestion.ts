@@ -1,7 +1,8 @@
-/** The machine-readable form of a scenario's "try this" hint, so that a button on the page can carry it out. */
+/** The action behind a scenario's question (`text.try`), which a button carries out, and the answer to that question. */
 import type { JsonObject } from '../../util/json.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { NodeId } from '../topology.ts';
+import type { AnswerFigure } from './answer.ts';
 import type { Fact, LessonAction, LessonText, SoughtMoment } from './lesson.ts';
 
 /**
@@ -28,7 +29,7 @@ export type Suggestion = {
   readonly label?: LessonText;
   /**
    * If two runs, A and B, are shown side by side: the run to which the suggested experiment applies. Default: it
-   * applies to both, and `expect` is checked on run A.
+   * applies to both.
    */
   readonly in?: 'A' | 'B';
   /** Overrides as with `--set`, `--bug` and `--seed`. Any of them restarts the run from time 0. */
@@ -50,6 +51,13 @@ export type Suggestion = {
    * An assertion's bound may be `before` or `2 * before`, where `before` is the value in the unchanged run.
    */
   readonly expect?: readonly (string | Fact)[];
+  /**
+   * One sentence that answers the question. It is shown only if `expect` holds and each of its slots has a value. If the
+   * scenario shows two runs side by side, run A counts as the unchanged run and run B as the changed one.
+   */
+  readonly answer?: LessonText;
+  /** Further figures that `answer` and `expect` may name. Those with a label are listed beneath the answer. */
+  readonly figures?: readonly AnswerFigure[];
 };
 
 export function beginsAgain({ set, bugs, seed }: Suggestion): boolean {
@@ -59,4 +67,15 @@ export function beginsAgain({ set, bugs, seed }: Suggestion): boolean {
 /** Whether a suggestion changes the run; false if the suggestion only opens a view or moves the playhead. */
 export function changesRun(suggestion: Suggestion): boolean {
   return beginsAgain(suggestion) || suggestion.do !== undefined || suggestion.without !== undefined;
+}
+
+/** Whether a scenario's answer compares its two runs, A and B, instead of one run without and with the action. */
+export function comparesTwoRuns({
+  opening,
+  suggestion,
+}: {
+  readonly opening: { readonly beside?: JsonObject };
+  readonly suggestion?: Suggestion;
+}): boolean {
+  return opening.beside !== undefined && suggestion?.answer !== undefined;
 }

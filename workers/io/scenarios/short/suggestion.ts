@@ -13,7 +13,7 @@ import { readNumber, readValue } from './values.ts';
 const KEY = 'suggestion';
 /** The short form has no second run. */
 const KEYS = Object.keys(suggestionSchema.entries).filter((key) => key !== 'in');
-const LISTS = ['bugs', 'without', 'expect'];
+const LISTS = ['bugs', 'without', 'expect', 'figures'];
 
 function readDo(value: Json, context: Context): LessonAction[] {
   return itemsOf(value, [KEY, 'do']).flatMap(([item, path]): readonly LessonAction[] => {

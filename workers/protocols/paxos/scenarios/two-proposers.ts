@@ -12,16 +12,29 @@ export const twoProposersNoDecision = paxosScenario({
       title: 'Paxos: two proposers livelock',
       watch:
         'S4 is in both majorities. Each time S1 asks it to accept, S4 has just promised S2 a higher ballot, and the other way round. Nothing is ever chosen.',
-      try: 'Crash one proposer, or delay its Prepare to S4: the other one gets a value chosen.',
+      try: 'Two proposers keep outbidding each other. What if one crashes?',
     },
     zh: {
       title: 'Paxos：两个提议者陷入活锁',
       watch:
         'S4 同时属于两个提议者的多数派。每当 S1 请它接受提案时，S4 刚刚向 S2 承诺了更高的轮次；反过来也一样。于是永远选不出值。',
-      try: '让一个提议者崩溃，或推迟它发给 S4 的 Prepare：另一个就能让值被选定。',
+      try: '两个提议者不停地互相抢占。如果其中一个崩溃了呢？',
     },
   },
-  suggestion: { do: [{ kind: 'crash', node: 'S2' }], expect: [noted('paxos.chosen', { node: 'S1' })] },
+  suggestion: {
+    do: [{ kind: 'crash', node: 'S2' }],
+    answer: {
+      en: 'Nobody outbids S1 any more, so {outcome} is chosen {chosenMs} later.',
+      zh: '再没有人抢占 S1，{chosenMs} 后 {outcome} 就被选定了。',
+    },
+    figures: [
+      { name: 'outcome', label: { en: 'Chosen value', zh: '选定的值' } },
+      { name: 'ballots', label: { en: 'Ballots', zh: '轮次' } },
+      { name: 'messages', sent: 'paxos', label: { en: 'Messages', zh: '消息数' } },
+      { name: 'chosenMs', first: 'paxos.chosen' },
+    ],
+    expect: [noted('paxos.chosen', { node: 'S1' }), 'before.outcome = none'],
+  },
   topology: twoAboveThree,
   processes: twoProposers(),
   workload,

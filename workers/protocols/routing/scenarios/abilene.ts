@@ -5,6 +5,8 @@ import { linkStateWithProbe, routingScenario, usualParameters } from './build.ts
 /** A probe takes 29 ms, so three are under way at any time. */
 const PROBE_INTERVAL = 10 * MILLISECOND;
 
+const DETOUR = 'Seattle → Sunnyvale → Los Angeles → Houston → Atlanta → Washington → New York';
+
 /** Link-State routing on the Abilene backbone. */
 export const abilene = routingScenario({
   id: 'routing-abilene',
@@ -24,7 +26,16 @@ export const abilene = routingScenario({
   },
   suggestion: {
     do: [{ kind: 'cut', link: 'DNVR-KSCY' }],
-    expect: ['failed >= 1', 'delayMeanMs > before', 'state = healthy'],
+    answer: {
+      en: 'Traffic goes through Houston instead. {lost} probes are lost, and the trip takes {tripMs} instead of {before.tripMs}.',
+      zh: '流量改走 Houston。丢了 {lost} 个探测包，单程时间从 {before.tripMs} 变为 {tripMs}。',
+    },
+    figures: [
+      { name: 'lost', since: 'failed', label: { en: 'Probes lost', zh: '丢失的探测包' } },
+      { name: 'tripMs', since: 'delayP50Ms', label: { en: 'Delay', zh: '时延' } },
+      { name: 'route', route: ['STTL', 'NYCM'] },
+    ],
+    expect: ['lost > 1', 'tripMs > before', `route = ${DETOUR}`],
   },
   ...abileneTopology,
   processes: linkStateWithProbe('STTL', 'NYCM', {}, { interval: PROBE_INTERVAL }),

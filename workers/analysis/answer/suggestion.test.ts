@@ -8,11 +8,11 @@ import { drawn } from '../../io/scenarios/drawn.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { expandShort } from '../../io/scenarios/short/expand.ts';
 import { registry } from '../../protocols/registry.ts';
-import { judgeSuggestion, planSuggestion } from './suggestion.ts';
+import { answerSuggestion, planSuggestion } from './suggestion.ts';
 
 const BASE = 'nodes: 5\nrun: raft\nuntil: 2s\ntry: Crash three servers.\n';
 const read = (suggestion: string) => expandShort(parse(`${BASE}suggestion: ${suggestion}`), registry);
-const judge = (scenario: Scenario) => finish(judgeSuggestion({ scenario, registry }));
+const judge = (scenario: Scenario) => finish(answerSuggestion({ scenario, registry })).results;
 const plan = (scenario: Scenario, now: number) =>
   finish(planSuggestion({ scenario, registry }, scenario.suggestion!, now));
 

@@ -1,20 +1,19 @@
-/** Carries out what a scenario suggests, and judges the result that the suggestion promises. */
+/** Carries out what a scenario suggests. */
 import type { BranchEdit, PlannedSuggestion } from '../../core/contract/types.ts';
-import { judgeExpectations, type JudgedExpectation } from '../../core/model/expectation.ts';
-import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
-import type { Fact } from '../../core/model/presentation/lesson.ts';
-import { beginsAgain, changesRun, type Suggestion } from '../../core/model/presentation/suggestion.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { Setup } from '../../core/kernel/world.ts';
+import type { Address, AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
+import type { LessonAction } from '../../core/model/presentation/lesson.ts';
+import { beginsAgain, comparesTwoRuns, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Steps } from '../../core/tape/tape.ts';
-import { lookUp } from '../../core/util/names.ts';
-import { checkExpectation } from '../../io/scenarios/expectations.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
 import { checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
-import { readFigures, type Figures } from '../figures.ts';
-import { FactWatch, resolveAction } from './facts.ts';
-import { BEGINNING, deadlineAfter, kernelOf, runTo, runToMoment, runUntil, type LessonRun } from './moments.ts';
-import { checkFacts } from './names.ts';
+import { resolveAction } from '../lessons/facts.ts';
+import { BEGINNING, inOrder, kernelOf, runTo, runToMoment, runUntil, type LessonRun } from '../lessons/moments.ts';
+import { answerChange, type Answered } from './answer.ts';
 
 /** A run with the suggestion: `added` are its actions, and `interventions` all that happen. */
 type SuggestedRun = LessonRun & {
@@ -89,69 +88,65 @@ export function* planSuggestion(run: LessonRun, suggestion: Suggestion, now: Nan
   return { edits, time: added.length > 0 ? at.time : yield* findStart(suggested, suggestion) };
 }
 
-type Ending = { readonly figures: Figures; readonly holds: (fact: Fact) => boolean };
-
-/** @param from where the counting of notes begins */
-function* runToEnd(
-  run: LessonRun & Pick<SuggestedRun, 'interventions'>,
-  facts: readonly Fact[],
-  from: Address,
-): Steps<Ending> {
-  const kernel = kernelOf(run, run.interventions);
-  checkFacts(facts, kernel, 'suggestion.expect');
-  yield* runTo(kernel, from);
-  const watch = new FactWatch(kernel, facts);
-  const end = deadlineAfter(from.time, run.scenario);
-  yield* runUntil(kernel, end, (event) => {
-    watch.see(event);
-    return false;
-  });
-  if (kernel.halt) throw new InputError(kernel.halt.key, kernel.halt.args);
-  return { figures: readFigures(kernel, kernel.readingTime(end)), holds: (fact) => watch.allHold([fact]) };
+/** The charts are computed too, because they know the streams whose routes an answer speaks of. */
+function kernelFor({ scenario, registry }: LessonRun, interventions = scenario.interventions): Kernel {
+  return new Kernel({ scenario, registry, seed: scenario.seed, interventions: inOrder(interventions) });
 }
 
-const RELATIVE = /^(.*?) ?([<>=!]+) ?(?:(\d+(?:\.\d+)?) ?\* ?)?before$/;
-
-/** An expectation with a number in place of `before`; null where the figure had no value before. */
-function withBound(text: string, before: Figures): string | null {
-  const [, name, sign, factor = 1] = RELATIVE.exec(text) ?? [];
-  if (name === undefined) return text;
-  const value = lookUp(before, name);
-  return typeof value === 'number' ? `${name} ${sign} ${(Number(factor) * value).toFixed(20)}` : null;
+/** The other one of two runs gets the same actions at the same moment, unless the suggestion is for one run only. */
+function kernelBeside({ scenario, registry }: LessonRun, suggestion: Suggestion, lead: SuggestedRun): Kernel {
+  if (suggestion.in) return kernelFor({ scenario, registry });
+  return kernelFor({ scenario: applySettings(scenario, suggestion, registry), registry }, lead.interventions);
 }
-
-function judge(expected: string | Fact, { figures, holds }: Ending, before: Figures): JudgedExpectation {
-  if (typeof expected !== 'string') return { text: JSON.stringify(expected), value: null, met: holds(expected) };
-  const bounded = withBound(expected, before);
-  const [judged] = judgeExpectations(bounded === null ? [] : [bounded], (name) => lookUp(figures, name));
-  return { value: null, met: false, ...judged, text: expected };
-}
-
-/** One expected result with the suggestion, and `without` it. */
-export type JudgedResult = JudgedExpectation & { readonly without: Omit<JudgedExpectation, 'text'> };
 
 /**
- * Runs a scenario with its suggestion and without, and judges the expected results on both runs.
+ * Runs a scenario without its suggestion and with it, or else its runs A and B, and answers its question.
  * @param now the time at which the button is pressed
  * @throws InputError where the scenario has no suggestion, or one that does not fit
  */
-export function* judgeSuggestion({ scenario: first, registry }: LessonRun, now = 0): Steps<JudgedResult[]> {
-  const { suggestion, opening } = first;
+export function* answerSuggestion({ scenario, registry }: LessonRun, now = 0): Steps<Answered> {
+  const { suggestion, opening } = scenario;
   if (!suggestion) throw new InputError('suggestion.none');
-  const scenario = suggestion.in === 'B' ? applySettings(first, { set: opening.beside ?? {} }, registry) : first;
-  const { expect = [] } = suggestion;
-  const facts = expect.filter((each) => typeof each !== 'string');
-  const suggested = yield* suggestedRun({ scenario, registry }, suggestion, now);
-  for (const [index, each] of expect.entries()) {
-    if (typeof each !== 'string') continue;
-    checkExpectation(each.replace(RELATIVE, '$1 $2 0'), suggested.scenario, registry, `suggestion.expect[${index}]`);
-  }
-  const from = beginsAgain(suggestion) || suggestion.without ? BEGINNING : suggested.at;
-  const after = yield* runToEnd(suggested, facts, from);
-  const { interventions } = scenario;
-  const before = changesRun(suggestion) ? yield* runToEnd({ scenario, registry, interventions }, facts, from) : after;
-  return expect.map((each) => {
-    const { value, met } = judge(each, before, before.figures);
-    return { ...judge(each, after, before.figures), without: { value, met } };
-  });
+  const a = { scenario, registry };
+  const b = { scenario: applySettings(scenario, { set: opening.beside ?? {} }, registry), registry };
+  const [lead, other] = suggestion.in === 'B' ? [b, a] : [a, b];
+  const suggested = yield* suggestedRun(lead, suggestion, now);
+  const changed = kernelFor(suggested, suggested.interventions);
+  const from = countsFromAction(suggestion) ? suggested.at : BEGINNING;
+  if (!comparesTwoRuns(scenario)) return yield* answerChange([kernelFor(lead), changed], from, suggestion);
+  const beside = kernelBeside(other, suggestion, suggested);
+  return yield* answerChange(lead === a ? [changed, beside] : [beside, changed], from, suggestion);
+}
+
+/** A run that begins again, or lacks one of its events, may differ from its beginning on. */
+function countsFromAction(suggestion: Suggestion): boolean {
+  return !beginsAgain(suggestion) && !suggestion.without && (suggestion.do ?? suggestion.at) !== undefined;
+}
+
+/**
+ * Whether a run is what the suggestion makes of another, at whatever moment its actions were done.
+ * @returns the moment from which the answer counts; null if the run is not the suggested one
+ */
+export function findSuggested(original: Setup, run: Setup, suggestion: Suggestion): Address | null {
+  const { without = [], do: actions = [] } = suggestion;
+  const scenario = applySettings(original.scenario, suggestion, run.registry);
+  const kept = original.interventions.filter(({ id }) => !without.includes(id));
+  const added = run.interventions.filter((each) => !kept.some((other) => isSameJson(each, other)));
+  const isSuggested = ({ do: action }: AddressedIntervention, index: number): boolean =>
+    actions[index]?.kind === 'drop-message' ? action.kind === 'drop' : isSameAction(action, actions[index]);
+  const isSame =
+    RUN_PARTS.every((part) => isSameJson(scenario[part], run.scenario[part])) &&
+    added.length === actions.length &&
+    run.interventions.length === kept.length + added.length &&
+    added.every(isSuggested);
+  if (!isSame) return null;
+  return (countsFromAction(suggestion) && added[0]?.at) || BEGINNING;
+}
+
+/** What decides the events of a run, besides its interventions. */
+const RUN_PARTS = ['seed', 'bugs', 'topology', 'processes', 'workload'] as const;
+
+/** A cut by hand also says where on the link the scissors were. */
+function isSameAction(done: Intervention, suggested: LessonAction | undefined): boolean {
+  return isSameJson({ ...done, position: 0 }, { ...suggested, position: 0 });
 }

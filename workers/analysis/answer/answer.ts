@@ -1,0 +1,33 @@
+/** Answers what a change does, by running the same run without it and with it. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { Address } from '../../core/model/intervention.ts';
+import type { RunDifference } from '../../core/model/presentation/answer.ts';
+import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
+import type { Steps } from '../../core/tape/tape.ts';
+import { tellDifferences } from './differences.ts';
+import { runBoth } from './two-runs.ts';
+import { judgeWritten, wantedBy, type JudgedResult } from './written.ts';
+
+/** Somebody waits for the answer, so two long runs are compared over so many events together. */
+const EVENTS_MAX = 600_000;
+/** A scenario's own answer speaks of the end of both runs. */
+const WRITTEN_EVENTS_MAX = 4_000_000;
+
+export type Answered = RunDifference & { readonly results: readonly JudgedResult[] };
+
+/**
+ * @param kernels the run without the change and the run with it, neither of them beyond `from`
+ * @param suggestion given if the change is the one that the scenario suggests
+ * @throws InputError where a run halts, or the suggestion names what the runs do not have
+ */
+export function* answerChange(
+  kernels: readonly [without: Kernel, changed: Kernel],
+  from: Address,
+  suggestion: Suggestion = {},
+): Steps<Answered> {
+  const eventsMax = (suggestion.expect ?? suggestion.answer) ? WRITTEN_EVENTS_MAX : EVENTS_MAX;
+  const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax);
+  const { results, written, figures } = judgeWritten(suggestion, runs);
+  const period = { from: runs.from, stoppedAt: runs.isCutShort ? runs.until : null };
+  return { ...period, results, written, ...(written ? { sentences: [], figures } : tellDifferences(runs)) };
+}

@@ -1,0 +1,135 @@
+/** Says how any two runs differ: what the protocol did, what that costs, and the figures. Knows no protocol. */
+import type { HeadlineUnit } from '../../core/model/headline.ts';
+import {
+  FIGURES_SHOWN,
+  formatFigure,
+  type AnswerSentence,
+  type ComparedFigure,
+  type RunDifference,
+} from '../../core/model/presentation/answer.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import { lookUp } from '../../core/util/names.ts';
+import { tellRoutes } from './routes.ts';
+import type { RunWatch } from './run-watch.ts';
+import type { TwoRuns } from './two-runs.ts';
+
+/** A figure is worth a sentence, and is listed first, if it has changed by more than this factor. */
+const NOTABLE = 1.1;
+
+/** The checks that have failed, or that a lasting fault keeps from holding. */
+function failedChecks({ kernel }: RunWatch): string[] {
+  const { world, settled } = kernel;
+  const blocked = settled ? kernel.undecided.filter(({ why }) => why === 'unrepaired') : [];
+  return [...world.violations, ...world.losses, ...blocked].map(({ invariant }) => invariant);
+}
+
+function tellChecks(runs: TwoRuns): AnswerSentence | null {
+  const [before, after] = [failedChecks(runs.without), failedChecks(runs.with)];
+  const broken = after.find((check) => !before.includes(check));
+  if (broken !== undefined) return { key: 'answer.check.fails', args: { violation: broken } };
+  const mended = before.find((check) => !after.includes(check));
+  return mended === undefined ? null : { key: 'answer.check.mended', args: { violation: mended } };
+}
+
+/** The running nodes that believe that they lead. */
+function leadersOf({ kernel: { world } }: RunWatch): NodeId[] {
+  return world.processes.flatMap(({ entry: { view }, state, node }) => {
+    const role = state === undefined ? undefined : view.project(state).role;
+    return role !== undefined && lookUp(view.roles ?? {}, role)?.leads ? [world.nodes[node]!.spec.id] : [];
+  });
+}
+
+function tellLeader(runs: TwoRuns, before: NodeId | null, node: NodeId | null): AnswerSentence | null {
+  if (node === before) return null;
+  if (node === null) return { key: 'answer.leader.none', args: {} };
+  if (before === null) return { key: 'answer.leader', args: { node } };
+  return {
+    key: leadersOf(runs.with).includes(before) ? 'answer.leader.two' : 'answer.leader.new',
+    args: { node, before },
+  };
+}
+
+function tellAgreement(runs: TwoRuns): AnswerSentence | null {
+  const [was, is] = [runs.without, runs.with].map((run) => run.report(runs.until).headline.agreement);
+  if (!is || (was && was.on !== is.on)) return null;
+  const before = was?.value ?? null;
+  if (is.on === 'leader') return tellLeader(runs, before, is.value);
+  if (is.on === 'lock') return is.value === null && was?.value !== null ? { key: 'answer.lock.none', args: {} } : null;
+  if (is.value === before) return null;
+  if (is.value === null) return { key: 'answer.outcome.none', args: {} };
+  return { key: before === null ? 'answer.outcome' : 'answer.outcome.new', args: { outcome: is.value, before } };
+}
+
+/** The work from the action on. `failed` includes the work that is overdue at the end. */
+function compareWork(runs: TwoRuns): ComparedFigure[] {
+  const [unit, other] = [runs.with, runs.without].map(({ kernel }) => kernel.folds.subject.unit);
+  const [before, after] = [runs.without.workSince(runs.until), runs.with.workSince(runs.until)];
+  // The protocol's own packets are nobody's work.
+  if (unit === 'packets' || other === 'packets') {
+    return unit === other ? [{ name: 'lost', without: before.failed, with: after.failed }] : [];
+  }
+  return [
+    { name: 'failed', without: before.failed + before.overdue, with: after.failed + after.overdue },
+    ...(['done', 'delayP50Ms', 'delayP99Ms'] as const).map((name) => ({
+      name,
+      without: before[name],
+      with: after[name],
+    })),
+  ];
+}
+
+/** Each failure counts. */
+function isNotable({ name, without, with: now }: ComparedFigure): boolean {
+  if (name === 'failed' || typeof without !== 'number' || typeof now !== 'number') return now !== without;
+  return Math.max(now, without) > NOTABLE * Math.min(now, without);
+}
+
+function tellCost({ name, without, with: now }: ComparedFigure, unit: HeadlineUnit): AnswerSentence | null {
+  if (unit === 'packets' || typeof without !== 'number' || typeof now !== 'number') return null;
+  const [direction, count] = [now > without ? 'more' : 'fewer', Math.abs(now - without)];
+  if (name === 'failed') return { key: `answer.failed.${direction}.${unit}`, args: { count } };
+  const args = { now: formatFigure(name, now), before: formatFigure(name, without) };
+  return { key: `answer.${name}`, args };
+}
+
+/** The metrics of the highest protocol come first, and of those its key metric. */
+function compareMetrics({ without, with: changed, until }: TwoRuns): ComparedFigure[] {
+  const { subject, metrics } = changed.kernel.folds;
+  const [before, after] = [without.figures(until), changed.figures(until)];
+  const names = new Set([subject.keyMetric ?? [], subject.idleMetrics, metrics.map(({ name }) => name)].flat());
+  return [...names].flatMap((name) => {
+    const [was, now] = [lookUp(before, name), lookUp(after, name)];
+    return was === undefined || now === undefined ? [] : [{ name, without: was, with: now }];
+  });
+}
+
+function differs({ name, without, with: now }: ComparedFigure): boolean {
+  return (without === null ? null : formatFigure(name, without)) !== (now === null ? null : formatFigure(name, now));
+}
+
+/** The nodes that run to the end of both runs, and then show another role, badge or table. */
+function tellNodes(runs: TwoRuns): AnswerSentence | null {
+  const looksOf = (run: RunWatch) =>
+    [...run.views()].flatMap(([node, views]) => {
+      const look = JSON.stringify(views.map(({ role, badge, table, search }) => [role, badge, table, search?.nodes]));
+      return views.length === 0 ? [] : [[node, look] as const];
+    });
+  const before = new Map(looksOf(runs.without));
+  const nodes = looksOf(runs.with).flatMap(([node, look]) => ((before.get(node) ?? look) === look ? [] : [node]));
+  return nodes.length === 0 ? null : { key: 'answer.nodes', args: { count: nodes.length, node: nodes[0]! } };
+}
+
+export function tellDifferences(runs: TwoRuns): Pick<RunDifference, 'sentences' | 'figures'> {
+  const work = compareWork(runs);
+  const changed = [...work, ...compareMetrics(runs)].filter(differs);
+  const figures = [...new Set([...changed.filter(isNotable), ...changed])].slice(0, FIGURES_SHOWN);
+  const { unit } = runs.with.kernel.folds.subject;
+  const event = tellChecks(runs) ?? tellAgreement(runs) ?? tellRoutes(runs);
+  const cost = work.filter(isNotable).flatMap((figure) => tellCost(figure, unit) ?? [])[0] ?? null;
+  const sentences = [event, cost].filter((sentence) => sentence !== null);
+  if (sentences.length > 0) return { sentences, figures };
+  const hasWork = work.some(({ name, with: now }) => name === 'done' && now !== 0);
+  if (hasWork && figures.length > 0) return { sentences: [{ key: 'answer.little', args: {} }], figures };
+  const rest = tellNodes(runs) ?? { key: figures.length > 0 ? 'answer.figures' : 'answer.nothing', args: {} };
+  return { sentences: [rest], figures };
+}

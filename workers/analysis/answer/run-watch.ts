@@ -1,0 +1,140 @@
+/** Follows one run from the action on, and reads its figures at the end. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import { findNode } from '../../core/kernel/world.ts';
+import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
+import type { WorkReport, WorkSummary } from '../../core/model/headline.ts';
+import type { AnswerFigure, FigureValue } from '../../core/model/presentation/answer.ts';
+import type { Fact } from '../../core/model/presentation/lesson.ts';
+import type { View } from '../../core/model/presentation/view.ts';
+import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import { summariseWork, totalsBetween, type Outcomes } from '../../core/model/work/reading.ts';
+import { isObject } from '../../core/util/json.ts';
+import { lookUp } from '../../core/util/names.ts';
+import { readFigures, type Figures } from '../figures.ts';
+import { FactWatch, notesOf, viewsOf } from '../lessons/facts.ts';
+import { pathBetween } from '../paths.ts';
+
+/** What must be counted while the run goes on. */
+export type Wanted = { readonly facts: readonly Fact[]; readonly figures: readonly AnswerFigure[] };
+
+/** The figures that an answer has beyond those of `expect`: what the nodes agree on, and the time in outages. */
+export const ANSWER_FIGURES = ['outcome', 'outageMs'] as const;
+
+type Sighting = { readonly time: Nanoseconds; readonly args: NoteArgs };
+type Sightings = { count: number; first?: Sighting; last?: Sighting };
+
+/** The notes or messages of an event that a figure counts, each with its arguments. */
+function matchesOf(event: TapeEvent, { count, first, last, slots = {}, sent, node }: AnswerFigure): NoteArgs[] {
+  if (node !== undefined && node !== event.node) return [];
+  const note = count ?? first ?? last;
+  if (note !== undefined) return notesOf(event, { note, slots });
+  return event.effects.flatMap((effect) => {
+    if (effect.kind !== 'send') return [];
+    const kind = isObject(effect.message) ? effect.message['kind'] : effect.message;
+    return sent === event.process || sent === kind ? [{}] : [];
+  });
+}
+
+export class RunWatch {
+  readonly kernel: Kernel;
+  readonly facts: FactWatch;
+  readonly #from: Nanoseconds;
+  readonly #workBefore: Outcomes;
+  readonly #figures: readonly AnswerFigure[];
+  readonly #sightings = new Map<AnswerFigure, Sightings>();
+
+  /** @param kernel stands just before the action, whose time is `from` */
+  constructor(kernel: Kernel, from: Nanoseconds, { facts, figures }: Wanted) {
+    this.kernel = kernel;
+    this.facts = new FactWatch(kernel, facts);
+    this.#from = from;
+    this.#workBefore = kernel.folds.outcomes(kernel.world);
+    this.#figures = figures;
+    for (const figure of figures) {
+      if (figure.count ?? figure.first ?? figure.last ?? figure.sent) this.#sightings.set(figure, { count: 0 });
+    }
+  }
+
+  step(until: Nanoseconds): void {
+    const event = this.kernel.step(until);
+    if (!event) return;
+    this.facts.see(event);
+    for (const [figure, seen] of this.#sightings) {
+      for (const args of matchesOf(event, figure)) {
+        seen.count++;
+        seen.last = { time: event.time, args };
+        seen.first ??= seen.last;
+      }
+    }
+  }
+
+  report(until: Nanoseconds): WorkReport {
+    const { world, folds } = this.kernel;
+    return folds.report(world, this.kernel.readingTime(until))!;
+  }
+
+  /** The headline over the time from the action on. */
+  workSince(until: Nanoseconds): WorkSummary {
+    const { world, folds } = this.kernel;
+    const all = folds.outcomes(world, this.kernel.readingTime(until));
+    const since = { ...totalsBetween(this.#workBefore, all), waits: all.waits };
+    return summariseWork(since, until - this.#from, this.report(until).headline.state);
+  }
+
+  /** The figures that every run has, and those that are wanted. */
+  figures(until: Nanoseconds): Figures {
+    const { headline, outages } = this.report(until);
+    const lengths = outages.map(({ from, to }) => Math.max(0, (to ?? until) - Math.max(from, this.#from)));
+    const { value = null } = headline.agreement ?? {};
+    const usual = {
+      outcome: value === null ? null : this.nameOf(value),
+      outageMs: lengths.reduce((sum, length) => sum + length, 0) / MILLISECOND,
+      ...readFigures(this.kernel, this.kernel.readingTime(until)),
+    };
+    const wanted = this.#figures.map((figure) => [figure.name, this.#read(figure, usual, until)]);
+    return { ...usual, ...Object.fromEntries(wanted) };
+  }
+
+  /** What the running processes of each node show on the stage. */
+  views(): ReadonlyMap<NodeId, readonly View[]> {
+    const { world } = this.kernel;
+    return new Map(world.nodes.map((node) => [node.spec.id, viewsOf(world, node)]));
+  }
+
+  /** A node's name as people read it; any other text stays as it is. */
+  nameOf(id: string): string {
+    const { world } = this.kernel;
+    const spec = world.nodes[findNode(world, id)]?.spec;
+    return spec?.name ?? spec?.label ?? id;
+  }
+
+  /** @returns undefined for a metric that the run does not have */
+  #read(figure: AnswerFigure, usual: Figures, until: Nanoseconds): FigureValue | undefined {
+    const { name, metric = name, since, first, last, slot, role, number, node, route } = figure;
+    const seen = this.#sightings.get(figure);
+    if (seen) return first || last ? this.#tell(first ? seen.first : seen.last, slot) : seen.count;
+    if (since) return this.workSince(until)[since];
+    if (route) return this.#textOf(pathBetween(this.kernel, ...route)?.nodes ?? null, ' → ');
+    const nodes = [...this.views()].flatMap(([id, views]) => ((node ?? id) === id ? [views] : []));
+    if (role) return nodes.filter((views) => views.some((view) => view.role === role)).length;
+    if (!number) return lookUp(usual, metric);
+    const numbers = nodes.flat().flatMap((view) => lookUp(view.numbers, number) ?? []);
+    return numbers.length === 0 ? null : numbers.reduce((sum, each) => sum + each, 0);
+  }
+
+  #tell(sighting: Sighting | undefined, slot: string | undefined): FigureValue {
+    if (!sighting) return null;
+    if (slot === undefined) return (sighting.time - this.#from) / MILLISECOND;
+    const value = lookUp(sighting.args, slot) ?? null;
+    return typeof value === 'number' ? value : this.#textOf(value, ', ');
+  }
+
+  #textOf(value: NoteArgs[string], separator: string): string | null {
+    if (value === null) return null;
+    return [value]
+      .flat()
+      .map((item) => this.nameOf(String(item)))
+      .join(separator);
+  }
+}

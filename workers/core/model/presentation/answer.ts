@@ -1,0 +1,99 @@
+/** The answer to "what does this change do?": the difference between the same run without and with the change. */
+import type { JsonObject } from '../../util/json.ts';
+import type { NoteArgs } from '../event.ts';
+import type { summaryFields } from '../headline.ts';
+import type { Nanoseconds } from '../time.ts';
+import type { NodeId } from '../topology.ts';
+import type { LessonText } from './lesson.ts';
+
+/** So many figures stand beneath an answer. */
+export const FIGURES_SHOWN = 3;
+
+/** The keys of an `AnswerFigure` that say what it measures. A figure has at most one of them. */
+export const figureSources = ['metric', 'since', 'count', 'first', 'last', 'sent', 'role', 'number', 'route'] as const;
+
+/** A figure that a scenario measures in both runs. The end of its name is its unit, as in `chosenMs`. */
+export type AnswerFigure = {
+  readonly name: string;
+  readonly label?: LessonText;
+  /** A figure of the whole run, named as in `expect`. Default: the one that is called `name`. */
+  readonly metric?: string;
+  /** A figure of the headline, over the time from the action on. */
+  readonly since?: (typeof summaryFields)[number];
+  /** How often this note is written from the action on. */
+  readonly count?: string;
+  /** The time from the action to the first or the last such note, or the value of that note's `slot`. */
+  readonly first?: string;
+  readonly last?: string;
+  readonly slot?: string;
+  /** Only notes with these arguments count. */
+  readonly slots?: JsonObject;
+  /** How many messages of this protocol, or of this kind, are sent from the action on. */
+  readonly sent?: string;
+  /** How many running nodes have this role at the end. */
+  readonly role?: string;
+  /** The sum of a number that the running nodes publish (`View.numbers`), at the end. */
+  readonly number?: string;
+  /** Only the notes, messages or number of this node count. */
+  readonly node?: NodeId;
+  /** The nodes through which a packet travels from the first node to the second, at the end. */
+  readonly route?: readonly [from: NodeId, to: NodeId];
+};
+
+export type FigureValue = number | string | null;
+
+/** One figure in both runs. A figure without a `label` is a figure of the headline or a protocol's metric. */
+export type ComparedFigure = {
+  readonly name: string;
+  readonly label?: LessonText;
+  readonly without: FigureValue;
+  readonly with: FigureValue;
+};
+
+/** A sentence of `workers/analysis/answer/text.en.ts`. */
+export type AnswerSentence = { readonly key: `answer.${string}`; readonly args: NoteArgs };
+
+export type RunDifference = {
+  /** The scenario's own answer, with the text for each of its slots; null if it does not hold in these runs. */
+  readonly written: { readonly text: LessonText; readonly slots: { readonly [slot: string]: string } } | null;
+  /** What differs, in sentences that fit any run. Empty beside a written answer. */
+  readonly sentences: readonly AnswerSentence[];
+  readonly figures: readonly ComparedFigure[];
+  /** The time of the action, or 0 for a change that begins the run again. */
+  readonly from: Nanoseconds;
+  /** The time at which the comparison of two long runs was broken off; null if it covers them to their end. */
+  readonly stoppedAt: Nanoseconds | null;
+};
+
+/** Splits a written answer into words (at the even places) and the names of its slots (at the odd places). */
+export function splitAnswer(text: string): readonly string[] {
+  return text.split(/\{([^{}]+)\}/);
+}
+
+/** Whole numbers with all digits, others with three: `1,537`, `38.7`. */
+function formatDigits(value: number): string {
+  if (Math.abs(value) < 100) return String(Number(value.toPrecision(3)));
+  return String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ',');
+}
+
+function formatMilliseconds(value: number): string {
+  if (value >= 999.5) return `${formatDigits(value / 1000)} s`;
+  return value > 0 && value < 0.1 ? `${formatDigits(value * 1000)} µs` : `${formatDigits(value)} ms`;
+}
+
+function formatBytes(value: number): string {
+  if (value < 10_000) return `${formatDigits(value)} B`;
+  return value < 1_000_000 ? `${formatDigits(value / 1000)} kB` : `${formatDigits(value / 1_000_000)} MB`;
+}
+
+/** A figure's value with the unit that the end of its name gives. It reads the same in both languages. */
+export function formatFigure(name: string, value: number | string): string {
+  if (typeof value === 'string') return value;
+  if (name.endsWith('Ms')) return formatMilliseconds(value);
+  if (/bytes$/i.test(name)) return formatBytes(value);
+  if (/PerS(econd)?$/.test(name)) return `${formatDigits(value)}/s`;
+  if (name.endsWith('Percent')) return `${formatDigits(value)}%`;
+  // Rounded down: 100% says that nothing is missing.
+  if (/(reliability|share)$/i.test(name)) return `${Math.floor(value * 1000 + 1e-9) / 10}%`;
+  return formatDigits(value);
+}
