@@ -113,8 +113,8 @@ export const familyLoaders: readonly FamilyLoader[] = [
     protocols: {
       flooding: () => example(import('./algorithms/examples/flooding.ts')),
       echo: () => example(import('./algorithms/examples/echo.ts')),
-      'ring-election': () => example(import('./algorithms/examples/ring-election.ts')),
-      bully: () => example(import('./algorithms/examples/bully.ts'), 2),
+      'ring-election': () => example(import('./algorithms/examples/ring-election.ts'), 2),
+      bully: () => example(import('./algorithms/examples/bully.ts'), 3),
       'lamport-clocks': () => example(import('./algorithms/examples/lamport-clocks.ts')),
       'vector-clocks': () => example(import('./algorithms/examples/vector-clocks.ts')),
       'ricart-agrawala': () => example(import('./algorithms/examples/ricart-agrawala.ts')),

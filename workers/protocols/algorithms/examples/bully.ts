@@ -4,10 +4,12 @@ import { defineProtocol, type Self } from '../own/interface.ts';
 type State = { readonly id: string; readonly leader: string | null; readonly electing: boolean };
 type Message = 'Election' | 'Answer' | 'Halt' | 'Coordinator' | 'Heartbeat';
 
-const rank = ({ peers }: Self, id: string): number => peers.indexOf(id);
+/** Ids rank by their numbers, so that P31 is higher than P7, and then by the alphabet. */
+const rank = (id: string): string =>
+  [...(id.match(/\d+/g) ?? []).map((digits) => digits.padStart(20, '0')), ` ${id}`].join('');
 
 function elect(self: Self<Message>): State {
-  for (const peer of self.peers) if (rank(self, peer) > rank(self, self.id)) self.send(peer, 'Election');
+  for (const peer of self.peers) if (rank(peer) > rank(self.id)) self.send(peer, 'Election');
   self.clearTimer('silence');
   self.clearTimer('heartbeat');
   self.setTimer('answers', self.config['timeout']);
@@ -21,7 +23,7 @@ function tellOthers(self: Self<Message>, message: Message): void {
 /** A lower node may still lead, as after a restart of this one: it has to step down before this one takes over. */
 function haltLower(self: Self<Message>, state: State): State {
   self.note(self.bug('ignores-answers') ? 'halts anyway' : 'halts');
-  for (const peer of self.peers) if (rank(self, peer) < rank(self, self.id)) self.send(peer, 'Halt');
+  for (const peer of self.peers) if (rank(peer) < rank(self.id)) self.send(peer, 'Halt');
   self.setTimer('halted', self.config['timeout']);
   return state;
 }
@@ -35,7 +37,7 @@ export default defineProtocol<State, Message>({
       self.send(from, 'Answer');
       return state.electing || state.leader === self.id ? state : elect(self);
     }
-    if (rank(self, from) < rank(self, self.id)) return state.electing ? state : elect(self);
+    if (rank(from) < rank(self.id)) return state.electing ? state : elect(self);
     const isPending = message === 'Answer' || message === 'Halt';
     if ((message === 'Answer' && !state.electing) || (isPending && self.bug('ignores-answers'))) return state;
     for (const timer of ['answers', 'halted', 'heartbeat']) self.clearTimer(timer);

@@ -112,6 +112,21 @@ test('the highest node that is alive is the bully', () => {
   ]);
 });
 
+describe.each([
+  ['ring-election', 'ring'],
+  ['bully', 'mesh'],
+])('in %s', (run, links) => {
+  test.each([
+    ['P31', ['P5', 'P19', 'P2', 'P31', 'P11', 'P7']],
+    ['100', ['9', '100', '20']],
+    ['a9', ['c3', 'a9', 'b4']],
+    ['carol', ['bob', 'carol', 'alice']],
+  ])('the highest id leads, wherever the file names it: %s', (highest, nodes) => {
+    const { state } = runOf(expandShort({ nodes, links, run, until: '2s' }, registry).scenario);
+    expect(nodes.map((node) => state(node)['leader'])).toEqual(nodes.map(() => highest));
+  });
+});
+
 test('an entry takes 2(N − 1) messages (Ricart and Agrawala)', () => {
   expect(example('ricart-agrawala').messages).toHaveLength(3 * 2 * 2 * (3 - 1));
 });

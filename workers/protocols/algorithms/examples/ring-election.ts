@@ -4,6 +4,9 @@ import { defineProtocol, type Self } from '../own/interface.ts';
 type State = { readonly id: string; readonly successor: string; readonly leader: string | null };
 type Message = { readonly kind: 'Elect' | 'Won'; readonly id: string };
 
+/** Ids rank by their numbers, so that P31 is higher than P7, and then by the alphabet. */
+const rank = (id: string): string =>
+  [...(id.match(/\d+/g) ?? []).map((digits) => digits.padStart(20, '0')), ` ${id}`].join('');
 const next = ({ id, peers }: Self): string => peers[(peers.indexOf(id) + 1) % peers.length]!;
 
 export default defineProtocol<State, Message>({
@@ -22,7 +25,7 @@ export default defineProtocol<State, Message>({
       self.send(next(self), { kind: 'Won', id });
       return { ...state, leader: id };
     }
-    if (self.peers.indexOf(id) > self.peers.indexOf(self.id) || self.bug('forwards-all')) {
+    if (rank(id) > rank(self.id) || self.bug('forwards-all')) {
       self.send(next(self), { kind, id });
     } else self.note('swallowed', { id });
     return state;
