@@ -27,6 +27,8 @@ export const balanceBugs: readonly BugSwitch[] = [
   },
 ];
 
+const endsWithoutSuccess = ['balance.bad', 'balance.timeout', 'balance.abandoned'];
+
 /** The number of unanswered requests, by balancer and by server. */
 type Underway = Table<Table<number>>;
 
@@ -38,7 +40,7 @@ const activeCounts: Invariant<Underway> = {
   name: 'balance.active-counts',
   source: 'nginx, ngx_http_upstream_least_conn: conns goes up with each pick and down with each free',
   sense: 'always',
-  on: ['start', 'balance.pick', 'balance.reply', 'balance.bad', 'balance.timeout'],
+  on: ['start', 'balance.pick', 'balance.reply', ...endsWithoutSuccess],
   initial: emptyTable<Table<number>>(),
   step(value, event, worldView, broken) {
     const node = String(event.node);
@@ -66,9 +68,7 @@ const activeCounts: Invariant<Underway> = {
 
 function changeOf(key: string, args: NoteArgs): number {
   if (key === 'balance.pick') return 1;
-  return key === 'balance.bad' || key === 'balance.timeout' || (key === 'balance.reply' && args['status'] === 200)
-    ? -1
-    : 0;
+  return endsWithoutSuccess.includes(key) || (key === 'balance.reply' && args['status'] === 200) ? -1 : 0;
 }
 
 const retryBudget: Invariant = {

@@ -14,7 +14,13 @@ import { RESET } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { queuedJobs } from '../../shared/requests/queue.ts';
-import { expireAtBalancer, receiveAtBalancer, reconfigureBalancer, startBalancer } from './balancer/balancer.ts';
+import {
+  dropAbandoned,
+  expireAtBalancer,
+  receiveAtBalancer,
+  reconfigureBalancer,
+  startBalancer,
+} from './balancer/balancer.ts';
 import { sendNextRequest, expireAtClient, receiveAtClient, reconfigureClient, startClient } from './client.ts';
 import { expireAtServer, receiveAtServer, reconfigureServer, startServer } from './server.ts';
 import { balanceMessageSize } from './size.ts';
@@ -26,7 +32,7 @@ import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
  */
 export const balance: Protocol<Config, State, Message, Timer, Request> = {
   name: 'balance',
-  behaviour: 4,
+  behaviour: 5,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: () => 0,
   size: balanceMessageSize,
@@ -41,8 +47,10 @@ export const balance: Protocol<Config, State, Message, Timer, Request> = {
     switch (state.role) {
       case 'client':
         return receiveAtClient(self, state, message);
-      case 'balancer':
-        return receiveAtBalancer(self, state, from, message);
+      case 'balancer': {
+        const current = message.kind === 'Request' ? dropAbandoned(self, state, self.config.timeout) : state;
+        return receiveAtBalancer(self, current, from, message);
+      }
       case 'server':
         return receiveAtServer(self, state, from, message);
     }

@@ -291,6 +291,7 @@ export const pseudocode: Pseudocode = {
     'balance.overflow',
     'balance.limit',
     'balance.timeout',
+    'balance.abandoned',
     'balance.retry',
     'balance.final',
     'balance.connect',

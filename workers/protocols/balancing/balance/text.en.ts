@@ -51,6 +51,8 @@ export const texts = {
   'balance.limit.sentence':
     '<n>{node}</n> refuses request <b>{request}</b> from <n>{client}</n>: the rate limit is exceeded.',
   'balance.limit.why': '<v>limit</v>= <b>{limit}</b> {limit:request|requests} per second; the token bucket is empty',
+  'balance.abandoned.sentence':
+    '<n>{client}</n> no longer waits for request <b>{request}</b>, so <n>{node}</n> frees its place at <n>{target}</n>.',
   'balance.timeout.sentence':
     '<n>{node}</n> stops waiting for <n>{target}</n> to answer request <b>{request}</b> from <n>{client}</n>.',
   'balance.timeout.why':

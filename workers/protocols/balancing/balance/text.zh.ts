@@ -46,6 +46,8 @@ export const texts = {
   'balance.ready.why': '<v>就绪</v>= <b>{ready}</b> 台服务器，原来是 {was} 台',
   'balance.limit.sentence': '<n>{node}</n> 拒绝 <n>{client}</n> 的第 <b>{request}</b> 个请求：超过了速率上限。',
   'balance.limit.why': '<v>上限</v>= 每秒 <b>{limit}</b> 个请求；令牌桶已空',
+  'balance.abandoned.sentence':
+    '<n>{client}</n> 已不再等待请求 <b>{request}</b>，<n>{node}</n> 释放它在 <n>{target}</n> 上占用的名额。',
   'balance.timeout.sentence':
     '<n>{node}</n> 不再等待 <n>{target}</n> 对 <n>{client}</n> 第 <b>{request}</b> 个请求的应答。',
   'balance.timeout.why': '<v>等待</v>= <b>{waited}</b> ms，第 <b>{attempt}</b> 次尝试；服务器并不知情，可能还在处理',

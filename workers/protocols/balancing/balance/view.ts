@@ -75,6 +75,7 @@ export const balanceAppearance: ProtocolAppearance<Message> = {
     },
     'balance.ready': { weight: 81, slots: [...aboutServer, 'ready', 'was'] },
     'balance.limit': { weight: 64, slots: [...request, 'limit'], about },
+    'balance.abandoned': { weight: 30, slots: [...atServer, 'target'] },
     'balance.timeout': { weight: 68, slots: [...atServer, 'attempt', 'target', 'waited'] },
     'balance.retry': {
       weight: 67,

@@ -3,6 +3,7 @@ import { timeOutCalls } from '../../../shared/requests/calls.ts';
 import { emptyQueue } from '../../../shared/requests/queue.ts';
 import {
   emptyNumberMap,
+  numberMapFirst,
   numberMapGet,
   numberMapRemove,
   numberMapSet,
@@ -10,7 +11,7 @@ import {
 } from '../../../../core/util/number-map.ts';
 import { emptyTable } from '../../../../core/util/table.ts';
 import type { Self } from '../../../../core/model/protocol.ts';
-import { MILLISECOND } from '../../../../core/model/time.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { observeLatency } from '../../policies/peak-ewma.ts';
 import { policyOf } from '../../policies/policies.ts';
@@ -204,6 +205,23 @@ function overdue(self: Process, state: BalancerState): BalancerState {
     return failedWithoutResponse(self, before, asked, 'timeout');
   };
   return timeOutCalls(self, attemptTimeout, state, ({ underway }) => underway, giveUp);
+}
+
+/**
+ * Frees the places of the requests whose clients have given up, as a proxy does when a client closes its connection.
+ * Without that, a request whose packet was lost would keep its place for ever.
+ * @param timeout that of the clients; 0: none
+ */
+export function dropAbandoned(self: Process, state: BalancerState, timeout: Nanoseconds): BalancerState {
+  let after = state;
+  for (let oldest; timeout > 0 && (oldest = numberMapFirst(after.underway)) && oldest.at + timeout <= self.now;) {
+    const { client, request, server } = oldest;
+    self.note('balance.abandoned', { node: self.id, client, request, server, target: self.config.servers[server]! });
+    after = settled(self, after, oldest);
+  }
+  if (after === state) return state;
+  armTimeout(self, after);
+  return admitWaiting(self, after);
 }
 
 /** Closes the connections to servers that have just been marked down: their requests fail. */
