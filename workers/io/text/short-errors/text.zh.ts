@@ -3,6 +3,7 @@ import type { texts as english } from './text.en.ts';
 export const texts: { readonly [key in keyof typeof english]: string } = {
   'parts.name': '名称 {part} 含有 / # + * 之一，这些字符用于主题和箭头；请换一个名称。',
   'parts.unknown': '{part} 指向 {name}，但没有这个组件；现有组件：{known}。',
+  'parts.no-arrow': '{part} 的类型是 {kind}，这类组件不能有 {arrow}。',
   'parts.arrow': '{part} 不能写“{arrow}: {name}”，因为 {name} 的类型是 {kind}；可用的类型：{kinds}。',
   'parts.no-topic': '{part} 写了 {text}；这里应是部件名，消息中间件可写 部件/主题，有接口的部件可写 部件/接口。',
   'parts.cycle': '{part} 直接或间接地调用了自己，请求永远不会结束。',

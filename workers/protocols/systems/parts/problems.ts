@@ -11,6 +11,7 @@ export type Problem = Remark<`parts.${
   | 'name'
   | 'unknown'
   | 'arrow'
+  | 'no-arrow'
   | 'no-topic'
   | 'cycle'
   | 'endpoint'
@@ -48,6 +49,9 @@ export function problemsOf(parts: readonly Part[]): readonly Problem[] {
 
 function arrowProblems(parts: readonly Part[], part: Part, arrow: Arrow): readonly Problem[] {
   const kinds = partKinds[part.is].arrows[arrow] ?? [];
+  if (kinds.length === 0) {
+    return remarkIf(Boolean(part[arrow]?.length), part, arrow, 'parts.no-arrow', { arrow, kind: part.is });
+  }
   return (part[arrow] ?? []).flatMap((text): Problem[] => {
     const { part: name, topic } = endOf(text);
     const end = parts.find((other) => other.name === name);
