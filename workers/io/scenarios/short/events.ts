@@ -323,7 +323,7 @@ export function readEvents(
   return read.toSorted((a, b) => a.index - b.index).map(({ index: _index, path, ...event }) => [event, path]);
 }
 
-export function readWorkload(value: Json, context: Context): readonly WorkloadRequest[] {
+export function readWorkload(value: Json | undefined, context: Context): readonly WorkloadRequest[] {
   const { reader } = context;
   let count = 0;
   return itemsOf(value, ['workload']).flatMap(([item, path]) => {

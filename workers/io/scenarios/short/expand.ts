@@ -19,7 +19,7 @@ import { readEvents, readWorkload } from './events.ts';
 import { linksObject, readLinks } from './links.ts';
 import { completedTest, withDefaultsOfTest } from './maelstrom.ts';
 import { Names, readNodes, readRegions } from './nodes.ts';
-import { isList, itemsOf, picked, Reader, ShortFormError, type Path } from './reader.ts';
+import { isList, itemsOf, objectOf, omitted, picked, Reader, ShortFormError, type Path } from './reader.ts';
 import { entriesOfRun, readRun, runnablesOf, type Running } from './run.ts';
 import { recordedKey, recordedWarnings } from './recorded.ts';
 import { readSuggestion } from './suggestion.ts';
@@ -274,13 +274,25 @@ function aboutParts(system: System | undefined, names: Names): Omit<Expanded, 's
   };
 }
 
+/** Such a document has no default workload, which would run before its own requests. */
+function hasOwnRequests({ workload, events }: JsonObject): boolean {
+  const isRequest = (event: JsonObject): boolean =>
+    'request' in event || itemsOf(event['do'], []).some(([action]) => objectOf(action)['kind'] === 'request');
+  return workload !== undefined || itemsOf(events, []).some(([event]) => isRequest(objectOf(event)));
+}
+
 /** A document with `code` runs that algorithm, in the scenario that the algorithm declares unless the document says otherwise. */
 export function withDefaultsOfCode(reader: Reader, document: JsonObject, registry: Registry): JsonObject {
   if (runsMaelstrom(document)) return withDefaultsOfTest(reader, document);
   if (!('code' in document)) return document;
   const own = registry.at(-1);
   if (typeof document['code'] !== 'string' || !own?.code) return reader.report(['code'], 'code.not-text') ?? document;
-  const { run: _run, code: _code, parts: _parts, ...defaults } = own.code.scenario;
+  const defaults = omitted(own.code.scenario, [
+    'run',
+    'code',
+    'parts',
+    ...(hasOwnRequests(document) ? ['workload'] : []),
+  ]);
   const usual = { run: own.protocol.name, links: { latency: '10ms' }, ...defaults };
   const { links } = document;
   return {
@@ -324,9 +336,9 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   checkFormats(reader, { ...plain, ...opening });
   const context = { reader, names, links, processes, registry, parts: system && new PartChanges(system, registry) };
   const events = readEvents(document['events'], context);
-  const given = document['workload'];
-  const workload =
-    given === undefined ? (running.workload ?? []) : [...(system?.workload ?? []), ...readWorkload(given, context)];
+  const workload = hasOwnRequests(document)
+    ? [...(system?.workload ?? []), ...readWorkload(document['workload'], context)]
+    : (running.workload ?? []);
   const { parts, instances, warnings } = aboutParts(system, names);
   const times = events.map(([{ at }]) => at.time);
   const usualHorizon = Math.max(

@@ -154,8 +154,12 @@ function writtenSuggestion(suggestion: Suggestion, scenario: Scenario, registry:
   };
 }
 
+function writtenWorkload({ workload }: Scenario, registry: Registry): Json {
+  return workload.map((each) => ({ at: duration(each.time), ...requestOf(each, registry) }));
+}
+
 function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
-  const { topology, processes, interventions, workload, bugs, opening } = scenario;
+  const { topology, processes, interventions, bugs, opening } = scenario;
   let document: JsonObject = { ...textsOf(scenario), nodes: topology.nodes.map(nodeOf), links: 'none', run: [] };
   /** Takes the first spelling that gives the scenario's value, or else the last one. Undefined leaves the key out. */
   const spell = (key: string, spellings: readonly (Json | undefined)[], gives: keyof Scenario): void => {
@@ -170,8 +174,7 @@ function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
   spell('run', runSpellings(processes, registry), 'processes');
   const spellings = [(action: Intervention) => actionOf(action, registry), (action: Intervention) => ({ do: action })];
   spell('events', [undefined, ...spellings.map((write) => eventsOf(interventions, write))], 'interventions');
-  const requests = workload.map((each) => ({ at: duration(each.time), ...requestOf(each, registry) }));
-  spell('workload', [undefined, requests], 'workload');
+  spell('workload', [undefined, writtenWorkload(scenario, registry)], 'workload');
   spell('family', [undefined, scenario.family], 'family');
   const shown = writtenSettings(openingKeys, changed(omitted(opening, ['beside']), { time: 0 }));
   spell('opening', [undefined, shown], 'opening');
@@ -204,5 +207,8 @@ export function shortened(scenario: Scenario, registry: Registry): Source {
     ...(interventions && { events: eventsOf(interventions, (action) => ({ do: action })) }),
     ...((horizon !== undefined || interventions) && writtenEnd(scenario)),
   };
-  return { ...expanded.source, document };
+  // A request among the events takes the place of a default workload, so that one has to be written out.
+  const keepsWorkload = !interventions || expandsTo(document, scenario, 'workload', registry);
+  const workload = keepsWorkload ? {} : { workload: writtenWorkload(scenario, registry) };
+  return { ...expanded.source, document: { ...document, ...workload } };
 }
