@@ -9,15 +9,16 @@ import { callersOf, instancesOf, type Part } from '../../../protocols/systems/pa
 import { readPart, type System } from './parts.ts';
 import { isList, objectOf, omitted, type Path, type Reader } from './reader.ts';
 
-/** A part as it is written, with other settings. Endpoints that are not named stay. */
+/** Objects that hold several settings. Percentiles, a histogram and a mix of calls are one value each. */
+const NESTED = ['count', 'endpoints'];
+
+/** A part as it is written, with other settings. What a nested setting does not name stays. */
 function withSettings(part: Json | undefined, set: JsonObject): JsonObject {
   const before = typeof part === 'string' ? { is: part } : objectOf(part);
-  const { endpoints } = set;
-  return {
-    ...before,
-    ...set,
-    ...(isObject(endpoints) && { endpoints: { ...objectOf(before['endpoints']), ...endpoints } }),
-  };
+  const merged = NESTED.flatMap((key) =>
+    isObject(set[key]) ? [[key, { ...objectOf(before[key]), ...set[key] }]] : [],
+  );
+  return { ...before, ...set, ...Object.fromEntries(merged) };
 }
 
 export class PartChanges {

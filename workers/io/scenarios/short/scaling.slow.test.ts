@@ -82,6 +82,31 @@ ${more}`;
     },
   );
 
+  const workers = (count: string, events: string, rate = '10/s') =>
+    runYaml(
+      `parts: { users: { is: clients, rate: ${rate}, calls: api }, api: { is: service, count: ${count} } }
+events: [${events}]
+until: 25s`,
+      ['service.work'],
+    ).notes('service.work');
+
+  test('has nobody to answer while its only running instance is dead', () => {
+    const work = workers('{ max: 10, startup: 5min }', '{ at: 5s, crash: api-1 }');
+    expect([new Set(work.map(({ node }) => node)), Math.ceil(work.at(-1)!.second)]).toEqual([new Set(['api-1']), 5]);
+  });
+
+  test('that restarts does not shorten a start-up', () => {
+    const events = '{ at: 3s, crash: api-control }, { at: 4s, restart: api-control }';
+    const work = workers('{ max: 2, target: 1%, period: 2s, startup: 10s }', events);
+    expect(Math.floor(work.find(({ node }) => node === 'api-2')!.second)).toBe(12);
+  });
+
+  test('shuts an instance down, also for a caller that has not heard of it', () => {
+    const events = '{ at: 1s, cut: [users, api-control] }, { at: 1s, configure: api, set: { count: { min: 1 } } }';
+    const work = workers('{ min: 2, max: 2, period: 2s, stabilisation: 0s }', events);
+    expect(Math.ceil(work.findLast(({ node }) => node === 'api-2')!.second)).toBeLessThanOrEqual(4);
+  });
+
   test('that is dead changes nothing, and requests go on', () => {
     const run = runYaml(system('140/s', 'api', 'events: [{ at: 5s, crash: api-control }]'), ['service.scale']);
     expect([changes(run), run.headline.failed]).toEqual([[], 0]);
@@ -222,10 +247,10 @@ events: [{ at: 1s, rolling-restart: a, drain: 1s }, { at: 1s, rolling-restart: b
   expect(headline.failed).toBe(0);
 });
 
-test('a higher minimum scales a part by hand', () => {
+test('a higher minimum scales a part by hand, with the period and the start-up that it had', () => {
   const { part } = runYaml(`
 parts: { users: { is: clients, calls: api }, api: { is: service, count: { min: 1, max: 4, period: 1s, startup: 1s } } }
-events: [{ at: 1s, configure: api, set: { count: { min: 3, max: 4, period: 1s, startup: 1s } } }]
+events: [{ at: 1s, configure: api, set: { count: { min: 3 } } }]
 until: 6s`);
   expect(part('api').instances).toBe(3);
 });

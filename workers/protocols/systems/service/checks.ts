@@ -4,7 +4,7 @@ import type { Invariant, Metric, WorldView } from '../../../core/model/invariant
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
-import { stateOf } from '../../shared/folds/access.ts';
+import { configOf, offUnless, stateOf } from '../../shared/folds/access.ts';
 import { workMetric } from '../../shared/folds/headline.ts';
 import { counter, notesOf } from '../../shared/folds/notes.ts';
 import { connectionMetrics } from '../../shared/layers/connection-metrics.ts';
@@ -47,7 +47,31 @@ const conservation: Invariant<Table<number>> = {
   },
 };
 
-export const serviceInvariants: readonly Invariant[] = [conservation];
+/** By control plane, the most instances that it had before it scaled in. These may still finish their requests. */
+const onlyStartedWork: Invariant<Table<number>> = {
+  name: 'service.only-started-work',
+  source: 'Kubernetes, "Pod Lifecycle": a Service sends requests to a pod only after it has become ready',
+  sense: 'always',
+  isOff: offUnless(service, ({ autoscaling }) => autoscaling !== null),
+  on: ['service.work', 'service.scale'],
+  initial: emptyTable(),
+  step(most, event, worldView, broken) {
+    const node = event.node!;
+    const [scaled] = notesOf(event, 'service.scale');
+    if (scaled?.['form'] === 'in')
+      return tableSet(most, node, Math.max(tableGet(most, node) ?? 0, Number(scaled['from'])));
+    const state = stateOf(service, worldView, node);
+    if (!state || state.role === 'balancer' || state.phase === 'ready') return most;
+    const { controlPlane, standby } = configOf(service, worldView, node)!;
+    const plane = stateOf(service, worldView, controlPlane);
+    if (plane?.role !== 'control' || !standby.includes(node)) return most;
+    const started = Math.max(plane.control!.replicas.ready, tableGet(most, controlPlane) ?? 0);
+    if (configOf(service, worldView, controlPlane)!.instances.indexOf(node) >= started) broken({ node });
+    return most;
+  },
+};
+
+export const serviceInvariants: readonly Invariant[] = [conservation, onlyStartedWork];
 
 function ofWorld(name: string, read: (worldView: WorldView, time: Nanoseconds) => number | null): Metric<null> {
   return {

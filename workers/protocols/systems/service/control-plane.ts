@@ -18,12 +18,13 @@ const PROBE_INTERVAL = SECOND;
 export function startControl(self: Process, disk: Disk | undefined): Control {
   const { instances, autoscaling } = self.config;
   const now = self.monotonic;
-  const ready = Math.min(instances.length, disk?.replicas ?? autoscaling?.min ?? Infinity);
+  const { ready = Math.min(instances.length, autoscaling?.min ?? Infinity), starting = [] } = disk?.replicas ?? {};
+  const replicas = finishStartups({ ...firstReplicas(ready + starting.length, now), ready, starting }, now);
   self.setTimer('probe', 0, true);
   return {
-    replicas: firstReplicas(ready, now),
+    replicas,
     decidedAt: now,
-    absent: instances.slice(ready),
+    absent: instances.slice(replicas.ready),
     watched: instances.map(() => ({ heardAt: now, isStopping: false, last: null, counted: null })),
   };
 }
@@ -54,7 +55,8 @@ function tellCallers(self: Process, before: Control, after: Control): Control {
     if (isAbsent === before.absent.includes(instance)) continue;
     self.note(isAbsent ? 'service.deregister' : 'service.register', { node: self.id, instance });
   }
-  for (const caller of callers) self.send(caller, { kind: 'Members', instances, absent }, undefined, true);
+  const fallback = absent.length === instances.length && { lastResort: instances.slice(0, after.replicas.ready) };
+  for (const caller of callers) self.send(caller, { kind: 'Members', instances, absent, ...fallback }, undefined, true);
   return { ...after, absent };
 }
 
@@ -105,7 +107,7 @@ function scale(self: Process, control: Control, rules: NonNullable<Config['autos
       startup: rules.startup / MILLISECOND,
       form,
     });
-    self.persist({ ids: 0, begun: 0, replicas: to } satisfies Disk);
+    self.persist({ ids: 0, begun: 0, replicas } satisfies Disk);
   }
   const watched = control.watched.map((each) => ({ ...each, counted: each.last }));
   return { ...control, replicas, decidedAt: self.monotonic, watched };

@@ -8,7 +8,7 @@ import type { Consumed, Drain, StoreResult } from '../../shared/layers/applicati
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { answer, outcomeOf, releaseWorker } from './answer.ts';
 import { probeInstances, receiveReport, startControl } from './control-plane.ts';
-import { unknownPeer, updateUsableInstances } from './peers.ts';
+import { receiveMembers, unknownPeer, updateUsableInstances } from './peers.ts';
 import { closePools, grantConnection } from './pools.ts';
 import { callEnded, expireLease, finishWork } from './steps.ts';
 import { emptyTable, tableKeys, tableRemove } from '../../../core/util/table.ts';
@@ -62,6 +62,7 @@ export function startInstance(self: Process, config: Config, disk: Disk | undefi
     failed: 0,
     isStopping: false,
     phase: config.standby.includes(self.id) ? 'standby' : 'ready',
+    isShutDown: false,
     absent: config.standby,
     pools: emptyTable(),
     held: emptyTable(),
@@ -105,6 +106,7 @@ export function handled(self: Process, state: InstanceState, change: (instance: 
     failed: state.failed,
     isStopping: state.isStopping,
     phase: state.phase,
+    isShutDown: state.isShutDown,
     absent: state.absent,
     pools: state.pools,
     held: state.held,
@@ -133,8 +135,7 @@ export function receiveAtInstance(self: Process, instance: Instance, from: NodeI
       instance.control &&= receiveReport(self, instance.control, from, message);
       return;
     case 'Members':
-      instance.absent = [...instance.absent.filter((node) => !message.instances.includes(node)), ...message.absent];
-      return updateUsableInstances(self, instance);
+      return receiveMembers(self, instance, message);
     case 'Reset':
       return disconnected(self, instance, from);
     case 'HealthCheck': {
@@ -155,6 +156,7 @@ function enterPhase(self: Process, instance: Instance, phase: Phase): void {
     instance.load = { ...startLoad(self), total: instance.load.total };
   }
   if (phase !== 'ready' && isIdle(instance)) closePools(self, instance);
+  instance.isShutDown = phase === 'standby' && instance.phase === 'standby';
   instance.phase = phase;
 }
 
@@ -169,7 +171,8 @@ function requested(self: Process, instance: Instance, from: NodeId, message: Htt
   const deadline = self.config.deadlines && timeout > 0 ? self.monotonic + timeout : null;
   const source = { kind: 'call', from, client, request, attempt, stream, isPooled: pool !== undefined } as const;
   const job = createJob(self, nextId(self, instance), source, { trace, parent, key, write, deadline }, endpoint);
-  if (instance.role !== 'database' || grantConnection(self, instance, from, message)) admit(self, instance, job);
+  if (instance.isShutDown) answer(self, instance, job, 'connection');
+  else if (instance.role !== 'database' || grantConnection(self, instance, from, message)) admit(self, instance, job);
   else answer(self, instance, job, 'overload');
 }
 

@@ -1,6 +1,6 @@
 /** What a caller knows of the parts that it calls. */
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Instance, InstanceState, Peer, Process } from './state.ts';
+import type { ControlMessage, Instance, InstanceState, Peer, Process } from './state.ts';
 
 export const unknownPeer: Peer = { failures: 0, openUntil: null, probe: 0, primaries: [], usable: [], preferred: [] };
 
@@ -21,15 +21,26 @@ function listNeighboursInRegion(self: Process): readonly NodeId[] {
   return nodes.filter(({ region }) => region === own).map(({ id }) => id);
 }
 
-/** Works out which instances may be called. Where none is left, all are tried. */
+export function receiveMembers(
+  self: Process,
+  instance: Instance,
+  { instances, absent, lastResort = [] }: Extract<ControlMessage, { kind: 'Members' }>,
+): void {
+  const ofOtherParts = instance.absent.filter((node) => !instances.includes(node));
+  instance.absent = [...ofOtherParts, ...absent.filter((node) => !lastResort.includes(node))];
+  updateUsableInstances(self, instance);
+}
+
+/** Works out which instances may be called. Draining ones are, where no other is left. */
 export function updateUsableInstances(self: Process, instance: Instance): void {
   const { calls, draining, preferLocal } = self.config;
-  const out = new Set([...instance.absent, ...draining]);
+  const absent = new Set(instance.absent);
   const near = new Set(preferLocal ? listNeighboursInRegion(self) : []);
   const some = (nodes: readonly NodeId[], isKept: (node: NodeId) => boolean): readonly NodeId[] =>
     nodes.some(isKept) && !nodes.every(isKept) ? nodes.filter(isKept) : nodes;
   instance.peers = instance.peers.map((peer, at) => {
-    const usable = some(calls[at]!.nodes, (node) => !out.has(node));
+    const present = some(calls[at]!.nodes, (node) => !absent.has(node));
+    const usable = some(present, (node) => !draining.includes(node));
     return { ...peer, usable, preferred: some(usable, (node) => near.has(node)) };
   });
 }

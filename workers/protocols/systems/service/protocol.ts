@@ -37,7 +37,7 @@ function toldAtBalancer(self: Process, state: BalancerState, layer: string, data
 
 export const service: Protocol<Config, State, Message, Timer, Request> = {
   name: 'service',
-  behaviour: 4,
+  behaviour: 5,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: () => 0,
   size: sizeOf,

@@ -31,11 +31,19 @@ export type Message =
 /** Whether an instance gets requests. Those of a part without an autoscaler are always ready. */
 export type Phase = 'ready' | 'starting' | 'standby';
 
-/** `Report`: busy time and requests since the instance started. `Members`: the instances of a part that are not to be called. */
+/**
+ * `Report`: busy time and requests since the instance started. `Members`: the instances of a part that are not to be
+ * called; if that is all of them, `lastResort` has those that have started.
+ */
 export type ControlMessage =
   | { readonly kind: 'Probe'; readonly phase: Phase }
   | { readonly kind: 'Report'; readonly busy: number; readonly requests: number; readonly isStopping: boolean }
-  | { readonly kind: 'Members'; readonly instances: readonly NodeId[]; readonly absent: readonly NodeId[] };
+  | {
+      readonly kind: 'Members';
+      readonly instances: readonly NodeId[];
+      readonly absent: readonly NodeId[];
+      readonly lastResort?: readonly NodeId[];
+    };
 
 /** The connection that stands for all connections of a caller's pool. */
 export const WHOLE_POOL = 0;
@@ -194,6 +202,8 @@ export type InstanceState = {
   readonly failed: number;
   readonly isStopping: boolean;
   readonly phase: Phase;
+  /** The instance has stood by for two probes. The first leaves time for the requests that are on their way. */
+  readonly isShutDown: boolean;
   /** The instances of other parts that their control planes have taken out. */
   readonly absent: readonly NodeId[];
   /** By the callee's node. */
@@ -209,7 +219,7 @@ export type State = InstanceState | BalancerState;
 export type Instance = { -readonly [Key in keyof InstanceState]: InstanceState[Key] };
 
 /** Numbers must not repeat after a restart: `ids` is above all that were given. */
-export type Disk = { readonly ids: number; readonly begun: number; readonly replicas?: number };
+export type Disk = { readonly ids: number; readonly begun: number; readonly replicas?: Replicas };
 export type Timer =
   | BalancerTimer
   | 'sample'

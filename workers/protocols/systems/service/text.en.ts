@@ -187,6 +187,9 @@ export const texts = {
   'invariant.service.conservation.violated': 'A request went uncounted',
   'invariant.service.conservation.broken':
     '<n>{node}</n> waits for {waiting} requests, but {counted} are counted as in flight.',
+  'invariant.service.only-started-work': 'Only an instance that has started works',
+  'invariant.service.only-started-work.violated': 'An instance worked before it had started',
+  'invariant.service.only-started-work.broken': '<n>{node}</n> works on a request, though it has not started.',
   'rule.failure-unreported': 'A request that fails is counted as failed',
   'metric.callsSent': 'Calls between parts, retries included',
   'metric.answersTooLate': 'Answers that came too late',
