@@ -24,9 +24,9 @@ export class CommandError extends Error {
   }
 }
 
-/** Control and direction characters, but for the tab and the line feed. */
+/** Control and direction characters, but for the tab and the end of a line, which is CRLF in CSV. */
 // oxlint-disable-next-line no-control-regex -- these are what is looked for
-const STEERING = /[\0-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
+const STEERING = /(?!\r\n)[\0-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
 
 /** Text that cannot steer a terminal. What could is written as in JSON, so a JSON document keeps its value. */
 export function printable(text: string): string {

@@ -3,9 +3,12 @@ import { csvOf } from './csv.ts';
 
 type Rows = readonly (readonly string[])[];
 
+/** Neither Markdown nor LaTeX has a line break or a control character in a cell. */
+const oneLine = (cell: string): string => cell.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]+/gu, ' ');
+
 function markdown([heading = [], ...rows]: Rows): string {
   const line = (cells: readonly string[]): string =>
-    `| ${cells.map((cell) => cell.replace(/[\\|*_`<[]/g, '\\$&')).join(' | ')} |\n`;
+    `| ${cells.map((cell) => oneLine(cell).replace(/[\\|*_`<[&~$]/g, '\\$&')).join(' | ')} |\n`;
   return [heading, heading.map(() => '---'), ...rows].map(line).join('');
 }
 
@@ -13,6 +16,7 @@ const latexSigns = new Map([
   ['\\', String.raw`\textbackslash{}`],
   ['~', String.raw`\textasciitilde{}`],
   ['^', String.raw`\textasciicircum{}`],
+  ['|', String.raw`\textbar{}`],
   ['<', '$<$'],
   ['>', '$>$'],
   ['∞', String.raw`$\infty$`],
@@ -21,7 +25,7 @@ const latexSigns = new Map([
 
 function latex([heading = [], ...rows]: Rows): string {
   const line = (cells: readonly string[]): string =>
-    `${cells.map((cell) => cell.replace(/[\\~^<>∞′&%$#_{}]/g, (sign) => latexSigns.get(sign) ?? `\\${sign}`)).join(' & ')} \\\\\n`;
+    `${cells.map((cell) => oneLine(cell).replace(/[\\~^|<>∞′&%$#_{}]/g, (sign) => latexSigns.get(sign) ?? `\\${sign}`)).join(' & ')} \\\\\n`;
   const body = `\\hline\n${line(heading)}\\hline\n${rows.map(line).join('')}\\hline\n`;
   return `\\begin{tabular}{${'l'.repeat(heading.length)}}\n${body}\\end{tabular}\n`;
 }
