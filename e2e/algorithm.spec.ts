@@ -182,3 +182,17 @@ test('netsplit serve FILE runs the file again when it is saved, and keeps a cras
     server.kill();
   }
 });
+
+test('code that is pasted over all of the editor opens no dialog', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await openGallery(page);
+  await page.getByRole('link', { name: 'Write an algorithm' }).click();
+  await untilOpened(page);
+  await page.evaluate((code) => navigator.clipboard.writeText(code), mended);
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.press('ControlOrMeta+v');
+  await page.keyboard.press('ControlOrMeta+s');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('election', WORK);
+  await settle(page);
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+});

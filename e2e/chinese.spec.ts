@@ -1,5 +1,16 @@
 // The Chinese page: every region works and speaks Chinese.
-import { button, now, openGallery, openScenario, reload, settle, standsAt, WORK } from './support/person.ts';
+import {
+  button,
+  drawer,
+  network,
+  now,
+  openGallery,
+  openScenario,
+  reload,
+  settle,
+  standsAt,
+  WORK,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 /** Two English words one after the other. Names of messages, nodes and fields stay Latin, so one alone is none. */
@@ -67,3 +78,26 @@ test('the gallery speaks Chinese and turns dark; both choices are kept', { tag: 
   await button(page, 'Light theme').click();
   await expect(html).toHaveAttribute('data-theme', 'light');
 });
+
+for (const [scenario, at] of [
+  ['application-two-primaries', '12'],
+  ['routing-textbook', '6'],
+  ['raft-wrong-side', '3 s'],
+] as const) {
+  test(`${scenario} reads the same after a switch while paused as when it opens in Chinese`, async ({ page }) => {
+    const lines = async (): Promise<readonly string[]> => (await page.locator('body').innerText()).split('\n');
+    await openScenario(page, scenario, at);
+    await drawer(page, 'Events');
+    await network(page)
+      .getByRole('button', { name: /^(?!Link )[^,]+, / })
+      .first()
+      .click();
+    await settle(page);
+    await button(page, '中文').click();
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans', WORK);
+    await settle(page);
+    const switched = await lines();
+    await reload(page);
+    await expect.poll(lines).toEqual(switched);
+  });
+}

@@ -27,7 +27,7 @@ test('steps through Kafka follow a key from its hash to its consumer, and with a
     await step(page);
     await expect(caption).toContainText(said);
   }
-  await expect(button(page, 'Go to')).toContainText(/Kafka.? step \d+ of \d+/);
+  await expect(button(page, 'Go to')).toContainText(/Kafka.? step \d+/);
   await expect(button(page, 'Break it')).toHaveCount(0);
 
   const stepBy = page.getByRole('group', { name: 'Step by' });
@@ -72,4 +72,12 @@ test('the legend lists only what is drawn: no message inside a segment, and none
   await expect(legend).not.toContainText('ClientHello');
   await expect(legend).toContainText('Segment');
   await expect(legend).not.toContainText('GET');
+});
+
+test('the clock shows a total of steps only for a run that has an end', async ({ page }) => {
+  const steps = button(page, 'Go to').locator('.only-desk');
+  await openScenario(page, 'raft-election', '4');
+  await expect(steps).toHaveText('step 4');
+  await openScenario(page, 'algorithm-flooding', '4');
+  await expect(steps).toHaveText(/^step 4 of \d+$/);
 });

@@ -1,4 +1,4 @@
-import { useSyncExternalStore } from 'react';
+import { useMemo, useSyncExternalStore } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { preferences, type Language } from '../preferences/preferences.ts';
@@ -183,13 +183,26 @@ function plain(pieces: readonly TemplatePiece[], args: NoteArgs, names: DisplayN
   return text;
 }
 
-/** `translate` for components: they are drawn again when the language changes. */
+const translators: { readonly [language in Language]: Translate } = {
+  en: translate,
+  zh: (...all) => translate(...all),
+};
+
+/**
+ * `translate` for components: they are drawn again when the language changes. Each language has a function of its own,
+ * so a memo or an effect that depends on the function runs again too.
+ */
 export function useText(): Translate {
-  useSyncExternalStore(onLanguage, catalogue.getState);
-  return translate;
+  return translators[useSyncExternalStore(onLanguage, catalogue.getState).language];
 }
 
 /** The language in words of the browser, for components that format dates or choose between texts of their own. */
 export function useLanguage(): Language {
   return useSyncExternalStore(onLanguage, currentLanguage);
+}
+
+/** `useMemo` for a value that holds translated words. `make` comes from `useCallback`, which names what it depends on. */
+export function useTranslated<Value>(make: () => Value): Value {
+  const texts = useSyncExternalStore(onLanguage, catalogue.getState);
+  return useMemo(() => ({ texts, value: make() }), [make, texts]).value;
 }

@@ -2,8 +2,10 @@ import { useEffect, useState } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import { joinFiles } from '../../base/util/join-files.ts';
 
-function isTyping(target: EventTarget | null): boolean {
-  return target instanceof HTMLElement && target.closest('input, textarea, select, [contenteditable]') !== null;
+/** The event's path is asked: its target may lie in a shadow root, or be a line that the editor has just replaced. */
+function isTyping(event: Event): boolean {
+  const fields = 'input, textarea, select, [contenteditable]';
+  return event.composedPath().some((target) => target instanceof HTMLElement && target.matches(fields));
 }
 
 /** Brackets, a diagram's first word, two lines that end in a value, or lines of two names each. */
@@ -40,7 +42,7 @@ export function useDropped(take: (file: File) => void): boolean {
       if (dropped) take(dropped);
     };
     const paste = (event: ClipboardEvent): void => {
-      const pasted = isTyping(event.target) ? null : pastedFile(event.clipboardData, text('open.pasted'));
+      const pasted = isTyping(event) ? null : pastedFile(event.clipboardData, text('open.pasted'));
       if (!pasted) return;
       event.preventDefault();
       take(pasted);

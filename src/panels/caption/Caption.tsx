@@ -1,9 +1,9 @@
-import { useMemo, type ReactNode } from 'react';
+import { useCallback, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { useText } from '../../base/i18n/text.ts';
+import { useText, useTranslated } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -58,7 +58,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   const topic = useTopic(session);
   const violations = useStore(session.store, (state) => state.index?.violations) ?? none;
   const scene = useMemo(() => (topic ? sceneOf(session, topic.chunk, topic.frame) : null), [session, topic]);
-  const spoken = useMemo(() => speak(topic, scene), [topic, scene]);
+  const spoken = useTranslated(useCallback(() => speak(topic, scene), [topic, scene]));
   const event = topic?.event?.event;
   const broken = violations.find((candidate) => candidate.event === event) ?? null;
   const lost = useStore(session.store, (state) => lossAt(state, event));

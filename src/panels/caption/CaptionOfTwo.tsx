@@ -1,4 +1,4 @@
-import { useMemo, type ReactNode } from 'react';
+import { useCallback, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { LiveRegion, type Announcement } from './LiveRegion.tsx';
@@ -8,7 +8,7 @@ import { sceneOf } from './scene.ts';
 import { StepTime } from './StepTime.tsx';
 import { useTopic, withoutStep, type Topic } from './useTopic.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { useText } from '../../base/i18n/text.ts';
+import { useText, useTranslated } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { RunOnPage } from '../../run/state/runs.ts';
@@ -29,7 +29,7 @@ export function CaptionOfTwo({ session, runs }: Props): ReactNode {
   const playing = useStore(session.store, (state) => state.playing);
   const [first, second] = [useRunName(runs[0]!.session), useRunName(runs[1]!.session)];
   const names = useMemo(() => ({ A: first, B: second }), [first, second]);
-  const said = useMemo(() => say(spoken, session, names), [spoken, session, names]);
+  const said = useTranslated(useCallback(() => say(spoken, session, names), [spoken, session, names]));
   return (
     <>
       <CaptionText>

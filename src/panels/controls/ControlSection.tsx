@@ -36,9 +36,10 @@ type Props = { readonly session: Session; readonly node: NodeId };
 export const ControlSections = memo(DrawnSections);
 
 function DrawnSections({ session, node }: Props): ReactNode {
+  const text = useText();
   const { scenario } = useStore(session.store, ({ info }) => info);
   const settingsOn = useSettings(session);
-  const offers = offeredChangesAt(scenario, node).map(({ id, name, action }) => (
+  const offers = offeredChangesAt(scenario, node, text).map(({ id, name, action }) => (
     <ActionButton key={id} icon="right" name={name} onClick={() => void session.act(action)} />
   ));
   const sections = scenario.processes.map(({ protocol, nodes }) => {

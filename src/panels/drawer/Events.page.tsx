@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { useCallback, useEffect, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
@@ -7,7 +7,7 @@ import { describe, type CaptionContext } from '../caption/describe.ts';
 import { sceneOf } from '../caption/scene.ts';
 import { formatCount, formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { useText } from '../../base/i18n/text.ts';
+import { useText, useTranslated } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { useRowWindow } from '../../base/ui/useRowWindow.ts';
@@ -37,7 +37,7 @@ function Events({ session }: { readonly session: Session }): ReactNode {
   );
   // Hundreds of nodes, and a new picture ten times a second: the choices change with the network only.
   const topology = frame?.topology;
-  const options = useMemo(() => nodeOptions(session, topology), [session, topology]);
+  const options = useTranslated(useCallback(() => nodeOptions(session, topology), [session, topology]));
   if (!chunk || !frame) return <section className="drawerpage" aria-label={text('drawer.name.events')} />;
   return (
     <section className="drawerpage" aria-label={text('drawer.name.events')}>
@@ -177,7 +177,7 @@ type RowProps = {
 };
 
 function EventRow({ event, scene, position, size, now, reachable, node, go, onKeyDown }: RowProps): ReactNode {
-  const said = useMemo(() => describe(event, scene), [event, scene]);
+  const said = useTranslated(useCallback(() => describe(event, scene), [event, scene]));
   const tense = event.event === now ? 'now' : event.event > now ? 'future' : '';
   const hand = event.input.kind === 'intervention' ? 'hand' : '';
   return (

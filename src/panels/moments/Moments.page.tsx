@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, type ReactNode } from 'react';
+import { useCallback, useEffect, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { TapeIndex } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -6,7 +6,7 @@ import { actionText, type Sentence } from '../../run/interventions/sentences.ts'
 import { brokenLine } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { Text } from '../../base/i18n/Text.tsx';
-import { useText } from '../../base/i18n/text.ts';
+import { useText, useTranslated } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -28,7 +28,9 @@ export function Moments({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const index = useStore(session.store, (state) => state.index);
   const hidden = useStore(session.store, (state) => state.hidden);
-  const items = useMemo(() => (index ? itemsOf(index, session, hidden) : []), [index, session, hidden]);
+  const items = useTranslated(
+    useCallback(() => (index ? itemsOf(index, session, hidden) : []), [index, session, hidden]),
+  );
   const now = useFrame(session)?.playhead.event ?? -1;
   const current = items.findLastIndex(({ event }) => event <= now);
   const shown = useRef<HTMLLIElement>(null);

@@ -9,6 +9,14 @@ import { shownName } from './StepBy.tsx';
 /** While a run plays, nobody reads digits that change more often (ms), and each change lays out the bar anew. */
 const INTERVAL = 80;
 
+const withTotal = { all: 'timeline.step', layers: 'timeline.step.of-layers', short: 'timeline.step.short' } as const;
+/** Until a run's end is known, its last step only says how far the worker has computed. */
+const withoutTotal = {
+  all: 'timeline.endless',
+  layers: 'timeline.endless.of-layers',
+  short: 'timeline.endless',
+} as const;
+
 /** Where the playhead is: virtual time and step. It is written past React, since it changes all the time. */
 export function Clock({ session, goTo }: { readonly session: Session; readonly goTo: () => void }): ReactNode {
   const text = useText();
@@ -28,13 +36,14 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
       shown = event;
       const { step, last, layers } = stepCountOf(session);
       const places = {
-        step: formatCount(step),
+        step: event < 0 ? '–' : formatCount(step),
         last: formatCount(Math.max(0, step, last)),
         layers: layers && shownName(layers),
       };
-      const key = layers === null ? 'timeline.step' : 'timeline.step.of-layers';
+      const keys = index?.ended ? withTotal : withoutTotal;
+      const key = layers === null ? keys.all : keys.layers;
       setText(long.current, event < 0 ? text('timeline.step.start') : text(key, places));
-      setText(short.current, event < 0 ? `– / ${places.last}` : text('timeline.step.short', places));
+      setText(short.current, text(keys.short, places));
     };
     write();
     // Written with a frame, so that the page is laid out once for both.

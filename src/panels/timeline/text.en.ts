@@ -30,6 +30,8 @@ export const texts = {
   'timeline.step-by': 'Step by',
   'timeline.step-by.last': 'At least one layer stays on',
   'timeline.step.short': '{step} / {last}',
+  'timeline.endless': 'step {step}',
+  'timeline.endless.of-layers': '{layers} step {step}',
   'timeline.step.start': 'before step 0',
   'timeline.go-to': 'Go to',
   'timeline.go-to.where': 'Step or time',

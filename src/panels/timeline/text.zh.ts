@@ -29,6 +29,8 @@ export const texts = {
   'timeline.step-by': '按层步进',
   'timeline.step-by.last': '至少保留一层',
   'timeline.step.short': '{step} / {last}',
+  'timeline.endless': '第 {step} 步',
+  'timeline.endless.of-layers': '{layers} 第 {step} 步',
   'timeline.step.start': '在第 0 步之前',
   'timeline.go-to': '跳转',
   'timeline.go-to.where': '步数或时间',

@@ -127,7 +127,7 @@ function verbOf(context: StageContext, { id, icon, shortcut, intervention, cuts 
 
 function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
   const at = context.appearance.nodeAt(node);
-  const offers = offeredChangesAt(context.session.store.getState().info.scenario, node).map(
+  const offers = offeredChangesAt(context.session.store.getState().info.scenario, node, translate).map(
     ({ id, name, action }): Verb => ({
       id,
       name,

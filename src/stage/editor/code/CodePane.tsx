@@ -4,7 +4,7 @@ import { algorithmCode } from '../../../../workers/core/model/scenario.ts';
 import type { NodeChallenge } from '../../../../workers/service/contract.ts';
 import { formatInstant } from '../../../base/i18n/format.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
-import { useLanguage, useText } from '../../../base/i18n/text.ts';
+import { useText } from '../../../base/i18n/text.ts';
 import { CodeEditor } from '../../../base/ui/code/CodeEditor.tsx';
 import { download } from '../../../base/ui/download.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
@@ -134,7 +134,6 @@ type CodeError = { readonly from: number; readonly to: number; readonly message:
  */
 function useErrors(session: Session, running: string | null): readonly CodeError[] {
   const text = useText();
-  const language = useLanguage();
   const problems = useStore(editingOf(session).store, (state) => state.problems);
   const halt = useStore(session.store, (state) => state.index?.problem);
   const failed = useStore(session.store, (state) => state.index?.violations.find(({ args }) => 'line' in args));
@@ -142,10 +141,10 @@ function useErrors(session: Session, running: string | null): readonly CodeError
     const problem = halt ?? (failed && { key: 'code.error', args: { ...failed.args, what: failed.args['error']! } });
     const ofRun = running !== null && problem ? [atItsLine(problem, running)] : [];
     return (running === null ? problems : ofRun).map(({ key, args, line, from, to }) => {
-      const place = line > 0 && language && { place: text('algorithm.line', { line }) };
+      const place = line > 0 && { place: text('algorithm.line', { line }) };
       return { from, to, message: text(runtimeKey(key), { ...args, ...place }) };
     });
-  }, [problems, halt, failed, running, text, language]);
+  }, [problems, halt, failed, running, text]);
 }
 
 /** @param running the run's code, while the editor shows that: the lines of other code mean nothing to the run */
