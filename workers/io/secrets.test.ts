@@ -168,6 +168,50 @@ test.each([
   "WHERE url='/a?b=c' AND password='SECRET'",
   "SET name='O\\'Brien', password='SECRET'",
   "WHERE password='SECRET",
+  'SELECT * FROM "users" WHERE password = "SECRET"',
+  'INSERT INTO users VALUES ("ann", "SECRET")',
+  'ALTER ROLE ann PASSWORD $$SECRET$$',
+  'UPDATE users SET password=SECRET',
+  'AUTH ann SECRET',
+  'check Bearer SECRET',
+  'POST /reset/SECRET04abcdefabcdef12/confirm',
+  'verify eyJhbGciOiJIUzI1NiIsInR5cCI6SECRET',
 ])('%s is masked', (name) => {
   expect(maskStatement(name)).not.toContain('SECRET');
+});
+
+test.each([
+  ['charge 4111111111111111', 'charge ***'],
+  ['charge 4111 1111 1111 1111', 'charge ***'],
+  ['GET /cards/4111-1111-1111-1111/limit', 'GET /cards/{id}/limit'],
+])('the long number in %s is masked', (name, masked) => {
+  expect(maskStatement(name)).toBe(masked);
+});
+
+test.each([
+  'SELECT "shop"."orders"',
+  'SELECT a FROM b WHERE c = ? AND d = $1 AND e = :name',
+  'GET /api/v2/orders/{id}',
+  'oteldemo.ProductCatalogServiceV2/ListProducts',
+  'auth middleware',
+])('%s has no literal, and stays', (name) => {
+  expect(maskStatement(name)).toBe(name);
+});
+
+test.each([[[]], [['--simulate', '--short']]])('show %j says that names of spans were masked', async (flags) => {
+  const span = { traceId: '1', timestamp: 1000, duration: 900, localEndpoint: { serviceName: 'shop' } };
+  const commands = [`auth ${SECRET}`, `SET session ${SECRET}`].map((name, at) => ({
+    ...span,
+    id: `c${at}`,
+    parentId: 'a',
+    kind: 'CLIENT',
+    name,
+    timestamp: 1100 + 200 * at,
+    duration: 100,
+    tags: { 'db.system': 'redis' },
+  }));
+  const trace = JSON.stringify([{ ...span, id: 'a', kind: 'SERVER', name: 'GET /cart' }, ...commands]);
+  const { out, error } = await say(['show', temporaryFile('zipkin.json', trace), ...flags]);
+  expect(holdsSecret(out + error)).toBe(false);
+  expect(error).toContain('in the names of spans are masked (2)');
 });

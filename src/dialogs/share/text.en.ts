@@ -18,7 +18,7 @@ export const texts = {
   'share.what.lesson':
     'The link opens your lesson at its first step. The lesson is stored in the link itself, not on a server.',
   'share.captured':
-    'This run was made from a capture or a log: the link and the file hold its addresses, names and paths, and of a packet capture or a ShiViz log also the payloads, with any passwords in them.',
+    'This run was made from a capture, a trace or a log: the link and the file hold its addresses, names and paths, and of a packet capture or a ShiViz log also the payloads, with any passwords in them. A secret in a name or a path may have escaped the masking.',
   'share.both': 'Both runs are in it, side by side.',
   'share.one':
     'The two runs together are too long for one link. It holds run {run} alone, the one that you used last; a file holds both.',

@@ -146,6 +146,11 @@ describe('a file', () => {
     expect(length).toBeLessThan(packets.length);
   });
 
+  test('that was packed and then changed is refused', () => {
+    const packed = gzipSync(queue, { level: 0 });
+    expect(() => read(packed.with(-20, packed.at(-20)! ^ 1))).toThrow('cut off or damaged');
+  });
+
   test('that is damaged is refused with the place', () => {
     const file = asPcap(packets, true, 1);
     file.fill(0xff, 24 + 8, 24 + 12);

@@ -102,6 +102,10 @@ export function importBackends(all: readonly Backend[], block: string, others: r
     servers.some(({ role }) => role !== 'draining') && servers.length <= SERVERS_MAX;
   const backends = all.filter(fits).slice(0, BACKENDS_MAX);
   if (backends.length === 0) throw fileError('config.no-servers', { block, maximum: SERVERS_MAX });
+  const limits = [
+    ...(all.filter(fits).length > BACKENDS_MAX ? [{ name: block, maximum: BACKENDS_MAX }] : []),
+    ...(all.some(({ servers }) => servers.length > SERVERS_MAX) ? [{ name: 'server', maximum: SERVERS_MAX }] : []),
+  ];
   const leftOut = all.filter((backend) => !backends.includes(backend)).map(({ name }) => `${block} ${name}`);
   const taken = new Set<string>();
   const parts = backends.flatMap((backend) => {
@@ -115,5 +119,5 @@ export function importBackends(all: readonly Backend[], block: string, others: r
       [service, { is: 'service', count: servers.length, workers: 4, work: '50ms' }],
     ];
   });
-  return { document: { parts: Object.fromEntries(parts), until: '20s' }, leftOut: [...leftOut, ...others] };
+  return { document: { parts: Object.fromEntries(parts), until: '20s' }, leftOut: [...leftOut, ...others, ...limits] };
 }

@@ -1,8 +1,9 @@
 /** Containers, as Compose and Kubernetes list them, become parts. What each one is, is guessed from its image. */
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { partKinds, type KindName } from '../../protocols/systems/parts/kinds.ts';
+import { PARTS_MAX } from '../scenarios/short/parts.ts';
 import { fileError } from '../text/file-error.ts';
-import { freeName, type Imported } from './imported.ts';
+import { freeName, limitTo, type Imported, type Omission } from './imported.ts';
 
 export type Container = {
   readonly name: string;
@@ -93,13 +94,12 @@ function findProxy({ name, image = name }: Container): string | undefined {
   return named === 'openresty' ? 'nginx' : named;
 }
 
-function countInstances({ name, replicas }: Container, kind: KindName, leftOut: string[]): number {
+function countInstances({ name, replicas }: Container, kind: KindName, leftOut: Omission[]): number {
   const limit = partKinds[kind].settings['count'] ?? partKinds[kind].settings['brokers'];
   // Copies of a database's container do not replicate each other.
   const most = limit?.type === 'integer' && kind !== 'database' ? (limit.maximum ?? 1) : 1;
-  if (replicas !== null && replicas <= most) return replicas;
-  leftOut.push(`${name}: replicas`);
-  return replicas === null ? 1 : most;
+  if (replicas === null || replicas > most) leftOut.push(`${name}: replicas`);
+  return limitTo(most, replicas ?? 1, `${name}: replicas`, leftOut);
 }
 
 function reachedFrom(starts: Iterable<Service>): ReadonlySet<Service> {
@@ -112,7 +112,7 @@ function reachedFrom(starts: Iterable<Service>): ReadonlySet<Service> {
 function listServices(
   containers: readonly Container[],
   taken: Set<string>,
-  leftOut: string[],
+  leftOut: Omission[],
 ): ReadonlyMap<string, Service> {
   const services = new Map<string, Service>();
   for (const container of containers) {
@@ -121,10 +121,12 @@ function listServices(
     const count = kind === null ? 0 : countInstances(container, kind, leftOut);
     const broker =
       kind && BROKERS.includes(kind) && [...services.values()].find((other) => BROKERS.includes(other.kind));
-    if (!kind || count === 0 || services.size >= SERVICES_MAX || (broker && broker.kind !== kind)) {
+    if (!kind || count === 0 || (broker && broker.kind !== kind)) {
       leftOut.push(place);
+    } else if (services.size >= SERVICES_MAX) {
+      leftOut.push(place, { name: 'workloads', maximum: SERVICES_MAX });
     } else if (broker) {
-      broker.count = Math.min(broker.count + count, kind === 'mqtt' ? 1 : 7);
+      broker.count = limitTo(kind === 'mqtt' ? 1 : 7, broker.count + count, `${broker.name}: brokers`, leftOut);
       services.set(name, broker);
     } else {
       services.set(name, { name: freeName(name, taken), container, kind, count, needs: new Set() });
@@ -147,7 +149,7 @@ export function findHosts(variable: string, value: string): readonly string[] {
 }
 
 /** Only services and proxies call others. A proxy that has no services behind it serves files, as a service does. */
-function connect(containers: readonly Container[], services: ReadonlyMap<string, Service>, leftOut: string[]): void {
+function connect(containers: readonly Container[], services: ReadonlyMap<string, Service>, leftOut: Omission[]): void {
   const known = new Set(containers.map(({ name }) => name));
   for (const { name, dependsOn, addresses } of containers) {
     const service = services.get(name);
@@ -184,7 +186,7 @@ const names = (services: readonly Service[]): Json =>
   services.length === 1 ? services[0]!.name : services.map(({ name }) => name);
 
 /** A consumer can have no autoscaler. */
-function writeSize({ name, kind, count, container }: Service, isConsumer: boolean, leftOut: string[]): JsonObject {
+function writeSize({ name, kind, count, container }: Service, isConsumer: boolean, leftOut: Omission[]): JsonObject {
   const { autoscaler, whenReplicated } = container;
   if (autoscaler && kind === 'service' && !isConsumer) return { count: autoscaler };
   if (autoscaler) leftOut.push(`${name}: autoscaler`);
@@ -193,8 +195,10 @@ function writeSize({ name, kind, count, container }: Service, isConsumer: boolea
 }
 
 /** The file does not say who publishes: those that get requests do, and the others consume. */
-function partsOf(all: readonly Service[], taken: Set<string>, leftOut: string[]): JsonObject {
-  const entries = entriesOf(all);
+function partsOf(all: readonly Service[], taken: Set<string>, leftOut: Omission[]): JsonObject {
+  const found = entriesOf(all);
+  // Each entry gets clients, and a broker may get a producer and a consumer.
+  const entries = found.slice(0, limitTo(PARTS_MAX - all.length - 2, found.length, 'services with clients', leftOut));
   const requested = reachedFrom(entries);
   const broker = all.find(({ kind }) => BROKERS.includes(kind));
   const attached = all.filter(({ needs }) => broker && needs.has(broker));
@@ -233,7 +237,7 @@ function partsOf(all: readonly Service[], taken: Set<string>, leftOut: string[])
 
 /** @throws InputError where none serves requests or messages */
 export function importContainers(containers: readonly Container[]): Imported {
-  const [leftOut, taken] = [new Array<string>(), new Set<string>()];
+  const [leftOut, taken] = [new Array<Omission>(), new Set<string>()];
   const services = listServices(containers, taken, leftOut);
   if (services.size === 0) throw fileError('config.no-services');
   connect(containers, services, leftOut);

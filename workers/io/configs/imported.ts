@@ -5,14 +5,23 @@
 import type { JsonObject } from '../../core/util/json.ts';
 import { RESERVED_NAMES } from '../text/validate.ts';
 
+/** The name of something that is left out, or of a number that is cut down to a limit. */
+export type Omission = string | { readonly name: string; readonly maximum: number };
+
 export type Imported = {
   /** A scenario in the short form, without its texts. */
   readonly document: JsonObject;
-  /** The names of what the file says and the scenario does not. */
-  readonly leftOut: readonly string[];
+  /** What the file says and the scenario does not. */
+  readonly leftOut: readonly Omission[];
   /** What each part is was guessed, and a label can correct that. */
   readonly guessesRoles?: true;
 };
+
+/** A number within its limit. Going beyond it is noted in `leftOut`. */
+export function limitTo(maximum: number, value: number, name: string, leftOut: Omission[]): number {
+  if (value > maximum) leftOut.push({ name, maximum });
+  return Math.min(value, maximum);
+}
 
 /** A name for a part or a node that none of the others has. Instances add `-1`, `-2` to it. */
 export function freeName(wanted: string, taken: Set<string>): string {

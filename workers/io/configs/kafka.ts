@@ -5,7 +5,7 @@ import type { Json } from '../../core/util/json.ts';
 import { kafkaSettings } from '../../protocols/brokers/public.ts';
 import { partKinds } from '../../protocols/systems/parts/kinds.ts';
 import { fileError } from '../text/file-error.ts';
-import { wholeNumberOf, type Imported } from './imported.ts';
+import { wholeNumberOf, limitTo, type Imported, type Omission } from './imported.ts';
 
 type Properties = Map<string, string>;
 
@@ -66,7 +66,7 @@ function brokersOf(properties: Properties, settings: ReadonlyMap<string, Json>, 
     ...copies.map(([, value]) => Number(value)),
   ];
   const isSingle = isBroker && settings.get('offsets.topic.replication.factor') === 1;
-  return Math.min(BROKERS_MAX, Math.max(isSingle ? 1 : BROKERS_USUAL, ...needed));
+  return Math.max(isSingle ? 1 : BROKERS_USUAL, ...needed);
 }
 
 /** Where the part's defaults are not Kafka's, the side that the file configures gets Kafka's. */
@@ -89,7 +89,7 @@ export function importKafka(text: string): Imported {
   const properties: Properties = new Map(pairs.map(([key = '', value = '']) => [kafkaName(key), value.trim()]));
   normalise(properties);
   const settings = new Map<string, Json>();
-  const leftOut: string[] = [];
+  const leftOut: Omission[] = [];
   const group = /^[\w.-]{1,100}$/.exec(properties.get('group.id') ?? '')?.[0];
   for (const [key, written] of properties) {
     const name = key === 'num.partitions' ? 'partitions' : key;
@@ -102,7 +102,7 @@ export function importKafka(text: string): Imported {
   const isBroker = has('log.dirs', 'log.dir', 'process.roles', 'broker.id', 'node.id', 'listeners', 'num.partitions');
   const isKafka = settings.size > 0 || isBroker || has('bootstrap.servers', 'group.id');
   if (!isKafka) throw fileError('config.no-kafka');
-  const brokers = brokersOf(properties, settings, isBroker);
+  const brokers = limitTo(BROKERS_MAX, brokersOf(properties, settings, isBroker), 'brokers', leftOut);
   addKafkaDefaults(settings, isBroker, has('group.id'));
   // A consumer that begins at the end of the log would miss what is published before its group has formed.
   const joined = Number(settings.get('group.initial.rebalance.delay.ms') ?? 0) + 1000;

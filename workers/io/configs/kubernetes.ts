@@ -6,7 +6,7 @@ import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { parseYamlDocuments } from '../scenarios/short/yaml.ts';
 import { fileError } from '../text/file-error.ts';
 import { fieldsOf, findHosts, importContainers, ROLE_LABEL, type Container } from './containers.ts';
-import type { Imported } from './imported.ts';
+import { limitTo, type Imported, type Omission } from './imported.ts';
 
 const WORKLOADS = ['Deployment', 'StatefulSet', 'ReplicaSet', 'Rollout', 'Pod'];
 const READ_KINDS = [...WORKLOADS, 'Service', 'Ingress', 'HorizontalPodAutoscaler', 'ConfigMap'];
@@ -98,25 +98,28 @@ class Cluster {
 }
 
 /** Busy workers stand for the processor's utilisation. */
-function readAutoscaler({ body, name }: Resource, leftOut: string[]): JsonObject {
+function readAutoscaler({ body, name }: Resource, leftOut: Omission[]): JsonObject {
   const { spec } = body;
   const cpu = listAt(spec, 'metrics').find((metric) => textAt(metric, 'resource', 'name') === 'cpu');
   const target =
     countAt(cpu, 'resource', 'target', 'averageUtilization') ?? countAt(spec, 'targetCPUUtilizationPercentage');
   if (listAt(spec, 'metrics').some((metric) => metric !== cpu || !target)) leftOut.push(`${name}: metrics`);
   if (valueAt(spec, 'behavior')) leftOut.push(`${name}: behavior`);
-  const [min, max] = ['minReplicas', 'maxReplicas'].map((key) => Math.min(INSTANCES_MAX, countAt(spec, key) || 1));
-  return { min: min!, max: Math.max(min!, max!), ...(target && { target: `${Math.min(100, target)}%` }) };
+  const [min, max] = ['minReplicas', 'maxReplicas'].map((key) =>
+    limitTo(INSTANCES_MAX, countAt(spec, key) || 1, `${name}: ${key}`, leftOut),
+  );
+  const percent = target && limitTo(100, target, `${name}: averageUtilization`, leftOut);
+  return { min: min!, max: Math.max(min!, max!), ...(percent && { target: `${percent}%` }) };
 }
 
 /** A pod that fails its readiness probe so often leaves its Service. One without a probe is given the usual 10 s. */
-function readDeregistration(container: Json | undefined): string {
+function readDeregistration(container: Json | undefined, name: string, leftOut: Omission[]): string {
   const probe = valueAt(container, 'readinessProbe');
   const seconds = probe ? (countAt(probe, 'periodSeconds') || 10) * (countAt(probe, 'failureThreshold') || 3) : 10;
-  return `${Math.min(3600, seconds)}s`;
+  return `${limitTo(3600, seconds, `${name}: periodSeconds × failureThreshold`, leftOut)}s`;
 }
 
-function readWorkload(workload: Resource, cluster: Cluster, leftOut: string[]): Container {
+function readWorkload(workload: Resource, cluster: Cluster, leftOut: Omission[]): Container {
   const { kind, name, namespace, body } = workload;
   const containers = listAt(findPod(workload), 'spec', 'containers');
   const main = containers.find((container) => textAt(container, 'name') === name) ?? containers[0];
@@ -137,7 +140,7 @@ function readWorkload(workload: Resource, cluster: Cluster, leftOut: string[]): 
     role: valueAt(body, 'metadata', 'annotations', ROLE_LABEL) ?? valueAt(body, 'metadata', 'labels', ROLE_LABEL),
     replicas: valueAt(body, 'spec', 'replicas') === undefined ? 1 : (countAt(body, 'spec', 'replicas') ?? null),
     autoscaler: autoscaler && readAutoscaler(autoscaler, leftOut),
-    whenReplicated: { deregisterAfter: readDeregistration(main) },
+    whenReplicated: { deregisterAfter: readDeregistration(main, name, leftOut) },
     isPublic: exposing.some((service) => cluster.select(service).includes(workload)),
     dependsOn: [],
     addresses: hosts.flatMap((host) => cluster.resolve(host, namespace)).map((callee) => cluster.nameWorkload(callee)),
@@ -172,7 +175,7 @@ export function importKubernetes(text: string): Imported {
   if (resources.length > RESOURCES_MAX) {
     throw fileError('config.resources', { count: resources.length, maximum: RESOURCES_MAX });
   }
-  const leftOut = resources.flatMap(({ kind, name }) => {
+  const leftOut: Omission[] = resources.flatMap(({ kind, name }) => {
     if (!READ_KINDS.includes(kind)) return kind;
     return name ? [] : `${kind} (metadata.name)`;
   });

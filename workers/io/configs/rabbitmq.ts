@@ -4,7 +4,7 @@ import { fieldsOf, listOf, nameOf, textOf, vhostOf } from '../../protocols/broke
 import { isOperatorPolicy } from '../../protocols/brokers/rabbitmq/definitions/policies.ts';
 import { fileError } from '../text/file-error.ts';
 import { parseJson } from '../text/json-text.ts';
-import type { Imported } from './imported.ts';
+import { limitTo, type Imported, type Omission } from './imported.ts';
 
 /** The fields that bear on messages. Users, permissions, shovels and federation hold passwords. */
 const keptFields = {
@@ -23,7 +23,7 @@ const KEYS_MAX = 24;
 const SECRET_NAME = /pass(word|wd|phrase)|pwd|secret|token|credential|authorization|api.?key|^(description|tags)$/i;
 
 /** Arguments are free-form: those that look like a secret, or hold an address, are dropped at any depth. */
-function withoutSecrets(value: Json, leftOut: string[]): Json {
+function withoutSecrets(value: Json, leftOut: Omission[]): Json {
   if (Array.isArray(value)) return value.map((item: Json) => withoutSecrets(item, leftOut));
   if (!isObject(value)) return value;
   const entries = Object.entries(value).flatMap(([key, inner]) => {
@@ -40,7 +40,7 @@ function isUsual(key: string, value: Json): boolean {
   return key === 'vhost' ? value === '/' : isObject(value) && Object.keys(value).length === 0;
 }
 
-function keptOf(file: JsonObject, leftOut: string[]): Definitions {
+function keptOf(file: JsonObject, leftOut: Omission[]): Definitions {
   const isFilled = (value: Json): boolean => Array.isArray(value) && value.length > 0;
   leftOut.push(...Object.keys(file).filter((key) => isFilled(file[key]!) && !Object.hasOwn(keptFields, key)));
   const parameters = listOf(file['parameters']);
@@ -123,19 +123,20 @@ const isDelayQueue = (queue: JsonObject): boolean =>
 
 export function importRabbitmq(text: string): Imported {
   const file = fieldsOf(parseJson(text));
-  const leftOut: string[] = [];
+  const leftOut: Omission[] = [];
   const definitions = keptOf(file, leftOut);
   const vhost = commonest(definitions.queues.map(vhostOf));
   if (vhost === undefined) throw fileError('config.no-queues');
   const own = inVhost(definitions, vhost);
   const routes = routesOf(own);
   const exchange = commonest(routes.map((route) => route.exchange)) ?? '';
-  const steady = routes.filter((route) => route.exchange === exchange).slice(0, KEYS_MAX);
-  const single = routes.filter((route) => route.exchange !== exchange).slice(0, KEYS_MAX);
+  const first = (some: typeof routes) => some.slice(0, limitTo(KEYS_MAX, some.length, 'routing keys', leftOut));
+  const steady = first(routes.filter((route) => route.exchange === exchange));
+  const single = first(routes.filter((route) => route.exchange !== exchange));
   const worked = own.queues.some((queue) => !isDelayQueue(queue))
     ? own.queues.filter((queue) => !isDelayQueue(queue))
     : own.queues;
-  const consume = worked.slice(0, CONSUMERS_MAX).map(nameOf);
+  const consume = worked.slice(0, limitTo(CONSUMERS_MAX, worked.length, 'consumers', leftOut)).map(nameOf);
   leftOut.push(
     ...definitions.queues
       .filter((queue) => vhostOf(queue) !== vhost)

@@ -3,6 +3,7 @@ import type { Attribute } from './attributes.ts';
 import { fileError } from '../text/file-error.ts';
 import { shown } from '../text/input-error.ts';
 import type { Note } from './graph.ts';
+import { COST_MAX } from './limits.ts';
 import { isIdentity } from './links.ts';
 import type { GraphLink, GraphWay } from './links.ts';
 import { nearest } from '../text/nearest.ts';
@@ -110,13 +111,15 @@ export function costOf(
       : costDivide === undefined
         ? number
         : Math.max(1, Math.round(number / costDivide));
-  if (wholeCosts ? Number.isInteger(cost) && cost >= 1 && cost <= OSPF_COST_MAX : cost >= 0) return cost;
+  if (wholeCosts ? Number.isInteger(cost) && cost >= 1 && cost <= OSPF_COST_MAX : cost >= 0 && cost <= COST_MAX)
+    return cost;
   // A self-loop leads nowhere: what it costs does not matter.
   if (from === to) return 1;
   const wrong = { link: shown(`${from}–${to}`), attribute };
   if (found === undefined) throw placedError('graph.cost-missing', place, wrong);
   if (number !== null && number < 0) throw placedError('graph.cost-negative', place, { ...wrong, value: number });
   if (Number.isNaN(cost)) throw placedError('graph.cost-bad', place, { ...wrong, value: shown(found) });
+  if (!wholeCosts) throw placedError('graph.cost-overflow', place, { ...wrong, value: cost, maximum: COST_MAX });
   throw placedError(cost > OSPF_COST_MAX ? 'graph.cost-large' : 'graph.cost-whole', place, { ...wrong, value: cost });
 }
 

@@ -107,6 +107,8 @@ class Page {
   readonly #cells: ReadonlyMap<string, Cell>;
   /** By their centres. */
   readonly shapes = new Map<Cell, Box>();
+  /** The shapes that a loose end can touch, the smallest first. */
+  readonly #targets: readonly (Box & { readonly cell: Cell })[];
   /** Ends that touch a shape without being attached to it. */
   loose = 0;
 
@@ -120,6 +122,9 @@ class Page {
       const { x, y } = this.#onPage(cell, geometry);
       this.shapes.set(cell, { x: x + width / 2, y: y + height / 2, width, height });
     }
+    this.#targets = [...this.shapes]
+      .flatMap(([cell, { x, y, width, height }]) => (isText(cell) ? [] : { cell, x, y, width, height }))
+      .toSorted((a, b) => a.width * a.height - b.width * b.height);
   }
 
   /** Positions count from the corner of the group. */
@@ -142,27 +147,34 @@ class Page {
     );
     if (!point) return undefined;
     const { x, y } = this.#onPage(edge, point);
-    const touched = [...this.shapes].filter(
-      ([cell, box]) =>
-        !isText(cell) &&
-        Math.abs(x - box.x) <= box.width / 2 + END_REACH &&
-        Math.abs(y - box.y) <= box.height / 2 + END_REACH,
+    const touched = this.#targets.find(
+      (box) => Math.abs(x - box.x) <= box.width / 2 + END_REACH && Math.abs(y - box.y) <= box.height / 2 + END_REACH,
     );
-    if (touched.length > 0) this.loose += 1;
-    return touched.toSorted(([, a], [, b]) => a.width * a.height - b.width * b.height)[0]?.[0];
+    if (touched) this.loose += 1;
+    return touched?.cell;
   }
 }
 
 type Connector = { readonly cell: Cell; readonly from: Cell; readonly to: Cell; label: string };
 
+/** Along one axis. This rules out most connectors at a fraction of the cost of their distance. */
+const isNear = (at: number, from: number, to: number): boolean =>
+  at > Math.min(from, to) - LABEL_REACH && at < Math.max(from, to) + LABEL_REACH;
+
 /** Gives each number that stands free to the nearest connector, if that has no label. @returns how many were given */
 function attachNumbers({ shapes }: Page, texts: readonly Cell[], connectors: readonly Connector[]): number {
+  const lines = connectors.map((connector) => {
+    const [from, to] = [shapes.get(connector.from)!, shapes.get(connector.to)!];
+    return { connector, from, to };
+  });
   let count = 0;
   for (const text of texts) {
+    const point = shapes.get(text)!;
     let [nearest, least]: [Connector | null, number] = [null, LABEL_REACH];
-    for (const each of connectors) {
-      const distance = distanceToLine(shapes.get(text)!, shapes.get(each.from)!, shapes.get(each.to)!);
-      if (each.label === '' && distance < least) [nearest, least] = [each, distance];
+    for (const { connector, from, to } of lines) {
+      if (connector.label !== '' || !isNear(point.x, from.x, to.x) || !isNear(point.y, from.y, to.y)) continue;
+      const distance = distanceToLine(point, from, to);
+      if (distance < least) [nearest, least] = [connector, distance];
     }
     if (nearest) [nearest.label, count] = [text.label, count + 1];
   }

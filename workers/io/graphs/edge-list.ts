@@ -6,7 +6,7 @@ import { plainName } from './attributes.ts';
 import { isCostName } from './costs.ts';
 import { endColumns } from './detect.ts';
 import { NODES_MAX, type Graph, type Note } from './graph.ts';
-import { findMatrix, isNoCost, readMatrix } from './matrix.ts';
+import { findMatrix, isNoCost, readMatrix, refuseDenseMatrix } from './matrix.ts';
 import { Mentions } from './mentions.ts';
 import { cellReader, graphRows, isNumeral, leftOutNotes, trimmed, type GraphRow } from './rows.ts';
 
@@ -212,6 +212,7 @@ function readEdges(table: EdgeTable, name: string): Graph {
  * @throws InputError that names the line
  */
 export function readGraphTable(text: string, name: string): Graph {
+  refuseDenseMatrix(text);
   const rows = graphRows(text);
   // Nodes may be called u and v, or start and end: then a number stands behind them, or they come again.
   const isNames = (fields: readonly string[]): boolean =>

@@ -4,6 +4,7 @@ import { type InputError, shown } from '../text/input-error.ts';
 import type { Row } from '../text/table.ts';
 import { numberOf } from './attributes.ts';
 import type { Graph, Note } from './graph.ts';
+import { LINKS_MAX } from './limits.ts';
 import { Mentions } from './mentions.ts';
 import { cellReader, isNumeral, leftOutNotes, trimmed } from './rows.ts';
 
@@ -28,8 +29,17 @@ type Matrix = {
   readonly range: readonly [number, number];
 };
 
+/** A large matrix has millions of entries, and few different ones. */
+function distinct(rows: readonly (readonly string[])[]): readonly string[] {
+  const found = new Set<string>();
+  for (const fields of rows) for (const field of fields) found.add(field);
+  return [...found];
+}
+
 const entriesOf = ({ fields, line }: Row, from: number, size: number): Row => ({
-  fields: Array.from({ length: size }, (_, at) => fields[from + at] ?? ''),
+  fields: fields
+    .slice(from, from + size)
+    .concat(Array<string>(Math.max(0, from + size - Math.max(from, fields.length))).fill('')),
   line,
 });
 
@@ -66,7 +76,8 @@ function rowError({ line }: Row, found: number, expected: number): InputError {
 /** The entries of as many rows as there are columns. @param from 1 where the rows begin with names */
 function squareFrom(all: readonly Row[], from: number): readonly Row[] | null {
   const width = all[0]!.fields.length - from;
-  const isRow = ({ fields }: Row): boolean => fields.slice(from).every(isEntry) && (fields.length >= 3 || width <= 3);
+  const isRow = ({ fields }: Row): boolean =>
+    distinct([fields.slice(from)]).every(isEntry) && (fields.length >= 3 || width <= 3);
   const end = all.findIndex((row) => !isRow(row));
   const count = end < 0 ? all.length : end;
   // Shorter rows behind the matrix ask for a route.
@@ -103,6 +114,23 @@ function isSymmetric(rows: readonly Row[]): boolean {
   return rows.length > 2 && rows.every(isMirrored);
 }
 
+/**
+ * Counts the costs in the lines that have about as many fields as the text has lines, and stops at the limit.
+ * Reading the millions of entries of a large matrix first would take many seconds.
+ * @throws InputError
+ */
+export function refuseDenseMatrix(text: string): void {
+  const lines = text.split(/[\r\n]+/);
+  let costs = 0;
+  for (const line of lines) {
+    const fields = line.match(/[^\s,;|"[\]{}]+/g) ?? [];
+    if (Math.abs(fields.length - lines.length) > ROWS_BEFORE_MAX) continue;
+    costs += fields.filter((field) => field !== '0' && isNumeral(field) && !isNoCost(field)).length;
+    // Names above and beside the matrix may be numbers, and so may its diagonal.
+    if (costs > 2 * LINKS_MAX + 3 * lines.length) throw fileError('graph.many-edges', { maximum: LINKS_MAX });
+  }
+}
+
 /** @returns null where the rows are no matrix */
 export function findMatrix(rows: readonly Row[]): Matrix | null {
   const filled = rows.map(trimmed);
@@ -131,12 +159,18 @@ function absentNumbers(entries: readonly string[]): readonly number[] {
   return isLarge ? [largest] : [];
 }
 
+function readCells(rows: readonly Row[]): readonly (readonly string[])[] {
+  const written = distinct(rows.map(({ fields }) => fields));
+  const read = cellReader(written);
+  const cells = new Map(written.map((cell) => [cell, read(cell)]));
+  return rows.map(({ fields }) => fields.map((field) => cells.get(field)!));
+}
+
 /** @throws InputError that names the line of an entry that is none */
 export function readMatrix({ names, rows, range }: Matrix, all: readonly Row[], name: string): Graph {
   const ids = names ?? rows.map((_, at) => String(at));
-  const read = cellReader(rows.flatMap(({ fields }) => fields));
-  const cells = rows.map(({ fields }) => fields.map(read));
-  const outside = cells.flatMap((fields, row) => fields.filter((_, column) => column !== row));
+  const cells = readCells(rows);
+  const outside = distinct(cells.map((fields, row) => fields.toSpliced(row, 1)));
   const absent = absentNumbers(outside);
   const mentions = new Mentions();
   ids.forEach((id, at) => mentions.node(id, { line: rows[at]!.line, column: 1 }));
@@ -146,6 +180,7 @@ export function readMatrix({ names, rows, range }: Matrix, all: readonly Row[], 
   );
   for (const [row, { line }] of rows.entries()) {
     for (const [column, cell] of cells[row]!.entries()) {
+      if (cell === '0' && absent.includes(0)) continue;
       const weight = numberOf(cell);
       if (weight === null && (isNumeral(cell) || !isEntry(cell))) {
         throw fileError('matrix.entry', { line, found: shown(cell) });

@@ -5,12 +5,20 @@ import type { Row } from '../text/table.ts';
 import type { Note } from './graph.ts';
 import { numberOf } from './attributes.ts';
 import { placesIn } from '../text/decode.ts';
+import { fileError } from '../text/file-error.ts';
 import { NESTED_START } from './detect.ts';
+import { LINKS_MAX } from './limits.ts';
 
 /** `attributes` are those that NetworkX writes behind an edge: `{'weight': 5}`. */
 export type GraphRow = Row & { readonly attributes?: readonly (readonly [string, string])[] };
 
-const unquoted = (text: string): string => text.trim().replace(/^(["'])(.*)\1$/, '$2');
+/** Room for both directions of every link, and for the nodes. A longer table is refused before its fields are read. */
+const ROWS_MAX = 100_000;
+
+function unquoted(text: string): string {
+  const plain = text.trim();
+  return plain.length > 1 ? plain.replace(/^(["'])(.*)\1$/, '$2') : plain;
+}
 
 /** A remark fills its line, or follows a space. */
 const REMARK = /^\s*(?:[#%](?![A-Z]+[!?/]|[,;\t])|\/\/).*|\s(?:#\s|\/\/).*/;
@@ -60,6 +68,7 @@ export function graphRows(text: string): readonly GraphRow[] {
     const [line, braced] = brace > 0 ? [whole.slice(0, brace), whole.slice(brace)] : [whole, ''];
     return RULE.test(line) ? [] : [{ line, braced, number: at + 1 }];
   });
+  if (lines.length > ROWS_MAX) throw fileError('graph.many-edges', { maximum: LINKS_MAX });
   const separator = ['\t', ';', '|', ',', '，'].find(
     (mark) => 2 * lines.filter(({ line }) => line.trim().slice(0, -1).includes(mark)).length >= lines.length,
   );

@@ -6,6 +6,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import type { NodeId, NodeSpec } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { expandShort } from '../scenarios/short/expand.ts';
+import { warningsOf } from '../scenarios/warnings.ts';
 import { fileError } from '../text/file-error.ts';
 import { RESERVED_NAMES } from '../text/validate.ts';
 import { brokerSetting } from './broker.ts';
@@ -85,12 +86,14 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
   const leftOut = leftOutOf(hosts, traffic, setting);
   const { scenario } = expandShort(document, registry);
   const { traced } = setting;
+  const masked = warningsOf(capture, registry).find(({ key }) => key === 'warning.spans-masked')?.args['count'];
   const recorded = {
     ...(traced && { endpoints: compareEndpoints(traced.listSamples(), scenario, registry), workers: traced.workers }),
     ...(traced?.unanswered.length && { unanswered: traced.unanswered }),
     compared: compared(setting, scenario, registry),
     ...(setting.guessed.length > 0 && { guessed: setting.guessed }),
     ...(leftOut.length > 0 && { leftOut }),
+    ...(typeof masked === 'number' && { masked }),
   };
   return expandShort({ ...document, recorded }, registry).scenario;
 }

@@ -21,8 +21,29 @@ export function maskUrls(text: string): string {
     );
 }
 
-/** The name of a span, which may be a URL or a statement. Escapes differ by dialect, so all from the first quote on goes. */
-export const maskStatement = (text: string): string => maskUrls(text.replace(/'.*/s, `'${MASK}'`));
+/** Six digits in a row or in groups, or a long word in which digits and letters alternate. */
+const isToken = (word: string): boolean => /\d(-?\d){5}/.test(word) || (word.length >= 16 && /\d\D+\d/.test(word));
+
+/** A text without its long numbers and tokens. In a path they are `{id}`, as in the template of a route. */
+export function maskTokens(text: string): string {
+  return text
+    .replace(/\b\d{4}( \d{4}){2,}/g, MASK)
+    .replace(/(\/?)([\w+-]+)/g, (all, slash: string, word: string) => (isToken(word) ? (slash ? '/{id}' : MASK) : all));
+}
+
+/** A quoted name of a table or a column, or else a string. Escapes differ by dialect, so a string ends with the text. */
+const QUOTED = /((?:\b(?:select|from|into|update|join) |\.)"\w+")|(['"]|\$\$).*/gis;
+
+/** The name of a span, which may be a URL, a statement or a command, without its literals. Placeholders stay. */
+export function maskStatement(text: string): string {
+  const unquoted = text.replace(QUOTED, (_all, name?: string, quote?: string) => name ?? `${quote}${MASK}${quote}`);
+  return maskTokens(maskUrls(unquoted))
+    .replace(/(?<!\S)(AUTH|Bearer|Basic) .*/s, `$1 ${MASK}`)
+    .replace(/(= ?)\w[^\s,;&)]*/g, `$1${MASK}`);
+}
+
+/** Of a command to Redis and its like, the verb and the key stay. */
+export const maskCommand = (text: string): string => text.replace(/^(auth|\S+ \S+) .*/is, `$1 ${MASK}`);
 
 /** Headers that say how a message is carried and cached. Any other may hold a credential. */
 const OPEN_HEADER =

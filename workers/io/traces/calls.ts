@@ -2,7 +2,7 @@
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Span } from './spans.ts';
 import type { Placed } from './tree.ts';
-import { maskUrls } from '../text/secrets.ts';
+import { maskTokens, maskUrls } from '../text/secrets.ts';
 
 /** Who made the requests with which traces begin. */
 const CLIENTS = 'clients';
@@ -162,7 +162,7 @@ export function nameEndpoint({ served, at }: SpanCall): string {
 
 /** A path without its query, and with `{id}` for numbers and long tokens. */
 export const withoutIds = (path: string): string =>
-  maskUrls(path.replace(/[?#;].*/s, '')).replace(/\/(\d+|[\da-f-]{16,}|[\w=-]{32,})(?=\/|$)/gi, '/{id}');
+  maskTokens(maskUrls(path.replace(/[?#;].*/s, ''))).replace(/\/(\d+|[\da-f-]{16,}|[\w=-]{32,})(?=\/|$)/gi, '/{id}');
 
 /** For each call, the place of the call during which it was made; null where it begins a trace. */
 export function findCauses(calls: readonly SpanCall[]): readonly (number | null)[] {

@@ -88,6 +88,7 @@ function reportOf(format: string, all: number, { spans, orphans, skewed }: Fores
     ['warning.spans-left-out', all - spans.length],
     ['warning.spans-orphans', orphans],
     ['warning.spans-skewed', skewed],
+    ['warning.spans-masked', spans.filter(({ span }) => span.isMasked).length],
   ] as const;
   return [
     { key: 'warning.spans-read', args: { format, spans: spans.length, traces, calls } },

@@ -3,7 +3,7 @@ import { MICROSECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { fileError } from '../text/file-error.ts';
 import { contentsOf, type TraceFormat } from './detect.ts';
-import { maskStatement, maskUrls } from '../text/secrets.ts';
+import { maskCommand, maskStatement, maskUrls } from '../text/secrets.ts';
 
 /** In the order of OTLP's numbers, from 1. */
 const KINDS = ['internal', 'server', 'client', 'producer', 'consumer'] as const;
@@ -16,6 +16,8 @@ export type Span = {
   /** Empty where the file does not tell a service's instances apart. */
   readonly instance: string;
   readonly name: string;
+  /** The file has literals in the name. */
+  readonly isMasked?: boolean;
   readonly kind: (typeof KINDS)[number];
   /** Since 1970; NaN where the file does not say. */
   readonly start: Nanoseconds;
@@ -126,14 +128,23 @@ const readers = { OpenTelemetry: otlpSpans, Jaeger: jaegerSpans, Zipkin: zipkinS
 
 const NAME_LENGTH_MAX = 80;
 
+function maskName({ name, tags }: Span): string {
+  const isCommand = /^(redis|valkey|memcache)/i.test(tags.get('db.system.name') ?? tags.get('db.system') ?? '');
+  return maskStatement(isCommand ? maskCommand(name) : name);
+}
+
 /** @throws InputError */
 export function spansIn(document: Json, format: TraceFormat): readonly Span[] {
   return contentsOf(document)
     .flatMap(readers[format])
-    .map((span) => ({
-      ...span,
-      service: maskUrls(span.service).slice(0, NAME_LENGTH_MAX) || 'unknown_service',
-      name: maskStatement(span.name).slice(0, NAME_LENGTH_MAX) || span.kind,
-      duration: Number.isFinite(span.duration) ? Math.max(0, span.duration) : 0,
-    }));
+    .map((span) => {
+      const name = maskName(span);
+      return {
+        ...span,
+        service: maskUrls(span.service).slice(0, NAME_LENGTH_MAX) || 'unknown_service',
+        name: name.slice(0, NAME_LENGTH_MAX) || span.kind,
+        isMasked: name !== span.name,
+        duration: Number.isFinite(span.duration) ? Math.max(0, span.duration) : 0,
+      };
+    });
 }

@@ -51,6 +51,12 @@ export const plainKeys = {
     fields: {
       from: { type: 'text' },
       leftOut: { type: 'text', list: true, optional: true },
+      limits: {
+        type: 'object',
+        fields: { name: { type: 'text' }, maximum: { type: 'integer', minimum: 0 } },
+        list: true,
+        optional: true,
+      },
       guessesRoles: { type: 'boolean', optional: true },
     },
     default: null,
@@ -191,9 +197,14 @@ function importWarnings({ imported }: JsonObject): ProtocolWarning[] {
   if (!isObject(imported) || typeof imported['from'] !== 'string') return [];
   const { from } = imported;
   const names = itemsOf(imported['leftOut'], []).flatMap(([name]) => (typeof name === 'string' ? name : []));
+  const limits = itemsOf(imported['limits'], []).flatMap(([limit]) => {
+    const { name, maximum } = objectOf(limit);
+    return typeof name === 'string' && typeof maximum === 'number' ? { name, maximum } : [];
+  });
   return [
     { key: 'warning.imported', args: { from } },
     ...(names.length > 0 ? [{ key: 'warning.left-out', args: { from, names } } as const] : []),
+    ...limits.map((limit) => ({ key: 'warning.import-limit', args: { from, ...limit } }) as const),
     ...(imported['guessesRoles'] === true ? [{ key: 'warning.guessed-roles', args: {} } as const] : []),
   ];
 }

@@ -15,7 +15,7 @@ import { readAutoscaling, readCurve, readRequests, readWork } from './part-value
 import { isList, itemsOf, objectOf, type Path, type Reader } from './reader.ts';
 import { checkBounds, readSettings } from './values.ts';
 
-const PARTS_MAX = 100;
+export const PARTS_MAX = 100;
 /** Besides the settings that are given, so many of each kind's first ones are parameters. */
 const OFFERED = 3;
 

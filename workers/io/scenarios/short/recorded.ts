@@ -67,6 +67,8 @@ export const recordedKey = {
     deployed: { type: 'text', list: true, optional: true },
     notDeployed: { type: 'text', list: true, optional: true },
     leftOut: { type: 'text', list: true, optional: true },
+    /** The number of spans whose names were masked. */
+    masked: { type: 'integer', minimum: 0, optional: true },
   },
   default: null,
 } as const;
@@ -123,7 +125,7 @@ function poolWarnings(sizes: readonly PoolSize[]): readonly ProtocolWarning[] {
 }
 
 export function recordedWarnings(document: JsonObject): readonly ProtocolWarning[] {
-  const { compared, endpoints, guessed, leftOut, deployed, notDeployed } = objectOf(document['recorded']);
+  const { compared, endpoints, guessed, leftOut, deployed, notDeployed, masked } = objectOf(document['recorded']);
   const naming = (key: ProtocolWarning['key'], list: Json | undefined): readonly ProtocolWarning[] =>
     listOf(list).length > 0 ? [{ key, args: { names: listOf(list).map(textOf) } }] : [];
   return [
@@ -138,5 +140,6 @@ export function recordedWarnings(document: JsonObject): readonly ProtocolWarning
     ...naming('warning.deployed', deployed),
     ...naming('warning.not-deployed', notDeployed),
     ...naming('warning.not-simulated', leftOut),
+    ...(typeof masked === 'number' ? [{ key: 'warning.spans-masked', args: { count: masked } } as const] : []),
   ];
 }

@@ -3,6 +3,7 @@ import {
   CST,
   Document,
   Lexer,
+  isAlias,
   isCollection,
   isMap,
   isNode,
@@ -95,6 +96,19 @@ function repeatedKeys(document: Document): readonly Range[] {
   return repeated;
 }
 
+/** Aliases that stand inside the value that they name: such a value has no end. */
+function circularAliases(document: Document): readonly Range[] {
+  const anchored = new Map<string, Node>();
+  const circular: Range[] = [];
+  visit(document, {
+    Node(_key, node, ancestors) {
+      if (node.anchor) anchored.set(node.anchor, node);
+      if (isAlias(node) && node.range && ancestors.includes(anchored.get(node.source)!)) circular.push(node.range);
+    },
+  });
+  return circular;
+}
+
 const PARSING = { prettyErrors: false, merge: true, stringKeys: true, uniqueKeys: false, logLevel: 'error' } as const;
 
 function checkLength(text: string): string {
@@ -125,6 +139,8 @@ function readDocument(document: Document, text: string): Json {
     code === 'MULTIPLE_DOCS' ? { error: new ShortError('short.documents'), from, to } : syntax(message, from, to),
   );
   for (const [from, to] of repeatedKeys(document)) errors.push(syntax('Map keys must be unique', from, to));
+  for (const [from, to] of circularAliases(document))
+    errors.push({ error: new ShortError('short.circular'), from, to });
   if (errors.length > 0) throw new TextError(text, errors);
   try {
     return document.toJS();

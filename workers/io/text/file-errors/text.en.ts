@@ -15,6 +15,8 @@ const placed = {
     'the edge {link} has {attribute} = {value}; negative costs need Bellman–Ford, which the scenario algorithm-bellman-ford shows; links here cost zero or more',
   'graph.cost-whole':
     'the edge {link} has {attribute} = {value}; this protocol carries whole numbers from 1 to 65535, --cost-divide N divides and rounds',
+  'graph.cost-overflow':
+    'the edge {link} has {attribute} = {value}; costs above {maximum} cannot be added up, --cost-divide N makes them smaller',
   'graph.cost-large':
     'the edge {link} has {attribute} = {value}; this protocol carries costs up to 65535, --cost-divide N makes them smaller',
   'graphml.root': 'the outermost element is {tag}; <graphml> was expected',
@@ -43,6 +45,8 @@ const plain = {
   'edge-list.header':
     'Line {line}: the columns are {found}; a table is read as a square matrix, or as a list of edges with the columns source and target.',
   'file.gzip-damaged': 'This gzip file is cut off or damaged.',
+  'file.gzip-members':
+    'This gzip file is joined from more than {maximum} members, which is the limit. Unpack it first.',
   'matrix.row': 'Line {line}: this row of the matrix has {found} entries, and {expected} are expected.',
   'matrix.entry':
     'Line {line}: the matrix has the entry {found}; a number is expected, or 0, -1, inf or nothing for no link.',

@@ -14,6 +14,8 @@ const placed: Placed = {
     '边 {link} 的 {attribute} 是 {value}；负代价要用 Bellman–Ford 算法，见场景 algorithm-bellman-ford；这里链路的代价不能小于 0',
   'graph.cost-whole':
     '边 {link} 的 {attribute} 是 {value}；这个协议的代价是 1 到 65535 的整数，可用 --cost-divide N 相除并取整',
+  'graph.cost-overflow':
+    '边 {link} 的 {attribute} 是 {value}；超过 {maximum} 的代价相加会溢出，可用 --cost-divide N 把它变小',
   'graph.cost-large': '边 {link} 的 {attribute} 是 {value}；这个协议的代价最大为 65535，可用 --cost-divide N 把它变小',
   'graphml.root': '最外层的元素是 {tag}，应当是 <graphml>',
   'graphml.no-graph': '<graphml> 里没有 <graph>',
@@ -40,6 +42,7 @@ const plain: Plain = {
   'mermaid.several': '文件里有 {count} 个 Mermaid 图；请把要打开的那个单独存成文件。',
   'edge-list.header': '第 {line} 行：各列是 {found}；表格应当是方阵，或者带 source 和 target 两列的边列表。',
   'file.gzip-damaged': '这个 gzip 文件不完整或已损坏。',
+  'file.gzip-members': '这个 gzip 文件由超过 {maximum} 段拼接而成，超出了上限。请先解压。',
   'matrix.row': '第 {line} 行：矩阵的这一行有 {found} 个元素，应当是 {expected} 个。',
   'matrix.entry': '第 {line} 行：矩阵中有元素 {found}；应当是数字，没有链路时写 0、-1、inf 或留空。',
   'matrix.shape': '第 {line} 行：{rows} 行、每行 {columns} 个字段，既不是方阵，也不是带列名的边列表。',

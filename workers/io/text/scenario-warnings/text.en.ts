@@ -18,6 +18,7 @@ export const texts = {
   'warning.parts-setting': '{part}.{name} has no effect without “{needs}”.',
   'warning.imported':
     'The {from} file says nothing about traffic: the clients, their rate, the time of work and the links are assumed.',
+  'warning.import-limit': 'The {from} file is beyond a limit: “{name}” can be at most {maximum}.',
   'warning.model-misses':
     'This model misses its own recording by more than 20% at {names}. Do not rely on its predictions there.',
   'warning.unanswered':
@@ -344,6 +345,8 @@ export const texts = {
     'Read from the {format} file: spans {spans}, traces {traces}, calls and messages between services {calls}. A delay is estimated from the spans of caller and callee, and is 0 without both. Sampled traces show only a part of the load.',
   'warning.spans-left-out':
     'Spans that repeat another, have no time or are their own ancestors are left out ({count}).',
+  'warning.spans-masked':
+    'Strings, long numbers and tokens in the names of spans are masked ({count}); spans that differ only in those count as one endpoint. A secret that looks like a word stays: read the names before you share the run.',
   'warning.spans-orphans': 'Spans whose parent is not in the file begin a trace of their own ({count}).',
   'warning.spans-skewed': 'Spans that lay outside their caller’s were moved, as their clocks must differ ({count}).',
   'warning.pauses': 'Pauses of more than a day are shortened to a minute ({count}).',

@@ -16,6 +16,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.parts-unread': '{part} 消费主题 {topic}，但没有组件向它发布消息。',
   'warning.parts-setting': '没有“{needs}”，{part}.{name} 不起作用。',
   'warning.imported': '{from} 文件不包含流量信息：客户端、速率、处理时间和链路都是假定的。',
+  'warning.import-limit': '{from} 文件超出了上限：“{name}”最多为 {maximum}。',
   'warning.model-misses': '这个模型在 {names} 上与它自己的记录相差超过 20%，请不要依赖它对这些接口的预测。',
   'warning.unanswered':
     '对 {name} 的 {of} 次调用中，有 {count} 次失败且没有被它处理的迹象，它当时可能已宕机或无法访问。模型把这些失败均摊到整个运行过程。要预测系统正常时的表现，请改用正常时段的记录。',
@@ -281,6 +282,8 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.spans-read':
     '从 {format} 文件读到 {spans} 个 span、{traces} 条 trace，服务之间的调用和消息共 {calls} 次。时延根据调用方和被调方的 span 估算，缺少一方时按 0 计。经过采样的 trace 只反映部分负载。',
   'warning.spans-left-out': '重复的、没有时间的或以自己为祖先的 span 已略去（{count} 个）。',
+  'warning.spans-masked':
+    'span 名称里的字符串、长数字和令牌已隐去（{count} 个），只在这些地方不同的 span 算作同一个接口。形似普通单词的机密无法识别，分享前请检查名称。',
   'warning.spans-orphans': '父 span 不在文件里的 span 各自作为一条 trace 的起点（{count} 个）。',
   'warning.spans-skewed': '落在调用方 span 之外的 span 按时钟偏差做了平移（{count} 个）。',
   'warning.pauses': '超过一天的间隔已缩短为一分钟（{count} 处）。',

@@ -62,6 +62,7 @@ export const texts = {
     '{path} lists times with their units, as in “0s; 1.5s”; a file is given by --set PART.trace=@FILE, or under Settings.',
   'short.structured': '{name} has several values of its own, so it can be set only in the file.',
   'short.run-by-parts': 'The parts run {protocol} already; leave it out of "run", and set it on the part.',
+  'short.circular': 'This alias stands inside the value that it names, so the value would contain itself.',
   'short.documents': 'A second YAML document begins here; a file holds one scenario.',
   'short.no-kind': '{path} does not say what happens; one of these keys is expected: {known}.',
 } as const;

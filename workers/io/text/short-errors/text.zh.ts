@@ -55,6 +55,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'short.requests': '{path} 应列出带单位的时刻，例如“0s; 1.5s”；文件请通过 --set 部件.trace=@文件 或“设置”提供。',
   'short.structured': '{name} 由多个值组成，只能在文件里设置。',
   'short.run-by-parts': '组件已经在运行 {protocol}；请从 "run" 中去掉它，改在组件上设置。',
+  'short.circular': '这个别名位于它所引用的值之内，值不能包含自身。',
   'short.documents': '这里开始了第二个 YAML 文档，而一个文件只能放一个场景。',
   'short.no-kind': '{path} 没有说明发生什么，应有下列键之一：{known}。',
 };

@@ -1,9 +1,17 @@
 /** gzip (RFC 1952). */
 import { gunzipSync, gzipSync } from 'fflate';
 import type { Packing } from '../../wire.ts';
+import { crc32 } from './crc32.ts';
 
 /** More than any message unpacks to. What was made to grow without an end is refused. */
 export const BYTES_MAX = 1 << 24;
+
+/** Whether packed bytes end in the checksum and the size of this content. fflate checks neither. */
+export function isIntact(packed: Uint8Array, content: Uint8Array): boolean {
+  if (packed.length < 8) return false;
+  const trailer = new DataView(packed.buffer, packed.byteOffset + packed.length - 8);
+  return trailer.getUint32(0, true) === parseInt(crc32(content), 16) && trailer.getUint32(4, true) === content.length;
+}
 
 function unpacked(bytes: Uint8Array): Uint8Array | null {
   // The last four bytes say how long the text is, so nobody has to unpack what is too long.
@@ -11,7 +19,8 @@ function unpacked(bytes: Uint8Array): Uint8Array | null {
     bytes.length < 18 ? Infinity : new DataView(bytes.buffer, bytes.byteOffset + bytes.length - 4).getUint32(0, true);
   if (size > BYTES_MAX) return null;
   try {
-    return gunzipSync(bytes, { out: new Uint8Array(size) });
+    const content = gunzipSync(bytes, { out: new Uint8Array(size) });
+    return isIntact(bytes, content) ? content : null;
   } catch {
     return null;
   }

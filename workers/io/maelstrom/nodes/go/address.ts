@@ -1,5 +1,6 @@
 /** A WASI module and its arguments as one text, which a scenario can carry: a `data:` address. */
 import { gunzipSync, gzipSync } from 'fflate';
+import { isIntact } from '../../../../wire/codecs/encodings/gzip.ts';
 import * as v from 'valibot';
 import { SERVICES } from '../../../../protocols/maelstrom/services.ts';
 import { bytesOf } from '../../../code/data-address.ts';
@@ -41,6 +42,7 @@ export function moduleAt(address: string): { readonly module: Uint8Array<ArrayBu
     if (size > MODULE_MAX) throw tooLarge();
     const module = new Uint8Array(size);
     gunzipSync(packed, { out: module });
+    if (!isIntact(packed, module)) throw fileError('node.module-damaged');
     return { module, args: v.parse(v.array(v.string()), JSON.parse(args)) };
   } catch (error) {
     throw error instanceof InputError ? error : fileError('node.module-damaged');
