@@ -4,6 +4,7 @@ import type { Kernel } from '../core/kernel/kernel.ts';
 import { linksOfFlow } from '../core/kernel/network.ts';
 import { findLink, findNode } from '../core/kernel/world.ts';
 import type { Path } from '../core/model/consequence.ts';
+import { layersOf } from '../core/model/presentation/layers.ts';
 import type { NodeId } from '../core/model/topology.ts';
 
 /** The routes between all of so many nodes are examined. Of a larger network, as many are picked. */
@@ -37,4 +38,10 @@ export function samplePairs({ worldView }: Kernel, wanted: readonly NodeId[]): {
   const spread = worldView.nodes.filter((_node, at, all) => at % Math.ceil(all.length / NODES_MAX) === 0);
   const nodes = [...new Set([...wanted.slice(0, NODES_MAX), ...spread])];
   return nodes.flatMap((from) => nodes.flatMap((to) => (from === to ? [] : [{ from, to }])));
+}
+
+/** An algorithm gets routing below it unasked, and its routes are then no news. */
+export function isAboutRouting({ setup: { scenario, registry } }: Kernel): boolean {
+  const families = layersOf(scenario).map((layer) => registry.find(({ protocol }) => protocol.name === layer)?.family);
+  return families[0] === families.at(-1);
 }

@@ -11,6 +11,7 @@ import type { OperationHistory } from '../core/contract/operations.ts';
 import type { CaptureForm, PacketDetail, PacketList } from '../core/contract/packets.ts';
 import type { Progress, Task } from '../core/contract/progress.ts';
 import type { RecordingExtras, Recording } from '../core/contract/recording.ts';
+import type { BranchAnswer, Compared } from '../core/contract/answer.ts';
 import type { BranchEdit, BranchId } from '../core/contract/branch.ts';
 import type { Answer, BranchInfo, Problem, RunId, RunInfo } from '../core/contract/run.ts';
 import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest } from '../core/contract/search.ts';
@@ -135,7 +136,12 @@ export interface Simulator {
    */
   detours(run: RunId, branch: BranchId, event: number, link: LinkId): Promise<Detours | null>;
   /**
-   * The outcome of the cut, crash or repair at this event, found by simulating on from there.
+   * How a branch differs from another run, found by simulating both to their end.
+   * @returns null if there is nothing to compare with, or a newer request for the same run cancelled this one
+   */
+  answer(run: RunId, branch: BranchId, compared: Compared): Promise<Answer<BranchAnswer | null>>;
+  /**
+   * How the run goes on after the cut, crash or repair at this event, found by simulating on from there.
    * @returns null if a newer request for the same run cancelled this one
    */
   consequence(run: RunId, branch: BranchId, event: number): Promise<Consequence | null>;

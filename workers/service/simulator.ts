@@ -11,6 +11,7 @@ import { Runs } from './runs.ts';
 import { Tasks } from './tasks.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import { analysisMethods } from './methods/analysis.ts';
+import { answerMethods } from './methods/answers.ts';
 import { editingMethods } from './methods/editing.ts';
 import { lessonMethods } from './methods/lesson.ts';
 import { openingMethods } from './methods/opening.ts';
@@ -36,6 +37,7 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
     ...editingMethods(service),
     ...playingMethods(service),
     ...analysisMethods(service),
+    ...answerMethods(service),
     ...savingMethods(service),
     ...searchMethods(service),
     ...lessonMethods(service),

@@ -4,6 +4,7 @@ import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
+import { AnswerCard } from '../../panels/answer/AnswerCard.tsx';
 import { Caption } from '../../panels/caption/Caption.tsx';
 import { ProblemBanner } from '../../panels/caption/ProblemBanner.tsx';
 import { LiveMetrics } from '../../panels/headline/LiveMetrics.tsx';
@@ -87,6 +88,7 @@ function Figure({ session }: { readonly session: Session }): ReactNode {
   return (
     <>
       <Caption session={session} />
+      {session.store.getState().info.fixed ? null : <AnswerCard session={session} />}
       <footer className="embedbar" aria-label={text('timeline.transport')}>
         <Keys session={session} />
         <Rail session={session} />

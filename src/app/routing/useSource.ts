@@ -28,7 +28,7 @@ type Place = {
 export type Navigation = {
   readonly open: (file: OpenFileRequest) => Promise<void>;
   /** Runs what is at this address anew, with other settings. */
-  readonly settle: (request: OpenRequest) => void;
+  readonly settle: (request: OpenRequest, before?: Scenario) => void;
   /** Opens what is at this address as it is, without what was done to it. */
   readonly startAfresh: (scenario: Scenario) => void;
   readonly goOn: (run: KeptRun) => void;
@@ -85,11 +85,11 @@ export function useSource(simulator: Simulator): Navigation & Found {
       location.hash = to;
       go(to, { kind: 'file', request });
     },
-    settle: (request) => {
+    settle: (request, before) => {
       // With other settings the run is no longer the lesson's, and must not replace it at the lesson's address.
       const to = route.kind === 'scenario' && route.lesson !== undefined ? scenarioHash(route.id) : hash;
       if (to !== hash) location.hash = to;
-      go(to, { kind: 'scenario', request });
+      go(to, { kind: 'scenario', request, ...(before && { before }) });
     },
     startAfresh: (scenario) => {
       // What was done to an algorithm's run goes, and its code stays.

@@ -157,6 +157,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
             request,
           )
         : request,
+      beside ? undefined : session.store.getState().info.scenario,
     );
   };
   const items: readonly MenuItem[] = [

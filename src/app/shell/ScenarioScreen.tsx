@@ -31,6 +31,8 @@ import { hasCode, isWriting, useShowsParts } from '../../stage/useIsSheet.ts';
 import { isServed } from '../../run/code/addresses.ts';
 import { awaitedCode } from '../../run/code/awaited-code.ts';
 import { isEditingLesson } from '../../run/state/lesson.ts';
+import { useMedia } from '../../base/ui/useMedia.ts';
+import { RunAnswer } from './RunAnswer.tsx';
 
 const Said = lazyComponent(
   () => import('../../dialogs/share/SharedComment.tsx'),
@@ -72,6 +74,9 @@ const CodeConsent = lazyComponent(
   async () => (await Promise.all([import('../../dialogs/open/CodeConsent.tsx'), loadDeferredTexts()]))[0],
   (module) => module.CodeConsent,
 );
+
+/** A window with room for a column beside the stage. */
+const WIDE = '(min-width: 1024px)';
 
 let hadFocus = false;
 document.addEventListener('focusin', () => (hadFocus = true), { once: true });
@@ -201,6 +206,7 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
   const isEditing = useStore(session.store, isEditingLesson);
   const calm = useStore(session.store, (state) => state.calm ?? false);
   const deferredUi = useDeferredUi(session);
+  const isWide = useMedia(WIDE) && !(writing && isCode);
   const {
     Bar,
     Caption,
@@ -223,6 +229,7 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
   );
   useEffect(() => showDetailsOnDemand(session), [showDetailsOnDemand, session]);
   useEffect(() => (main.current ? keepFocus(main.current, hadFocus) : undefined), [keepFocus]);
+  const answer = <RunAnswer session={session} Card={deferredUi.AnswerCard} />;
   return (
     <OpenMenuContext value={open}>
       <div className={classes('app', { compares: pair !== null, calm })}>
@@ -247,13 +254,17 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
           <RetryBoundary>
             <Caption session={session} />
           </RetryBoundary>
+          {isWide ? null : answer}
           <RetryBoundary>
             <Drawer session={session} />
           </RetryBoundary>
         </main>
-        <RetryBoundary>
-          <Inspector session={session} />
-        </RetryBoundary>
+        <div className="side">
+          {isWide ? answer : null}
+          <RetryBoundary>
+            <Inspector session={session} />
+          </RetryBoundary>
+        </div>
         {isEditing ? <LessonEditor session={session} /> : null}
         <RetryBoundary>
           <Transport session={session} asking={asking} ask={ask} />

@@ -5,7 +5,7 @@ import type { Session } from '../../run/state/types.ts';
 import { isWriting, useShowsParts } from '../../stage/useIsSheet.ts';
 
 const targets = {
-  suggestion: '.caption :is(.suggestion, .aftermath button)',
+  suggestion: '.answercard button',
   transport: '.transport .playbtn',
   network: '.runstage:not(.two > [data-focused="false"]) [data-node][tabindex="0"]',
   parts: '.partpalette button',

@@ -11,6 +11,7 @@ const nothing = (): null => null;
 
 /** Empty stand-ins that reserve the room of the deferred UI, so that nothing moves when the deferred UI arrives. */
 export const placeholders: typeof DeferredUi = {
+  AnswerCard: Question,
   Bar: () => <header className="bar" />,
   Caption: FirstWords,
   Drawer,
@@ -38,16 +39,16 @@ function FirstWords({ session }: Props): ReactNode {
   const words = scenario.text[useLanguage()];
   return (
     <div className="caption">
-      <div className="say folded">
-        {recorded ? null : (
-          <>
-            <p>{words.try}</p>
-            <div className="why">
-              <span>{words.watch}</span>
-            </div>
-          </>
-        )}
-      </div>
+      <div className="say folded">{recorded ? null : <p className="watch">{words.watch}</p>}</div>
+    </div>
+  );
+}
+
+function Question({ session }: Props): ReactNode {
+  const question = session.store.getState().info.scenario.text[useLanguage()].try;
+  return (
+    <div className={question === '' ? 'answercard' : 'answercard asks unchanged'}>
+      {question && <h2>{question}</h2>}
     </div>
   );
 }

@@ -35,7 +35,7 @@ export const texts = {
   'app.skip.network': 'Skip to the network',
   'app.skip.parts': 'Skip to the parts',
   'app.skip.editor': 'Skip to the editor',
-  'app.skip.suggestion': 'Skip to the first thing to try',
+  'app.skip.suggestion': 'Skip to the question',
   'drawer.details': 'Metrics and timeline',
   'drawer.title': 'Drawer',
   'drawer.view': 'View',

@@ -35,7 +35,7 @@ export const texts = {
   'app.skip.network': '跳到网络',
   'app.skip.parts': '跳到系统的组件',
   'app.skip.editor': '跳到编辑器',
-  'app.skip.suggestion': '跳到建议的操作',
+  'app.skip.suggestion': '跳到问题',
   'drawer.details': '指标和时间线',
   'drawer.title': '抽屉',
   'drawer.view': '视图',

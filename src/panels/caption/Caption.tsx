@@ -9,17 +9,16 @@ import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { isPlayingLesson } from '../../run/state/lesson.ts';
-import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
+import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { askWhy } from '../shared/ask-why.ts';
 import { stepCountOf } from '../timeline/step-count.ts';
-import { AftermathButtons, AftermathText, needsRouting, summariseFault } from './Aftermath.tsx';
+import { Countdown, JumpButton } from './Aftermath.tsx';
 import { useAftermath, type Aftermath } from './useAftermath.ts';
 import { useChallenges } from './Challenges.tsx';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { describe, describeNext, type CaptionContext, type EventDescription } from './describe.ts';
-import { keepHeight } from './keep-height.ts';
 import { LiveRegion, type Announcement } from './LiveRegion.tsx';
 import { Opening } from './Opening.tsx';
 import { CaptionText } from './CaptionText.tsx';
@@ -43,16 +42,11 @@ const CaptionOfTwo = lazyComponent(
   (module) => module.CaptionOfTwo,
   () => <div className="say" />,
 );
-const SuggestionButton = lazyComponent(
-  () => import('./SuggestionButton.tsx'),
-  (module) => module.SuggestionButton,
-);
-const MeasureButton = lazyComponent(
-  () => import('./MeasureButton.tsx'),
-  (module) => module.MeasureButton,
-);
 
-/** One sentence about the event under the playhead, one line of arithmetic, and what comes next. */
+/**
+ * While the run is paused: one sentence about the event under the playhead, one line of arithmetic, and what comes next.
+ * While it plays: what to watch.
+ */
 export function Caption({ session }: { readonly session: Session }): ReactNode {
   const names = sessionNames(session);
   const topic = useTopic(session);
@@ -66,7 +60,8 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   const { shown: opening, reading, toggle } = useOpening(runs, broken !== null);
   const violation = opening ? null : broken;
   const aftermath = useAftermath(runs, (violation ?? lost) !== null || opening);
-  const subject = chooseSubject(opening, violation, aftermath, runs.length);
+  const playing = useStore(session.store, (state) => state.playing);
+  const subject = chooseSubject(opening, violation, playing, runs.length);
   const said = speakOf([violation, lost], spoken);
   const stroke = useStore(session.store, (state) => state.stroke ?? null);
   const drawn = stroke ? strokeLines(stroke) : null;
@@ -85,20 +80,13 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   return (
     <NamesContext value={names}>
       <ProblemBanner session={session} />
-      <div
-        ref={opening ? keepHeight : null}
-        className={classes('caption', {
-          wrong: violation !== null,
-          running: !violation && !opening,
-          result: subject === 'aftermath' && aftermath?.kind === 'result',
-        })}
-      >
+      <div className={classes('caption', { wrong: violation !== null, running: !violation && !reading })}>
         {drawn ? (
           <Description said={drawn} broken={null} />
         ) : opening ? (
           <Opening session={session} reading={reading} close={toggle} />
-        ) : subject === 'aftermath' ? (
-          <AftermathText aftermath={aftermath!} runs={runs} />
+        ) : subject === 'playing' ? (
+          <Waiting aftermath={aftermath} />
         ) : subject === 'two' ? (
           <CaptionOfTwo session={session} runs={runs} />
         ) : (
@@ -107,11 +95,10 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
           </Description>
         )}
         <WrongStep session={session} violations={violations} event={event} />
-        <AfterFault runs={runs} aftermath={aftermath} />
+        {aftermath ? <JumpButton session={aftermath.session} /> : null}
         {violation ? <PlayOn session={session} violation={violation} /> : null}
         {subject === 'step' ? <Next session={session} topic={topic} scene={scene} lost={lost} /> : null}
         {/* What is always there stands at the edge, and what changes its width farthest from it: nothing moves under the pointer. */}
-        <Suggested runs={runs} opening={opening} violation={violation} />
         {challenges.button}
         <IconButton
           className="about only-desk"
@@ -122,35 +109,14 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
         />
       </div>
       {challenges.list}
-      <LiveRegion
-        session={session}
-        announcement={announce(runs, subject, aftermath, said)}
-        names={names}
-        urgent={violation !== null}
-      />
+      <LiveRegion session={session} announcement={announce(subject, said)} names={names} urgent={violation !== null} />
     </NamesContext>
   );
 }
 
-type AfterFaultProps = { readonly runs: readonly RunOnPage[]; readonly aftermath: Aftermath | null };
-
-function AfterFault({ runs, aftermath }: AfterFaultProps): ReactNode {
-  const { session } = runs[0]!;
-  const isUnmeasured = useStore(session.store, needsRouting);
-  if (isUnmeasured && runs.length === 1) return <MeasureButton session={session} />;
-  return aftermath ? <AftermathButtons aftermath={aftermath} /> : null;
-}
-
-type SuggestedProps = {
-  readonly runs: readonly RunOnPage[];
-  readonly opening: boolean;
-  readonly violation: Violation | null;
-};
-
-/** The button's code is loaded only where there is something to suggest. */
-function Suggested({ runs, opening, violation }: SuggestedProps): ReactNode {
-  const suggests = useStore(runs[0]!.session.store, ({ info }) => info.scenario.suggestion !== undefined);
-  return suggests && !violation ? <SuggestionButton runs={runs} opening={opening} /> : null;
+function Waiting({ aftermath }: { readonly aftermath: Aftermath | null }): ReactNode {
+  if (aftermath?.kind !== 'waiting') return <div className="say" />;
+  return <Countdown session={aftermath.session} wait={aftermath.wait} />;
 }
 
 const none: readonly Violation[] = [];
@@ -168,26 +134,17 @@ function speakOf(wrong: readonly (Violation | null)[], spoken: EventDescription 
   return first ? { sentence: brokenLine(first), why: null, weight: 100 } : spoken;
 }
 
-type Subject = 'opening' | 'violation' | 'aftermath' | 'two' | 'step';
+type Subject = 'opening' | 'violation' | 'playing' | 'two' | 'step';
 
-function chooseSubject(opening: boolean, violation: Violation | null, after: Aftermath | null, runs: number): Subject {
+function chooseSubject(opening: boolean, violation: Violation | null, playing: boolean, runs: number): Subject {
   if (opening) return 'opening';
   if (violation) return 'violation';
-  if (after && after.kind !== 'ahead') return 'aftermath';
+  if (playing) return 'playing';
   return runs > 1 ? 'two' : 'step';
 }
 
-/** What a screen reader is told: a fault's result in each run, or else the step of a single run. */
-function announce(
-  runs: readonly RunOnPage[],
-  subject: Subject,
-  aftermath: Aftermath | null,
-  said: EventDescription | null,
-): Announcement | null {
-  const results = (aftermath?.kind === 'result' ? runs : []).flatMap(
-    ({ session, letter }) => summariseFault(session)?.main.map((line) => ({ run: letter, line })) ?? [],
-  );
-  if (results.length > 0) return { lines: results, weight: 100 };
+/** What a screen reader is told: the step of a single run. */
+function announce(subject: Subject, said: EventDescription | null): Announcement | null {
   if (!said || subject === 'opening' || subject === 'two') return null;
   return { lines: [said.sentence, said.why ?? []].flat().map((line) => ({ run: null, line })), weight: said.weight };
 }
@@ -242,7 +199,6 @@ type NextProps = {
 
 function Next({ session, topic, scene, lost }: NextProps): ReactNode {
   const text = useText();
-  const playing = useStore(session.store, (state) => state.playing);
   const index = useStore(session.store, (state) => state.index);
   if (!topic || !scene) return null;
   if (topic.next === null) return <p className="nextb over">{text('caption.next.nothing')}</p>;
@@ -257,13 +213,12 @@ function Next({ session, topic, scene, lost }: NextProps): ReactNode {
   };
   return (
     <>
-      {/* While it plays, the sentence stays to be read, and what came next has come. The room for it is kept. */}
-      <button type="button" className={playing ? 'nextb past' : 'nextb'} onClick={go}>
+      <button type="button" className="nextb" onClick={go}>
         <span>{text('caption.next')}</span>
         <span className="what">{text(line.key, line.args, sessionNames(session))}</span>
         <Icon name="right" />
       </button>
-      <Why session={session} violation={lost} withheld={playing || !topic.event} />
+      <Why session={session} violation={lost} withheld={!topic.event} />
     </>
   );
 }

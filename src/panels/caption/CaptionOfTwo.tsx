@@ -1,5 +1,4 @@
 import { useCallback, useMemo, type ReactNode } from 'react';
-import { useStore } from 'zustand';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { LiveRegion, type Announcement } from './LiveRegion.tsx';
 import { describeNext } from './describe.ts';
@@ -26,7 +25,6 @@ type Spoken = { readonly run: RunOnPage; readonly topic: Topic };
 /** What happened last in the focused run, and what the other one made of the same. */
 export function CaptionOfTwo({ session, runs }: Props): ReactNode {
   const spoken = useSpoken(runs);
-  const playing = useStore(session.store, (state) => state.playing);
   const [first, second] = [useRunName(runs[0]!.session), useRunName(runs[1]!.session)];
   const names = useMemo(() => ({ A: first, B: second }), [first, second]);
   const said = useTranslated(useCallback(() => say(spoken, session, names), [spoken, session, names]));
@@ -49,7 +47,7 @@ export function CaptionOfTwo({ session, runs }: Props): ReactNode {
           </div>
         ) : null}
       </CaptionText>
-      <NextOfTwo spoken={spoken} session={session} playing={playing} names={names} />
+      <NextOfTwo spoken={spoken} session={session} names={names} />
       <LiveRegion session={session} announcement={spokenLines(said)} names={sessionNames(session)} urgent={false} />
     </>
   );
@@ -128,12 +126,10 @@ function spokenLines({ sentences, whys, weight }: PairDescription): Announcement
 function NextOfTwo({
   spoken,
   session,
-  playing,
   names,
 }: {
   readonly spoken: readonly Spoken[];
   readonly session: Session;
-  readonly playing: boolean;
   readonly names: RunNames;
 }): ReactNode {
   const text = useText();
@@ -149,7 +145,7 @@ function NextOfTwo({
     run.session.player.step(1);
   };
   return (
-    <button type="button" className={playing ? 'nextb past' : 'nextb'} onClick={go}>
+    <button type="button" className="nextb" onClick={go}>
       <span>{text('caption.next')}</span>
       <OfRun name={names[run.letter ?? 'A']} letter={run.letter} />
       <span className="what">{text(line.key, line.args, sessionNames(run.session))}</span>

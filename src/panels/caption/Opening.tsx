@@ -12,7 +12,7 @@ const ChangedSettings = lazyComponent(
 
 type Props = { readonly session: Session; readonly reading: boolean; readonly close: () => void };
 
-/** A first thing to try, and the scenario's description. On a phone the two are folded until somebody asks to read. */
+/** The scenario's description. On a phone it is folded until somebody asks to read. */
 export function Opening({ session, reading, close }: Props): ReactNode {
   const text = useText();
   const words = session.store.getState().info.scenario.text[useLanguage()];
@@ -27,13 +27,10 @@ export function Opening({ session, reading, close }: Props): ReactNode {
   return (
     <>
       <div className={classes('say', { folded: !reading })}>
-        <p>{words.try}</p>
-        <div className="why">
-          <span>
-            {isUntouched ? null : <ChangedSettings session={session} />}
-            {words.watch}
-          </span>
-        </div>
+        <p className="watch">
+          {isUntouched ? null : <ChangedSettings session={session} />}
+          {words.watch}
+        </p>
       </div>
       <button type="button" className="unfold only-phone" aria-expanded={reading} onClick={reading ? close : unfold}>
         {text(reading ? 'kit.close' : 'caption.unfold')}

@@ -7,22 +7,12 @@ import type { RunOnPage } from '../../run/state/runs.ts';
 /** Where the playhead stands between a fault and its result. `ahead`: the caption tells the steps as usual. */
 export type Aftermath =
   | { readonly kind: 'waiting'; readonly session: Session; readonly wait: Wait }
-  | { readonly kind: 'ahead' | 'result'; readonly session: Session };
+  | { readonly kind: 'ahead'; readonly session: Session };
 
-/** A result that is passed while the run plays on stays for so long (ms). */
-const READING = 6000;
-
-/** @param passedAt when playing has passed the result (ms) */
-function findAftermath(session: Session, passedAt: number): Aftermath | null {
+function findAftermath(session: Session): Aftermath | null {
   const { followed, playing } = session.store.getState();
   const { event, time } = session.player.playhead;
-  if (!followed || followed.isOvertaken || event < followed.fault.event) return null;
-  // Nothing has followed, and the caption tells the fault itself.
-  if (followed.end.event === followed.fault.event && !playing) return null;
-  if (event >= followed.end.event) {
-    const isShown = playing ? performance.now() - passedAt < READING : event === followed.end.event;
-    return isShown ? { kind: 'result', session } : null;
-  }
+  if (!followed || followed.isOvertaken || event < followed.fault.event || event >= followed.end.event) return null;
   const wait = playing && followed.waits.find(({ from, until }) => from <= time && time < until.time);
   // A message that is under way can be seen.
   if (wait && wait.until.input.kind !== 'receive') return { kind: 'waiting', session, wait };
@@ -45,13 +35,9 @@ export function useAftermath([first, second]: readonly RunOnPage[], givesWay: bo
   useEffect(() => {
     const sessions = other ? [one, other] : [one];
     const endTime = ({ store }: Session): number => store.getState().followed?.end.time ?? -1;
-    let beforeAt = -Infinity;
     const update = (): void => {
       const session = sessions.toSorted((a, b) => endTime(b) - endTime(a))[0]!;
-      const { followed, playing } = session.store.getState();
-      if (!playing || !followed) beforeAt = -Infinity;
-      else if (session.player.playhead.event < followed.end.event) beforeAt = performance.now();
-      const next = findAftermath(session, beforeAt);
+      const next = findAftermath(session);
       setAftermath((last) => (isSame(last, next) ? last : next));
     };
     const stops = sessions.flatMap((session) => [followSlowly(session, update), session.store.subscribe(update)]);

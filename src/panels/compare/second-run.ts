@@ -1,7 +1,7 @@
 /** Which two runs are opened side by side, with which values. */
 import type { Answer, BranchId, OpenRequest } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
-import type { Runs, Scenario } from '../../../workers/core/model/scenario.ts';
+import { withoutSuggestion, type Runs, type Scenario } from '../../../workers/core/model/scenario.ts';
 import { createPair, createPairFrom, type Pair } from '../../run/session/pair.ts';
 import type { OpenSession } from '../../run/session/session.ts';
 import type { Source } from '../../run/state/source.ts';
@@ -26,20 +26,18 @@ export async function openBranchAsSecondRun(session: OpenSession, branch: Branch
   const { time } = player.playhead;
   const event = await simulator.locate(run, branch, time);
   const recording = await session.waitFor('digest', () => simulator.export(run, branch, event, { time }));
-  // There both stand on one time axis.
-  store.setState({ drawer: 'charts' });
   return openRecordedSecondRun(session, { kind: 'recording', recording, own: true });
 }
 
 /**
  * The request that runs a scenario again with other settings. Both runs of a pair start again; a single run stays
- * single.
+ * single. The suggestion goes, because its answer was written for the scenario's own two runs.
  */
 export function rerunRequest(pair: Pair | null, run: Session, request: OpenRequest): OpenRequest {
   const { scenario } = run.store.getState().info;
   if (!pair) {
     const { beside: _, ...opening } = scenario.opening;
-    return { ...request, scenario: { ...scenario, bugs: [], opening } };
+    return { ...request, scenario: { ...withoutSuggestion(scenario), bugs: [], opening } };
   }
   const [first, second] = pair.runs;
   const runs = [first, second].map((each) => each.store.getState().info.scenario);
@@ -82,7 +80,7 @@ export function rerunRequestOfPair(
   );
   return {
     ...request,
-    scenario: { ...first, bugs: [], opening: { ...first.opening, beside } },
+    scenario: { ...withoutSuggestion(first), bugs: [], opening: { ...first.opening, beside } },
     set: { ...common, ...changed },
   };
 }

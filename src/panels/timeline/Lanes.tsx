@@ -1,5 +1,8 @@
-import type { ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import type { BranchId } from '../../../workers/service/contract.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { IconButton } from '../../base/ui/IconButton.tsx';
+import { CompareContext } from '../../run/session/compare-context.ts';
 import type { PlacedLane } from './lanes.ts';
 
 /** How far below the rail the labels lie (px). */
@@ -19,18 +22,18 @@ type Props = {
   readonly choose: (branch: BranchId) => void;
 };
 
-/** The other branches: each a button at the end of its way from the rail. */
+/** The other branches: each a button at the end of its way from the rail, and one that shows it beside this branch. */
 export function Lanes({ lanes, top, choose }: Props): ReactNode {
+  const text = useText();
+  const { pair, compareBranch } = use(CompareContext);
   return lanes.map(({ branch, left, room, name }) => (
-    <button
-      key={branch}
-      type="button"
-      className="lane"
-      style={{ left, top, maxWidth: room }}
-      title={name}
-      onClick={() => choose(branch)}
-    >
-      {name}
-    </button>
+    <span key={branch} className="lanebuttons" style={{ left, top, maxWidth: room }}>
+      <button type="button" className="lane" title={name} onClick={() => choose(branch)}>
+        {name}
+      </button>
+      {pair ? null : (
+        <IconButton icon="beside" name={text('drawer.branches.beside')} onClick={() => void compareBranch(branch)} />
+      )}
+    </span>
   ));
 }

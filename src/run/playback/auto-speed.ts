@@ -33,8 +33,6 @@ const FEW_EVENTS = 200;
 
 type Ahead = { readonly run: Screen; readonly followed: FollowedFault };
 
-const pauses = ({ isOwn, isOvertaken }: FollowedFault): boolean => isOwn && !isOvertaken;
-
 /**
  * Finds a run whose playhead is between a fault and that fault's outcome. If there are several, returns the run whose
  * outcome is the latest.
@@ -87,8 +85,6 @@ export class AutoSpeed {
    */
   pace(runs: readonly Screen[], played: Played, own: PaceStep): PaceStep | null {
     const ahead = findAhead(runs);
-    for (const run of runs) run.pausesAt = null;
-    if (ahead && pauses(ahead.followed)) ahead.run.pausesAt = ahead.followed.end.event;
     if (!ahead) this.#due = null;
     const step = ahead ? this.#hurry(ahead, played, own) : skipIdleTime(runs, own);
     const skips = step === null || (step.speed !== 'even' && (own.speed === 'even' || step.speed > 2 * own.speed));
@@ -132,7 +128,6 @@ export class AutoSpeed {
     if (to <= time) return false;
     const { playback } = this.#player;
     if (to >= end.time) {
-      if (pauses(followed)) playback.pause();
       playback.goTo(new Map([[run, { branch: run.branch!, ...end }]]));
     } else {
       this.#due!.jumpedTo = to;

@@ -23,8 +23,6 @@ export class Screen {
   readonly locate: ScreenOptions['locate'];
   /** The controller of the playback speed "Auto"; null until its code has been loaded, after the first frame. */
   auto: AutoSpeed | null = null;
-  /** The event at which playback in "Auto" mode pauses: the outcome of a fault that the user caused. */
-  pausesAt: number | null = null;
   private readonly listeners = new Set<(frame: Frame) => void>();
   private shown: Shown | null = null;
   /** The network before its first event, shown while the first seek is being computed. */
@@ -135,12 +133,9 @@ export class Screen {
     };
   }
 
-  /**
-   * Playback pauses at the first violation of each invariant, and in "Auto" mode at the outcome of the user's fault.
-   */
+  /** Playback pauses at the first violation of each invariant. */
   private stopsAt(event: number): boolean {
-    const { index, isAuto } = this.store.getState();
-    if (isAuto && event === this.pausesAt) return true;
+    const { index } = this.store.getState();
     const violations = index?.violations ?? [];
     return violations.some(
       (violation, at) =>

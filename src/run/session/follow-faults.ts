@@ -24,7 +24,7 @@ function findFaults(marks: readonly Mark[], event: number): readonly Mark[] {
 /**
  * Whether the faults up to `event` count as the user's own: the scenario is not built in, or the user has added a
  * fault. Always false during a lesson. After a fault that is not the user's own, "Auto" mode speeds up only the waits
- * for timers, and does not pause at the outcome.
+ * for timers.
  */
 function isOwnStory(state: SessionState, event: number): boolean {
   const { revision, interventions } = state.info.scenario;

@@ -6,6 +6,7 @@ import type {
   RunInfo,
   Simulator,
 } from '../../../workers/service/contract.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Draft } from './drafts.ts';
 
@@ -40,8 +41,11 @@ export type KeptRun = {
 
 /** What a run was opened from. It is kept so that the run can be reopened after the worker has died. */
 export type Source =
-  /** `lesson`: the id of a lesson in the built-in course, to be opened with the scenario. */
-  | { readonly kind: 'scenario'; readonly request: OpenRequest; readonly lesson?: string }
+  /**
+   * `lesson`: the id of a lesson in the built-in course, to be opened with the scenario. `before`: the scenario whose
+   * settings the request changes.
+   */
+  | { readonly kind: 'scenario'; readonly request: OpenRequest; readonly lesson?: string; readonly before?: Scenario }
   /** The user's own code: a new algorithm or Maelstrom node, or the file of `netsplit serve`. `id` says which. */
   | { readonly kind: 'code'; readonly id: string }
   | { readonly kind: 'file'; readonly request: OpenFileRequest }

@@ -98,9 +98,7 @@ export type Speed = number | 'even';
 export type FollowedFault = Consequence & {
   readonly branch: BranchId;
   readonly action: Intervention;
-  /**
-   * The user caused this fault or an earlier one, so playback in "Auto" mode fast-forwards to the outcome and pauses.
-   */
+  /** The user caused this fault or an earlier one, so playback in "Auto" mode fast-forwards to the outcome. */
   readonly isOwn: boolean;
   /** The wall-clock time (ms) for which playback continued while the worker was computing the fault's outcome. */
   readonly delayedBy: number;
@@ -119,8 +117,8 @@ export type SessionState = {
   readonly startsPaused?: boolean;
   /** The URL gives a playhead position, so the caption describes that position instead of introducing the scenario. */
   readonly skipsOpening?: boolean;
-  /** The branch that was created when the user clicked the action that the scenario suggests trying. */
-  readonly suggestedIn?: BranchId;
+  /** The user has pressed the button below the scenario's question. */
+  readonly isAsked?: boolean;
   /** The simplified view for a first visit: most controls stay hidden until the user asks for details. */
   readonly calm?: boolean;
   readonly speed: Speed;

@@ -1,19 +1,11 @@
 /** Says how the routes at the end of two runs differ. */
-import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Path } from '../../core/model/consequence.ts';
 import type { AnswerSentence } from '../../core/model/presentation/answer.ts';
-import { layersOf } from '../../core/model/presentation/layers.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import { isRouter, isSamePath, pathBetween, samplePairs } from '../paths.ts';
+import { isAboutRouting, isRouter, isSamePath, pathBetween, samplePairs } from '../paths.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 type Route = { readonly from: NodeId; readonly to: NodeId; readonly before: Path | null; readonly now: Path | null };
-
-/** An algorithm gets routing below it unasked, and its routes are then no news. */
-function isAboutRouting({ setup: { scenario, registry } }: Kernel): boolean {
-  const families = layersOf(scenario).map((layer) => registry.find(({ protocol }) => protocol.name === layer)?.family);
-  return families[0] === families.at(-1);
-}
 
 /** The routes that differ: those that carry the scenario's traffic, then those between other routers. */
 function changedRoutes({ without: { kernel: unchanged }, with: { kernel } }: TwoRuns): Route[] {

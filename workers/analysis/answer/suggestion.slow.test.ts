@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { splitAnswer } from '../../core/model/presentation/answer.ts';
 import { textInLanguage, type LessonText } from '../../core/model/presentation/lesson.ts';
-import { changesRun, comparesTwoRuns } from '../../core/model/presentation/suggestion.ts';
+import { changesRun } from '../../core/model/presentation/suggestion.ts';
 import { finish } from '../../dev/testing/small.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { answerSuggestion } from './suggestion.ts';
@@ -15,7 +15,7 @@ const isInChinese = (text: LessonText): boolean => /\p{Script=Han}/u.test(textIn
 test.each(cases)('%s: question and answer are short, and in both languages', (_id, scenario) => {
   const { text, suggestion = {} } = scenario;
   const { answer = '', figures = [], label, set, bugs } = suggestion;
-  expect(changesRun(suggestion) || comparesTwoRuns(scenario)).toBe(true);
+  expect(suggestion.compares ? scenario.opening.beside !== undefined : changesRun(suggestion)).toBe(true);
   expect([text.en.try.at(-1), text.zh.try.at(-1)]).toEqual(['?', '？']);
   expect(wordsIn(text.en.try)).toBeLessThanOrEqual(22);
   expect(wordsIn(textInLanguage('en', answer))).toBeLessThanOrEqual(30);

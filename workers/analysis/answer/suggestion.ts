@@ -1,13 +1,10 @@
 /** Carries out what a scenario suggests. */
 import type { BranchEdit, PlannedSuggestion } from '../../core/contract/types.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
-import type { Setup } from '../../core/kernel/world.ts';
-import type { Address, AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
-import type { LessonAction } from '../../core/model/presentation/lesson.ts';
-import { beginsAgain, comparesTwoRuns, type Suggestion } from '../../core/model/presentation/suggestion.ts';
+import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
+import { beginsAgain, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Steps } from '../../core/tape/tape.ts';
-import { isSameJson } from '../../core/util/canonical.ts';
 import { checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
@@ -113,40 +110,12 @@ export function* answerSuggestion({ scenario, registry }: LessonRun, now = 0): S
   const suggested = yield* suggestedRun(lead, suggestion, now);
   const changed = kernelFor(suggested, suggested.interventions);
   const from = countsFromAction(suggestion) ? suggested.at : BEGINNING;
-  if (!comparesTwoRuns(scenario)) return yield* answerChange([kernelFor(lead), changed], from, suggestion);
+  if (!suggestion.compares) return yield* answerChange([kernelFor(lead), changed], from, suggestion);
   const beside = kernelBeside(other, suggestion, suggested);
   return yield* answerChange(lead === a ? [changed, beside] : [beside, changed], from, suggestion);
 }
 
 /** A run that begins again, or lacks one of its events, may differ from its beginning on. */
-function countsFromAction(suggestion: Suggestion): boolean {
+export function countsFromAction(suggestion: Suggestion): boolean {
   return !beginsAgain(suggestion) && !suggestion.without && (suggestion.do ?? suggestion.at) !== undefined;
-}
-
-/**
- * Whether a run is what the suggestion makes of another, at whatever moment its actions were done.
- * @returns the moment from which the answer counts; null if the run is not the suggested one
- */
-export function findSuggested(original: Setup, run: Setup, suggestion: Suggestion): Address | null {
-  const { without = [], do: actions = [] } = suggestion;
-  const scenario = applySettings(original.scenario, suggestion, run.registry);
-  const kept = original.interventions.filter(({ id }) => !without.includes(id));
-  const added = run.interventions.filter((each) => !kept.some((other) => isSameJson(each, other)));
-  const isSuggested = ({ do: action }: AddressedIntervention, index: number): boolean =>
-    actions[index]?.kind === 'drop-message' ? action.kind === 'drop' : isSameAction(action, actions[index]);
-  const isSame =
-    RUN_PARTS.every((part) => isSameJson(scenario[part], run.scenario[part])) &&
-    added.length === actions.length &&
-    run.interventions.length === kept.length + added.length &&
-    added.every(isSuggested);
-  if (!isSame) return null;
-  return (countsFromAction(suggestion) && added[0]?.at) || BEGINNING;
-}
-
-/** What decides the events of a run, besides its interventions. */
-const RUN_PARTS = ['seed', 'bugs', 'topology', 'processes', 'workload'] as const;
-
-/** A cut by hand also says where on the link the scissors were. */
-function isSameAction(done: Intervention, suggested: LessonAction | undefined): boolean {
-  return isSameJson({ ...done, position: 0 }, { ...suggested, position: 0 });
 }

@@ -3,6 +3,7 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import { judgeExpectations, parseExpectation, type JudgedExpectation } from '../../core/model/expectation.ts';
 import {
   FIGURES_SHOWN,
+  figureSources,
   formatFigure,
   splitAnswer,
   type AnswerFigure,
@@ -41,6 +42,8 @@ export function wantedBy({ expect = [], figures = [] }: Suggestion, kernel: Kern
   const facts = expect.filter((each) => typeof each !== 'string');
   checkFacts(facts, kernel, 'suggestion.expect');
   checkFacts(figures.flatMap(factsAbout), kernel, 'suggestion.figures');
+  const twice = figures.findIndex((figure) => figureSources.filter((source) => source in figure).length > 1);
+  if (twice >= 0) throw new InputError('suggestion.figure', { path: `suggestion.figures[${twice}]` });
   return { facts, figures };
 }
 

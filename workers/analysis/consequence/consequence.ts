@@ -1,12 +1,12 @@
-/** Runs on from a fault until its result is known, and sums it up. Knows no protocol. */
+/** Runs on from a fault until the run has settled, so that playback can hurry there. Knows no protocol. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { hasConsequence, type Consequence, type Place } from '../../core/model/consequence.ts';
 import type { RunOutage, WorkReport } from '../../core/model/headline.ts';
-import { layersOf } from '../../core/model/presentation/layers.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { joinOutages } from '../../core/model/work/reading.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
+import { isAboutRouting } from '../paths.ts';
 import { News } from './news.ts';
 import { RouteFollower } from './rerouting.ts';
 
@@ -53,20 +53,6 @@ function nextFaultTime({ setup }: Kernel, fault: Place): Nanoseconds {
   return next?.at.time ?? Infinity;
 }
 
-/** Connections and routes serve the layers above them, and are told of otherwise. */
-function subjectLayers({ setup }: Kernel, routing: ReadonlySet<string>): readonly string[] {
-  const layers = layersOf(setup.scenario).filter((layer) => !routing.has(layer));
-  const isCarrier = (layer: string): boolean =>
-    setup.registry.some(({ protocol, view }) => protocol.name === layer && view.holds);
-  return layers.filter((layer, at) => at === 0 || !isCarrier(layer));
-}
-
-/** An algorithm gets routing below it unasked, and may never use a route: its own packets tell what a fault does. */
-function countsPacketsAboveRouting({ setup: { scenario, registry }, folds }: Kernel): boolean {
-  const families = layersOf(scenario).map((layer) => registry.find(({ protocol }) => protocol.name === layer)?.family);
-  return folds.subject.unit === 'packets' && families[0] !== families.at(-1);
-}
-
 /** Runs until all has been quiet for a while, another fault comes, or the time or the events are used up. */
 function* follow(kernel: Kernel, fault: Place, { news, routes }: Observers): Steps<readonly Reading[]> {
   const { world, setup, folds } = kernel;
@@ -106,10 +92,6 @@ function findResult(readings: readonly Reading[], fault: Place, changedAt: Nanos
   return readings.find(showsResult) ?? last;
 }
 
-function findLeader({ work }: Reading): NodeId | null {
-  return work.headline.agreement?.value ?? null;
-}
-
 /**
  * @param event the number of the intervention's event; other faults of that instant count as part of it
  * @returns null if the tape ends earlier
@@ -120,31 +102,22 @@ export function* findConsequence(tape: Tape, event: number): Steps<Consequence |
   if (!kernel || time === null) return null;
   const { world, folds } = kernel;
   const fault = { event, time };
-  const before = { ...fault, work: folds.report(world, time)! };
+  const before = folds.report(world, time)!;
   const news = new News(tape.setup.registry);
   const routes = new RouteFollower(kernel, nodesAtFault(kernel));
   const readings = yield* follow(kernel, fault, { news, routes });
   const hasTraffic = folds.subject.unit !== 'packets' && readings.at(-1)!.work.headline.recent.offered > 0;
   const result = findResult(readings, fault, news.lastTime, hasTraffic ? folds.subject.window : 0);
   const end = { event: result.event, time: result.time };
-  const [was, is] = [before.work.headline, result.work.headline];
+  const ended = ({ headline }: WorkReport): number => headline.done + headline.failed;
   const wrong = [...world.violations, ...world.losses].filter((each) => each.event >= event && each.event <= end.event);
-  const [outage, rerouting] = [outageSince(result, time), routes.read(end)];
   return {
     fault,
     end,
-    followedUntil: kernel.nextTime === null ? null : world.time,
-    isOvertaken: !outage && nextFaultTime(kernel, fault) < end.time + folds.subject.window,
+    isOvertaken: !outageSince(result, time) && nextFaultTime(kernel, fault) < end.time + folds.subject.window,
     waits: news.waits(time, end.event),
-    outage,
-    outages: outagesSince(result, time).length,
-    state: is.state,
-    done: is.done - was.done,
-    failed: Math.max(0, is.failed - was.failed),
-    delay: { before: was.recent.delayP50Ms, after: is.recent.delayP50Ms, window: folds.subject.window },
-    leader: is.agreement?.on === 'leader' ? { before: findLeader(before), after: findLeader(result) } : null,
-    rerouting: countsPacketsAboveRouting(kernel) ? null : rerouting,
-    keyEvent: news.weightiest(end.event, subjectLayers(kernel, rerouting ? routes.protocols : new Set())),
+    hasTraffic: ended(result.work) > ended(before),
+    rerouting: folds.subject.unit === 'packets' && !isAboutRouting(kernel) ? null : routes.read(end),
     violation: wrong.toSorted((a, b) => a.event - b.event)[0] ?? null,
   };
 }

@@ -14,14 +14,14 @@ const WAIT_SHARE = 1 / 8;
 export class News {
   readonly #registry: Registry;
   readonly #written = new Set<string>();
-  readonly #events: { readonly event: TapeEvent; readonly weight: number }[] = [];
+  readonly #events: TapeEvent[] = [];
 
   constructor(registry: Registry) {
     this.#registry = registry;
   }
 
   get lastTime(): Nanoseconds {
-    return this.#events.at(-1)?.event.time ?? 0;
+    return this.#events.at(-1)?.time ?? 0;
   }
 
   /** @returns the weight of the event's heaviest note */
@@ -38,21 +38,13 @@ export class News {
       isNews ||= !this.#written.has(name);
       this.#written.add(name);
     }
-    if (isNews) this.#events.push({ event, weight: heaviest });
+    if (isNews) this.#events.push(event);
     return heaviest;
-  }
-
-  /** The weightiest news of these layers up to an event, the last of equals. */
-  weightiest(until: number, layers: readonly string[]): TapeEvent | null {
-    const known = this.#events.filter(
-      ({ event, weight }) => event.event <= until && weight >= NEWS_WEIGHT && layers.includes(event.process!),
-    );
-    return known.toSorted((a, b) => a.weight - b.weight).at(-1)?.event ?? null;
   }
 
   /** The waits between a time and an event. */
   waits(start: Nanoseconds, until: number): readonly Wait[] {
-    const events = this.#events.flatMap(({ event }) => (event.event <= until ? [event] : []));
+    const events = this.#events.filter(({ event }) => event <= until);
     const shortest = WAIT_SHARE * ((events.at(-1)?.time ?? start) - start);
     return events
       .map((event, at) => ({ from: events[at - 1]?.time ?? start, until: event }))

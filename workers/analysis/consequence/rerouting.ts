@@ -1,14 +1,10 @@
 /** Follows the forwarding tables after a fault, so that a network without any traffic can tell what it would lose. */
-import { seedKey } from '../../core/kernel/draws.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { linksOfFlow } from '../../core/kernel/network.ts';
-import { findLink, findNode } from '../../core/kernel/world.ts';
 import type { Path, Place, Rerouting, RouteStory } from '../../core/model/consequence.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
+import { isRouter, isSamePath, pathBetween, samplePairs } from '../paths.ts';
 
-/** The routes between all of so many nodes are followed. Of a larger network, as many are picked. */
-const NODES_MAX = 32;
 /** A note of this weight at a link's end shows that the router has noticed. */
 const NOTICE_WEIGHT = 60;
 
@@ -16,17 +12,10 @@ type Followed = Pick<RouteStory, 'from' | 'to' | 'before'> & { readonly paths: R
 
 const pathNow = ({ paths }: Pick<RouteStory, 'paths'>): Path | null => paths.at(-1)?.path ?? null;
 
-function isSamePath(a: Path | null, b: Path | null): boolean {
-  return a?.links.join('\n') === b?.links.join('\n');
-}
-
 export class RouteFollower {
-  /** The protocols that have changed routes. */
-  readonly protocols = new Set<string>();
   readonly #kernel: Kernel;
   readonly #intact: readonly LinkSpec[];
   readonly #routes: readonly Followed[];
-  readonly #isSample: boolean;
   readonly #streams: readonly { readonly from: NodeId; readonly to: NodeId }[];
   readonly #noticed = new Map<NodeId, number | null>();
 
@@ -39,14 +28,8 @@ export class RouteFollower {
     this.#kernel = kernel;
     this.#intact = worldView.links.filter((link) => this.#isIntact(link));
     this.#streams = folds.chartReading(world, worldView).streams ?? [];
-    const all = worldView.nodes;
-    const spread = all.filter((_node, at) => at % Math.ceil(all.length / NODES_MAX) === 0);
-    const ends = this.#streams.flatMap(({ from, to }) => [from, to]).slice(0, NODES_MAX);
-    const nodes = [...new Set([...ends, ...near.slice(0, NODES_MAX), ...spread])];
-    this.#isSample = nodes.length < all.length;
-    this.#routes = nodes.flatMap((from) =>
-      nodes.flatMap((to) => (from === to ? [] : [{ from, to, before: this.#path(from, to), paths: [] }])),
-    );
+    const pairs = samplePairs(kernel, [...this.#streams.flatMap(({ from, to }) => [from, to]), ...near]);
+    this.#routes = pairs.map(({ from, to }) => ({ from, to, before: pathBetween(kernel, from, to), paths: [] }));
   }
 
   /** Whether a route has no path that had one before the fault. */
@@ -59,14 +42,13 @@ export class RouteFollower {
     const changesNetwork = input.kind === 'intervention' || input.kind === 'exit';
     const changesRoutes = effects.some((effect) => effect.kind === 'routes' && effect.changed > 0);
     if (changesNetwork) this.#findNeighbours();
-    if (changesRoutes) this.protocols.add(process!);
     const notices = changesRoutes || input.kind === 'link' || (input.kind === 'timer' && weight >= NOTICE_WEIGHT);
     if (notices && process !== null && this.#noticed.get(node!) === null) this.#noticed.set(node!, event);
     if (!changesNetwork && !changesRoutes) return;
     for (const route of this.#routes) {
       const was = pathNow(route);
       if (changesRoutes && was && !was.nodes.includes(node!)) continue;
-      const path = this.#path(route.from, route.to);
+      const path = pathBetween(this.#kernel, route.from, route.to);
       if (route.paths.length === 0 || !isSamePath(was, path)) route.paths.push({ event, time, path });
     }
   }
@@ -74,7 +56,7 @@ export class RouteFollower {
   /** @returns null where fewer than two nodes have forwarding tables */
   read(end: Place): Rerouting | null {
     const stories = this.#routes
-      .filter(({ from, to }) => this.#isRouter(from) && this.#isRouter(to))
+      .filter(({ from, to }) => isRouter(this.#kernel, from) && isRouter(this.#kernel, to))
       .map((route) => tellStory(route, end))
       .filter((story) => story.before ?? pathNow(story));
     if (stories.length === 0) return null;
@@ -86,11 +68,7 @@ export class RouteFollower {
     return {
       example,
       carriesTraffic: example !== null && this.#streams.length === 1 && this.#carriesTraffic(example),
-      streams: own.length > 1 ? countStreams(own) : null,
-      routes: stories.length,
-      mended: mended.length,
       severed: stories.filter((story) => !pathNow(story)).length,
-      isSample: this.#isSample,
       mendedAt: last ? { event: last.event, time: last.time } : null,
       neighbours: [...this.#noticed].map(([node, noticesAt]) => ({ node, noticesAt })),
     };
@@ -103,31 +81,12 @@ export class RouteFollower {
   #findNeighbours(): void {
     const failed = this.#intact.filter((link) => !this.#isIntact(link));
     for (const node of failed.flatMap(({ ends }) => ends)) {
-      if (this.#isRouter(node) && !this.#noticed.has(node)) this.#noticed.set(node, null);
+      if (isRouter(this.#kernel, node) && !this.#noticed.has(node)) this.#noticed.set(node, null);
     }
   }
 
   #isIntact({ id, ends }: LinkSpec): boolean {
     return ends.every((end) => this.#kernel.worldView.isLinkUsable(id, end));
-  }
-
-  #isRouter(id: NodeId): boolean {
-    const { world } = this.#kernel;
-    const node = world.nodes[findNode(world, id)];
-    return node !== undefined && node.up && node.routes !== null;
-  }
-
-  #path(from: NodeId, to: NodeId): Path | null {
-    const { world, setup } = this.#kernel;
-    const flow = { source: findNode(world, from), destination: findNode(world, to) };
-    const links = this.#isRouter(from) && flow.destination >= 0 ? linksOfFlow(world, seedKey(setup.seed), flow) : null;
-    if (!links) return null;
-    const nodes = [from];
-    for (const link of links) {
-      const [a, b] = world.links[findLink(world, link)]!.spec.ends;
-      nodes.push(nodes.at(-1) === a ? b : a);
-    }
-    return { nodes, links };
   }
 }
 
@@ -135,12 +94,6 @@ export class RouteFollower {
 function findWorst(stories: readonly RouteStory[]): RouteStory | null {
   const changed = stories.filter((story) => story.lostFor > 0 || !isSamePath(story.before, pathNow(story)));
   return changed.toSorted((a, b) => b.lostFor - a.lostFor)[0] ?? null;
-}
-
-function countStreams(stories: readonly RouteStory[]): Rerouting['streams'] {
-  const intact = stories.filter(({ lostFor }) => lostFor === 0);
-  const moved = intact.filter((story) => pathNow(story) && !isSamePath(story.before, pathNow(story)));
-  return { all: stories.length, broken: stories.length - intact.length, moved: moved.length };
 }
 
 function tellStory(route: Followed, end: Place): RouteStory {

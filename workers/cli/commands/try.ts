@@ -8,7 +8,6 @@ import {
   type ComparedFigure,
 } from '../../core/model/presentation/answer.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
-import { comparesTwoRuns } from '../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
@@ -63,7 +62,7 @@ function resultRow({ text, without, ...result }: Answered['results'][number]): s
 
 function reportText(scenario: Scenario, answered: Answered): string {
   const { figures, results, stoppedAt } = answered;
-  const [without, changed] = comparesTwoRuns(scenario) ? ['A', 'B'] : ['without', 'with'];
+  const [without, changed] = scenario.suggestion?.compares ? ['A', 'B'] : ['without', 'with'];
   const period = stoppedAt === null ? [] : [`The runs are compared up to ${formatFigure('Ms', stoppedAt / 1e6)}.`];
   const lines = [scenario.text.en.try, answerText(answered, scenario), ...period].filter((line) => line !== '');
   return [

@@ -1,4 +1,5 @@
 /** The data that the worker and the page exchange. The calls are in `workers/service/contract.ts`. */
+export type * from './answer.ts';
 export type * from './branch.ts';
 export type * from './lesson.ts';
 export type * from './node-challenge.ts';

@@ -369,7 +369,7 @@ export function interventionsAfterEdit(
 /**
  * Where two lists of interventions first differ: the list index, and the position in the run. Null if they are equal.
  */
-function firstDifference(
+export function firstDifference(
   a: readonly AddressedIntervention[],
   b: readonly AddressedIntervention[],
 ): { readonly index: number; readonly address: Address } | null {

@@ -3,7 +3,6 @@ import { EXPECTATION_LENGTH_MAX, EXPECTATIONS_MAX } from '../../core/model/expec
 import { FILTER_LENGTH_MAX } from '../../core/model/filter.ts';
 import { CONDITIONS_MAX } from '../../core/model/presentation/lesson.ts';
 import { summaryFields } from '../../core/model/headline.ts';
-import { figureSources } from '../../core/model/presentation/answer.ts';
 import { suggestedViews } from '../../core/model/presentation/suggestion.ts';
 import { dropMessage, fact, inEachLanguage, soughtMoment, words } from './condition-schema.ts';
 import { LINKS_MAX, NODES_MAX } from '../graphs/limits.ts';
@@ -211,25 +210,22 @@ export const lessonActionSchema = v.variant('kind', [...interventionSchema.optio
 
 const optionalText = v.exactOptional(v.union([words, inEachLanguage]));
 
-const answerFigure = v.pipe(
-  object({
-    name,
-    label: optionalText,
-    metric: v.exactOptional(name),
-    since: v.exactOptional(v.picklist(summaryFields)),
-    count: v.exactOptional(name),
-    first: v.exactOptional(name),
-    last: v.exactOptional(name),
-    slots: v.exactOptional(jsonObject),
-    slot: v.exactOptional(name),
-    sent: v.exactOptional(name),
-    role: v.exactOptional(name),
-    number: v.exactOptional(name),
-    node: v.exactOptional(name),
-    route: v.exactOptional(v.strictTuple([name, name])),
-  }),
-  v.check((figure) => figureSources.filter((source) => source in figure).length <= 1, 'suggestion.figure'),
-);
+const answerFigure = object({
+  name,
+  label: optionalText,
+  metric: v.exactOptional(name),
+  since: v.exactOptional(v.picklist(summaryFields)),
+  count: v.exactOptional(name),
+  first: v.exactOptional(name),
+  last: v.exactOptional(name),
+  slots: v.exactOptional(jsonObject),
+  slot: v.exactOptional(name),
+  sent: v.exactOptional(name),
+  role: v.exactOptional(name),
+  number: v.exactOptional(name),
+  node: v.exactOptional(name),
+  route: v.exactOptional(v.strictTuple([name, name])),
+});
 
 export const suggestionSchema = object({
   label: optionalText,
@@ -242,6 +238,7 @@ export const suggestionSchema = object({
   select: v.exactOptional(name),
   open: v.exactOptional(v.picklist(suggestedViews)),
   expect: v.exactOptional(list(v.union([expectationSchema, fact]), CONDITIONS_MAX)),
+  compares: v.exactOptional(v.literal(true)),
   answer: optionalText,
   figures: v.exactOptional(list(answerFigure, CONDITIONS_MAX)),
 });

@@ -51,10 +51,9 @@ export type Suggestion = {
    * An assertion's bound may be `before` or `2 * before`, where `before` is the value in the unchanged run.
    */
   readonly expect?: readonly (string | Fact)[];
-  /**
-   * One sentence that answers the question. It is shown only if `expect` holds and each of its slots has a value. If the
-   * scenario shows two runs side by side, run A counts as the unchanged run and run B as the changed one.
-   */
+  /** The question is about the two runs that stand side by side: A counts as the unchanged run, and B as the changed one. */
+  readonly compares?: true;
+  /** One sentence that answers the question. It is shown only if `expect` holds and each of its slots has a value. */
   readonly answer?: LessonText;
   /** Further figures that `answer` and `expect` may name. Those with a label are listed beneath the answer. */
   readonly figures?: readonly AnswerFigure[];
@@ -67,15 +66,4 @@ export function beginsAgain({ set, bugs, seed }: Suggestion): boolean {
 /** Whether a suggestion changes the run; false if the suggestion only opens a view or moves the playhead. */
 export function changesRun(suggestion: Suggestion): boolean {
   return beginsAgain(suggestion) || suggestion.do !== undefined || suggestion.without !== undefined;
-}
-
-/** Whether a scenario's answer compares its two runs, A and B, instead of one run without and with the action. */
-export function comparesTwoRuns({
-  opening,
-  suggestion,
-}: {
-  readonly opening: { readonly beside?: JsonObject };
-  readonly suggestion?: Suggestion;
-}): boolean {
-  return opening.beside !== undefined && suggestion?.answer !== undefined;
 }

@@ -1,7 +1,7 @@
 /** Writes any scenario in the short form. Each key gets the shortest spelling that expands to the same run. */
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
 import type { LessonAction } from '../../../core/model/presentation/lesson.ts';
-import { comparesTwoRuns, type Suggestion } from '../../../core/model/presentation/suggestion.ts';
+import type { Suggestion } from '../../../core/model/presentation/suggestion.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { ProcessSpec, Scenario, Source, WorkloadRequest } from '../../../core/model/scenario.ts';
 import { DEFAULT_DETECTION, defaultDirection, type LinkSpec, type NodeSpec } from '../../../core/model/topology.ts';
@@ -139,15 +139,14 @@ function writtenEnd({ horizon, source }: Scenario): JsonObject {
 }
 
 /** The short form has no second run, so of a suggestion that needs two runs only the action is left. */
-function writtenSuggestion(suggestion: Suggestion, scenario: Scenario, registry: Registry): JsonObject {
+function writtenSuggestion(suggestion: Suggestion, { parameters }: Scenario, registry: Registry): JsonObject {
   const { at, set, do: actions } = suggestion;
-  const { parameters } = scenario;
-  const needsSecondRun = suggestion.in === 'B' || comparesTwoRuns(scenario);
+  const needsSecondRun = suggestion.in === 'B' || suggestion.compares;
   const settings = Object.fromEntries(parameters.map((parameter) => [parameter.name, parameter]));
   const write = (action: LessonAction): JsonObject =>
     action.kind === 'drop-message' ? { 'drop-message': action.message } : actionOf(action, registry);
   return {
-    ...omitted(suggestion, ['in', ...(needsSecondRun ? ['expect', 'answer', 'figures'] : [])]),
+    ...omitted(suggestion, ['in', 'compares', ...(needsSecondRun ? ['expect', 'answer', 'figures'] : [])]),
     ...(set && { set: writtenSettings(settings, set) }),
     ...(typeof at === 'number' && { at: duration(at) }),
     ...(actions && { do: actions.map(write) }),

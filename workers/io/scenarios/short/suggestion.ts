@@ -12,7 +12,7 @@ import { readNumber, readValue } from './values.ts';
 
 const KEY = 'suggestion';
 /** The short form has no second run. */
-const KEYS = Object.keys(suggestionSchema.entries).filter((key) => key !== 'in');
+const KEYS = Object.keys(suggestionSchema.entries).filter((key) => key !== 'in' && key !== 'compares');
 const LISTS = ['bugs', 'without', 'expect', 'figures'];
 
 function readDo(value: Json, context: Context): LessonAction[] {

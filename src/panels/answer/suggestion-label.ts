@@ -19,15 +19,15 @@ function shortName(words: string, identifier: string): string {
 function settingLabel(scenario: Scenario, name: string, value: Json): string {
   const parameter = scenario.parameters.find((each) => each.name === name);
   if (!parameter) {
-    return translate('caption.try.set', {
+    return translate('answer.try.set', {
       setting: name,
       value: typeof value === 'string' ? value : JSON.stringify(value),
     });
   }
   const shown = describeParameter(scenario, parameter);
   const setting = shortName(nameOf(shown, translate), name);
-  if (typeof value === 'boolean') return translate(value ? 'caption.try.on' : 'caption.try.off', { setting });
-  return translate('caption.try.set', { setting, value: valueName(shown, value, translate) });
+  if (typeof value === 'boolean') return translate(value ? 'answer.try.on' : 'answer.try.off', { setting });
+  return translate('answer.try.set', { setting, value: valueName(shown, value, translate) });
 }
 
 function actionLabel(action: LessonAction, names: DisplayNames): string {
@@ -41,21 +41,22 @@ function changeLabels(suggestion: Suggestion, scenario: Scenario, names: Display
   const removed = scenario.interventions.filter(({ id }) => without.includes(id));
   return [
     ...Object.entries(set).map(([name, value]) => settingLabel(scenario, name, value)),
-    ...bugs.map((bug) => translate('caption.try.bug', { bug })),
-    ...(seed === undefined ? [] : [translate('caption.try.seed', { seed })]),
+    ...bugs.map((bug) => translate('answer.try.bug', { bug })),
+    ...(seed === undefined ? [] : [translate('answer.try.seed', { seed })]),
     ...(actions.length > 0
       ? actions.map((action) => actionLabel(action, names))
-      : removed.map((each) => translate('caption.try.without', { action: actionText(each.do, names) }))),
+      : removed.map((each) => translate('answer.try.without', { action: actionText(each.do, names) }))),
   ];
 }
 
-function viewLabel({ open, select, at }: Suggestion, names: DisplayNames): string {
+function viewLabel({ compares, open, select, at }: Suggestion, names: DisplayNames): string {
+  if (compares) return translate('answer.show');
   if (open === 'hunt' || open === 'explore') return translate(`app.${open}`);
-  if (open) return translate('caption.try.open', { page: translate(`drawer.name.${open}`) });
-  if (select !== undefined) return translate('caption.try.select', { node: select }, names);
+  if (open) return translate('answer.try.open', { page: translate(`drawer.name.${open}`) });
+  if (select !== undefined) return translate('answer.try.select', { node: select }, names);
   return typeof at === 'number'
-    ? translate('caption.try.time', { time: formatDuration(at) })
-    : translate('caption.try.moment');
+    ? translate('answer.try.time', { time: formatDuration(at) })
+    : translate('answer.try.moment');
 }
 
 /** @param isPair two runs stand side by side */
@@ -69,5 +70,5 @@ export function suggestionLabel(
   const action = suggestion.label
     ? textInLanguage(currentLanguage(), suggestion.label)
     : changes || viewLabel(suggestion, names);
-  return isPair && suggestion.in ? translate('caption.try.in', { action, run: suggestion.in }) : action;
+  return isPair && suggestion.in ? translate('answer.try.in', { action, run: suggestion.in }) : action;
 }

@@ -7,5 +7,5 @@ import { suggestionLabel } from './suggestion-label.ts';
 test('every button has a short label in words', async () => {
   await Promise.all([loadDeferredTexts(), loadProtocols()]);
   const labels = builtinScenarios.map((scenario) => suggestionLabel(scenario.suggestion!, scenario, plainNames, true));
-  expect(labels.filter((label) => label.length > 56 || /[{}[\]]|caption\./.test(label))).toEqual([]);
+  expect(labels.filter((label) => label.length > 56 || /[{}[\]]|answer\./.test(label))).toEqual([]);
 });

@@ -9,12 +9,6 @@ export function untouchedBranch({ branches, branch }: SessionState): BranchId {
   return branchWithAncestors(branches, branch).find(isSourceEdit)?.branch ?? 0;
 }
 
-/** Whether the branch in view has what the suggestion does. */
-export function hasSuggestion(state: SessionState): boolean {
-  const line = branchWithAncestors(state.branches, state.branch).map(({ branch }) => branch);
-  return line.slice(0, line.indexOf(untouchedBranch(state))).some((branch) => branch === state.suggestedIn);
-}
-
 /**
  * What was done before stays in its own branch, and Undo takes the suggestion back.
  * @param runs the run on the page, or A and B
@@ -37,13 +31,13 @@ export async function performSuggestion(runs: readonly Session[], suggestion: Su
     // The run between two edits is nobody's, so what a removal changes in it is not shown.
     if (edit.kind === 'remove' && edit !== edits.at(-1)) player.seekTime(time);
   }
-  if (changesRun(suggestion)) store.setState({ suggestedIn: store.getState().branch });
+  for (const run of runs) run.store.setState({ isAsked: true });
   // After an intervention the playhead stands at its event.
   if (edits.at(-1)?.kind !== 'add') player.seekTime(time);
   const { select, open } = suggestion;
   if (select !== undefined) session.select({ kind: 'node', id: select });
   if (open === 'hunt' || open === 'explore') return true;
   if (open) store.setState({ drawer: open });
-  if (changesRun(suggestion)) player.play();
+  if (changesRun(suggestion) || suggestion.compares) player.play();
   return true;
 }

@@ -4,7 +4,7 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { changesBetween, topologyOfFrame } from '../../run/actions/network-changes.ts';
 import { isDrawn } from '../../run/state/branches.ts';
-import type { Session } from '../../run/state/types.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
 import { useOffers } from '../../stage/editor/useOffers.tsx';
 
 /** Puts routers onto the drawn network, and repeats the faults up to the playhead once the routes have converged. */
@@ -25,6 +25,12 @@ async function repeatAmongRouters(session: Session, what: string, time: number):
   player.play();
 }
 
+/** Whether a fault in a drawn network has met neither traffic nor routers. */
+export function needsRouting({ followed, info }: SessionState): boolean {
+  if (!followed || followed.rerouting || !info.scenario.runs || isDrawn(followed.action)) return false;
+  return info.subject?.unit === 'packets' && !followed.hasTraffic;
+}
+
 /** For a fault that has met no traffic, as under Dijkstra's algorithm. */
 export function MeasureButton({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
@@ -33,9 +39,9 @@ export function MeasureButton({ session }: { readonly session: Session }): React
   if (!routing) return null;
   const measure = (): void => void repeatAmongRouters(session, routing.what, routing.convergedBy!);
   return (
-    <button type="button" className="btn primary" onClick={measure}>
+    <button type="button" className="btn" title={text('answer.needs-routing')} onClick={measure}>
       <Icon name="play" />
-      {text('consequence.measure', { title: routing.title[language] })}
+      {text('answer.measure', { title: routing.title[language] })}
     </button>
   );
 }

@@ -1,0 +1,89 @@
+import { use, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { BranchAnswer } from '../../../workers/service/contract.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { CompareContext } from '../../run/session/compare-context.ts';
+import { findBranch } from '../../run/state/branches.ts';
+import type { Session } from '../../run/state/types.ts';
+import { MeasureButton, needsRouting } from './MeasureButton.tsx';
+
+type Props = {
+  readonly session: Session;
+  readonly answer: BranchAnswer;
+  /** Shows the run with the earlier settings beside this one, where the settings dialog has opened this one. */
+  readonly compareSettings: (() => void) | undefined;
+};
+
+type Repair = Extract<Intervention, { kind: 'restore' | 'heal' | 'restart' | 'resume' }>;
+
+function repairOf(action: Intervention): Repair | null {
+  if (action.kind === 'cut') return { kind: 'restore', link: action.link };
+  if (action.kind === 'partition') return { kind: 'heal', links: action.cuts.map(({ link }) => link) };
+  if (action.kind === 'pause') return { kind: 'resume', node: action.node };
+  return action.kind === 'crash' || action.kind === 'stop' ? { kind: 'restart', node: action.node } : null;
+}
+
+/** Offered while the user's fault is the last one before the playhead. */
+function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
+  const text = useText();
+  const action = useStore(session.store, ({ followed }) => (followed?.isOwn ? followed.action : null));
+  const repair = action && repairOf(action);
+  if (!repair) return null;
+  return (
+    <button type="button" className="btn" onClick={() => void session.act(repair).then(() => session.player.play())}>
+      <Icon name="heal" />
+      {text(`answer.repair.${repair.kind}`)}
+    </button>
+  );
+}
+
+/** The run without the action goes to the left. */
+function BesideButton({ session, answer: { without }, compareSettings }: Props): ReactNode {
+  const text = useText();
+  const { pair, compareBranch, separate } = use(CompareContext);
+  const compare = (): void => {
+    if (without === null) return compareSettings?.();
+    const { branch } = session.store.getState();
+    session.switchBranch(without);
+    void compareBranch(branch);
+  };
+  const keepChanged = (): void => {
+    pair?.focus(pair.runs[1]);
+    separate();
+  };
+  if (pair ? pair.runs[0].store.getState().info.scenario.suggestion?.compares : without === null && !compareSettings) {
+    return null;
+  }
+  return (
+    <button type="button" className="btn" onClick={pair ? keepChanged : compare}>
+      <Icon name="beside" />
+      {text(pair ? 'answer.single' : 'answer.beside')}
+    </button>
+  );
+}
+
+export function AnswerButtons(props: Props): ReactNode {
+  const { session, answer } = props;
+  const text = useText();
+  const isUnmeasured = useStore(session.store, needsRouting);
+  const { pair } = use(CompareContext);
+  const stepThrough = (): void => {
+    const { branches, branch, info } = session.store.getState();
+    const { forkEvent = 0, forkTime = 0 } = findBranch(branches, branch) ?? {};
+    session.player.pause();
+    if (forkTime > 0 && forkTime === answer.from) session.player.seekEvent(forkEvent);
+    else session.player.seekTime(answer.from || info.scenario.opening.time);
+  };
+  return (
+    <div className="answerbuttons">
+      <button type="button" className="btn primary" onClick={stepThrough}>
+        <Icon name="stepForward" />
+        {text('answer.step-through')}
+      </button>
+      <BesideButton {...props} />
+      {isUnmeasured && !pair ? <MeasureButton session={session} /> : <RepairButton session={session} />}
+    </div>
+  );
+}

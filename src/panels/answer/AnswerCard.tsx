@@ -1,0 +1,72 @@
+import { useMemo, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Answer, BranchAnswer } from '../../../workers/service/contract.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
+import { NamesContext } from '../../base/i18n/names.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import type { Session } from '../../run/state/types.ts';
+import { classes } from '../../stage/scene/classes.ts';
+import { RunLabel } from '../settings/RunLabel.tsx';
+import { AnswerButtons } from './AnswerButtons.tsx';
+import { AnswerFigures } from './AnswerFigures.tsx';
+import { AnswerText } from './AnswerText.tsx';
+import { Change } from './Change.tsx';
+import { SuggestionButton } from './SuggestionButton.tsx';
+import { useBranchAnswer } from './useBranchAnswer.ts';
+import './answer.css';
+
+type Props = {
+  readonly session: Session;
+  /** Shows the run with the earlier settings beside this one, where the settings dialog has opened this one. */
+  readonly compareSettings?: (() => void) | undefined;
+};
+
+/** The scenario's question and its button; after any action, what that action changes. */
+export function AnswerCard({ session: focused, compareSettings }: Props): ReactNode {
+  const text = useText();
+  const runs = useRuns(focused);
+  const { session, answer, isOfPair } = useBranchAnswer(runs);
+  const { suggestion, text: words } = useStore(runs[0]!.session.store, ({ info }) => info.scenario);
+  const question = words[useLanguage()].try;
+  const value = answer?.ok ? answer.value : undefined;
+  // The question stays until the answer turns out to be about something else.
+  const heading = question === '' || value?.isSuggested === false ? text('answer.question') : question;
+  const isUnchanged = value === null;
+  const names = useMemo(() => ({ ...sessionNames(session), node: sessionNames(session).long }), [session]);
+  return (
+    <section
+      className={classes('answercard', { asks: question !== '', unchanged: isUnchanged })}
+      aria-label={text('answer.title')}
+      aria-busy={answer === undefined}
+    >
+      {isUnchanged && question === '' ? <p className="hint">{text('answer.hint')}</p> : <h2>{heading}</h2>}
+      {isUnchanged ? null : <Change runs={runs} session={session} answer={value} isOfPair={isOfPair} />}
+      <NamesContext value={names}>
+        <p className={value ? 'answer' : 'hint'} aria-live="polite">
+          <Sentence answer={answer} />
+        </p>
+      </NamesContext>
+      {value ? <Figures runs={isOfPair ? runs : []} answer={value} /> : null}
+      {value ? <AnswerButtons session={session} answer={value} compareSettings={compareSettings} /> : null}
+      {suggestion && (isUnchanged || (value && !value.isSuggested && value.without === null && !isOfPair)) ? (
+        <SuggestionButton runs={runs} suggestion={suggestion} />
+      ) : null}
+    </section>
+  );
+}
+
+function Sentence({ answer }: { readonly answer: Answer<BranchAnswer | null> | undefined }): ReactNode {
+  const text = useText();
+  if (!answer) return text('answer.working');
+  if (!answer.ok) return text(runtimeKey(answer.problem.key), answer.problem.args);
+  return answer.value && <AnswerText answer={answer.value} />;
+}
+
+/** @param runs the two runs that are compared; none for one run without and with an action */
+function Figures({ runs, answer }: { readonly runs: readonly RunOnPage[]; readonly answer: BranchAnswer }): ReactNode {
+  const text = useText();
+  const [a, b] = runs.map(({ session, letter }) => <RunLabel key={letter} session={session} />);
+  return <AnswerFigures answer={answer} headings={[a ?? text('answer.without'), b ?? text('answer.with')]} />;
+}

@@ -1,0 +1,52 @@
+import type { ReactNode } from 'react';
+import {
+  formatFigure,
+  type ComparedFigure,
+  type FigureValue,
+  type RunDifference,
+} from '../../../workers/core/model/presentation/answer.ts';
+import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
+import { formatDuration } from '../../base/i18n/format.ts';
+import { translateOr, useLanguage, useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+
+type Props = { readonly answer: RunDifference; readonly headings: readonly [ReactNode, ReactNode] };
+
+/** A metric's name ends in its unit, which its value repeats where the figure's name gives one. */
+function metricName(name: string): string {
+  const whole = translateOr(`answer.figure.${name}`, translateOr(`metric.${name}`, name));
+  return /\d$/.test(formatFigure(name, 1)) ? whole : whole.replace(/\s*[(（][^()（）]{1,8}[)）]$/u, '');
+}
+
+/** At most three figures, without → with. */
+export function AnswerFigures({ answer: { figures, stoppedAt }, headings }: Props): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const period = stoppedAt === null ? null : text('answer.until', { time: formatDuration(stoppedAt) });
+  if (figures.length === 0) return period && <p className="hint">{period}</p>;
+  const cell = ({ name }: ComparedFigure, value: FigureValue): string =>
+    formatFigure(name, value ?? text('answer.none'));
+  return (
+    <table className="answerfigures">
+      <thead>
+        <tr>
+          <th scope="col">{period ?? <span className="unseen">{text('answer.figure')}</span>}</th>
+          <th scope="col">{headings[0]}</th>
+          <th scope="col">{headings[1]}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {figures.map((figure) => (
+          <tr key={figure.name}>
+            <th scope="row">{figure.label ? textInLanguage(language, figure.label) : metricName(figure.name)}</th>
+            <td>{cell(figure, figure.without)}</td>
+            <td>
+              <Icon name="right" />
+              {cell(figure, figure.with)}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

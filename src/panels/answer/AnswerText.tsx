@@ -1,0 +1,27 @@
+import { Fragment, type ReactNode } from 'react';
+import { splitAnswer, type RunDifference } from '../../../workers/core/model/presentation/answer.ts';
+import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { violationText } from '../../run/checks/violations.ts';
+
+/** The scenario's own sentence with its figures in bold, or else what differs. A file's sentence is never markup. */
+export function AnswerText({ answer: { written, sentences } }: { readonly answer: RunDifference }): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  if (written) {
+    const pieces = splitAnswer(textInLanguage(language, written.text));
+    return pieces.map((piece, at) => (at % 2 === 0 ? piece : <b key={at}>{written.slots[piece]}</b>));
+  }
+  return sentences.map(({ key, args }) => {
+    const { violation } = args;
+    const named = typeof violation === 'string' ? { violation: violationText(violation, text) } : args;
+    return (
+      <Fragment key={key}>
+        <Text id={runtimeKey(key)} args={named} />
+        {language === 'en' ? ' ' : null}
+      </Fragment>
+    );
+  });
+}

@@ -1,0 +1,62 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { BranchAnswer } from '../../../workers/service/contract.ts';
+import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
+import { translate, useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { actionText } from '../../run/interventions/sentences.ts';
+import { findBranch } from '../../run/state/branches.ts';
+import type { RunOnPage } from '../../run/state/runs.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import type { Session } from '../../run/state/types.ts';
+import { useRunName } from '../settings/RunLabel.tsx';
+import { untouchedBranch } from './perform-suggestion.ts';
+import { suggestionLabel } from './suggestion-label.ts';
+
+type Props = {
+  readonly runs: readonly RunOnPage[];
+  readonly session: Session;
+  readonly answer: BranchAnswer | null | undefined;
+  readonly isOfPair: boolean;
+};
+
+/** The last thing that was done to a run, in words. */
+function lastChange(session: Session): string {
+  const { branches, branch } = session.store.getState();
+  const { edit, parent = null } = findBranch(branches, branch) ?? {};
+  if (!edit || edit.kind === 'draw') return translate('answer.settings');
+  if (edit.kind !== 'remove') return actionText(edit.do, sessionNames(session));
+  const removed = findBranch(branches, parent ?? 0)?.interventions.find(({ id }) => id === edit.id);
+  return translate('answer.try.without', { action: removed ? actionText(removed.do, sessionNames(session)) : edit.id });
+}
+
+/** What the answer is about, and the way back. */
+export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
+  const text = useText();
+  const [a, b] = [useRunName(runs[0]!.session), useRunName(runs.at(-1)!.session)];
+  const branch = useStore(session.store, (state) => state.branch);
+  const { scenario } = runs[0]!.session.store.getState().info;
+  const suggestion = answer?.isSuggested ? scenario.suggestion : undefined;
+  const usual = isOfPair ? text('answer.against', { a, b }) : lastChange(session);
+  const suggested =
+    suggestion &&
+    changesRun(suggestion) &&
+    suggestionLabel(suggestion, scenario, sessionNames(session), runs.length > 1);
+  // A suggestion may be several edits.
+  const undo = (): void => {
+    const stop = suggested ? untouchedBranch(session.store.getState()) : null;
+    if (stop === null || findBranch(session.store.getState().branches, branch)?.parent === stop) session.undo();
+    else for (const run of runs) run.session.switchBranch(untouchedBranch(run.session.store.getState()));
+  };
+  return (
+    <div className="change">
+      <span className="chip">{suggested || usual}</span>
+      {branch === 0 || (isOfPair && !scenario.opening.beside) ? null : (
+        <button type="button" className="btn" onClick={undo}>
+          <Icon name="undo" />
+          {text('answer.undo')}
+        </button>
+      )}
+    </div>
+  );
+}

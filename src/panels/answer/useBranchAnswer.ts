@@ -1,0 +1,63 @@
+import { use, useCallback } from 'react';
+import { useStore } from 'zustand';
+import type { Answer, BranchAnswer, Compared } from '../../../workers/service/contract.ts';
+import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { CompareContext } from '../../run/session/compare-context.ts';
+import type { RunOnPage } from '../../run/state/runs.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
+import { useAnswer } from '../../run/state/useAnswer.ts';
+import { untouchedBranch } from './perform-suggestion.ts';
+
+/** `answer` is undefined while the runs are computed, and its value is null where nothing has been changed. */
+export type Asked = {
+  readonly session: Session;
+  readonly answer: Answer<BranchAnswer | null> | undefined;
+  /** The answer compares the two runs that stand side by side. */
+  readonly isOfPair: boolean;
+};
+
+const isUntouched = (state: SessionState): boolean => state.branch === untouchedBranch(state);
+
+/** The scenario that was open before the settings dialog opened this run. */
+function useScenarioBefore(): Scenario | undefined {
+  const source = use(CompareContext).session?.source;
+  return source?.kind === 'scenario' ? source.before : undefined;
+}
+
+/** Whether two runs stand side by side as their scenario opens them, and its question has not been asked yet. */
+function isWaiting(first: SessionState, second: SessionState): boolean {
+  const { suggestion, opening } = first.info.scenario;
+  if (!suggestion || !opening.beside || !isUntouched(first) || !isUntouched(second)) return false;
+  return !suggestion.compares || changesRun(suggestion) || !first.isAsked;
+}
+
+/**
+ * A single run is compared with itself without its last action. Of two runs, B is compared with A, unless the scenario
+ * asks about an action in one of them.
+ */
+export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
+  const [first, second] = [runs[0]!.session, runs.at(-1)!.session];
+  const { suggestion, opening } = useStore(first.store, ({ info }) => info.scenario);
+  const isAboutOneRun = first === second || (suggestion !== undefined && !suggestion.compares && !!opening.beside);
+  const session = isAboutOneRun && suggestion?.in !== 'B' ? first : second;
+  const before = useScenarioBefore();
+  // Subscriptions to what `isWaiting` and the request read.
+  const [run, branch] = [useStore(session.store, ({ info }) => info.run), useStore(session.store, (now) => now.branch)];
+  const [firstRun, firstBranch] = [
+    useStore(first.store, ({ info }) => info.run),
+    useStore(first.store, (now) => now.branch),
+  ];
+  useStore(first.store, (now) => now.isAsked);
+  const waits = first !== second && isWaiting(first.store.getState(), second.store.getState());
+  const ask = useCallback(async (): Promise<Answer<BranchAnswer | null>> => {
+    const without: Compared = { kind: 'without', ...(before && { before }) };
+    const compared: Compared = isAboutOneRun ? without : { kind: 'beside', run: firstRun, branch: firstBranch };
+    return waits ? NOTHING : session.simulator.answer(run, branch, compared);
+  }, [session, run, branch, firstRun, firstBranch, isAboutOneRun, before, waits]);
+  const answer = useAnswer(session, ask);
+  const isUnchanged = waits || (isAboutOneRun && branch === 0 && !before);
+  return { session, answer: isUnchanged ? NOTHING : answer, isOfPair: !isAboutOneRun };
+}
+
+const NOTHING = { ok: true, value: null } as const;

@@ -1,0 +1,89 @@
+/** Finds the run that a branch is compared with, and whether the scenario's own answer is about these two. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { Setup } from '../../core/kernel/world.ts';
+import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
+import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { firstDifference, type Steps, type Tape } from '../../core/tape/tape.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
+import { applySettings } from '../../io/scenarios/settings.ts';
+import { InputError } from '../../io/text/input-error.ts';
+import { BEGINNING } from '../lessons/moments.ts';
+import { answerChange, type Answered } from './answer.ts';
+import { countsFromAction } from './suggestion.ts';
+
+/** What decides the events of a run, besides its interventions. */
+const RUN_PARTS = ['seed', 'bugs', 'topology', 'processes', 'workload'] as const;
+
+function isSameRun(a: Scenario, b: Scenario): boolean {
+  return RUN_PARTS.every((part) => isSameJson(a[part], b[part]));
+}
+
+/** Null where the settings do not fit the scenario. */
+function withSettings(scenario: Scenario, settings: Suggestion, { registry }: Setup): Scenario | null {
+  try {
+    return applySettings(scenario, settings, registry);
+  } catch (error) {
+    if (error instanceof InputError) return null;
+    throw error;
+  }
+}
+
+/**
+ * Whether a run is what a suggestion makes of the original, at whatever moment its actions were done.
+ * @returns the moment from which the answer counts; null if the run is not the suggested one
+ */
+function findSuggested(original: Scenario | null, run: Setup, suggestion: Suggestion): Address | null {
+  const scenario = original && withSettings(original, suggestion, run);
+  if (!scenario || !isSameRun(scenario, run.scenario)) return null;
+  const { without = [], do: actions = [] } = suggestion;
+  const kept = scenario.interventions.filter(({ id }) => !without.includes(id));
+  const added = run.interventions.filter((each) => !kept.some((other) => isSameJson(each, other)));
+  // A cut by hand also says where on the link the scissors were.
+  const isSuggested = ({ do: done }: AddressedIntervention, at: number): boolean =>
+    actions[at]?.kind === 'drop-message'
+      ? done.kind === 'drop'
+      : isSameJson({ ...done, position: 0 }, { ...actions[at], position: 0 });
+  const isComplete = added.length === actions.length && run.interventions.length === kept.length + added.length;
+  if (!isComplete || !added.every(isSuggested)) return null;
+  return (countsFromAction(suggestion) && added[0]?.at) || BEGINNING;
+}
+
+/**
+ * Whether the question of the `original` scenario is about these two runs.
+ * @returns the moment from which its answer counts, or null
+ */
+export function findAsked(original: Scenario, unchanged: Setup, changed: Setup): Address | null {
+  const { suggestion, opening } = original;
+  if (!suggestion) return null;
+  const beside = opening.beside ? withSettings(original, { set: opening.beside }, changed) : null;
+  if (!suggestion.compares) {
+    const base = suggestion.in === 'B' ? beside : original;
+    return findSuggested(base, unchanged, {}) && findSuggested(base, changed, suggestion);
+  }
+  const a = findSuggested(original, unchanged, suggestion.in === 'B' ? {} : suggestion);
+  const b = findSuggested(beside, changed, suggestion.in === 'A' ? {} : suggestion);
+  return a && b && (suggestion.in === 'A' ? a : b);
+}
+
+/** A kernel just before a moment, from the tape's nearest keyframe. */
+function* kernelBefore(tape: Tape, { time }: Address): Steps<Kernel> {
+  const event = time === 0 ? -1 : yield* tape.locate(time - 1);
+  return (yield* tape.kernelAt(event + 1))!;
+}
+
+/**
+ * @param asked the scenario's suggestion and the moment of its action, if its question is about these two runs
+ * @throws InputError where a run halts, or the suggestion names what the runs do not have
+ */
+export function* answerTapes(
+  unchanged: Tape,
+  changed: Tape,
+  asked: { readonly suggestion: Suggestion; readonly from: Address } | null,
+): Steps<Answered> {
+  const [a, b] = [unchanged.setup, changed.setup];
+  const parting = isSameRun(a.scenario, b.scenario) ? firstDifference(a.interventions, b.interventions) : null;
+  const from = asked?.from ?? parting?.address ?? BEGINNING;
+  const kernels = [yield* kernelBefore(unchanged, from), yield* kernelBefore(changed, from)] as const;
+  return yield* answerChange(kernels, from, asked?.suggestion);
+}

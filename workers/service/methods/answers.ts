@@ -1,0 +1,69 @@
+/** Compares a branch with the same run without its change, or with the run beside it. */
+import type { BranchAnswer, BranchInfo, Compared, Simulator } from '../contract.ts';
+import { algorithmCode, type Scenario } from '../../core/model/scenario.ts';
+import { KEYFRAME_BUDGET, KeyframeStore } from '../../core/tape/keyframes.ts';
+import { Tape } from '../../core/tape/tape.ts';
+import { compareAddresses } from '../../core/model/intervention.ts';
+import { Urgency } from '../jobs.ts';
+import { requestedScenario } from '../requested-scenario.ts';
+import type { Branch, Run } from '../run.ts';
+import { answerOrProblem, type Service } from './service.ts';
+
+const loadAnalyses = () => import('../analyses.ts');
+
+/** The scenario as it was opened, or as its text was last edited. */
+function untouched(run: Run, branch: Branch): Branch {
+  const { parent, edit } = branch.info;
+  const isNew = parent === null || (edit?.kind === 'draw' && edit.do.kind === 'source');
+  return isNew ? branch : untouched(run, run.branch(parent)!);
+}
+
+/** Drawing a network and writing code are no experiments. */
+function isExperiment({ edit }: BranchInfo, scenario: Scenario): boolean {
+  if (edit?.kind !== 'draw') return edit !== null;
+  return edit.do.kind === 'settings' || (edit.do.kind === 'source' && algorithmCode(scenario) === undefined);
+}
+
+/** A run to compare with, the branch that it is, and the scenario whose question may be about it. */
+type Baseline = { readonly tape: Tape; readonly branch: BranchAnswer['without']; readonly original: Scenario };
+
+export function answerMethods(service: Service): Pick<Simulator, 'answer'> {
+  const { jobs, runs } = service;
+
+  /** The runs that a branch may be compared with. The last one serves unless the question is about an earlier one. */
+  async function baselinesOf(run: Run, branch: Branch, compared: Compared): Promise<Baseline[]> {
+    if (compared.kind === 'beside') {
+      const other = runs.find(compared.run, compared.branch);
+      const { scenario } = untouched(other.run, other.branch).tape.setup;
+      return [{ tape: other.branch.tape, branch: null, original: scenario }];
+    }
+    const { parent } = branch.info;
+    if (parent === null && compared.before) {
+      const { scenario, registry } = await requestedScenario({ scenario: compared.before }, service.catalog);
+      const interventions = scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
+      const setup = { scenario, registry, seed: scenario.seed, interventions };
+      return [{ tape: Tape.start(setup, new KeyframeStore(KEYFRAME_BUDGET)), branch: null, original: scenario }];
+    }
+    if (parent === null || !isExperiment(branch.info, branch.tape.setup.scenario)) return [];
+    const first = untouched(run, run.branch(parent)!);
+    const original = first.tape.setup.scenario;
+    return [first, run.branch(parent)!].map(({ tape, info }) => ({ tape, branch: info.branch, original }));
+  }
+
+  return {
+    async answer(id, number, compared) {
+      const { run, branch } = runs.find(id, number);
+      const baselines = await baselinesOf(run, branch, compared);
+      if (baselines.length === 0) return { ok: true, value: null };
+      const { answerTapes, findAsked } = await loadAnalyses();
+      const found = baselines.map(({ tape, original }) => findAsked(original, tape.setup, branch.tape.setup));
+      const at = found.findIndex((from) => from !== null);
+      const { tape, branch: without, original } = baselines.at(at)!;
+      const asked = at < 0 ? null : { suggestion: original.suggestion!, from: found[at]! };
+      return answerOrProblem(async () => {
+        const answered = await jobs.newest(`${id}/answer`, Urgency.background, answerTapes(tape, branch.tape, asked));
+        return answered && { ...answered, without, isSuggested: asked !== null };
+      });
+    },
+  };
+}
