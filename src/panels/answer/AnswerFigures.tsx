@@ -8,7 +8,6 @@ import {
 import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { translateOr, useLanguage, useText } from '../../base/i18n/text.ts';
-import { Icon } from '../../base/ui/icons.tsx';
 
 type Props = { readonly answer: RunDifference; readonly headings: readonly [ReactNode, ReactNode] };
 
@@ -41,7 +40,7 @@ export function AnswerFigures({ answer: { figures, stoppedAt }, headings }: Prop
             <th scope="row">{figure.label ? textInLanguage(language, figure.label) : metricName(figure.name)}</th>
             <td>{cell(figure, figure.without)}</td>
             <td>
-              <Icon name="right" />
+              <i aria-hidden="true">→</i>
               {cell(figure, figure.with)}
             </td>
           </tr>

@@ -54,7 +54,7 @@ export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
       {branch === 0 || (isOfPair && !scenario.opening.beside) ? null : (
         <button type="button" className="btn" onClick={undo}>
           <Icon name="undo" />
-          {text('answer.undo')}
+          {text('app.undo')}
         </button>
       )}
     </div>

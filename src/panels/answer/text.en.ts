@@ -7,7 +7,6 @@ export const texts = {
   'answer.show': 'Show the answer',
   'answer.compare': 'Compare the two runs',
   'answer.settings': 'Changed settings',
-  'answer.undo': 'Take back',
   'answer.beside': 'See both side by side',
   'answer.single': 'See one run',
   'answer.against': '{b} compared with {a}',

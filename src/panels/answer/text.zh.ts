@@ -6,7 +6,6 @@ export const texts = {
   'answer.show': '查看答案',
   'answer.compare': '比较两次运行',
   'answer.settings': '修改了设置',
-  'answer.undo': '撤回',
   'answer.beside': '并排查看两次运行',
   'answer.single': '只看一次运行',
   'answer.against': '{b} 与 {a} 相比',

@@ -58,6 +58,7 @@ export function useRunName(session: Session): string {
   if (name !== null) return name;
   const [action] = ownActions(session, other);
   if (action) return actionText(action, sessionNames(session));
+  if (ownActions(other, session).length > 0) return text('answer.without');
   return text('app.run', { run: runs.find((run) => run.session === session)?.letter ?? '' });
 }
 

@@ -1,0 +1,122 @@
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { formatFigure } from '../../core/model/presentation/answer.ts';
+import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
+import { finish } from '../../dev/testing/small.ts';
+import { expandShort } from '../../io/scenarios/short/expand.ts';
+import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { answerSuggestion } from './suggestion.ts';
+
+const SHOP = `
+parts:
+  users: { is: clients, rate: 50/s, calls: api, timeout: 1s }
+  api: { is: service, workers: 4, work: 10ms, calls: db }
+  db: { is: database, work: 5ms }
+  spare: { is: service }
+until: 4s
+`;
+const RAFT = 'nodes: 5\nrun: raft\nuntil: 3s\n';
+
+function answerFile(file: string, suggestion: string) {
+  const { scenario, warnings } = expandShort(parse(`${file}suggestion: ${suggestion}`), registry);
+  expect(warnings.filter(({ key }) => key === 'warning.suggestion')).toEqual([]);
+  return finish(answerSuggestion({ scenario, registry }));
+}
+
+function answerBuiltin(id: string, suggestion: Suggestion) {
+  const scenario = { ...builtinScenarios.find((each) => each.id === id)!, suggestion };
+  return finish(answerSuggestion({ scenario, registry }));
+}
+
+const cuts = (...links: string[]): Suggestion => ({ do: links.map((link) => ({ kind: 'cut', link })) });
+
+describe('any action has an answer', () => {
+  test('the crash of a part that nobody calls changes nothing', () => {
+    const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { crash: spare } }');
+    expect([sentences, figures]).toEqual([[{ key: 'answer.nothing', args: {} }], []]);
+  });
+
+  test('a dead database fails the requests that the run without it serves', () => {
+    const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { crash: db } }');
+    const [failed, done] = figures;
+    expect(sentences).toEqual([{ key: 'answer.failed.more.requests', args: { count: failed!.with } }]);
+    expect(failed!.without).toBe(0);
+    expect(Math.abs(Number(failed!.with) - Number(done!.without))).toBeLessThan(5);
+  });
+
+  test('a slower service is told by its delay, and an overloaded one by its failures', () => {
+    const keysAt = (work: string) => answerFile(SHOP, `{ set: { api.work: ${work} } }`).sentences.map(({ key }) => key);
+    expect([keysAt('30ms'), keysAt('400ms')]).toEqual([['answer.delayP50Ms'], ['answer.failed.more.requests']]);
+  });
+
+  test('a cut is told by the new route, and a split by the missing path', () => {
+    const ends = { from: 'STTL', to: 'NYCM' };
+    expect(answerBuiltin('routing-abilene', cuts('DNVR-KSCY')).sentences[0]).toEqual({
+      key: 'answer.route.via',
+      args: { ...ends, via: 'HSTN' },
+    });
+    expect(answerBuiltin('routing-abilene', cuts('ATLA-HSTN', 'IPLS-KSCY')).sentences[0]).toEqual({
+      key: 'answer.route.none',
+      args: ends,
+    });
+  });
+
+  test('a leader that is cut off is one of two, and a crashed one is replaced', () => {
+    const leader = answerFile(RAFT, '{ figures: { name: outcome, label: Leader }, answer: x }').figures[0]!.with;
+    const told = (action: string) => answerFile(RAFT, `{ at: 1s, do: ${action} }`).sentences[0];
+    expect(told(`{ partition: [${leader}] }`)).toMatchObject({ key: 'answer.leader.two', args: { before: leader } });
+    expect(told(`{ crash: ${leader} }`)).toMatchObject({ key: 'answer.leader.new', args: { before: leader } });
+    expect(told('{ crash: [n1, n2, n3] }')).toEqual({ key: 'answer.leader.none', args: {} });
+  });
+
+  test('a check that fails comes before all else', () => {
+    const { sentences } = answerBuiltin('algorithm-flooding', { bugs: ['forgets'] });
+    expect(sentences[0]).toEqual({ key: 'answer.check.fails', args: { violation: 'each node forwards once' } });
+  });
+});
+
+describe('a written answer', () => {
+  const slower = (rest: string) => answerFile(SHOP, `{ set: { api.work: 30ms }, ${rest} }`);
+
+  test('is filled in from both runs', () => {
+    const { written, figures } = slower(
+      'answer: "{before.delayP50Ms} {delayP50Ms} {increase.delayP50Ms}", figures: { name: delayP50Ms, label: Delay }',
+    );
+    const [before, after] = [Number(figures[0]!.without), Number(figures[0]!.with)];
+    expect(Object.values(written!.slots)).toEqual([before, after, after - before].map((ms) => formatFigure('Ms', ms)));
+  });
+
+  test('gives way to the general one where an expectation is missed', () => {
+    const { written, sentences } = slower('answer: Faster., expect: delayP50Ms < before');
+    expect([written, sentences.map(({ key }) => key)]).toEqual([null, ['answer.delayP50Ms']]);
+  });
+
+  test('is not shown where a figure has moved the other way', () => {
+    expect(slower('answer: "{decrease.delayP50Ms} sooner"').written).toBeNull();
+  });
+
+  test('counts notes and messages from the action on', () => {
+    const figures = '[{ name: leaders, count: raft.leader, label: x }, { name: asked, sent: RequestVote, label: x }]';
+    const answered = answerFile(RAFT, `{ at: 2s, do: { crash: [n1, n2, n3] }, answer: x, figures: ${figures} }`);
+    expect(answered.figures.map(({ without }) => without)).toEqual([0, 0]);
+    expect(answered.figures.map((figure) => Number(figure.with) > 0)).toEqual([false, true]);
+  });
+
+  test.each([
+    ['answer: "{delay}"', /delay/],
+    ['figures: { name: x, count: no.such.note }', /no\.such\.note/],
+    ['figures: { name: x, sent: a, role: b }', /only one of|no such thing/],
+  ])('with %s is refused', (rest, sentence) => {
+    expect(() => slower(rest)).toThrow(sentence);
+  });
+});
+
+test.each([
+  ['chosenMs', 200.04, '200 ms'],
+  ['chosenMs', 999.7, '1 s'],
+  ['messages', 1537, '1,537'],
+  ['reliability', 0.99999, '99.9%'],
+  ['sentBytes', 15_360, '15.4 kB'],
+])('%s of %d reads %s', (name, value, text) => {
+  expect(formatFigure(name, value)).toBe(text);
+});

@@ -1,0 +1,51 @@
+// Which two runs the page's answer compares, and when it is the scenario's own.
+import { expect, test } from 'vitest';
+import type { Intervention } from '../core/model/intervention.ts';
+import { MILLISECOND } from '../core/model/time.ts';
+import { catalog } from '../protocols/registry.ts';
+import type { Answer, BranchId } from './contract.ts';
+import { createSimulator } from './simulator.ts';
+
+function valueOf<Value>(answer: Answer<Value>): Value {
+  if (!answer.ok) throw new Error(answer.problem.key);
+  return answer.value;
+}
+
+async function openDuel() {
+  const simulator = createSimulator(catalog);
+  const { run } = valueOf(await simulator.open({ scenario: 'paxos-two-proposers' }));
+  const act = async (parent: BranchId, ms: number, action: Intervention) => {
+    const at = { time: ms * MILLISECOND, done: 0, order: 0 };
+    return valueOf(await simulator.branch(run, parent, { kind: 'add', at, do: action })).branch;
+  };
+  const answer = async (branch: BranchId) => valueOf(await simulator.answer(run, branch, { kind: 'without' }));
+  return { act, answer };
+}
+
+test('a run to which nothing was done has no answer', async () => {
+  expect(await (await openDuel()).answer(0)).toBeNull();
+});
+
+test('the suggested action gets the written answer, also by hand at another moment', async () => {
+  const { act, answer } = await openDuel();
+  const answered = await answer(await act(0, 3000, { kind: 'crash', node: 'S2' }));
+  expect(answered).toMatchObject({
+    isSuggested: true,
+    without: 0,
+    written: { slots: { outcome: expect.any(String) } },
+  });
+});
+
+test('another action gets the general answer', async () => {
+  const { act, answer } = await openDuel();
+  const answered = await answer(await act(0, 3000, { kind: 'crash', node: 'S1' }));
+  expect(answered).toMatchObject({ isSuggested: false, written: null, sentences: [{ key: 'answer.outcome' }, {}] });
+});
+
+test('a second action is compared with the run that has the first', async () => {
+  const { act, answer } = await openDuel();
+  const first = await act(0, 2000, { kind: 'crash', node: 'S1' });
+  const answered = await answer(await act(first, 2001, { kind: 'crash', node: 'S2' }));
+  expect(answered).toMatchObject({ isSuggested: false, without: first });
+  expect(answered!.sentences[0]!.key).toMatch(/^answer\.(outcome\.none|check\.fails)$/);
+});
