@@ -6,7 +6,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { formatAmount } from '../charts/amounts.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { percentOf } from './figures.ts';
-import { groupVerdict, stateIcons } from './state.ts';
+import { stateIcons } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
 const COUNTS = ['done', 'failed', 'overdue', 'pending'] as const;
@@ -40,7 +40,9 @@ export function Groups({ run }: { readonly run: RunHeadline }): ReactNode {
           {report.groups.map((group) => (
             <tr key={group.name}>
               <th scope="row">{group.name}</th>
-              <State {...groupVerdict(group, report, run, text)} />
+              <td data-state={group.state}>
+                <Icon name={stateIcons[group.state]} size={12} /> {text(`headline.state.${group.state}`)}
+              </td>
               <td className="n">{group.reliability === null ? '–' : `${percentOf(group.reliability)}%`}</td>
               <td className="n">
                 {group.delayP99Ms === null ? '–' : formatAmount(group.delayP99Ms * MILLISECOND, 'time')}
@@ -56,13 +58,5 @@ export function Groups({ run }: { readonly run: RunHeadline }): ReactNode {
       </table>
       {offered > report.headline.offered ? <p className="muted">{text('headline.groups.overlap')}</p> : null}
     </section>
-  );
-}
-
-function State({ look, title }: ReturnType<typeof groupVerdict>): ReactNode {
-  return (
-    <td data-state={look}>
-      <Icon name={stateIcons[look]} size={12} /> {title}
-    </td>
   );
 }

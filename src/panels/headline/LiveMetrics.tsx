@@ -6,7 +6,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { Curves } from './Curves.tsx';
-import { stateIcons, verdictOf } from './state.ts';
+import { stateDetail, stateIcons } from './state.ts';
 import { useHeadlines, type RunHeadline } from './useHeadlines.ts';
 import { Values } from './Values.tsx';
 import './headline.css';
@@ -31,12 +31,7 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
         </Cell>
       ))}
       {subject ? (
-        <Cell
-          session={session}
-          id="state"
-          state={only?.report ? verdictOf(only.report, only, subject, text).look : undefined}
-          title={text('headline.open-story')}
-        >
+        <Cell session={session} id="state" state={only?.now?.state} title={text('headline.open-story')}>
           <span className="figurename">
             {text('headline.state')} <small>{text('headline.now')} </small>
           </span>
@@ -69,12 +64,14 @@ function State({ run, subject }: { readonly run: RunHeadline; readonly subject: 
   const text = useText();
   const { report, letter, session } = run;
   if (!report) return null;
-  const { look, title, detail } = verdictOf(report, run, subject, text);
+  const { state } = report.headline;
+  const title = text(`headline.state.${state}`);
+  const detail = stateDetail(report, run.hasErrors, subject, text);
   return (
     <>
-      <span className="figurevalues" data-run={letter} data-state={look} title={`${title}: ${detail}`}>
+      <span className="figurevalues" data-run={letter} data-state={state} title={`${title}: ${detail}`}>
         <RunLabel session={session} />
-        <Icon name={stateIcons[look]} /> <b>{title}</b>{' '}
+        <Icon name={stateIcons[state]} /> <b>{title}</b>{' '}
       </span>
       {letter ? null : (
         <small className="sofar" title={detail}>

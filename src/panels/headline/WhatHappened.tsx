@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import type { RunOutage } from '../../../workers/core/model/headline.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Mark } from '../../../workers/service/contract.ts';
 import { formatNumber } from '../../base/i18n/format.ts';
@@ -9,7 +10,6 @@ import { actionText, changeText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { formatAmount } from '../charts/amounts.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
-import { outagesSoFar, type ToldOutage } from './hindsight.ts';
 import { outageCounts, shortInstant } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
@@ -23,12 +23,11 @@ type Line = {
 /** Older lines are left out: the rail and "Key moments" have them. */
 const LINES_MAX = 12;
 
-function outageLines(outage: ToldOutage, isOfLock: boolean, text: Translate): readonly Line[] {
+function outageLines(outage: RunOutage, text: Translate): readonly Line[] {
   const { from, to, groups } = outage;
   const counts = outageCounts(outage, text);
   const who = groups.length > 0 ? text('headline.in-groups', { groups, counts }) : counts;
-  const uncounted = outage.isForeseen ? 'foreseen' : isOfLock ? 'locked' : 'leaderless';
-  const what = counts === '' ? text(`headline.story.${uncounted}`) : text('headline.story.began', { who });
+  const what = counts === '' ? text('headline.story.uncounted') : text('headline.story.began', { who });
   const began: Line = { time: from, kind: 'outage', what };
   if (to === null) return [began];
   return [
@@ -50,11 +49,9 @@ export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode 
     const what = action ? actionText(action, names) : changeText(mark, names);
     return what !== null && event <= now ? [{ time, event, kind: action ? 'hand' : 'note', what }] : [];
   });
-  const isOfLock = report?.headline.agreement?.on === 'lock';
-  const soFar = report ? outagesSoFar(report, run.outages) : [];
   // The name of an only group tells nothing, and may be one that the page shows nowhere else.
-  const outages = soFar.map((each) => (report!.groups.length > 1 ? each : { ...each, groups: [] }));
-  const lines = [...actions, ...outages.flatMap((outage) => outageLines(outage, isOfLock, text))];
+  const outages = (report?.outages ?? []).map((each) => (report!.groups.length > 1 ? each : { ...each, groups: [] }));
+  const lines = [...actions, ...outages.flatMap((outage) => outageLines(outage, text))];
   const { player } = session;
   return (
     <section className="happened">

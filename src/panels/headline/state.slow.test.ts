@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { judgedBy } from '../../../workers/core/model/headline.ts';
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
@@ -7,7 +8,7 @@ import { continueRun, run } from '../../../workers/protocols/routing/testing/run
 import { happens } from '../../../workers/protocols/shared/scenarios/builder.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { figuresOf } from './figures.ts';
-import { groupVerdict, spanOf, verdictOf } from './state.ts';
+import { spanOf, stateDetail } from './state.ts';
 
 /** The strip's state at a time, while the run is computed until a later one. */
 function verdictAt(id: string, seconds: number, computed = seconds): string {
@@ -19,28 +20,29 @@ function verdictAt(id: string, seconds: number, computed = seconds): string {
   const report = folds.report(world, seconds * SECOND)!;
   const hasErrors = world.violations.length + world.losses.length > 0;
   continueRun(kernel, computed * SECOND);
-  const { outages } = folds.report(world, computed * SECOND)!;
-  const { title, detail } = verdictOf(report, { outages, hasErrors }, folds.subject, translate);
-  return `${title}: ${detail}`.replaceAll(/\s/gu, ' ');
+  const judged = judgedBy(report, folds.report(world, computed * SECOND)!);
+  return `${judged.headline.state}: ${stateDetail(judged, hasErrors, folds.subject, translate)}`.replaceAll(
+    /\s/gu,
+    ' ',
+  );
 }
 
-test('routers without probes are neither healthy nor idle, and those with probes have a state', () => {
-  expect(verdictAt('routing-count-to-infinity', 1)).toMatch(/^Not rated/);
-  expect(verdictAt('routing-abilene', 20)).toBe('Healthy: no outage so far');
+test('routers without probes are idle, and those with probes have a state', () => {
+  expect(verdictAt('routing-count-to-infinity', 1)).toBe('idle: the figures count packets, not requests');
+  expect(verdictAt('routing-abilene', 20)).toBe('healthy: no outage so far');
 });
 
-test('a moment within an outage in which nothing is overdue yet is told as hindsight', () => {
-  expect(verdictAt('broker-consumer-protocol', 19.3, 24)).toBe(
-    'Trouble building up: in hindsight, an outage from 1.67 s',
-  );
+test('an outage shows from its start, before any of its work has failed or is overdue', () => {
+  expect(verdictAt('broker-dead-leader', 4.5)).toBe('healthy: no outage so far');
+  expect(verdictAt('broker-dead-leader', 4.5, 20)).toBe('stalled: outage since 4.02 s');
 });
 
 test('a moment before the crash is not in trouble, although the only transaction will hang', () => {
-  expect(verdictAt('commit-blocked', 0.048, 2)).toMatch(/^In progress/);
+  expect(verdictAt('commit-blocked', 0.048, 2)).toMatch(/^idle: outcome awaited/);
 });
 
-test('servers in their first election are not idle, although no work is offered', () => {
-  expect(verdictAt('raft-split-vote', 0.5)).toBe('In progress: no leader backed by a majority since 0 s');
+test('servers in their first election say that they have no leader', () => {
+  expect(verdictAt('raft-split-vote', 0.5)).toBe('idle: no leader backed by a majority since 0 s');
 });
 
 test('a replica that is recovering gives the primary no majority', () => {
@@ -51,38 +53,12 @@ test('a replica that is recovering gives the primary no majority', () => {
     happens('second', 0.47 * SECOND, { kind: 'crash', node: 'S2' }),
   );
   const { folds, world } = run({ ...amnesia, interventions }, SECOND).kernel;
-  const { title, detail } = verdictOf(
-    folds.report(world, SECOND)!,
-    { outages: [], hasErrors: false },
-    folds.subject,
-    translate,
-  );
-  expect(`${title}: ${detail}`.replaceAll(/\s/gu, ' ')).toBe(
-    'Stalled since 0.47 s: no leader backed by a majority since 0.47 s',
-  );
-});
-
-test('a moment after an outage is not failing, although too little has been done since to prove it', () => {
-  expect(verdictAt('coordination-old-leader', 13.3, 16)).toBe('Recovering: outage from 6.04 s to 13.2 s');
-  expect(verdictAt('raft-lease', 8, 9)).not.toMatch(/^Recovering/);
-});
-
-test('a run recovers while its backlog drains in time, and not once nothing is left', () => {
-  expect(verdictAt('broker-rabbitmq-pipeline', 4, 15)).toBe('Recovering: invoices: 4 failed');
-  expect(verdictAt('broker-mqtt-shutdown', 17.3, 45)).toBe('Healthy: outage from 1.25 s to 12.6 s');
-});
-
-test('a broadcast storm is not over when its senders stop', () => {
-  expect(verdictAt('message-storm', 1.5)).toBe('Last work failed: 129 failed · no work is offered now');
-});
-
-test('trouble does not build up in a lull of an outage that has already shown', () => {
-  expect(verdictAt('broker-same-job', 9.5, 21)).toMatch(/^In trouble/);
+  expect(folds.headline(world, SECOND)).toMatchObject({ state: 'stalled', since: 0.47 * SECOND });
 });
 
 test('programs that queue for a held lock have not finished their work', () => {
-  expect(verdictAt('coordination-lock', 5.5)).toBe('Healthy: no outage so far');
-  expect(verdictAt('coordination-zookeeper-stop', 4.5)).toBe('Healthy: no outage so far');
+  expect(verdictAt('coordination-lock', 5.5)).toBe('healthy: no outage so far');
+  expect(verdictAt('coordination-zookeeper-stop', 4.5)).toBe('healthy: no outage so far');
 });
 
 test('nodes that have decided differently await no outcome', () => {
@@ -91,14 +67,14 @@ test('nodes that have decided differently await no outcome', () => {
   const interventions = [happens('cut', 0.057 * SECOND, { kind: 'partition', cuts })];
   const detailAt = (time: number): string => {
     const { folds, world } = run({ ...split, interventions }, time).kernel;
-    return verdictOf(folds.report(world, time)!, { outages: [], hasErrors: false }, folds.subject, translate).detail;
+    return stateDetail(folds.report(world, time)!, false, folds.subject, translate);
   };
   expect(detailAt(0.1 * SECOND)).toMatch(/^outcome awaited/);
   expect(detailAt(SECOND)).toBe('no outcome that all know');
 });
 
-test('a run that loses confirmed writes is not healthy', () => {
-  expect(verdictAt('application-two-primaries', 6)).toMatch(/^Up, with errors: a check has failed/);
+test('a run that loses confirmed writes says so', () => {
+  expect(verdictAt('application-two-primaries', 6)).toMatch(/^healthy: a check has failed/);
 });
 
 test('while nothing is done, the waits of overdue work are not shown as delays', () => {
@@ -134,37 +110,16 @@ test('a long backlog at one server of four does not become the median of the las
 });
 
 test.each([
-  ['message-cancellation', 0.085, /^No results: nothing done or failed so far$/],
-  ['broker-poison', 6, /^Idle: 1 failed, no outage$/],
-  ['broker-topic-exchange', 7, /^Idle: 36 waiting, no outage$/],
-  ['balance-slow-start', 2.3, /^Just recovered: \d+ still overdue · outage from 1 s/],
-  ['balance-slow-start', 2.5, /^Up, with errors: \d+ still overdue · outage from 1 s/],
-  ['balance-slow-start', 4.6, /^Up, with errors: \d+ just failed · outage from 1 s/],
-  ['routing-flapping-link', 30, /^Healthy: 4 outages, the last from 25 s/],
-  ['application-layers', 5, /^Healthy: no outage so far$/],
-  ['commit-three-phase', 2, /^Last work failed: outage from 0.052 s to 0.67 s · outcome known at .*abort/],
-  ['paxos-gap', 0.27, /^Just recovered: outage from 0.076 s to 0.258 s/],
-  ['application-sensor-fleet', 13, /^In trouble since 10\.1 s: port: 1 overdue/],
-  ['system-metastable', 5.4, /^Stalled: outage since 3.08 s · 1 late, \d+ overdue$/],
-  ['raft-lease', 8, /^Last work failed: 1 failed · no work is offered now$/],
+  ['message-cancellation', 0.085, /^idle: nothing done or failed so far$/],
+  ['broker-poison', 6, /^idle: 1 failed, no outage$/],
+  ['broker-topic-exchange', 7, /^idle: 36 waiting, no outage$/],
+  ['routing-flapping-link', 30, /^healthy: 2 outages, the last from 21.2 s to 26 s$/],
+  ['application-layers', 5, /^healthy: no outage so far$/],
+  ['commit-three-phase', 2, /^healthy: 1 failed, no outage · outcome known at .*abort/],
+  ['application-sensor-fleet', 16, /^failing: .*outage since 10\.2 s · port: 1 overdue$/],
+  ['system-metastable', 6, /^stalled: outage since 3.2 s · .*\d+ overdue$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {
   expect(verdictAt(id, seconds)).toMatch(verdict);
-});
-
-test('a run in which one of two requests has failed is not healthy', () => {
-  const post = builtinScenarios.find(({ id }) => id === 'message-post')!;
-  const { folds, world } = run(applySettings(post, { set: post.opening.beside! }, registry), 0.5 * SECOND).kernel;
-  const report = folds.report(world, 0.5 * SECOND)!;
-  expect(verdictOf(report, { outages: [], hasErrors: false }, folds.subject, translate).title).toBe('Up, with errors');
-});
-
-test('after the last event, a run whose window is empty is idle', () => {
-  const scenario = builtinScenarios.find(({ id }) => id === 'message-wait-or-send')!;
-  const { folds, world } = run(applySettings(scenario, { set: { rate: 50 } }, registry), 0.22 * SECOND).kernel;
-  const report = folds.report(world, 0.22 * SECOND)!;
-  const titleOf = (isOver: boolean) =>
-    verdictOf(report, { outages: [], hasErrors: false, isOver }, folds.subject, translate).title;
-  expect([false, true].map(titleOf)).toEqual(['Healthy', 'Idle']);
 });
 
 test('the delay names its period, and says when it holds the waits of unfinished work', () => {
@@ -216,44 +171,6 @@ test('a leader regains its majority as soon as it removes a voter that it cannot
   expect(folds.report(world, 2 * SECOND)!.headline.agreement).toMatchObject({ value: 'S2', since: 1.6 * SECOND });
 });
 
-/** The titles of the state and of each group, in a scenario with the settings that it suggests. */
-function titlesAt(id: string, seconds: number): readonly string[] {
-  const scenario = builtinScenarios.find((each) => each.id === id)!;
-  const { set = {}, without = [] } = scenario.suggestion!;
-  const interventions = scenario.interventions.filter((each) => !without.includes(each.id));
-  const { kernel } = run(applySettings({ ...scenario, interventions }, { set }, registry), seconds * SECOND);
-  const { folds, world } = kernel;
-  const report = folds.report(world, seconds * SECOND)!;
-  continueRun(kernel, scenario.horizon);
-  const hindsight = { outages: folds.report(world, scenario.horizon)!.outages, hasErrors: false };
-  const groups = report.groups.map((group) => groupVerdict(group, report, hindsight, translate));
-  const verdicts = [verdictOf(report, hindsight, folds.subject, translate), ...groups];
-  return verdicts.map(({ title }) => title.replaceAll(/\s/gu, ' '));
-}
-
-test.each([
-  ['broker-rabbitmq-rpc', 4.41],
-  ['broker-rabbitmq-vhosts', 3.76],
-])('%s at %d s: no group is failing while the run recovers', (id, seconds) => {
-  const [state, ...groups] = titlesAt(id, seconds);
-  expect(state).toBe('Recovering');
-  expect(groups).toContain('Recovering');
-  expect(groups).not.toContain('Failing');
-});
-
-test('messages in queues that nobody reads do not keep a quiet run in trouble', () => {
-  expect(titlesAt('broker-topic-exchange', 15)[0]).toBe('Idle, after failures');
-});
-
-test('a backlog that no longer changes is not falling behind', () => {
-  const titles = [6.4, 15].map((seconds) => titlesAt('broker-dealer', seconds)[0]);
-  expect(titles).toEqual(['Falling behind since 2.6 s', 'In trouble since 2.6 s']);
-});
-
-test('nor is a backlog that shrinks', () => {
-  expect(titlesAt('broker-restart', 7.6)[0]).toBe('In trouble since 1.75 s');
-});
-
 test('an entry that is committed after all, as broken rules allow, has not failed', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'raft-figure-8')!;
   const { folds, world } = run(applySettings(scenario, { bugs: ['commit-old-terms'] }, registry), 3 * SECOND).kernel;
@@ -270,48 +187,8 @@ test('messages that move to another group are not offered anew', () => {
   expect(after.recent.offered).toBe(after.offered - before.offered);
 });
 
-test('a backlog that is in time is named beside "Healthy"', () => {
-  expect(verdictAt('broker-work-queue', 3.1)).toBe('Healthy: 9 pending, no outage so far');
-});
-
-test('a stall does not begin before the crash that causes it', () => {
-  const shops = builtinScenarios.find(({ id }) => id === 'system-chain-or-queue')!;
-  const crashes = ['mail-a', 'mail-b'].map((node, order): AddressedIntervention => ({
-    id: node,
-    at: { time: 7 * SECOND, done: 0, order },
-    do: { kind: 'crash', node },
-  }));
-  const { kernel } = run({ ...shops, interventions: [...shops.interventions, ...crashes] }, 8.748 * SECOND);
-  expect(kernel.folds.report(kernel.world, 8.748 * SECOND)!.headline.since).toBe(7 * SECOND);
-});
-
-test('an outage whose requests are lost silently ends with the next answer, not when it is noticed', () => {
-  // The last request for the dead S2 is offered at 1.256 s, and the first is overdue only at 1.87 s.
-  expect(verdictAt('balance-slow-start', 8)).toMatch(/outage from 1 s to 1\.41 s/);
-});
-
-test('an outage is not dated from the end of the packet loss that causes it', () => {
-  expect(verdictAt('paxos-gap', 0.3)).toMatch(/outage from 0\.076 s to/);
-});
-
-test('an outage has one start, although the first overdue message is not its oldest', () => {
-  expect(verdictAt('broker-rabbitmq-memory-alarm', 5.1, 15)).toBe('Stalled: outage since 0.6 s · 2 overdue');
-});
-
 test('an outage that is over before its first request times out is not denied', () => {
-  expect(verdictAt('balance-losing-a-server', 1.3, 4)).toBe('Healthy: in hindsight, an outage from 1 s to 1.22 s');
-});
-
-test('the failure of one outage is not told as the state of the next', () => {
-  expect(verdictAt('broker-dealer', 2.7, 8)).toBe('In trouble: in hindsight, an outage from 2.6 s');
-});
-
-test('a consumer that has caught up with its late messages is not falling behind', () => {
-  expect(verdictAt('broker-exactly-once', 12.42, 14)).toMatch(/^In trouble since 5.65 s/);
-});
-
-test('a run is not stalled while one of its groups is served', () => {
-  expect(verdictAt('coordination-old-leader', 3.94)).toMatch(/^In trouble/);
+  expect(verdictAt('balance-losing-a-server', 1.3, 4)).toBe('healthy: outage from 1.08 s to 1.28 s');
 });
 
 test('clients that wait for a lock have no request open, so no silence is timed', () => {

@@ -1,11 +1,12 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import type {
-  HeadlineReading,
-  HeadlineSubject,
-  RunOutage,
-  WorkCounts,
-  WorkReport,
+import {
+  judgedBy,
+  type HeadlineReading,
+  type HeadlineSubject,
+  type RunOutage,
+  type WorkCounts,
+  type WorkReport,
 } from '../../../workers/core/model/headline.ts';
 import type { JudgedExpectation } from '../../../workers/core/model/expectation.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -28,8 +29,6 @@ export type RunHeadline = RunOnPage & {
   readonly outages: readonly RunOutage[];
   /** A check has failed by then, or has counted a loss. */
   readonly hasErrors: boolean;
-  /** The run's last event has passed. */
-  readonly isOver: boolean;
 };
 
 export type Headlines = {
@@ -65,8 +64,9 @@ export function useHeadlines(session: Session): Headlines {
   // The tape may be computed far beyond the horizon, where nobody has looked yet.
   const latest = Math.max(horizon, ...measures.map((each) => each?.work?.headline.time ?? 0));
   const runs = onPage.map((run, at): RunHeadline => {
-    const { event = -1, work: report = null, windows = [], expectations = [] } = measures[at] ?? {};
-    const { headlines = [], outages = [], violations = [], losses = [], ended = false, events = 0 } = indexes[at] ?? {};
+    const { event = -1, work = null, windows = [], expectations = [] } = measures[at] ?? {};
+    const { headlines = [], outages = [], violations = [], losses = [], periods } = indexes[at] ?? {};
+    const report = work && periods ? judgedBy(work, { outages, periods }) : work;
     const hasErrors = [...violations, ...losses].some((each) => each.event <= event);
     const now = report?.headline ?? null;
     const history = withQuietEnd(
@@ -74,18 +74,7 @@ export function useHeadlines(session: Session): Headlines {
       now,
       subject?.window ?? Infinity,
     );
-    return {
-      ...run,
-      event,
-      report,
-      now,
-      windows,
-      expectations,
-      history,
-      outages,
-      hasErrors,
-      isOver: ended && event >= events - 1,
-    };
+    return { ...run, event, report, now, windows, expectations, history, outages, hasErrors };
   });
   const readings = runs.flatMap(({ now }) => now ?? []);
   const end = Math.max(1, ...runs.flatMap(({ now, history }) => [now?.time ?? 0, history.at(-1)?.time ?? 0]));

@@ -4,7 +4,7 @@ import { hasConsequence, type Consequence, type Place } from '../../core/model/c
 import type { RunOutage, WorkReport } from '../../core/model/headline.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import { joinOutages } from '../../core/model/work/reading.ts';
+import { joinOutages } from '../../core/model/work/outages.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { isAboutRouting } from '../paths.ts';
 import { News } from './news.ts';
@@ -34,7 +34,7 @@ function outagesSince({ work }: Reading, fault: Nanoseconds): readonly RunOutage
 /** The outages that end after the fault, as one. */
 function outageSince(reading: Reading, fault: Nanoseconds): RunOutage | null {
   const outages = outagesSince(reading, fault);
-  return outages.length === 0 ? null : outages.reduce(joinOutages);
+  return outages.length === 0 ? null : joinOutages(outages);
 }
 
 /** The nodes at which the next intervention happens. */

@@ -127,19 +127,19 @@ describe.each(Object.entries(families))('%s', (_name, { scenario, servers, queue
   test.each([
     ['crash', 'restart'],
     ['partition', 'heal'],
-  ])('suffers from a %s at once, and recovers after the %s', async (fault, repair) => {
+  ])('suffers from a %s, and recovers after the %s', async (fault, repair) => {
     const events = [
       { at: '8s', [fault]: fault === 'partition' && servers.length > 1 ? servers.map((node) => [node]) : servers },
     ];
-    const broken = await run({ ...scenario(20, 0.3), events, until: '9.5s' }, 1);
+    const broken = await run({ ...scenario(20, 0.3), events, until: '11s' }, 1);
     expect(['stalled', 'failing']).toContain(broken.headline.state);
     expect(broken.outages).toMatchObject([{ to: null }]);
     expect(broken.outages[0].from / 1e9).toBeGreaterThanOrEqual(8);
     expect(broken.outages[0].from / 1e9).toBeLessThan(8.4);
-    const repaired = [...events, { at: '10s', [repair]: repair === 'heal' ? 'all' : servers }];
+    const repaired = [...events, { at: '11s', [repair]: repair === 'heal' ? 'all' : servers }];
     const { headline, outages } = await run({ ...scenario(20, 0.3), events: repaired, until: '25s' }, 1);
     expect([headline.state, outages[0].from]).toEqual(['healthy', broken.outages[0].from]);
-    expect(outages[0].to / 1e9).toBeGreaterThanOrEqual(10);
+    expect(outages[0].to / 1e9).toBeGreaterThanOrEqual(11);
   });
 
   if (!queues) return;

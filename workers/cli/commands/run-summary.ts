@@ -14,7 +14,7 @@ import { firstViolations, type Violation } from '../../core/model/invariant.ts';
 import type { Bottleneck, PartLoad } from '../../core/model/presentation/system.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
-import { BACKLOG_MIN, isWell } from '../../core/model/work/state.ts';
+import { isWell } from '../../core/model/work/state.ts';
 import { table } from '../system/terminal.ts';
 
 type Summary = ReturnType<typeof summaryOf> & { readonly halted?: boolean };
@@ -65,6 +65,9 @@ const stateNames = {
   idle: 'Idle',
 };
 
+/** So much pending work is worth a word beside "Healthy", if nothing is being done. */
+const BACKLOG_MIN = 5;
+
 /** A run can end within a stall, before any of its work is overdue. */
 function silenceNote({ state, pending, recent, lastDoneAt }: WorkReport['headline']): string {
   if (state !== 'healthy' || pending < BACKLOG_MIN || recent.done > 0) return '';
@@ -77,7 +80,7 @@ function stateLine({ headline, outages }: WorkReport, unit: HeadlineUnit, hasErr
   const past =
     outages.length === 0 ? 'no outage' : `${outages.length} ${outages.length === 1 ? 'outage' : 'outages'} before`;
   const said = isWell(state)
-    ? `${hasErrors ? 'Up, with errors,' : stateNames[state]} at the end, ${past}.`
+    ? `${stateNames[state]} at the end, ${past}${hasErrors ? ', but a check has failed' : ''}.`
     : `${stateNames[state]} since ${seconds(since ?? 0)}.`;
   if (!agreement) return offered === 0 ? 'No work was offered.' : said + silenceNote(headline);
   const at = seconds(agreement.since);

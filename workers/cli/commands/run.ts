@@ -60,8 +60,9 @@ async function runIntoFiles(
   const files = new RunFiles();
   const series = options.timeseries === undefined ? null : new Timeseries(kernel);
   const commit = (): void => {
-    series?.readUpTo(kernel.halt || end.atQuiescence || end.events < Infinity ? measuredAt(kernel, end) : end.until);
-    if (series) writeFile(options.timeseries!, new TextEncoder().encode(series.csv));
+    const time = kernel.halt || end.atQuiescence || end.events < Infinity ? measuredAt(kernel, end) : end.until;
+    series?.readUpTo(time);
+    if (series) writeFile(options.timeseries!, new TextEncoder().encode(series.csv(time)));
     files.commit();
   };
   try {

@@ -1,5 +1,7 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
+import { periodsOfGroup, type HeadlineReading } from '../../core/model/headline.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { stateAt } from '../../core/model/work/state.ts';
 import { csvOf } from '../../core/util/csv.ts';
 
 const COUNTS = ['offered', 'done', 'failed', 'overdue'] as const;
@@ -8,7 +10,7 @@ const FIGURES = ['throughputPerS', 'reliability', 'delayP50Ms', 'delayP99Ms'] as
 /** `--timeseries`: a row for each window of a run, as the strip shows it at the window's end. */
 export class Timeseries {
   readonly #kernel: Kernel;
-  readonly #rows: (string | number)[][] = [];
+  readonly #readings: HeadlineReading[] = [];
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
@@ -18,14 +20,21 @@ export class Timeseries {
   readUpTo(time: Nanoseconds): void {
     const { folds, world } = this.#kernel;
     const { window } = folds.subject;
-    for (let end = (this.#rows.length + 1) * window; end <= time; end += window) {
-      const { recent, state, overdue, pending } = folds.headline(world, end)!;
-      const values = [...COUNTS, ...FIGURES].map((name) => recent[name] ?? '');
-      this.#rows.push([(end - window) / SECOND, end / SECOND, ...values, overdue + pending, state]);
+    for (let end = (this.#readings.length + 1) * window; end <= time; end += window) {
+      this.#readings.push(folds.headline(world, end)!);
     }
   }
 
-  get csv(): string {
-    return csvOf([['fromS', 'toS', ...COUNTS, ...FIGURES, 'open', 'state'], ...this.#rows]);
+  /** @param time the end of the run, whose outages give each row its state */
+  csv(time: Nanoseconds): string {
+    const { folds, world } = this.#kernel;
+    const periods = periodsOfGroup(folds.report(world, time)!, null);
+    const rows = this.#readings.map((reading) => {
+      const { time: end, recent, overdue, pending } = reading;
+      const values = [...COUNTS, ...FIGURES].map((name) => recent[name] ?? '');
+      const from = end - folds.subject.window;
+      return [from / SECOND, end / SECOND, ...values, overdue + pending, stateAt(periods, reading).state];
+    });
+    return csvOf([['fromS', 'toS', ...COUNTS, ...FIGURES, 'open', 'state'], ...rows]);
   }
 }

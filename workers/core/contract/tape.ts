@@ -154,6 +154,7 @@ export type TapeIndex = {
   /** The live metrics over time, for the computed part of the run. */
   readonly headlines?: readonly HeadlineReading[];
   readonly outages?: readonly RunOutage[];
+  readonly periods?: WorkReport['periods'];
   readonly marks: readonly Mark[];
   /** The run's 200 most recent highlights, such as the election of a leader. */
   readonly moments: readonly Moment[];

@@ -5,6 +5,7 @@
 import type { TapeEvent } from '../model/event.ts';
 import {
   packetHeadline,
+  type Detail,
   type Headline,
   type HeadlineReading,
   type HeadlineSubject,
@@ -13,7 +14,7 @@ import {
 } from '../model/headline.ts';
 import type { Fold, WorldView } from '../model/invariant.ts';
 import type { ProtocolEntry } from '../model/protocol.ts';
-import type { Scenario, WorkloadRequest } from '../model/scenario.ts';
+import { longestRoundTrip, type Scenario, type WorkloadRequest } from '../model/scenario.ts';
 import { MILLISECOND, SECOND, TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import type { NodeId } from '../model/topology.ts';
 import {
@@ -22,13 +23,14 @@ import {
   isNamed,
   unroutedFor,
   emptyAccount,
+  STARTUP,
   type Account,
   type AccountRules,
 } from '../model/work/account.ts';
+import { deadlineOf } from '../model/work/judge.ts';
+import { mergeOutages, type PartialOutage, type RunOutage } from '../model/work/outages.ts';
 import {
   computeFigures,
-  mergeOutages,
-  overallState,
   readAccount,
   summariseWork,
   sumOutcomes,
@@ -36,6 +38,7 @@ import {
   type AccountReading,
   type GroupReading,
 } from '../model/work/reading.ts';
+import { stateAt, worstOf, type Period, type WorkState } from '../model/work/state.ts';
 import type { Json } from '../util/json.ts';
 import type { ClusterEntry } from './clusters.ts';
 import type { World } from './world.ts';
@@ -46,10 +49,9 @@ type Present = () => { readonly world: World; readonly worldView: WorldView };
 /** `unheard`: the scheduled requests to nodes that are down, in order of time. They pass without an event. */
 type Kept = { readonly account: Account; readonly memory: Json; readonly unheard: readonly WorkloadRequest[] };
 
-/** The grace period in which the first requests may wait for elections, connections and subscriptions. */
-const STARTUP = 5 * SECOND;
-/** The minimum expected latency of a request or message, used to decide when pending work is overdue. */
-const NEEDS_MIN = MILLISECOND;
+/** `details` are the groups that are left out of the totals. */
+type Reading = AccountReading & { readonly details: readonly (GroupReading & { readonly detail: Detail })[] };
+
 const WINDOWS_MIN = 5;
 const WINDOWS_USUAL = 100;
 
@@ -96,12 +98,6 @@ export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEn
   };
 }
 
-function longestRoundTrip({ topology }: Scenario): Nanoseconds {
-  const roundTrip = ({ directions }: Scenario['topology']['links'][number]): Nanoseconds =>
-    directions.reduce((sum, { latency, jitter }) => sum + latency + jitter, 0);
-  return topology.links.reduce((longest, link) => Math.max(longest, roundTrip(link)), 0);
-}
-
 function requestsTo({ eventQueue, processes, nodes }: World, node: NodeId): readonly WorkloadRequest[] {
   return eventQueue.entries().flatMap(({ time, work }) => {
     if (work.kind !== 'request') return [];
@@ -118,9 +114,11 @@ export class AccountFold implements Fold<Kept> {
   readonly headline: Headline;
   /** Whether its work counts in this scenario even below another layer's. */
   readonly countsBelow: boolean;
+  readonly isNeededAbove: boolean;
   readonly #scenario: Scenario;
   readonly #rules: AccountRules;
   readonly #present: Present;
+  readonly #details = new Map<string, Detail | null>();
 
   constructor(
     { entry: own, headline }: { readonly entry: ClusterEntry | undefined; readonly headline: Headline },
@@ -133,6 +131,7 @@ export class AccountFold implements Fold<Kept> {
     this.entry = own;
     this.headline = headline;
     this.countsBelow = isCountedBelow(headline, scenario);
+    this.isNeededAbove = headline.isNeededAbove?.(scenario) ?? false;
     this.#scenario = scenario;
     this.#present = present;
     // A group's expected latency is the maximum that any protocol layer declares for it. A higher layer may declare
@@ -144,11 +143,11 @@ export class AccountFold implements Fold<Kept> {
     };
     this.#rules = {
       window: windowOfScenario(scenario),
-      allowance: (group) => ({
-        needs: Math.max(NEEDS_MIN, needs(group), longestRoundTrip(scenario)),
-        isKnown: needs(group) > 0,
+      terms: (group) => ({
+        unloaded: needs(group) || longestRoundTrip(scenario),
+        overdueAfter: headline.isUnread?.(scenario, group) ? TIME_MAX : (scenario.overdueAfter ?? null),
         startup: headline.startsAtOnce?.(scenario) ? 0 : STARTUP,
-        stated: headline.isUnread?.(scenario, group) ? TIME_MAX : (scenario.overdueAfter ?? null),
+        isAsync: this.#detailOf(group) === 'async',
       }),
     };
   }
@@ -185,11 +184,22 @@ export class AccountFold implements Fold<Kept> {
     return passed === 0 ? kept : { ...kept, account, unheard: kept.unheard.slice(passed) };
   }
 
-  read(kept: Kept, time: Nanoseconds): AccountReading {
+  read(kept: Kept, time: Nanoseconds): Reading {
     const reading = readAccount(this.#withUnheard(kept, time).account, this.#rules, time);
     const all = reading.groups.map((group) => ({ ...group, name: this.#nameOf(group.name) }));
-    const details = all.filter(({ name }) => this.headline.isDetail?.(name));
-    return { ...reading, groups: all.filter((group) => !details.includes(group)), details };
+    const groups: GroupReading[] = [];
+    const details: Reading['details'][number][] = [];
+    for (const group of all) {
+      const detail = this.#detailOf(group.name);
+      if (detail) details.push({ ...group, detail });
+      else groups.push(group);
+    }
+    return { ...reading, groups, details };
+  }
+
+  #detailOf(group: string): Detail | null {
+    if (!this.#details.has(group)) this.#details.set(group, this.headline.detailOf?.(this.#scenario, group) ?? null);
+    return this.#details.get(group)!;
   }
 
   #nameOf(group: string): string {
@@ -230,6 +240,7 @@ function recentFigures(groups: readonly GroupReading[], span: Nanoseconds): Rece
 type Circumstances = {
   /** The readings, one per group of requests or messages, that are summed into the live metrics. */
   readonly counted: readonly GroupReading[];
+  readonly unavailable: readonly RunOutage[];
   readonly time: Nanoseconds;
   readonly lastEventAt: Nanoseconds;
   readonly window: Nanoseconds;
@@ -237,53 +248,85 @@ type Circumstances = {
 };
 
 /**
- * Reports how a run's requests or messages have fared. Throughput and latency come from the top protocol (`own`); the
- * health state, the groups and the outages also include the lower protocols (`below`).
+ * The groups that are shown, each with the readings that it sums from every protocol layer. The unnamed group ('') is
+ * among them, because a message that no broker has routed yet may end up in any group, unless its destination is known.
+ */
+function namedGroups(readings: readonly Reading[]): ReadonlyMap<string, readonly GroupReading[]> {
+  const named = new Map<string, GroupReading[]>();
+  const add = (name: string, parts: readonly GroupReading[]) => named.set(name, [...(named.get(name) ?? []), ...parts]);
+  for (const { groups } of readings) {
+    for (const { name } of groups.filter((group) => isNamed(group.name))) {
+      const parts = groups.filter((group) => [name, unroutedFor(name), ''].includes(group.name));
+      add(name, parts);
+    }
+  }
+  for (const group of readings[0]!.details.toSorted((a, b) => (a.name < b.name ? -1 : 1))) add(group.name, [group]);
+  return named;
+}
+
+function outagesOfGroup({ name, outages }: GroupReading, layer: string): PartialOutage[] {
+  return outages.map((outage) => ({ ...outage, layer, groups: [destinationOf(name) ?? name].filter(isNamed) }));
+}
+
+/** What decides the state and the outages of a run: its groups, and the times in which a protocol was unavailable. */
+function judgeRun([own, ...below]: readonly Reading[], unavailable: readonly RunOutage[]) {
+  const counted = [own!, ...below].flatMap(({ groups }) => groups);
+  const details = own!.details.filter(({ detail }) => detail !== 'inner');
+  const groups = [...counted, ...details];
+  const stalls = unavailable.map(({ from, to }): Period => ({ from, to, state: 'stalled' }));
+  const hasAgreed = (own!.agreement?.value ?? null) !== null;
+  return {
+    otherwise: hasAgreed ? 'healthy' : worstOf(groups.map(({ otherwise }) => otherwise)),
+    periods: [...stalls, ...groups.flatMap(({ periods }) => periods)],
+    outages: mergeOutages([
+      ...counted.flatMap((group) => outagesOfGroup(group, 'totals')),
+      ...details.flatMap((group) => outagesOfGroup(group, group.detail)),
+      ...unavailable.map((outage) => ({ ...outage, layer: 'protocol' })),
+    ]),
+  };
+}
+
+const highest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
+
+/**
+ * Reports how a run's requests or messages have fared. Throughput and latency come from the top protocol, whose reading
+ * is the first; the health state, the groups and the outages also include the others.
  */
 export function reportWork(
-  own: AccountReading,
-  below: readonly AccountReading[],
-  { counted, time, lastEventAt, window, metrics }: Circumstances,
+  readings: readonly Reading[],
+  { counted, unavailable, time, lastEventAt, window, metrics }: Circumstances,
 ): WorkReport {
-  const all = { ...own, groups: [own, ...below].flatMap(({ groups }) => groups) };
+  const own = readings[0]!;
   // Throughput is averaged up to the last event, or up to now if requests or messages are still pending.
-  const elapsed = all.groups.some(({ open }) => open.length > 0) ? time : lastEventAt;
-  const span = time - windowStart(time, window);
-  const summarise = (
-    groups: readonly GroupReading[],
-    { state } = overallState({ groups, agreement: null, outages: [] }),
-  ) => ({
+  const elapsed = readings.some(({ groups }) => groups.some(({ open }) => open.length > 0)) ? time : lastEventAt;
+  const summarise = (groups: readonly GroupReading[], state: WorkState) => ({
     ...summariseWork(sumOutcomes(groups.map(({ whole }) => whole)), elapsed, state),
-    recent: recentFigures(groups, span),
+    recent: recentFigures(groups, time - windowStart(time, window)),
   });
-  const highest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
-  const overall = overallState(all);
-  // Collects the counts for one named group of messages (such as a queue) from every protocol layer. The unnamed
-  // group ('') is added, because a message that no broker has routed yet may end up in any group, unless its
-  // destination is known.
-  const partsOfGroup = (name: string): readonly GroupReading[] =>
-    [own, ...below].flatMap(({ groups }) =>
-      groups.some((group) => group.name === name)
-        ? groups.filter((group) => [name, unroutedFor(name), ''].includes(group.name))
-        : [],
-    );
-  const names = [...new Set(all.groups.map(({ name }) => name))].filter(isNamed);
+  const run = judgeRun(readings, unavailable);
+  const lastDoneAt = highest(own.groups.flatMap(({ tally }) => (tally.done > 0 && tally.history.lastDoneAt) || []));
+  const deadlines = own.groups.map(({ tally }) => deadlineOf(tally.history.terms));
+  const { state, since } = stateAt(run.periods, { time, state: run.otherwise, lastDoneAt });
+  const groups = [...namedGroups(readings)].map(([name, parts]) => {
+    const periods = parts.flatMap((part) => part.periods);
+    const otherwise = worstOf(parts.map((part) => part.otherwise));
+    return { periods, summary: { name, ...summarise(parts, stateAt(periods, { time, state: otherwise }).state) } };
+  });
   return {
     headline: {
-      ...summarise(counted, overall),
+      ...summarise(counted, state),
       time,
-      since: overall.since,
-      lastDoneAt: highest(own.groups.flatMap(({ tally }) => (tally.done > 0 ? (tally.servedAt ?? []) : []))),
-      overdueAfter: highest(own.groups.flatMap(({ limit }) => (limit < TIME_MAX ? limit : []))),
-      agreement: own.agreement && { on: own.agreement.on, value: own.agreement.value, since: own.agreement.since },
+      since,
+      lastDoneAt,
+      overdueAfter: highest(deadlines.filter((deadline) => deadline < TIME_MAX)),
+      agreement: own.agreement,
       metrics,
     },
-    groups: [
-      ...names.map((name) => ({ name, ...summarise(partsOfGroup(name)) })),
-      ...(own.details ?? [])
-        .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-        .map((group) => ({ name: group.name, ...summarise([group]) })),
+    groups: groups.map(({ summary }) => summary),
+    outages: run.outages,
+    periods: [
+      ...run.periods.map((period) => ({ ...period, group: null })),
+      ...groups.flatMap(({ periods, summary }) => periods.map((period) => ({ ...period, group: summary.name }))),
     ],
-    outages: mergeOutages(all),
   };
 }

@@ -106,7 +106,7 @@ class Cluster {
   }
 
   headline(headline: Headline): Headline {
-    const { concerns, needs, startsAtOnce, isUnread, groupName } = headline;
+    const { concerns, needs, startsAtOnce, isUnread, isNeededAbove, groupName } = headline;
     const { scenario } = this;
     return {
       ...headline,
@@ -114,6 +114,7 @@ class Cluster {
       ...(needs && { needs: (_whole, group) => needs(scenario, group) }),
       ...(startsAtOnce && { startsAtOnce: () => startsAtOnce(scenario) }),
       ...(isUnread && { isUnread: (_whole, group) => isUnread(scenario, group) }),
+      ...(isNeededAbove && { isNeededAbove: () => isNeededAbove(scenario) }),
       ...(groupName && { groupName: (_whole, group) => groupName(scenario, group) }),
       observe: (work, observed, memory) =>
         this.concerns(observed.event)

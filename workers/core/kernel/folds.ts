@@ -7,7 +7,7 @@ import type { ChartFold, ChartReading } from '../model/presentation/chart.ts';
 import type { SystemFold, SystemLoad, SystemQuery } from '../model/presentation/system.ts';
 import type { NoteArgs, TapeEvent } from '../model/event.ts';
 import type { HeadlineReading, HeadlineSubject, WorkCounts, WorkReport } from '../model/headline.ts';
-import { outageOfAgreement } from '../model/work/account.ts';
+import { unavailableUntil } from '../model/work/account.ts';
 import { countByWindow, sumOutcomes, type AccountReading, type Outcomes } from '../model/work/reading.ts';
 import {
   LOSSES_MAX,
@@ -397,7 +397,7 @@ export class Folds {
     return this.#recorded(world, this.metrics.length + this.charts.length + account) as AccountFold['initial'];
   }
 
-  #readAccount(world: World, index: number, time: Nanoseconds): AccountReading {
+  #readAccount(world: World, index: number, time: Nanoseconds): ReturnType<AccountFold['read']> {
     return this.#accounts[index]!.read(this.#kept(world, index), time);
   }
 
@@ -424,11 +424,12 @@ export class Folds {
   isWaiting(world: World): boolean {
     return this.#accounts.some((_account, index) => {
       const { account, unheard } = this.#kept(world, index);
-      const { open, agreement, groups } = account;
+      const { open, agreement, unavailable, groups } = account;
       return (
         open.size + unheard.length > 0 ||
         agreement?.value === null ||
-        tableValues(groups).some(({ trouble }) => trouble !== null)
+        unavailable.at(-1)?.to === null ||
+        tableValues(groups).some(({ history }) => history.score.outage !== null)
       );
     });
   }
@@ -454,7 +455,7 @@ export class Folds {
     if (!this.#system) return null;
     const { time } = report.headline;
     const leaderless = this.#accounts
-      .filter((_account, index) => outageOfAgreement(this.#kept(world, index).account, time) !== null)
+      .filter((_account, index) => unavailableUntil(this.#kept(world, index).account, time).at(-1)?.to === null)
       .flatMap(({ entry }) =>
         world.processes
           .filter((process) => process.name === entry?.protocol.name)
@@ -495,7 +496,11 @@ export class Folds {
     const counted = this.#accounts.some((account, index) => this.#isCountedToo(account, index))
       ? this.#countedGroups(world, time)
       : own.groups;
-    return reportWork(own, below, { counted, time, lastEventAt: world.time, window, metrics });
+    const needed = this.#accounts.flatMap(({ isNeededAbove }, index) =>
+      index > 0 && isNeededAbove ? [this.#readAccount(world, index, time)] : [],
+    );
+    const unavailable = [own, ...needed].flatMap((reading) => reading.unavailable);
+    return reportWork([own, ...below], { counted, unavailable, time, lastEventAt: world.time, window, metrics });
   }
 
   headline(world: World, time = world.time): HeadlineReading | null {

@@ -8,7 +8,9 @@ import type { WorldView } from './invariant.ts';
 import type { Scenario, WorkloadRequest } from './scenario.ts';
 import type { Nanoseconds } from './time.ts';
 import type { AccountDraft, Agreement, DroppedPacket } from './work/account.ts';
-import type { HeadlineFigures, RunOutage, WorkCounts, WorkSummary } from './work/reading.ts';
+import { joinOutages, type RunOutage } from './work/outages.ts';
+import type { HeadlineFigures, WorkCounts, WorkSummary } from './work/reading.ts';
+import { stateAt, type Period } from './work/state.ts';
 
 export type { HeadlineFigures, RunOutage, WorkCounts, WorkSummary };
 
@@ -52,6 +54,12 @@ export type Observed = {
 };
 
 /**
+ * A group outside the totals. `share`: some of the requests that another group counts, such as those to one endpoint.
+ * `async`: calls that nobody waits for. `inner`: calls that matter to the run's state only through their callers.
+ */
+export type Detail = 'share' | 'async' | 'inner';
+
+/**
  * Defines a protocol's live metrics (delay, throughput, reliability) by saying when each unit of work, such as a
  * request, begins and ends. A protocol without this definition is measured by its packets.
  */
@@ -69,9 +77,11 @@ export interface Headline<Memory extends Json = Json> {
    * outages, even when a higher protocol layer provides the live metrics.
    */
   readonly countsBelow?: true;
+  /** Whether users of the layer above have an outage while this protocol is unavailable, as those of a store do. */
+  readonly isNeededAbove?: (scenario: Scenario) => boolean;
   /**
-   * The expected latency of a request or message when nothing is queued, for the named group of clients or consumers.
-   * The default, and the minimum, is one round trip over a link.
+   * The time that a slow unit of the named group takes if it waits nowhere. Its deadline follows from this. Default: the
+   * longest round trip over a link.
    */
   readonly needs?: (scenario: Scenario, group: string) => Nanoseconds;
   /**
@@ -81,11 +91,8 @@ export interface Headline<Memory extends Json = Json> {
   readonly startsAtOnce?: (scenario: Scenario) => boolean;
   /** Whether a group's messages have no consumer by design, so that they never count as overdue. */
   readonly isUnread?: (scenario: Scenario, group: string) => boolean;
-  /**
-   * Whether a group of requests is only a subset of requests that other groups already count, such as the calls to one
-   * endpoint of a service. Such a group is left out of totals, health and outages.
-   */
-  readonly isDetail?: (group: string) => boolean;
+  /** Says which groups are left out of the totals, and why. */
+  readonly detailOf?: (scenario: Scenario, group: string) => Detail | null;
   /** The display name of a group of clients or consumers that is measured separately. */
   readonly groupName?: (scenario: Scenario, group: string) => string;
   /**
@@ -129,18 +136,15 @@ export type RecentFigures = HeadlineFigures & Omit<WorkCounts, 'pending'> & { re
 export type HeadlineReading = WorkSummary & {
   readonly time: Nanoseconds;
   readonly recent: RecentFigures;
-  /**
-   * The time at which the run stalled, or began to fail or to fall behind; for a healthy run, the time of its last
-   * recovery.
-   */
+  /** The time at which the run stalled, or began to fail or to fall behind; null while it is well. */
   readonly since: Nanoseconds | null;
   readonly lastDoneAt: Nanoseconds | null;
   /**
-   * How long a request or message may currently wait before it counts as overdue: the longest limit of any group. Null
+   * How long a request or message may wait before it counts as overdue: the longest deadline of any group. Null
    * before the first request or message.
    */
   readonly overdueAfter: Nanoseconds | null;
-  readonly agreement: Omit<Agreement, 'grace'> | null;
+  readonly agreement: Agreement | null;
   /**
    * The values of the protocol-specific metrics that the page shows with the live metrics, by name: the protocol's
    * `keyMetric` and its `idleMetrics`. If the key metric starts anew during a run, `countedFromMs` says when it last did.
@@ -155,7 +159,35 @@ export type WorkReport = {
   readonly headline: HeadlineReading;
   readonly groups: readonly (WorkSummary & { readonly name: string; readonly recent: RecentFigures })[];
   readonly outages: readonly RunOutage[];
+  /** When the run (`group` is null) and each group were not well. */
+  readonly periods: readonly (Period & { readonly group: string | null })[];
 };
+
+export function periodsOfGroup({ periods }: Pick<WorkReport, 'periods'>, name: string | null): readonly Period[] {
+  return periods.filter(({ group }) => group === name);
+}
+
+/**
+ * An earlier report with the states and outages that the whole run gives for its time: a unit that is going to time out
+ * is bad from the start. All counts stay those of that time.
+ */
+export function judgedBy(report: WorkReport, whole: Pick<WorkReport, 'outages' | 'periods'>): WorkReport {
+  const { headline, groups } = report;
+  const { time } = headline;
+  const soFar = ({ from, to, cause, groups: names }: RunOutage): RunOutage => {
+    const begun = { from, to: to !== null && to <= time ? to : null, cause };
+    const known = report.outages.filter((part) => part.from <= (to ?? Infinity) && from <= (part.to ?? Infinity));
+    return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups: names }, ...known]), ...begun };
+  };
+  return {
+    headline: { ...headline, ...stateAt(periodsOfGroup(whole, null), headline) },
+    groups: groups.map((group) => {
+      return { ...group, state: stateAt(periodsOfGroup(whole, group.name), { time, state: group.state }).state };
+    }),
+    outages: whole.outages.filter(({ from }) => from <= time).map(soFar),
+    periods: whole.periods,
+  };
+}
 
 /**
  * Live metrics for a protocol that tracks no requests or messages: each packet is measured, from sender to receiver.

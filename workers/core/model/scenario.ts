@@ -155,3 +155,9 @@ export function withoutSuggestion({ suggestion: _suggestion, ...scenario }: Scen
   const { suggestion: _written, ...document } = scenario.source.document;
   return { ...scenario, source: { ...scenario.source, document } };
 }
+
+export function longestRoundTrip({ topology }: Scenario): Nanoseconds {
+  const roundTrip = ({ directions }: Scenario['topology']['links'][number]): Nanoseconds =>
+    directions.reduce((sum, { latency, jitter }) => sum + latency + jitter, 0);
+  return topology.links.reduce((longest, link) => Math.max(longest, roundTrip(link)), 0);
+}

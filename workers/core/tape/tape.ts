@@ -273,6 +273,7 @@ export class Tape {
       id: violation.invariant,
     }));
     const [{ undecided }, reached] = [this.#head, folds.reached(world)];
+    const report = folds.report(world, this.#head.readingTime());
     return {
       branch,
       events: world.event,
@@ -283,7 +284,8 @@ export class Tape {
       ended: this.nextTime === null,
       ...this.#rates.read(),
       headlines: this.#headlines.read(),
-      outages: folds.report(world, this.#head.readingTime())?.outages ?? [],
+      outages: report?.outages ?? [],
+      periods: report?.periods ?? [],
       marks: [...this.#marks, ...violations].sort((a, b) => a.event - b.event),
       moments: this.#moments.all,
       violations: world.violations,

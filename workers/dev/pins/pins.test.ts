@@ -12,22 +12,20 @@ const failing: { readonly [id: string]: readonly string[] } = {
   'maelstrom-lost-message': ['maelstrom.valid', 'maelstrom.strictly-valid'],
 };
 
-/** The scenarios with an outage that no intervention precedes: from a load, a setting or a program's own act. */
+/** The scenarios with an outage that no intervention just precedes: from a load, a setting or a program's own act. */
 const failsByItself = new Set([
-  'application-damaged-pieces',
   'balance-health-flapping',
   'balance-unequal',
+  'broker-dead-consumer',
   'broker-expiry',
   'broker-full-queue',
   'broker-rabbitmq-memory-alarm',
-  'broker-rabbitmq-pipeline',
   'broker-rabbitmq-vhosts',
-  'broker-slow-joiner',
+  'broker-same-job',
   'broker-slow-subscriber',
   'broker-unroutable',
   'coordination-fencing',
   'message-deadline',
-  'message-refused',
   'message-slow-subscriber',
   'message-storm',
   'message-stream',
@@ -38,6 +36,7 @@ const failsByItself = new Set([
   'raft-transfer',
   'system-cache-stampede',
   'system-late-autoscaler',
+  'system-retry-amplification',
   'system-scale-out',
 ]);
 
@@ -51,16 +50,12 @@ const neverRecovers = new Set([
   'broker-rebalance',
   'broker-stuck-request',
   'broker-unclean-election',
-  'broker-unroutable',
-  'broker-zeromq-linger',
   'commit-blocked',
   'message-deadline',
   'message-slow-subscriber',
   'message-storm',
-  'message-stream',
   'paxos-two-proposers',
   'raft-disruptive',
-  'raft-lease',
   'system-metastable',
   'system-scale-out',
 ]);

@@ -129,8 +129,8 @@ export function logMetric({
     ...counted,
     read(counts, _worldView, work) {
       // The time since the last commit counts as well, but only if a request is pending or an outage is ongoing.
-      const { time, groups, outages } = work();
-      const isDown = [outages, ...groups.map((group) => group.outages)].some((each) => each.at(-1)?.to === null);
+      const { time, groups, unavailable } = work();
+      const isDown = [unavailable, ...groups.map((group) => group.outages)].some((each) => each.at(-1)?.to === null);
       const lasting = isDown || groups.some(({ open }) => open.length > 0) ? time - (counts.lastAt ?? 0) : 0;
       return read({ ...counts, silence: Math.max(counts.silence, lasting) });
     },

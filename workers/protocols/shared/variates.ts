@@ -68,6 +68,18 @@ export function variate(distribution: Distribution, mean: Nanoseconds, shape: nu
   return mean === 0 ? 0 : Math.max(1, Math.round(mean * ofMeanOne(distribution, shape, draws)));
 }
 
+/** The 99th percentile of the standard normal distribution. */
+const NORMAL_P99 = 2.326;
+
+/** The 99th percentile of a quantity of this distribution and mean. A very skewed one has its mean beyond that. */
+export function slowVariate(distribution: Distribution, mean: Nanoseconds, shape: number): Nanoseconds {
+  const times =
+    distribution === 'log-normal'
+      ? exp(shape * NORMAL_P99 - (shape * shape) / 2)
+      : ofMeanOne(distribution, shape, (_n, below) => below / 100);
+  return Math.round(mean * Math.max(1, times));
+}
+
 /**
  * A rank from 1 to `count`, with a probability in proportion to 1 / rank^skew (Zipf). By rejection-inversion (Hörmann,
  * Derflinger: "Rejection-inversion to generate variates from monotone discrete distributions", 1996), which needs no

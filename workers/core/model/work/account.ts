@@ -16,11 +16,14 @@ import {
 import type { TapeEvent } from '../event.ts';
 import type { Intervention } from '../intervention.ts';
 import type { PacketId } from '../packet.ts';
-import type { Nanoseconds } from '../time.ts';
+import { SECOND, type Nanoseconds } from '../time.ts';
 import type { NodeId } from '../topology.ts';
-import { emptyTally, TallyDraft, type Moment, type Tally, type Units } from './tally.ts';
-import type { Fault, Outage } from './trouble.ts';
-import type { Allowance } from './usual-delay.ts';
+import type { Terms, Units } from './judge.ts';
+import type { Fault } from './outages.ts';
+import { emptyTally, TallyDraft, type Failure, type Tally } from './tally.ts';
+
+/** The time that elections, connections and subscriptions may take at the start of a run. */
+export const STARTUP = 5 * SECOND;
 
 /**
  * A message that is not routed yet is in the group '', which counts towards every named group. Where it is meant for
@@ -41,6 +44,7 @@ export const isNamed = (group: string): boolean =>
  * if that node crashes. `had` lists the receivers that already have a message.
  */
 export type OpenUnits = Units & {
+  readonly key: string;
   readonly group: string;
   readonly client: NodeId | null;
   readonly had: readonly NodeId[];
@@ -54,8 +58,17 @@ export type Agreement = {
   readonly on: 'leader' | 'decision' | 'lock';
   readonly value: string | null;
   readonly since: Nanoseconds;
-  /** How long there may be no leader, decision or lock holder before that counts as an outage; null: no limit. */
-  readonly grace: Nanoseconds | null;
+};
+
+/**
+ * A time in which a protocol says that it cannot serve, and the units that `failed` in it. It is an outage if it lasts
+ * longer than its `grace`.
+ */
+export type Unavailable = {
+  readonly from: Nanoseconds;
+  readonly to: Nanoseconds | null;
+  readonly grace: Nanoseconds;
+  readonly failed: number;
 };
 
 export type Account = {
@@ -64,11 +77,10 @@ export type Account = {
   readonly open: Table<OpenUnits>;
   /** Messages or requests that are counted as failed, but may still be delivered. */
   readonly lost: Table<OpenUnits>;
-  /** The most recent interventions, kept as possible causes of outages. */
+  /** The interventions so far. An outage names the one before it, but is found without them. */
   readonly faults: readonly Fault[];
   readonly agreement: Agreement | null;
-  /** The past periods in which there was no leader for too long. */
-  readonly outages: readonly Outage[];
+  readonly unavailable: readonly Unavailable[];
 };
 
 export const emptyAccount: Account = {
@@ -77,14 +89,11 @@ export const emptyAccount: Account = {
   lost: emptyTable(),
   faults: [],
   agreement: null,
-  outages: [],
+  unavailable: [],
 };
 
-/**
- * A scenario's parameters for request statistics: the length of the sliding window, and the expected delay of each
- * group of clients or consumers.
- */
-export type AccountRules = { readonly window: Nanoseconds; readonly allowance: (group: string) => Allowance };
+/** The length of the sliding window, and what the scenario says about each group. */
+export type AccountRules = { readonly window: Nanoseconds; readonly terms: (group: string) => Terms };
 
 /** The packet that an event has dropped. */
 export type DroppedPacket = {
@@ -94,7 +103,6 @@ export type DroppedPacket = {
   readonly copy: number;
 };
 
-const FAULTS_MAX = 16;
 /**
  * The maximum number of lost messages or requests that are remembered in case they turn up later. One that has been
  * forgotten still counts as failed even if it arrives after all.
@@ -109,11 +117,9 @@ function isRepair(action: Intervention): boolean {
 const NO_FAULTS: readonly Intervention['kind'][] = ['request', 'set-breakpoint', 'clear-breakpoint'];
 const nobody: readonly NodeId[] = [];
 
-/** The ongoing outage if the cluster has had no leader for longer than its grace period; otherwise null. */
-export function outageOfAgreement({ agreement, faults }: Account, now: Nanoseconds): Outage | null {
-  if (agreement?.value !== null || agreement.grace === null || now - agreement.since <= agreement.grace) return null;
-  const cause = faults.findLast(({ time }) => time <= agreement.since) ?? null;
-  return { from: agreement.since, to: null, failed: 0, late: 0, cause };
+/** The times in which a protocol has been unavailable for longer than their grace. */
+export function unavailableUntil({ unavailable }: Account, now: Nanoseconds): readonly Unavailable[] {
+  return unavailable.filter(({ from, to, grace }) => (to ?? now) - from > grace || (to === null && grace === 0));
 }
 
 /**
@@ -129,8 +135,8 @@ export class AccountDraft {
 
   /** @param node the node at which the current event happens */
   constructor(account: Account, rules: AccountRules, now: Nanoseconds, node: NodeId | null = null) {
-    const { groups, open, lost, faults, agreement, outages } = account;
-    this.#account = { groups, open, lost, faults, agreement, outages };
+    const { groups, open, lost, faults, agreement, unavailable } = account;
+    this.#account = { groups, open, lost, faults, agreement, unavailable };
     this.#rules = rules;
     this.#now = now;
     this.#node = node;
@@ -156,12 +162,17 @@ export class AccountDraft {
     return tableGet(this.#account.open, key) !== undefined;
   }
 
+  /** When an unfinished request or message was offered. */
+  offeredAt(key: string): Nanoseconds | undefined {
+    return this.#find(key)?.since;
+  }
+
   /**
    * Records that the current node begins a request. A retry with the same key keeps the start time of the first
    * attempt.
    */
   request(key: string, group = ''): void {
-    this.#offer({ key, group, since: this.#now, count: 1, bad: null, client: this.#node, had: nobody });
+    this.#offer(key, group, this.#now, 1, this.#node);
   }
 
   /**
@@ -169,7 +180,7 @@ export class AccountDraft {
    * crash.
    */
   send(key: string, receivers = 1, group = '', since = this.#now): void {
-    if (receivers > 0) this.#offer({ key, group, since, count: receivers, bad: null, client: null, had: nobody });
+    if (receivers > 0) this.#offer(key, group, since, receivers, null);
   }
 
   /**
@@ -194,7 +205,7 @@ export class AccountDraft {
    * already overdue, so that quick refusals do not look like quick answers.
    */
   fail(key: string): void {
-    this.#fail(key, false);
+    this.#fail(key, 'error');
   }
 
   /**
@@ -203,7 +214,7 @@ export class AccountDraft {
    */
   withdraw(key: string): void {
     const units = this.#find(key);
-    if (!units || units.bad) return this.fail(key);
+    if (!units || this.#tally(units.group).isOverdue(units)) return this.fail(key);
     this.#tally(units.group).withdraw(units);
     this.#account.open = tableRemove(this.#account.open, key);
   }
@@ -214,13 +225,13 @@ export class AccountDraft {
    */
   refuse(key: string): void {
     const units = this.#find(key);
-    if (units && this.#tally(units.group).isStarting) this.withdraw(key);
+    if (units && this.#tally(units.group).tally.done === 0 && this.#now < STARTUP) this.withdraw(key);
     else this.fail(key);
   }
 
   /** Records that a request or message has timed out: it fails, and its wait counts in the delay statistics. */
   timeOut(key: string): void {
-    this.#fail(key, true);
+    this.#fail(key, 'timeout');
   }
 
   /**
@@ -229,7 +240,7 @@ export class AccountDraft {
    */
   lose(key: string, receivers = Infinity): void {
     const known = tableGet(this.#account.lost, key)?.count ?? 0;
-    const units = receivers > known && this.#fail(key, false, receivers - known);
+    const units = receivers > known && this.#fail(key, 'loss', receivers - known);
     if (!units) return;
     const { lost } = this.#account;
     const kept = lost.size < LOST_MAX ? lost : tableRemove(lost, tableFirst(lost)!.key);
@@ -250,7 +261,6 @@ export class AccountDraft {
   rename(from: string, key: string): void {
     const units = this.#find(from);
     if (!units || this.isOpen(key)) return this.withdraw(from);
-    this.#tally(units.group).rename(units, key);
     this.#account.open = tableSet(tableRemove(this.#account.open, from), key, { ...units, key });
   }
 
@@ -273,69 +283,57 @@ export class AccountDraft {
     this.#tally('').countPacket(delay);
   }
 
+  /** @param grace how long there may be no `value` before that is an outage; null: for ever */
   agree(on: Agreement['on'], value: string | null, grace: Nanoseconds | null = null): void {
-    const account = this.#account;
-    if (account.agreement?.value === value) return;
-    const outage = outageOfAgreement(account, this.#now);
-    if (outage) account.outages = [...account.outages, { ...outage, to: this.#now }];
-    account.agreement = { on, value, since: this.#now, grace };
+    if (this.#account.agreement?.value === value) return;
+    this.#account.agreement = { on, value, since: this.#now };
+    if (grace !== null || value !== null) this.setAvailable(value !== null, grace ?? 0);
   }
 
-  /**
-   * Remembers an intervention as a possible cause of an outage. Call this before recording anything else for the same
-   * event.
-   */
+  /** Records whether the protocol can serve at all, which it may know better than its few units show. */
+  setAvailable(isAvailable: boolean, grace = 0): void {
+    const { unavailable } = this.#account;
+    const last = unavailable.at(-1);
+    if (isAvailable === (last?.to !== null)) return;
+    this.#account.unavailable = isAvailable
+      ? unavailable.with(-1, { ...last!, to: this.#now })
+      : [...unavailable, { from: this.#now, to: null, grace, failed: 0 }];
+  }
+
   noteIntervention({ input }: TapeEvent): void {
     if (input.kind !== 'intervention' || !input.applied || NO_FAULTS.includes(input.intervention.do.kind)) return;
-    for (const { draft } of this.allGroups()) draft.expectChange();
-    this.finish();
-    this.#drafts.length = 0;
-    const fault = {
-      id: input.intervention.id,
-      time: this.#now,
-      isRepair: isRepair(input.intervention.do),
-    };
-    this.#account.faults = [...this.#account.faults.slice(1 - FAULTS_MAX), fault];
+    const fault = { id: input.intervention.id, time: this.#now, isRepair: isRepair(input.intervention.do) };
+    this.#account.faults = [...this.#account.faults, fault];
   }
 
-  #offer(units: OpenUnits): void {
-    const { key, group, since, count } = units;
+  #offer(key: string, group: string, since: Nanoseconds, count: number, client: NodeId | null): void {
     if (this.isOpen(key) || tableGet(this.#account.lost, key)) return;
-    this.#tally(group).offer({ key, since, count, bad: null });
-    this.#account.open = tableSet(this.#account.open, key, units);
+    const place = this.#tally(group).offer(since, count);
+    this.#account.open = tableSet(this.#account.open, key, { key, place, group, since, count, client, had: nobody });
   }
 
   /** Fails up to `most` of the unfinished requests or messages with this key, and returns those that failed. */
-  #fail(key: string, hasTimedOut: boolean, most = Infinity): OpenUnits | undefined {
+  #fail(key: string, how: Failure, most = Infinity): OpenUnits | undefined {
     const units = this.#find(key);
     if (!units) return units;
     const count = Math.min(most, units.count);
-    const bad = this.#tally(units.group).fail(units, count, hasTimedOut);
-    const { open } = this.#account;
+    this.#tally(units.group).fail(units, count, how);
+    const { open, unavailable } = this.#account;
+    const last = unavailable.at(-1);
+    if (last?.to === null) this.#account.unavailable = unavailable.with(-1, { ...last, failed: last.failed + count });
     this.#account.open =
       count === units.count ? tableRemove(open, key) : tableSet(open, key, { ...units, count: units.count - count });
-    return { ...units, count, bad };
+    return { ...units, count };
   }
 
-  /**
-   * Looks up the unfinished request or message with this key. First brings its group's statistics up to the current
-   * time, so that the result says whether it is overdue.
-   */
   #find(key: string): OpenUnits | undefined {
-    const { open } = this.#account;
-    const units = tableGet(open, key);
-    if (units) this.#tally(units.group);
-    return this.#account.open === open ? units : tableGet(this.#account.open, key);
+    return tableGet(this.#account.open, key);
   }
 
   #tally(group: string): TallyDraft {
     for (const known of this.#drafts) if (known.group === group) return known.draft;
-    const account = this.#account;
-    const before = tableGet(account.groups, group) ?? emptyTally(this.#rules.allowance(group), this.#now);
-    const moment: Moment = { now: this.#now, window: this.#rules.window, faults: account.faults };
-    const draft = new TallyDraft(before, moment, (key, bad) => {
-      account.open = tableSet(account.open, key, { ...tableGet(account.open, key)!, bad });
-    });
+    const before = tableGet(this.#account.groups, group) ?? emptyTally(this.#rules.terms(group), this.#now);
+    const draft = new TallyDraft(before, this.#now, this.#rules.window);
     this.#drafts.push({ group, draft });
     return draft;
   }

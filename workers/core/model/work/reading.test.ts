@@ -2,9 +2,12 @@
 import { expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../time.ts';
 import { AccountDraft, emptyAccount, type AccountRules } from './account.ts';
-import { computeFigures, readAccount, type GroupReading } from './reading.ts';
+import { computeFigures, countByWindow, readAccount, type GroupReading } from './reading.ts';
 
-const rules: AccountRules = { window: SECOND, allowance: () => ({ needs: 5 * MILLISECOND, startup: 0, stated: null }) };
+const rules: AccountRules = {
+  window: SECOND,
+  terms: () => ({ unloaded: 5 * MILLISECOND, overdueAfter: null, startup: 0, isAsync: false }),
+};
 
 type Step = readonly [atMs: number, act: (work: AccountDraft) => void, node?: string];
 
@@ -52,15 +55,24 @@ test('a window that begins and ends with a request counts only one of the two', 
   expect([0, 800, 1000, 2200].map(offeredAt)).toEqual([1, 5, 5, 5]);
 });
 
-test('three failures in a row are a stall, and two are not', () => {
-  const failing = (count: number): Step[] => [100, 200, 300].slice(0, count).flatMap((at) => request(at, 'fail'));
-  expect([2, 3].map((count) => readAfter([...request(0), ...failing(count)], 400).state)).toEqual([
-    'healthy',
-    'stalled',
-  ]);
+test('a request that its client cancels counts for nothing, unless it was overdue by then', () => {
+  const cancelled = (atMs: number) => readAfter([request(0)[0]!, [atMs, (work) => work.withdraw('0')]], 2000).whole;
+  expect([cancelled(1000), cancelled(1001)]).toMatchObject([{ offered: 0 }, { offered: 1, failed: 1 }]);
 });
 
-test('after an answer in the middle of an outage, two more failures are no stall yet', () => {
-  const steps = Array.from({ length: 23 }, (_, at) => request(100 * at, at === 20 ? 'deliver' : 'fail')).flat();
-  expect(readAfter(steps, 2300).state).toBe('failing');
+test('a timeout and an overdue request count in the delay, and a quick refusal does not', () => {
+  const delayOf = (...ending: Step[]) =>
+    computeFigures(readAfter([request(0)[0]!, ...ending], 2000).whole, SECOND).delayMeanMs;
+  const ended = (how: 'timeOut' | 'fail') => delayOf([40, (work) => work[how]('0')]);
+  expect([ended('timeOut'), delayOf(), ended('fail')]).toEqual([40, 2000, null]);
+});
+
+test('each request stands once in the window in which it was offered', () => {
+  const steps = [...request(998), ...request(1500, 'fail'), request(2100)[0]!, request(3100)[0]!];
+  expect(countByWindow([readAfter(steps, 3500)], SECOND, 3.5 * SECOND)).toMatchObject([
+    { offered: 1, done: 1 },
+    { offered: 1, failed: 1 },
+    { offered: 1, overdue: 1 },
+    { offered: 1, pending: 1 },
+  ]);
 });

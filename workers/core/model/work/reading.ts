@@ -5,19 +5,13 @@
 import { countAt } from '../../util/counts.ts';
 import { tableValues } from '../../util/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
-import {
-  AccountDraft,
-  destinationOf,
-  isNamed,
-  outageOfAgreement,
-  type Account,
-  type AccountRules,
-  type Agreement,
-} from './account.ts';
+import { AccountDraft, unavailableUntil, type Account, type AccountRules, type Agreement } from './account.ts';
 import { addDelays, collectDelays, delayAt, subtractDelays, type DelaySamples } from './delays.ts';
-import { noTotals, SLOTS, windowIndex, type Tally, type TallyDraft, type Totals, type Units } from './tally.ts';
-import { isWell, workStates, type WorkState } from './state.ts';
-import type { Outage } from './trouble.ts';
+import { DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
+import { causeOf, periodsOf, type Fault, type RunOutage } from './outages.ts';
+import type { GroupOutage } from './score.ts';
+import type { Period, WorkState } from './state.ts';
+import { noTotals, SLOTS, windowIndex, type Tally, type Totals } from './tally.ts';
 
 /** A run's main metrics (delay, throughput, reliability), as `run --json` prints them under `headline`. */
 export type HeadlineFigures = {
@@ -50,32 +44,23 @@ export type GroupReading = {
   readonly name: string;
   readonly whole: Outcomes;
   readonly recent: Outcomes & { readonly overdue: number };
-  readonly state: WorkState;
-  readonly since: Nanoseconds | null;
-  readonly limit: Nanoseconds;
-  readonly outages: readonly Outage[];
+  /** Its state outside the `periods`. */
+  readonly otherwise: WorkState;
+  readonly periods: readonly Period[];
+  readonly outages: readonly RunOutage[];
   readonly tally: Tally;
-  readonly open: readonly Units[];
+  readonly open: readonly Open[];
 };
+
+type Open = { readonly since: Nanoseconds; readonly count: number; readonly overdueAt: Nanoseconds };
 
 export type AccountReading = {
   readonly time: Nanoseconds;
   readonly groups: readonly GroupReading[];
-  /**
-   * Groups whose requests are also counted in other groups, such as the calls to one endpoint of a service. They are
-   * left out of totals and health.
-   */
-  readonly details?: readonly GroupReading[];
   readonly agreement: Agreement | null;
-  /** The periods in which there was no leader for too long. */
-  readonly outages: readonly Outage[];
+  /** The times in which the protocol says that it could not serve. */
+  readonly unavailable: readonly RunOutage[];
 };
-
-/**
- * An outage as reported for a run. `late` counts the requests or messages that finished late, and `overdue` those still
- * waiting. `groups` names the affected groups of clients or consumers.
- */
-export type RunOutage = Outage & { readonly overdue: number; readonly groups: readonly string[] };
 
 /**
  * The start of the sliding window that ends at `time`. The start moves in steps, so the window has 90% to 100% of its
@@ -90,30 +75,36 @@ export function readAccount(account: Account, rules: AccountRules, time: Nanosec
   const groups = draft.allGroups();
   const open = new Map<string, Units[]>(groups.map(({ group }) => [group, []]));
   for (const units of tableValues(draft.finish().open)) open.get(units.group)!.push(units);
-  const { agreement } = account;
-  if (agreement && agreement.value !== null) {
-    for (const group of groups) group.draft.assumeRecovery(agreement.since, agreement.on === 'decision');
-  }
-  const lasting = outageOfAgreement(account, time);
   return {
     time,
-    groups: groups.map(({ group, draft: tally }) => readGroup(group, tally, open.get(group)!, rules.window, time)),
-    agreement,
-    outages: lasting ? [...account.outages, lasting] : account.outages,
+    groups: groups.map(({ group, draft: { tally } }) =>
+      readGroup(group, tally, open.get(group)!, { faults: account.faults, window: rules.window, time }),
+    ),
+    agreement: account.agreement,
+    unavailable: unavailableUntil(account, time).map(({ from, to, failed }) => {
+      return { from, to, failed, late: 0, overdue: 0, cause: causeOf(account.faults, from, DEADLINE_MIN), groups: [] };
+    }),
   };
 }
 
-function readGroup(
-  name: string,
-  { tally, state, stateSince, limit, outages }: TallyDraft,
-  open: readonly Units[],
-  window: Nanoseconds,
-  time: Nanoseconds,
-): GroupReading {
+type Moment = { readonly faults: readonly Fault[]; readonly window: Nanoseconds; readonly time: Nanoseconds };
+
+/** Splits an outage's late units into those that still wait (`overdue`) and those that were answered in the end. */
+function countsOf({ firstAt, lastAt, failed, late }: GroupOutage, open: readonly Open[], time: Nanoseconds) {
+  const own = open.filter(({ since, overdueAt }) => overdueAt < time && firstAt <= since && since <= lastAt);
+  const waiting = own.reduce((sum, { count }) => sum + count, 0);
+  const overdue = Math.min(late, waiting);
+  return { failed, late: late - overdue, overdue };
+}
+
+function readGroup(name: string, tally: Tally, units: readonly Units[], moment: Moment): GroupReading {
+  const { faults, window, time } = moment;
+  const { outages, otherwise, overdueAt } = judge(tally.history, units, time);
+  const open = units.map((each) => ({ since: each.since, count: each.count, overdueAt: overdueAt(each) }));
   const waitsFrom = (from: Nanoseconds): Nanoseconds[] => {
     const waits: Nanoseconds[] = [];
-    for (const { since, count, bad } of open) {
-      if (bad && bad.at >= from) for (let unit = 0; unit < count; unit++) waits.push(time - since);
+    for (const { since, count, overdueAt: at } of open) {
+      if (from <= at && at < time) for (let unit = 0; unit < count; unit++) waits.push(time - since);
     }
     return waits;
   };
@@ -124,7 +115,12 @@ function readGroup(
   const lasting = outages.at(-1)?.to === null && tally.done === before.done ? outages.at(-1)!.from : start;
   const recent = { ...totalsBetween(before, tally), waits: waitsFrom(lasting), overdue: waitsFrom(start).length };
   const whole = { ...totalsBetween(noTotals, tally), waits: waitsFrom(0) };
-  return { name, whole, recent, state, since: stateSince, limit, outages, tally, open };
+  const periods = outages.flatMap((outage) => periodsOf(outage, time));
+  const told = outages.map((outage) => {
+    const cause = causeOf(faults, outage.from, deadlineOf(tally.history.terms));
+    return { from: outage.from, to: outage.to, ...countsOf(outage, open, time), cause, groups: [] };
+  });
+  return { name, whole, recent, otherwise, periods, outages: told, tally, open };
 }
 
 export function totalsBetween(first: Totals, last: Totals): Totals {
@@ -185,70 +181,6 @@ export function summariseWork(outcomes: Outcomes, span: Nanoseconds, state: Work
   return { ...computeFigures(outcomes, span), offered, done, failed, overdue: waits.length, pending, state };
 }
 
-/**
- * The health of a whole run: that of its worst group of clients or consumers. But if one group is stalled while another
- * is still being served, the run is only `failing`.
- */
-export function overallState({
-  groups,
-  agreement,
-  outages,
-}: Omit<AccountReading, 'time'>): Pick<GroupReading, 'state' | 'since'> {
-  const leaderless = outages.find(({ to }) => to === null);
-  if (leaderless) return { state: 'stalled', since: leaderless.from };
-  const state = workStates.find((each) => groups.some((group) => group.state === each)) ?? 'idle';
-  const worst = groups.filter((group) => group.state === state);
-  if (isWell(state)) {
-    const ends = [...worst.map(({ since }) => since), outages.at(-1)?.to ?? null].filter((end) => end !== null);
-    const hasAgreed = agreement !== null && agreement.value !== null;
-    return { state: hasAgreed ? 'healthy' : state, since: ends.length === 0 ? null : Math.max(...ends) };
-  }
-  const since = Math.min(...worst.map((group) => group.since!));
-  const isServed = ({ state: own, tally }: GroupReading): boolean =>
-    own !== 'stalled' && tally.done > 0 && tally.lastOfferedAt > since;
-  return { state: state === 'stalled' && groups.some(isServed) ? 'failing' : state, since };
-}
-
-/**
- * The outages of a group of clients or consumers. Splits each outage's delayed requests into those that still wait
- * (`overdue`) and those that were answered in the end (`late`).
- */
-function groupOutages({ name, outages, open }: Pick<GroupReading, 'name' | 'outages' | 'open'>): RunOutage[] {
-  return outages.map((outage, at) => {
-    const until = outages[at + 1]?.from ?? Infinity;
-    const isOwn = ({ since, bad }: Units): boolean =>
-      bad !== null && bad.at >= outage.from && bad.at < until && since <= (outage.to ?? Infinity);
-    const waiting = open.reduce((sum, units) => sum + (isOwn(units) ? units.count : 0), 0);
-    const overdue = Math.min(outage.late, waiting);
-    return { ...outage, late: outage.late - overdue, overdue, groups: [destinationOf(name) ?? name].filter(isNamed) };
-  });
-}
-
-/** Merges two outages into one. `next` must not begin before `first`. */
-export function joinOutages(first: RunOutage, next: RunOutage): RunOutage {
-  return {
-    from: first.from,
-    to: first.to === null || next.to === null ? null : Math.max(first.to, next.to),
-    failed: first.failed + next.failed,
-    late: first.late + next.late,
-    overdue: first.overdue + next.overdue,
-    cause: first.cause,
-    groups: [...new Set([...first.groups, ...next.groups])],
-  };
-}
-
-/** The outages of all groups of clients or consumers in time order, with overlapping outages merged. */
-export function mergeOutages({ groups, outages }: AccountReading): readonly RunOutage[] {
-  const all = [{ name: '', outages, open: [] }, ...groups].flatMap(groupOutages).sort((a, b) => a.from - b.from);
-  const merged: RunOutage[] = [];
-  for (const next of all) {
-    const last = merged.at(-1);
-    if (!last || next.from > (last.to ?? Infinity)) merged.push(next);
-    else merged[merged.length - 1] = joinOutages(last, next);
-  }
-  return merged;
-}
-
 /** For each time window from time 0 on: how many requests or messages began in it, and how they have turned out. */
 export function countByWindow(groups: readonly GroupReading[], window: Nanoseconds, time: Nanoseconds): WorkCounts[] {
   const windows = Array.from({ length: windowIndex(time, window) + 1 }, (_window, index) => {
@@ -256,10 +188,10 @@ export function countByWindow(groups: readonly GroupReading[], window: Nanosecon
     const failed = groups.reduce((sum, { tally }) => sum + countAt(tally.failedIn, index), 0);
     return { offered, done: offered - failed, failed, overdue: 0, pending: 0 };
   });
-  for (const { since, count, bad } of groups.flatMap(({ open }) => open)) {
+  for (const { since, count, overdueAt } of groups.flatMap(({ open }) => open)) {
     const counts = windows[windowIndex(since, window)]!;
     counts.done -= count;
-    counts[bad ? 'overdue' : 'pending'] += count;
+    counts[overdueAt < time ? 'overdue' : 'pending'] += count;
   }
   return windows;
 }

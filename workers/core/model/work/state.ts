@@ -1,4 +1,7 @@
-/** The health states of a run, or of one group of its clients or consumers, from worst to best. */
+/** The state of a run, or of one of its groups, at any time. It follows from the outages. */
+import type { Nanoseconds } from '../time.ts';
+
+/** From worst to best. */
 export const workStates = ['stalled', 'failing', 'falling-behind', 'healthy', 'idle'] as const;
 export type WorkState = (typeof workStates)[number];
 
@@ -7,5 +10,30 @@ export function isWell(state: WorkState): boolean {
   return state === 'healthy' || state === 'idle';
 }
 
-/** So much pending work is worth a word beside "Healthy", if little is being done. */
-export const BACKLOG_MIN = 5;
+export function worstOf(states: readonly WorkState[]): WorkState {
+  return workStates.find((state) => states.includes(state)) ?? 'idle';
+}
+
+/** A time in which something was not well. `to` is null while it lasts. */
+export type Period = { readonly from: Nanoseconds; readonly to: Nanoseconds | null; readonly state: WorkState };
+
+export function covers({ from, to }: Omit<Period, 'state'>, time: Nanoseconds): boolean {
+  return from <= time && time < (to ?? Infinity);
+}
+
+/**
+ * The worst state of the periods that cover a time, and since when. A stall is only `failing` while others are served:
+ * if something was done in its latter half.
+ * @param reading what was known at that time; outside the periods its `state` tells idle from healthy
+ */
+export function stateAt(
+  periods: readonly Period[],
+  reading: { readonly time: Nanoseconds; readonly state: WorkState; readonly lastDoneAt?: Nanoseconds | null },
+): { readonly state: WorkState; readonly since: Nanoseconds | null } {
+  const { time, lastDoneAt } = reading;
+  const present = periods.filter((period) => covers(period, time));
+  if (present.length === 0) return { state: reading.state === 'idle' ? 'idle' : 'healthy', since: null };
+  const worst = worstOf(present.map(({ state }) => state));
+  const since = Math.min(...present.filter(({ state }) => state === worst).map(({ from }) => from));
+  return { state: worst === 'stalled' && (lastDoneAt ?? 0) > (since + time) / 2 ? 'failing' : worst, since };
+}

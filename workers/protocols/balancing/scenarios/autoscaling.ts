@@ -43,5 +43,6 @@ export const autoscaling = balanceScenario({
     happens('less', 36 * SECOND, { kind: 'configure', process: 'balance', set: { rate: 25 } }),
   ],
   horizon: 80 * SECOND,
+  overdueAfter: SECOND,
   opening: { time: 7900 * MILLISECOND, speed: 0.25 },
 });

@@ -48,5 +48,6 @@ export const unequal = balanceScenario({
     'closeOnDown',
   ],
   horizon: 20 * SECOND,
+  overdueAfter: SECOND,
   opening: { time: 3900 * MILLISECOND, speed: 0.05, beside: { policy: 'power-of-two' } },
 });

@@ -16,11 +16,11 @@ test('a message that was overdue at its producer, and still is in the broker, is
 });
 
 test.each([
-  ['after-publish', 1],
+  ['after-publish', 4],
   ['after-confirm', 0],
-])('a nack is an outage only if nobody tries again: %s has %i', (acknowledge, outages) => {
+])('a nack is a failure only if nobody tries again: %s has %i', (acknowledge, failed) => {
   const { kernel } = run(applySettings(pipeline, { set: { acknowledge } }, registry), pipeline.horizon);
-  expect(kernel.folds.report(kernel.world)!.outages).toHaveLength(outages);
+  expect(kernel.folds.report(kernel.world)!.headline.failed).toBe(failed);
 });
 
 test.each([

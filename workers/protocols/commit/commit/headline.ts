@@ -1,7 +1,8 @@
 /** The transaction, from its beginning until every manager knows the outcome. */
 import type { Headline } from '../../../core/model/headline.ts';
+import { longestRoundTrip } from '../../../core/model/scenario.ts';
 import { stateOf } from '../../shared/folds/access.ts';
-import { hasNoLowerLayer, longestSetting, processInputs } from '../../shared/folds/headline.ts';
+import { hasNoLowerLayer, roundTripWith, processInputs } from '../../shared/folds/headline.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { commit } from './protocol.ts';
 import { commitSettings } from './settings.ts';
@@ -11,7 +12,8 @@ const TRANSACTION = 'transaction';
 /** An abort is an answer if a manager has refused, and a failure otherwise. The memory says whether one has. */
 export const commitHeadline: Headline<boolean> = {
   unit: 'transactions',
-  needs: longestSetting('commit', commitSettings, 'work'),
+  // Three-phase commit takes three round trips.
+  needs: (scenario) => roundTripWith('commit', commitSettings, 'work')(scenario) + 2 * longestRoundTrip(scenario),
   startsAtOnce: hasNoLowerLayer,
   on: processInputs,
   initial: false,

@@ -45,9 +45,9 @@ const longestGap: Metric<Nanoseconds> = {
     const { time, groups } = work();
     const [clients] = groups;
     if (!clients) return null;
-    const { pauseMax, servedAt, firstOfferedAt, lastOfferedAt } = clients.tally;
+    const { lastDoneAt, firstOfferedAt, lastOfferedAt } = clients.tally.history;
     const wantedUntil = clients.open.length > 0 ? time : Math.max(lastOfferedAt, failedAt);
-    return Math.max(pauseMax, wantedUntil - (servedAt ?? firstOfferedAt)) / MILLISECOND;
+    return Math.max(clients.tally.pauseMax, wantedUntil - (lastDoneAt ?? firstOfferedAt)) / MILLISECOND;
   },
 };
 

@@ -1,10 +1,10 @@
-import { keyOf, longestSetting, timedByNotes } from '../../shared/folds/headline.ts';
+import { keyOf, roundTripWith, timedByNotes } from '../../shared/folds/headline.ts';
 import { callsSettings } from './settings.ts';
 
 /** The client's calls, from their start to their status. */
 export const callsHeadline = timedByNotes({
   unit: 'requests',
-  needs: longestSetting('calls', callsSettings, 'handling'),
+  needs: roundTripWith('calls', callsSettings, 'handling'),
   notes: {
     'calls.call': (work, { node, call }) => work.request(keyOf(node, call)),
     'calls.end'(work, { node, call, status }) {

@@ -1,6 +1,6 @@
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { isEventOf, stateOf } from '../../shared/folds/access.ts';
-import { keyOf, longestSetting, timedByNotes } from '../../shared/folds/headline.ts';
+import { keyOf, roundTripWith, timedByNotes } from '../../shared/folds/headline.ts';
 import { grpc } from './protocol.ts';
 import { grpcSettings } from './settings.ts';
 
@@ -14,7 +14,7 @@ function endOpenMessages(work: AccountDraft, isCancelled: boolean): void {
 /** The messages of a stream, from their making to the end of their handling, with the wait for the window. */
 export const grpcHeadline = timedByNotes({
   unit: 'messages',
-  needs: longestSetting('grpc', grpcSettings, 'handling'),
+  needs: roundTripWith('grpc', grpcSettings, 'handling'),
   notes: {
     'grpc.send': (work, { node, number }) => work.send(keyOf(node, number)),
     'grpc.handled': (work, { peer, number }) => work.deliver(keyOf(peer, number)),

@@ -18,7 +18,7 @@ import {
   type Table,
 } from '../../../core/util/table.ts';
 import { configOf, isEventOf, stateOf, type ProcessEvent } from '../../shared/folds/access.ts';
-import { keyOf, longestSetting } from '../../shared/folds/headline.ts';
+import { keyOf, roundTripWith } from '../../shared/folds/headline.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 import { messageKey, numberKey } from '../../shared/streams/message-id.ts';
 import { receiversOf, topicAt } from './next-hops.ts';
@@ -43,7 +43,7 @@ export const patternsHeadline: Headline<Memory> = {
   unit: 'messages',
   fansOut: ({ processes }) =>
     processes.some(({ config }) => config['pattern'] === 'broadcast' || config['pattern'] === 'publish-subscribe'),
-  needs: longestSetting('patterns', patternsSettings, 'handling'),
+  needs: roundTripWith('patterns', patternsSettings, 'handling'),
   on: [...tallied.on, 'start', 'told'],
   initial: { tally: tallied.initial, unsent: emptyTable() },
   observe(work, { event, worldView }, before) {

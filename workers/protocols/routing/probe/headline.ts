@@ -1,32 +1,59 @@
-import type { NoteArgs } from '../../../core/model/event.ts';
-import type { Observed } from '../../../core/model/headline.ts';
-import { originalPacketId } from '../../../core/model/packet.ts';
+import type { Headline, Observed } from '../../../core/model/headline.ts';
+import { originalPacketId, senderOfPacket, type DropReason, type PacketId } from '../../../core/model/packet.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
-import { timedByNotes } from '../../shared/folds/headline.ts';
+import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 
-function arrive(work: AccountDraft, _args: NoteArgs, { event: { input } }: Observed): void {
-  if (input.kind !== 'receive') return;
-  work.deliver(input.packet);
-  work.deliver(originalPacketId(input.packet));
+const ARRIVALS = ['probe.received', 'probe.gap', 'probe.late', 'probe.duplicate'];
+/** These befall a probe on a route that works. */
+const MISHAPS: readonly DropReason[] = ['loss', 'queue', 'checksum', 'hand'];
+
+/** By sender: whether the newest of its probes that has told anything had a route, and when that one was sent. */
+type Streams = Table<{ readonly hasRoute: boolean; readonly sentAt: Nanoseconds }>;
+
+/** A stream without a route is an outage, however few probes it loses. */
+function followRoute(
+  work: AccountDraft,
+  { worldView }: Observed,
+  streams: Streams,
+  probe: PacketId,
+  hasRoute: boolean,
+): Streams {
+  const sentAt = work.offeredAt(probe);
+  if (sentAt === undefined) return streams;
+  const sender = senderOfPacket(probe, (node) => worldView.config(node, 'probe') !== undefined);
+  const known = tableGet(streams, sender);
+  if (known && known.sentAt > sentAt) return streams;
+  const next = tableSet(streams, sender, { hasRoute, sentAt });
+  if (known?.hasRoute !== hasRoute) work.setAvailable(tableValues(next).every((stream) => stream.hasRoute));
+  return next;
 }
 
 /**
  * The probes alone, without the routers' packets. A probe is known by its packet, because a sender that restarts repeats
  * its numbers. A dropped probe has arrived after all if a copy of it does.
  */
-export const probeHeadline = timedByNotes({
+export const probeHeadline: Headline<Streams> = {
   unit: 'probes',
-  notes: {
-    'probe.sent'(work, _args, { event }) {
-      for (const effect of event.effects) if (effect.kind === 'send') work.send(effect.packet);
-    },
-    'probe.received': arrive,
-    'probe.gap': arrive,
-    'probe.late': arrive,
-    'probe.duplicate': arrive,
+  on: ['probe.sent', 'drop', ...ARRIVALS],
+  initial: emptyTable(),
+  observe(work, observed, before) {
+    const { event, dropped } = observed;
+    const { input, effects } = event;
+    let streams = before;
+    if (notesOf(event, 'probe.sent').length > 0) {
+      for (const effect of effects) if (effect.kind === 'send') work.send(effect.packet);
+    }
+    if (input.kind === 'receive') {
+      streams = followRoute(work, observed, streams, input.packet, true);
+      work.deliver(input.packet);
+      work.deliver(originalPacketId(input.packet));
+    }
+    if (!dropped) return streams;
+    const hasNoRoute = input.kind === 'drop' && !MISHAPS.includes(input.reason);
+    if (hasNoRoute) streams = followRoute(work, observed, streams, dropped.id, false);
+    work.lose(dropped.id);
+    return streams;
   },
-  on: ['drop'],
-  observe(work, { dropped }) {
-    if (dropped) work.lose(dropped.id);
-  },
-});
+};

@@ -2,7 +2,7 @@
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { Metric } from '../../../core/model/invariant.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
+import { longestRoundTrip, type Scenario } from '../../../core/model/scenario.ts';
 import type { Settings } from '../../../core/model/setting.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
@@ -47,15 +47,12 @@ export function hasNoLowerLayer({ processes }: Scenario): boolean {
   return processes.every(({ protocol }) => protocol === processes[0]!.protocol);
 }
 
-/** The longest time that any process of a protocol has in a setting, which may be a list of times. */
-export function longestSetting(
-  protocol: string,
-  settings: Settings,
-  name: string,
-): (scenario: Scenario) => Nanoseconds {
-  return ({ processes }) => {
-    const own = processes.filter((process) => process.protocol === protocol);
-    return Math.max(0, ...own.flatMap(({ config }) => config[name] ?? settings[name]!.default ?? 0).map(Number));
+/** A round trip, and the longest time that any process of a protocol has in a setting, which may be a list of times. */
+export function roundTripWith(protocol: string, settings: Settings, name: string): (scenario: Scenario) => Nanoseconds {
+  return (scenario) => {
+    const own = scenario.processes.filter((process) => process.protocol === protocol);
+    const times = own.flatMap(({ config }) => config[name] ?? settings[name]!.default ?? 0).map(Number);
+    return longestRoundTrip(scenario) + Math.max(0, ...times);
   };
 }
 

@@ -2,6 +2,7 @@
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import type { Election } from '../charts/leadership.ts';
@@ -109,11 +110,19 @@ function followEntries(
   return proposer;
 }
 
+function servesStoreClients(protocol: string, { processes }: Scenario): boolean {
+  const logs = processes.filter((spec) => spec.protocol === protocol && spec.config['stateMachine'] === 'kv');
+  const isServer = (node: NodeId): boolean => logs.some(({ nodes }) => nodes === 'all' || nodes.includes(node));
+  const stores = processes.filter((spec) => spec.protocol === 'kv');
+  return logs.length > 0 && stores.some(({ nodes }) => nodes === 'all' || !nodes.every(isServer));
+}
+
 /** Entries count from their proposal to their first application. */
 export function logHeadline(cluster: Cluster): Headline<Memory> {
   const { protocol, words, refuses, reconfigures = [] } = cluster;
   return {
     unit: 'entries',
+    isNeededAbove: (scenario) => servesStoreClients(protocol, scenario),
     on: ['start', 'exit', words.leads, ...words.leaves, words.proposes, words.applies, ...refuses, ...reconfigures],
     initial: { leader: { node: null, term: 0 }, proposer: null },
     observe(work, observed, memory) {

@@ -10,7 +10,12 @@ import type { LinkDirection } from '../../../core/model/topology.ts';
 
 /** The part of a scenario that its author writes even where the family supplies topology and processes. */
 export type ScenarioBasics = Pick<Scenario, 'id' | 'text'> &
-  Partial<Pick<Scenario, 'suggestion' | 'seed' | 'workload' | 'interventions' | 'bugs' | 'horizon' | 'opening'>>;
+  Partial<
+    Pick<
+      Scenario,
+      'suggestion' | 'seed' | 'workload' | 'interventions' | 'bugs' | 'horizon' | 'overdueAfter' | 'opening'
+    >
+  >;
 
 /** A scenario in which everything that has a default may be left out. */
 export type ScenarioDraft = Pick<Scenario, 'id' | 'family' | 'text' | 'topology' | 'processes'> & {

@@ -31,5 +31,6 @@ events:
   - { at: 3s, configure: mail-b, set: { work: 500ms } }
   - { at: 6s, configure: mail-a, set: { work: 40ms } }
   - { at: 6s, configure: mail-b, set: { work: 40ms } }
+overdueAfter: 1s
 until: 12s
 opening: { time: 2500ms, speed: 0.3 }

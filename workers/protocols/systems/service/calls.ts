@@ -8,6 +8,7 @@ import type { StoreOperation } from '../../shared/layers/application.ts';
 import { judgeRetry } from '../../shared/requests/calls.ts';
 import { breakerAdmits, breakerCounts, isBreakerClosed } from './breaker.ts';
 import { CACHE_GET } from './cache.ts';
+import { groupOfCall } from './endpoints.ts';
 import { nextId } from './ids.ts';
 import { joinPoolQueue, leavePoolQueue, poolFor, useConnections } from './pools.ts';
 import { doubtPrimary, followPrimary, nodeFor, scopeFor } from './routing.ts';
@@ -34,8 +35,11 @@ export function beginCall(
   target: number,
   node: NodeId | null = null,
 ): Ended | null {
-  const { group, endpoint, route } = self.config.calls[target]!;
-  const first = group === undefined ? 0 : nextId(self, instance);
+  const called = self.config.calls[target]!;
+  const { endpoint, route } = called;
+  const group = groupOfCall(self.config, called);
+  // A call to an endpoint has a number of its own, and any other has that of its first attempt.
+  const first = called.group === undefined ? instance.ids + 1 : nextId(self, instance);
   const call = { id: 0, job, scope, target, node, isPinned: node !== null, attempt: 1, at: null, first, twin: 0 };
   if (group !== undefined) self.note('service.endpoint', { node: self.id, endpoint: group, call: first });
   // A write does not ask the cache that stands aside.
@@ -51,7 +55,8 @@ function conclude(
   outcome: Outcome,
 ): Ended | null {
   const { calls } = self.config;
-  const { part, group, otherwise, afterwards, optional } = calls[target]!;
+  const { part, otherwise, afterwards, optional } = calls[target]!;
+  const group = groupOfCall(self.config, calls[target]!);
   if (group !== undefined) {
     const args = { node: self.id, endpoint: group, call: first };
     self.note(

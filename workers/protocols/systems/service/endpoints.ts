@@ -1,5 +1,5 @@
 /** The steps of an endpoint. `work`, `calls`, `parallel` and `publishes` are a short way to write those of one. */
-import type { Config, Endpoint, Step } from './state.ts';
+import type { Config, Endpoint, Step, Target } from './state.ts';
 
 /** A configuration never changes, so its endpoints are worked out once. */
 const known = new WeakMap<Config, readonly Endpoint[]>();
@@ -44,4 +44,13 @@ export function listEndpoints(config: Config): readonly Endpoint[] {
 export function listSteps(config: Config, endpoint: string): readonly Step[] {
   const endpoints = listEndpoints(config);
   return ((endpoint !== '' && endpoints.find(({ name }) => name === endpoint)) || endpoints[0]!).steps;
+}
+
+export function isAsync(config: Config, call: Target): boolean {
+  return call.async ?? config.async;
+}
+
+/** The group in which a call is counted, if any: its endpoint, or the callee if nobody waits for the call. */
+export function groupOfCall(config: Config, call: Target): string | undefined {
+  return call.group ?? (isAsync(config, call) ? call.part : undefined);
 }

@@ -74,7 +74,7 @@ export const texts = {
   'service.return.sentence_miss': '<n>{node}</n> learns that {part} does not have the key.',
   'service.return.sentence_cancelled': '<n>{node}</n> has an answer from {part}, and gives up its other call.',
   'service.cache.sentence_absent': 'Cache miss: <n>{node}</n> does not have {key}, and tells the caller.',
-  'service.endpoint.sentence': '<n>{node}</n> begins a call to the endpoint {endpoint}.',
+  'service.endpoint.sentence': '<n>{node}</n> begins a call to {endpoint}.',
   'service.endpoint-end.sentence': 'The call of <n>{node}</n> to {endpoint} has succeeded.',
   'service.endpoint-end.sentence_timeout': 'The call of <n>{node}</n> to {endpoint} has timed out.',
   'service.endpoint-end.sentence_error': 'The call of <n>{node}</n> to {endpoint} has failed.',

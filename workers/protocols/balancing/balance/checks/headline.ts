@@ -1,26 +1,26 @@
 /** The live metrics time a request from its arrival at the client to the answer, including all queues and retries. */
 import type { Observed } from '../../../../core/model/headline.ts';
-import type { Scenario } from '../../../../core/model/scenario.ts';
+import { longestRoundTrip, type Scenario } from '../../../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { AccountDraft } from '../../../../core/model/work/account.ts';
 import { hasNoLowerLayer, keyOf, timedByNotes } from '../../../shared/folds/headline.ts';
 import { configsOf } from '../../../shared/scenarios/configs.ts';
+import { slowVariate } from '../../../shared/variates.ts';
 import { balanceSettings } from '../settings.ts';
 import type { Message } from '../state.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
 import { forEachLostWithServer, waitsForEver } from './metrics.ts';
 
-/**
- * An estimate of the longest service time: the mean service time or the longest in the replayed trace, whichever is
- * greater. It is scaled up if the slowest server's speed is below 1.
- */
-function longestWork(scenario: Scenario): Nanoseconds {
+/** A slow request on the slowest server, and its round trips to the balancer and from there. */
+function unloadedTime(scenario: Scenario): Nanoseconds {
   const [config] = configsOf(scenario, 'balance', balanceSettings).values();
   if (!config) return 0;
   const traced = config.trace.map((entry) => (typeof entry === 'object' ? (entry.work ?? 0) : 0));
   const speeds = config.speeds.filter((speed) => speed > 0);
-  return traced.reduce((most, work) => Math.max(most, work), config.serviceMean) / Math.min(1, ...speeds);
+  const drawn = slowVariate(config.service, config.serviceMean, config.serviceShape);
+  const longest = traced.reduce((most, work) => Math.max(most, work), drawn);
+  return Math.round(longest / Math.min(1, ...speeds)) + 2 * longestRoundTrip(scenario);
 }
 
 /**
@@ -50,7 +50,7 @@ function loseWithNode(work: AccountDraft, { worldView }: Observed, node: NodeId)
 
 export const balanceHeadline = timedByNotes({
   unit: 'requests',
-  needs: longestWork,
+  needs: unloadedTime,
   startsAtOnce: hasNoLowerLayer,
   notes: {
     'balance.arrive': (work, { client, request }) => work.request(keyOf(client, request)),

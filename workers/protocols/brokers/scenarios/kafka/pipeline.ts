@@ -48,5 +48,6 @@ export const pipeline = kafkaScenario({
     happens('restart', 7 * SECOND, { kind: 'restart', node: 'billing' }),
   ],
   horizon: 25 * SECOND,
+  overdueAfter: 3 * SECOND,
   opening: { time: 5900 * MILLISECOND, speed: 0.2, beside: { 'enable.auto.commit': false } },
 });

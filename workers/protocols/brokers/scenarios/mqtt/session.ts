@@ -35,6 +35,7 @@ export const session = mqttScenario({
   },
   parameters: [quality, 'clean', 'store', 'acknowledges', 'handling', 'max_queued_messages'],
   horizon: 40 * SECOND,
+  overdueAfter: 2 * SECOND,
   interventions: [
     happens('crash', 3 * SECOND, { kind: 'crash', node: 'printer' }),
     happens('restart', 6 * SECOND, { kind: 'restart', node: 'printer' }),

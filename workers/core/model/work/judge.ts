@@ -1,0 +1,248 @@
+/**
+ * Judges one group by its units of work alone, and sees no faults. A unit is bad if it fails or outlasts its deadline.
+ * Units wait in a line until they have ended or are overdue, and are then scored and forgotten, so the memory is that of
+ * one deadline's offers.
+ */
+import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, tableValues, type Table } from '../../util/table.ts';
+import { SECOND, type Nanoseconds } from '../time.ts';
+import {
+  closed,
+  noScore,
+  outagesOf,
+  recounted,
+  withBad,
+  withGood,
+  withSilence,
+  type GroupOutage,
+  type Score,
+} from './score.ts';
+
+/** The default deadline. At 10 times, constant work at 70% load would raise alarms. */
+const TIMES_UNLOADED = 20;
+/** Brokers have timers of their own that take nearly so long. */
+export const DEADLINE_MIN = SECOND;
+/** A backlog is large from so many times the square root of the units offered, which is what chance can pile up. */
+const BACKLOG = 2;
+/** A group has stopped offering after so many of its mean gaps. */
+const SILENT_GAPS = 10;
+
+/** What the scenario says about a group. It is fixed for the run. */
+export type Terms = {
+  /** The time that a slow unit takes if it waits nowhere. */
+  readonly unloaded: Nanoseconds;
+  /** The deadline, if the scenario states one. */
+  readonly overdueAfter: Nanoseconds | null;
+  /** Elections and connections may take until then. The first unit that is done ends this time sooner. */
+  readonly startup: Nanoseconds;
+  /** Nobody waits for these units, so a failure is not bad, but a backlog is. */
+  readonly isAsync: boolean;
+};
+
+/** `count` units that were offered together at `since`. `place` is their key in the line. */
+export type Units = { readonly place: string; readonly since: Nanoseconds; readonly count: number };
+
+/** `lost`: failed at a known moment, by a drop or a crash. `gone`: neither good nor bad. */
+export type Ending = 'done' | 'failed' | 'lost' | 'gone';
+
+/** `doneBefore`: when the group had last done a unit before these ended. */
+type Ended = Units & { readonly how: Ending; readonly end: Nanoseconds; readonly doneBefore: Nanoseconds | null };
+
+/** All that is remembered of a group's units. The functions that record change a copy of it in place. */
+export type History = {
+  terms: Terms;
+  /** The units that are not scored yet, in the order of their offering. */
+  line: Table<Units | Ended>;
+  score: Score;
+  /** The score if the slow units since the last quick one were bad; null if there are none. */
+  strictScore: Score | null;
+  offers: number;
+  open: number;
+  firstOfferedAt: Nanoseconds;
+  lastOfferedAt: Nanoseconds;
+  lastEndAt: Nanoseconds;
+  lastDoneAt: Nanoseconds | null;
+  /** No unit's clock starts before this time. */
+  startedAt: Nanoseconds;
+};
+
+export function emptyHistory(terms: Terms, now: Nanoseconds): History {
+  return {
+    terms,
+    line: emptyTable(),
+    score: noScore,
+    strictScore: null,
+    offers: 0,
+    open: 0,
+    firstOfferedAt: now,
+    lastOfferedAt: now,
+    lastEndAt: now,
+    lastDoneAt: null,
+    startedAt: terms.overdueAfter === null ? terms.startup : 0,
+  };
+}
+
+/** Copies field by field: this runs twice for every unit, and a spread costs ten times as much. */
+export function copyHistory(history: Readonly<History>): History {
+  return {
+    terms: history.terms,
+    line: history.line,
+    score: history.score,
+    strictScore: history.strictScore,
+    offers: history.offers,
+    open: history.open,
+    firstOfferedAt: history.firstOfferedAt,
+    lastOfferedAt: history.lastOfferedAt,
+    lastEndAt: history.lastEndAt,
+    lastDoneAt: history.lastDoneAt,
+    startedAt: history.startedAt,
+  };
+}
+
+export function deadlineOf({ overdueAfter, unloaded }: Terms): Nanoseconds {
+  return overdueAfter ?? Math.max(DEADLINE_MIN, TIMES_UNLOADED * unloaded);
+}
+
+function ageOf({ startedAt }: History, { since }: Units, time: Nanoseconds): Nanoseconds {
+  return time - Math.max(since, startedAt);
+}
+
+export function isOverdue(history: History, units: Units, time: Nanoseconds): boolean {
+  return ageOf(history, units, time) > deadlineOf(history.terms);
+}
+
+const hasEnded = (units: Units | Ended): units is Ended => 'how' in units;
+
+function isQuick(history: History, units: Units | Ended): boolean {
+  const limit = Math.max(DEADLINE_MIN, history.terms.unloaded);
+  return hasEnded(units) && units.how === 'done' && ageOf(history, units, units.end) <= limit;
+}
+
+/** Nothing is open, and nothing has been offered or has ended for long. */
+function isQuiet({ open, offers, firstOfferedAt, lastOfferedAt, lastEndAt }: History, now: Nanoseconds): boolean {
+  const gaps = (lastOfferedAt - firstOfferedAt) * Math.min(1, SILENT_GAPS / Math.max(1, offers));
+  return open === 0 && now - lastEndAt > Math.max(DEADLINE_MIN, gaps);
+}
+
+/** An outage ends with the last unit of a group that has stopped offering. */
+function stopped({ score, lastDoneAt, lastEndAt }: History): Score {
+  return closed(withSilence(score, lastDoneAt, lastEndAt), lastEndAt);
+}
+
+/** The score after units that have ended or are late. Open ones are late. */
+function scored(history: History, score: Score, units: Units | Ended, isLate: boolean, hasHung = false): Score {
+  const { since: at, count } = units;
+  const due = at + history.terms.unloaded;
+  if (!hasEnded(units)) return withBad(score, { at, from: due, count, hasFailed: false, hasHung });
+  const { how, end, doneBefore } = units;
+  if (how === 'gone') return score;
+  if (how === 'done' && !isLate) return withGood(withSilence(score, doneBefore, end), end, count);
+  const from = how === 'lost' ? end : Math.min(due, end);
+  const next = withBad(score, { at, from, count, hasFailed: how !== 'done', hasHung });
+  return how === 'done' ? withSilence(next, doneBefore, end) : next;
+}
+
+/** Scores the head of the line for as long as it has ended or is overdue. Call this before anything else at a time. */
+export function advance(history: History, now: Nanoseconds): void {
+  for (let head; (head = tableFirst(history.line)?.value);) {
+    const isLate = !hasEnded(head);
+    if (isLate && !isOverdue(history, head, now)) return;
+    const hasHung = isLate && (history.lastDoneAt ?? 0) <= head.since;
+    const strictScore = isQuick(history, head) ? null : (history.strictScore ?? history.score);
+    history.strictScore = strictScore && scored(history, strictScore, head, true, hasHung);
+    history.score = scored(history, history.score, head, isLate, hasHung);
+    history.line = tableRemove(history.line, head.place);
+  }
+}
+
+/** @returns the units' place in the line */
+export function recordOffer(history: History, since: Nanoseconds, count: number): string {
+  const place = `${String(since).padStart(16, '0')} ${String(history.offers).padStart(10, '0')}`;
+  history.line = tableSet(history.line, place, { place, since, count });
+  history.offers += count;
+  history.open += count;
+  history.lastOfferedAt = Math.max(history.lastOfferedAt, since);
+  return place;
+}
+
+/** Records that `count` of these open units have ended. */
+export function recordEnd(history: History, units: Units, count: number, ending: Ending, now: Nanoseconds): void {
+  const { place, since } = units;
+  const { lastDoneAt: doneBefore } = history;
+  const hasFailed = ending === 'failed' || ending === 'lost';
+  if (tableGet(history.line, place)) {
+    const left = units.count - count;
+    const how = hasFailed && history.terms.isAsync ? 'gone' : ending;
+    const ended = { place: left === 0 ? place : `${place} ${left}`, since, count, how, end: now, doneBefore };
+    if (left > 0) history.line = tableSet(history.line, place, { place, since, count: left });
+    history.line = tableSet(history.line, ended.place, ended);
+  } else if (hasFailed) recount(history, since, count, -count);
+  else if (ending === 'done') changeScores(history, (score) => withSilence(score, doneBefore, now));
+  history.open -= count;
+  history.lastEndAt = now;
+  if (ending === 'done') {
+    history.lastDoneAt = now;
+    history.startedAt = Math.min(history.startedAt, now);
+  }
+  advance(history, now);
+}
+
+function changeScores(history: History, change: (score: Score) => Score): void {
+  history.score = change(history.score);
+  history.strictScore &&= change(history.strictScore);
+}
+
+/** Corrects what an outage says has become of its bad units. They stay bad. */
+export function recount(history: History, since: Nanoseconds, failed: number, late: number): void {
+  changeScores(history, (score) => recounted(score, since, failed, late));
+}
+
+export type Verdict = {
+  readonly outages: readonly GroupOutage[];
+  /** The state outside an outage. */
+  readonly otherwise: 'healthy' | 'idle';
+  /** When an open unit is overdue. */
+  readonly overdueAt: (units: Units) => Nanoseconds;
+};
+
+/** A run may end before its backlog has reached the deadline. A large one is late in advance. */
+function isSwamped(history: History, open: readonly Units[], now: Nanoseconds): boolean {
+  const { terms, offers } = history;
+  const waiting = open.filter((units) => ageOf(history, units, now) > terms.unloaded);
+  return (
+    terms.overdueAfter === null &&
+    waiting.reduce((sum, { count }) => sum + count, 0) > BACKLOG * Math.sqrt(offers) &&
+    waiting.some((units) => ageOf(history, units, now) > DEADLINE_MIN)
+  );
+}
+
+/** The score with the units that are still in the line, as far as they can be judged. */
+function scoreSoFar(history: History, isStrict: boolean, now: Nanoseconds): Score {
+  const line = tableValues(history.line);
+  const lastQuick = line.findLastIndex((units) => isQuick(history, units));
+  let score = isStrict && lastQuick < 0 ? (history.strictScore ?? history.score) : history.score;
+  let hasUndecided = false;
+  for (const [index, units] of line.entries()) {
+    const isOpen = !hasEnded(units);
+    const isLate = isStrict && (isOpen ? ageOf(history, units, now) > history.terms.unloaded : index > lastQuick);
+    // A unit that has overtaken an undecided one does not prove a recovery.
+    const provesNothing = hasUndecided && score.outage !== null && !isLate && !isOpen && units.how === 'done';
+    if (isOpen && !isLate) hasUndecided = true;
+    else if (!provesNothing) score = scored(history, score, units, isLate);
+  }
+  return score;
+}
+
+/**
+ * The verdict on a group, whose history is advanced to `now`.
+ * @param open all its open units, the overdue ones too
+ */
+export function judge(history: Readonly<History>, open: readonly Units[], now: Nanoseconds): Verdict {
+  const { terms, lastDoneAt, startedAt } = history;
+  const isStrict = isSwamped(history, open, now);
+  const hasStopped = isQuiet(history, now);
+  return {
+    outages: outagesOf(hasStopped ? stopped(history) : scoreSoFar(history, isStrict, now), lastDoneAt, now),
+    otherwise: lastDoneAt === null || hasStopped ? 'idle' : 'healthy',
+    overdueAt: ({ since }) => Math.max(since, startedAt) + (isStrict ? terms.unloaded : deadlineOf(terms)),
+  };
+}

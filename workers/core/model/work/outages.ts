@@ -1,0 +1,66 @@
+/** The outages of a run: those of its groups, and the times in which a protocol was unavailable, merged. */
+import type { Nanoseconds } from '../time.ts';
+import type { GroupOutage } from './score.ts';
+import type { Period } from './state.ts';
+
+/** An intervention that was applied. `isRepair`: it restores a link or restarts a node. */
+export type Fault = { readonly id: string; readonly time: Nanoseconds; readonly isRepair: boolean };
+
+export type RunOutage = {
+  readonly from: Nanoseconds;
+  /** Null while the outage lasts. */
+  readonly to: Nanoseconds | null;
+  /** Its units that failed, that were done late, and that are still overdue. */
+  readonly failed: number;
+  readonly late: number;
+  readonly overdue: number;
+  /** The intervention just before it. */
+  readonly cause: Fault | null;
+  /** The groups that suffered. */
+  readonly groups: readonly string[];
+};
+
+/** An outage before merging. Those of one `layer` count different units; another layer may count the same ones again. */
+export type PartialOutage = RunOutage & { readonly layer: string };
+
+/** An outage is `failing` or `falling-behind` by most of its bad units, and `stalled` in a silence of over half of it. */
+export function periodsOf({ from, to, bad, failed, silence }: GroupOutage, now: Nanoseconds): Period[] {
+  const whole: Period = { from, to, state: failed >= bad / 2 ? 'failing' : 'falling-behind' };
+  if (silence.to - silence.from <= ((to ?? now) - from) / 2) return [whole];
+  return [whole, { from: silence.from, to: to === null && silence.to === now ? null : silence.to, state: 'stalled' }];
+}
+
+/** The last intervention within one deadline before an outage, and a fault rather than a repair. It judges nothing. */
+export function causeOf(faults: readonly Fault[], from: Nanoseconds, deadline: Nanoseconds): Fault | null {
+  const recent = faults.filter(({ time }) => from - deadline <= time && time <= from);
+  return recent.findLast(({ isRepair }) => !isRepair) ?? recent.at(-1) ?? null;
+}
+
+/** Makes one outage of several, which are in order of their beginning. */
+export function joinOutages(parts: readonly (RunOutage & { readonly layer?: string })[]): RunOutage {
+  const layers = [...new Set(parts.map(({ layer }) => layer))];
+  const most = (count: 'failed' | 'late' | 'overdue'): number =>
+    Math.max(...layers.map((layer) => parts.reduce((sum, part) => sum + (part.layer === layer ? part[count] : 0), 0)));
+  const end = parts.reduce((latest, { to }) => Math.max(latest, to ?? Infinity), 0);
+  return {
+    from: parts[0]!.from,
+    to: end === Infinity ? null : end,
+    failed: most('failed'),
+    late: most('late'),
+    overdue: most('overdue'),
+    cause: parts[0]!.cause,
+    groups: [...new Set(parts.flatMap(({ groups }) => groups))],
+  };
+}
+
+/** Outages that overlap are one. */
+export function mergeOutages(all: readonly PartialOutage[]): readonly RunOutage[] {
+  const overlapping: PartialOutage[][] = [];
+  let end = -1;
+  for (const next of all.toSorted((a, b) => a.from - b.from)) {
+    if (next.from > end) overlapping.push([]);
+    overlapping.at(-1)!.push(next);
+    end = Math.max(end, next.to ?? Infinity);
+  }
+  return overlapping.map(joinOutages);
+}

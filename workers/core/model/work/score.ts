@@ -1,0 +1,119 @@
+/**
+ * Finds the outages of one group in its units of work, taken in the order of their offering: a bad unit adds to a score,
+ * a good one takes a little off, and a full score is an outage.
+ */
+import type { Nanoseconds } from '../time.ts';
+
+/** What a bad unit adds, where a good one takes 1 off: only failures above 4% accumulate. */
+const BAD = 25;
+/** So many bad units in a row are an outage. */
+const ALARM = 5;
+const FULL = ALARM * BAD;
+
+export type Span = { readonly from: Nanoseconds; readonly to: Nanoseconds };
+
+/** A row of units that begins with a bad one. */
+type Stretch = {
+  /** When its first and its last bad unit went wrong. */
+  readonly from: Nanoseconds;
+  readonly until: Nanoseconds;
+  /** When its first and its last bad unit were offered. */
+  readonly firstAt: Nanoseconds;
+  readonly lastAt: Nanoseconds;
+  readonly all: number;
+  readonly bad: number;
+  /** What has become of the bad units so far. A late one may still be open. */
+  readonly failed: number;
+  readonly late: number;
+};
+
+/** `to` is null while the outage lasts. `silence` is its longest time in which nothing was done. */
+export type GroupOutage = Stretch & { readonly to: Nanoseconds | null; readonly silence: Span };
+
+export type Score = {
+  readonly points: number;
+  /** The units since the score was last 0, and their longest silence. */
+  readonly stretch: Stretch | null;
+  readonly silence: Span;
+  /** The stretch up to the last unit that filled the score. It ends with the first good unit after that one. */
+  readonly outage: (Stretch & { readonly to: Nanoseconds | null }) | null;
+  readonly past: readonly GroupOutage[];
+};
+
+export const noScore: Score = { points: 0, stretch: null, silence: { from: 0, to: 0 }, outage: null, past: [] };
+
+/** `from`: when it went wrong. `hasHung`: nothing at all was done during its whole deadline. */
+export type BadUnits = {
+  readonly at: Nanoseconds;
+  readonly from: Nanoseconds;
+  readonly count: number;
+  readonly hasFailed: boolean;
+  readonly hasHung: boolean;
+};
+
+export function withBad(score: Score, { at, from, count, hasFailed, hasHung }: BadUnits): Score {
+  const before = score.stretch ?? { from, until: from, firstAt: at, lastAt: at, all: 0, bad: 0, failed: 0, late: 0 };
+  const stretch = {
+    from: before.from,
+    until: Math.max(before.until, from),
+    firstAt: Math.min(before.firstAt, at),
+    lastAt: Math.max(before.lastAt, at),
+    all: before.all + count,
+    bad: before.bad + count,
+    failed: before.failed + (hasFailed ? count : 0),
+    late: before.late + (hasFailed ? 0 : count),
+  };
+  // Clients that wait for each answer never have ALARM units to show.
+  const points = hasHung ? FULL : Math.min(FULL, score.points + BAD * count);
+  return { ...score, points, stretch, outage: points === FULL ? { ...stretch, to: null } : score.outage };
+}
+
+export function withGood(score: Score, end: Nanoseconds, count: number): Score {
+  const { points, stretch, outage } = score;
+  if (!stretch) return score;
+  if (points <= count) return closed(score, end);
+  return {
+    ...score,
+    points: points - count,
+    stretch: { ...stretch, all: stretch.all + count },
+    outage: outage?.to === null ? { ...outage, to: Math.max(outage.until, end) } : outage,
+  };
+}
+
+/** Notes that nothing was done between two times. */
+export function withSilence(score: Score, since: Nanoseconds | null, to: Nanoseconds): Score {
+  const { stretch, outage, silence } = score;
+  if (!stretch || (outage && outage.to !== null)) return score;
+  const from = Math.max(since ?? 0, stretch.from);
+  return to - from > silence.to - silence.from ? { ...score, silence: { from, to } } : score;
+}
+
+/** Sets the score back to 0. An outage that still lasts ends at `end`. */
+export function closed({ outage, silence, past }: Score, end: Nanoseconds): Score {
+  if (!outage) return { ...noScore, past };
+  const ended = { ...outage, silence, to: outage.to ?? Math.max(outage.until, end) };
+  return { ...noScore, past: [...past, ended] };
+}
+
+/** Changes the counts of a bad unit that was offered at `at` and is already scored, as when a late one times out. */
+export function recounted(score: Score, at: Nanoseconds, failed: number, late: number): Score {
+  const has = ({ firstAt, lastAt }: Stretch): boolean => firstAt <= at && at <= lastAt;
+  const changed = <Row extends Stretch>(row: Row): Row =>
+    has(row) ? { ...row, failed: Math.max(0, row.failed + failed), late: Math.max(0, row.late + late) } : row;
+  const { stretch, outage, past } = score;
+  if (stretch && has(stretch)) return { ...score, stretch: changed(stretch), outage: outage && changed(outage) };
+  const index = past.findLastIndex(has);
+  return index < 0 ? score : { ...score, past: past.with(index, changed(past[index]!)) };
+}
+
+/**
+ * All outages so far. Until the score is down to 0, the last one is over only if the good units since then are too many
+ * for chance: at its rate, they would have held ALARM bad ones.
+ */
+export function outagesOf(score: Score, lastDoneAt: Nanoseconds | null, now: Nanoseconds): readonly GroupOutage[] {
+  const { points, outage, past } = score;
+  if (!outage) return past;
+  if ((FULL - points) * outage.bad >= ALARM * outage.all) return closed(score, now).past;
+  const lasting = { ...outage, to: null };
+  return [...past, { ...lasting, silence: withSilence({ ...score, outage: lasting }, lastDoneAt, now).silence }];
+}

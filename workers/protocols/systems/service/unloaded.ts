@@ -1,0 +1,83 @@
+/** The time that a slow request takes if it waits nowhere, from the times that the scenario states. */
+import { longestRoundTrip, type Scenario } from '../../../core/model/scenario.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { keyOf } from '../../shared/folds/headline.ts';
+import { timeAtShare } from '../../shared/measured-times.ts';
+import { configsOf } from '../../shared/scenarios/configs.ts';
+import { slowVariate } from '../../shared/variates.ts';
+import { groupOfCall, isAsync, listSteps } from './endpoints.ts';
+import { serviceSettings } from './settings.ts';
+import type { Config, Step, Target } from './state.ts';
+
+const longest = (times: readonly Nanoseconds[]): Nanoseconds => times.reduce((most, time) => Math.max(most, time), 0);
+
+function slowWork({ distribution, shape }: Config, { work = 0, percentiles = [] }: Step): Nanoseconds {
+  return percentiles.length > 0 ? timeAtShare(percentiles, 0.99) : slowVariate(distribution, work, shape);
+}
+
+/** Each step's 99th percentile and the round trips, summed along the calls that are awaited. */
+class UnloadedTimes {
+  readonly #configs: ReadonlyMap<NodeId, Config>;
+  readonly #links = new Map<string, Scenario['topology']['links'][number]>();
+  readonly #longestRoundTrip: Nanoseconds;
+  readonly #known = new Map<string, Nanoseconds>();
+
+  constructor(scenario: Scenario) {
+    this.#configs = configsOf(scenario, 'service', serviceSettings);
+    for (const link of scenario.topology.links) this.#links.set(keyOf(...link.ends.toSorted()), link);
+    this.#longestRoundTrip = longestRoundTrip(scenario);
+  }
+
+  ofGroup(group: string): Nanoseconds {
+    const all = [...this.#configs];
+    const calls = all.flatMap(([node, config]) =>
+      config.calls.filter((call) => groupOfCall(config, call) === group).map((call) => this.#ofCall(node, call)),
+    );
+    if (calls.length > 0 || group === '') return longest(calls);
+    const own = all.filter(([node, { part }]) => (part || node) === group);
+    const nodes = own.length > 0 ? own : all.filter(([, { consumes }]) => consumes);
+    const names = ({ endpoints }: Config): string[] => ['', ...endpoints.map(({ name }) => name)];
+    return longest(nodes.flatMap(([node, config]) => names(config).map((name) => this.#atNode(node, name))));
+  }
+
+  #atNode(node: NodeId, endpoint: string): Nanoseconds {
+    const config = this.#configs.get(node);
+    const key = keyOf(node, endpoint);
+    if (!config || this.#known.has(key)) return this.#known.get(key) ?? 0;
+    // A scenario in the full form may have calls that go in a circle.
+    this.#known.set(key, 0);
+    const time = config.balancers.includes(node)
+      ? this.#ofCall(node, { nodes: config.servers, endpoint })
+      : listSteps(config, endpoint).reduce((sum, step) => sum + this.#ofStep(node, config, step), 0);
+    this.#known.set(key, time);
+    return time;
+  }
+
+  #ofStep(node: NodeId, config: Config, step: Step): Nanoseconds {
+    const withFallback = (place: number): Nanoseconds => {
+      const call = config.calls[place];
+      if (!call || isAsync(config, call)) return 0;
+      const { otherwise = place } = call;
+      return this.#ofCall(node, call) + (otherwise > place ? withFallback(otherwise) : 0);
+    };
+    return (config.clients.includes(node) ? 0 : slowWork(config, step)) + longest((step.calls ?? []).map(withFallback));
+  }
+
+  #ofCall(from: NodeId, { nodes, endpoint = '' }: Pick<Target, 'nodes' | 'endpoint'>): Nanoseconds {
+    return longest(nodes.map((to) => this.#roundTrip(from, to) + this.#atNode(to, endpoint)));
+  }
+
+  #roundTrip(from: NodeId, to: NodeId): Nanoseconds {
+    const directions = this.#links.get(keyOf(...[from, to].toSorted()))?.directions;
+    if (!directions) return this.#longestRoundTrip;
+    const bits = 8 * (this.#configs.get(to)?.responseBytes ?? 0);
+    const sending = longest(directions.map(({ bandwidth }) => (bandwidth ? (bits * SECOND) / bandwidth : 0)));
+    return directions.reduce((sum, { latency, jitter }) => sum + latency + jitter, sending);
+  }
+}
+
+/** @param group a part, an endpoint or an async callee; any other name stands for the slowest consumer */
+export function unloadedTime(scenario: Scenario, group: string): Nanoseconds {
+  return Math.round(new UnloadedTimes(scenario).ofGroup(group));
+}
