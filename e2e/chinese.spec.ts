@@ -79,20 +79,22 @@ test('the gallery speaks Chinese and turns dark; both choices are kept', { tag: 
   await expect(html).toHaveAttribute('data-theme', 'light');
 });
 
-for (const [scenario, at] of [
-  ['application-two-primaries', '12'],
-  ['routing-textbook', '6'],
-  ['raft-wrong-side', '3 s'],
+for (const [scenario, at, view] of [
+  ['application-two-primaries', '12', 'Events'],
+  ['routing-textbook', '6', 'Events'],
+  ['raft-wrong-side', '3 s', 'Checks'],
 ] as const) {
   test(`${scenario} reads the same after a switch while paused as when it opens in Chinese`, async ({ page }) => {
     const lines = async (): Promise<readonly string[]> => (await page.locator('body').innerText()).split('\n');
     await openScenario(page, scenario, at);
-    await drawer(page, 'Events');
+    await drawer(page, view);
     await network(page)
       .getByRole('button', { name: /^(?!Link )[^,]+, / })
       .first()
       .click();
     await settle(page);
+    // A run that the browser has kept offers other buttons than a new one.
+    await reload(page);
     await button(page, '中文').click();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans', WORK);
     await settle(page);

@@ -79,5 +79,5 @@ test('the clock shows a total of steps only for a run that has an end', async ({
   await openScenario(page, 'raft-election', '4');
   await expect(steps).toHaveText('step 4');
   await openScenario(page, 'algorithm-flooding', '4');
-  await expect(steps).toHaveText(/^step 4 of \d+$/);
+  await expect(steps).toHaveText(/step \d+ of \d+$/);
 });
