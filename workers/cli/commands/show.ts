@@ -41,7 +41,8 @@ export async function show(
   const fitted = simulate ? simulated(found.scenario, registry) : found.scenario;
   // As it would be read from a file: the keys in the order of the schema.
   const scenario = readScenario(deployment ? withDeployment(fitted, deployment, registry) : fitted, registry);
-  warn(warningsOf(scenario, registry), terminal);
+  const limits = deployment ? warningsOf(deployment, registry).filter(({ key }) => key === 'warning.import-limit') : [];
+  warn([...warningsOf(scenario, registry), ...limits], terminal);
   const source = short && shortened(scenario, registry);
   const yaml = source && !json && writeShort(source);
   // An escape would change a text of YAML that has no quotation marks, and JSON is YAML too.
