@@ -1,20 +1,23 @@
 /** docs/fidelity.md, written from the suites and their fixtures. */
 import type { Suite, Verdict } from './suite.ts';
+import { unrecorded } from './unrecorded.ts';
 
 type Result = { readonly suite: Suite; readonly system: string; readonly verdicts: readonly Verdict[] };
 
-function rowOf({ suite, system, verdicts }: Result): string {
-  const agreeing = verdicts.filter(({ differences }) => differences.length === 0).length;
-  const departures = Object.entries(suite.departures).map(([warning, text]) => `\`${warning}\`: ${text}`);
-  const cells = [
-    `\`${suite.name}\``,
-    system,
-    suite.compares,
-    verdicts.length,
-    agreeing,
-    suite.listsMisses ? 'listed below' : departures.join('<br>'),
-  ];
-  return `| ${cells.map((cell) => (cell === '' ? 'none found' : cell)).join(' | ')} |`;
+function countsOf({ suite, verdicts }: Result): string {
+  const { cases = 0, differing = 0, isLowerBound = false } = unrecorded[suite.name] ?? {};
+  const agreeing = verdicts.filter(({ differences }) => differences.length === 0).length + cases - differing;
+  return `${verdicts.length + cases} | ${isLowerBound ? 'at most ' : ''}${agreeing} | ${verdicts.length}`;
+}
+
+const rowOf = (result: Result): string => `| \`${result.suite.name}\` | ${result.system} | ${countsOf(result)} |`;
+
+const comparedOf = ({ suite }: Result): string => `| \`${suite.name}\` | ${suite.compares} |`;
+
+function differencesOf({ suite }: Result): readonly string[] {
+  const warned = Object.entries(suite.departures).map(([warning, text]) => [text, `\`${warning}\``]);
+  const silent = (unrecorded[suite.name]?.differences ?? []).map((text) => [text, 'none']);
+  return [...warned, ...silent].map((cells) => `| \`${suite.name}\` | ${cells.join(' | ')} |`);
 }
 
 function summaryOf(results: readonly Result[], name: string): string {
@@ -24,44 +27,58 @@ function summaryOf(results: readonly Result[], name: string): string {
 
 export const fidelityPage = (results: readonly Result[]): string => `# Fidelity
 
-Each suite generates seeded cases, runs them on a real system and on Netsplit, and compares what a user would see. A protocol or a
-setting that the table does not name has not been compared in this way; [families.md](families.md) says what each model leaves out.
+This page says how far Netsplit agrees with real systems. Each suite generates cases, runs them on a real system and on Netsplit, and compares what a user would see.
+A protocol or a setting that is not named here has not been compared in this way; [Inside the families](families.md) says what each model leaves out.
 
-| Suite | System | Compared | Cases | Agree | Known departures, by the warning that a run gives |
-| --- | --- | --- | --- | --- | --- |
+## How well it agrees
+
+The table counts the cases that differ too. Of the recorded cases, \`workers/dev/conformance/fixtures/\` holds what the real system did, and \`npm run test:full\` replays them without any server.
+Of the others, only the counts are known, from the day on which they ran. The tables of times and errors further down cover the recorded cases.
+
+| Suite | System | Cases | Agree | Recorded |
+| --- | --- | --- | --- | --- |
 ${results.map(rowOf).join('\n')}
 
-The cases of the table are recorded in \`workers/dev/conformance/fixtures/\`, and \`npm run test:full\` replays them without any server. To try fresh ones:
+For \`tcp\`, the cases that are not recorded were counted as differing only if their run gave no warning.
+
+## Known differences
+
+Where the last column names a warning, a run that may be affected gives it. The misses of \`prediction\` are [listed below](#predictions-from-a-trace).
+
+| Suite | Difference | Warning |
+| --- | --- | --- |
+${results.flatMap(differencesOf).join('\n')}
+
+## What is compared
+
+| Suite | Compared, and within which tolerance |
+| --- | --- |
+${results.map(comparedOf).join('\n')}
+
+In \`rabbitmq\`, the error for a declaration that differs from the existing queue in several arguments may name any of them. All consumers but one leave before the broker is killed, because the order in which it closes channels varies.
+
+## Compare it yourself
 
 \`\`\`sh
-npm run conformance                             # 20 fresh cases of each suite
+npm run conformance                             # 20 new cases of each suite
 npm run conformance -- nginx --cases 100 --seed 1
 \`\`\`
 
 This needs Linux and root: it installs missing systems from Debian, or from conda-forge with \`micromamba\`, and starts and stops them on Unix sockets, on loopback or in network
 namespaces of its own. The exit status is 1 if a case differs and its run gives none of the warnings above.
 
-Run \`tcp\` on an idle machine: Linux's CUBIC reacts to the delays that other load causes. About one TCP case in 300 (3 of seeds 1 to 400 and 50001 to 50500) differs
-without a warning. After losses, the window may differ from Linux's by one segment, which can add a round trip. Without SACK, three duplicate ACKs for the first segment
-may not cause a fast retransmit on Linux.
-
-In \`rabbitmq\`, 2 of 100 fresh cases (seeds 70001 to 70100) differ without a warning: one in a queue's length after a crash, one in the order of a queue that gets dead letters.
-Where a declaration differs from the existing queue in several arguments, the error may name any of them. Before the broker is killed, all consumers but one leave, because the order in which it closes channels varies.
+Use an idle machine, because Linux's CUBIC and etcd's elections react to the delays that other load causes. On a busy one, run \`etcd\` with a raised priority (\`nice -n -10\`).
 
 ## etcd
 
 Each member runs in a network namespace, with an \`election-timeout\` of 2 or 3 s. Up to three faults strike at once: SIGKILL, SIGTERM, SIGSTOP, or a router that drops packets
-(one link or all links of a member, in one or both directions, or a partition). Elections are random, so a case agrees if etcd's outcome is among those of 24 seeds:
+(one link or all links of a member, in one or both directions, or a partition). A leader's SIGTERM is sent last. Elections are random, so a case agrees if etcd's outcome is among those of 24 seeds:
 
 - **Who serves** a write, a linearizable and a serializable read after 7 election timeouts, and whether all do after the repair: exactly.
 - **The term** of each member: exactly if it stays, and otherwise within 1.
 - **The time to a new leader**: from a quarter of an election timeout below the least of the seeds to half of one above the most, and two more for each split vote in etcd.
 
 ${summaryOf(results, 'etcd')}
-
-The recorded cases are fresh ones (seeds 7001 to 7050). Of 100 others (seeds 5001 to 5100), four differ without a warning. In two, the leader's handover overtook another fault; the suite
-sends that SIGTERM last. In one, etcd elected nobody in time in a partly connected cluster without PreVote. In one, two followers missed requests, perhaps because the machine was busy.
-On a busy machine, run this suite with a raised priority (\`nice -n -10\`), as these cases were.
 
 Set aside: the time of recovery and the terms after a repair, which depend on when TCP connects again; the latency of requests; changes of membership and snapshots; faults that follow each other.
 Debian and conda-forge have only etcd 3.4, so PreVote, the default since 3.5, is turned on by its flag. A case is run again if the machine takes over a quarter of an election timeout to make its cuts.
@@ -74,8 +91,6 @@ Netsplit runs with its defaults, and FRR is given the same timers. A case agrees
 does at one of 31 phases of its timers, within 2 s (RIP, whose updates come at random times: 10 s).
 
 ${summaryOf(results, 'convergence')}
-
-The recorded cases are fresh ones (seeds 1001 to 1080), run after the model and the tolerances were set.
 
 Set aside: differences below the tolerance, such as the time that FRR takes to compute and install a route; FRR's own timers (its BGP has no advertisement interval by default);
 areas, shared segments and policies; pauses, restarts and repairs; BFD and graceful restart, which Netsplit does not have.
@@ -93,10 +108,6 @@ killed, lose power, hang, answer 500 or are slow, and return; a quarter of the r
 - **Set aside:** cases whose result in Netsplit changes when times shift by up to 15 ms, which are drawn again; the checks of a \`disabled\` server; sticky sessions, slow start, connections
   that are kept alive, and more than one worker or thread. The suites run with real-time priority, and play a case again if the machine has delayed it.
 
-The recorded cases are seeds 1001 to 1100. Two more of those in \`haproxy\` (1028 and 1033) differed without a warning, and are not kept: after a check had timed out, HAProxy's
-later checks came about 50 ms late, and so on the other side of a fault. In \`nginx\`, all of 60 fresh cases agree (seeds 5001 to 5060). In \`haproxy\`, 99 of 100 do (7001 to
-7100); in the other one checks also came late, and there is no warning.
-
 Envoy is not run, because neither Debian nor conda-forge has it. \`like: envoy\` follows its documentation; [Balancers](balancers.md) lists the rules and what they leave out.
 
 ## Predictions from a trace
@@ -110,10 +121,10 @@ The real system and the model get the same Poisson arrivals at the other loads. 
 
 ${summaryOf(results, 'prediction')}
 
-The recorded cases are fresh ones (seeds 1011 to 1020), which were first compared after the fitting was finished; later changes of the fitting were checked against them. Each real figure is one run of 1,000 to 3,000 requests with random
+Changes to the fitting are checked against these ten systems, so a new system may be predicted less well. Each real figure is one run of 1,000 to 3,000 requests with random
 times of work, so it varies by chance too. Near saturation, an error of a few percent in a measured time becomes one of tens of percent in the delay. The real systems run with real-time priority.
-The largest miss (seed 1017) comes from an assumption: a service's workers are free during its calls, which its trace does not show, and the model holds them. Set \`blocking: false\` for such a service.
-In seed 1018 the model saturates 3% too early, and so has too long a tail at high loads.
+The largest miss comes from an assumption: a service's workers are free during its calls, which its trace does not show, and the model holds them. Set \`blocking: false\` for such a service.
+In the other system that misses, the model saturates 3% too early, and so has too long a tail at high loads.
 
 A model from a trace cannot know what the recorded load does not show:
 

@@ -1,0 +1,48 @@
+/** Cases that were compared with a real system and are in no fixture. docs/fidelity.md counts them, so none is dropped. */
+
+type Unrecorded = {
+  readonly cases: number;
+  readonly differing: number;
+  /** Only the cases that differed without a warning were counted. */
+  readonly isLowerBound?: true;
+  /** What differed without a warning. */
+  readonly differences: readonly string[];
+};
+
+export const unrecorded: { readonly [suite: string]: Unrecorded } = {
+  // Seeds 201 to 400, and 50001 to 50500.
+  tcp: {
+    cases: 700,
+    differing: 3,
+    isLowerBound: true,
+    differences: [
+      '3 cases: after losses, the window may differ from Linux’s by one segment, which can add a round trip. Without SACK, three duplicate ACKs for the first segment may not cause a fast retransmit on Linux',
+    ],
+  },
+  // Seeds 5001 to 5100.
+  etcd: {
+    cases: 100,
+    differing: 4,
+    differences: [
+      '2 cases: the handover of a leader that was stopped overtook another fault',
+      '1 case: etcd elected nobody in time in a partly connected cluster without PreVote',
+      '1 case: two followers missed requests, perhaps because the machine was busy',
+    ],
+  },
+  // Seeds 5001 to 5060.
+  nginx: { cases: 60, differing: 0, differences: [] },
+  // Seeds 1028, 1033, and 7001 to 7100.
+  haproxy: {
+    cases: 102,
+    differing: 3,
+    differences: [
+      '3 cases: HAProxy’s health checks came late. In two of them that was by about 50 ms after a check had timed out, and so on the other side of a fault',
+    ],
+  },
+  // Seeds 70001 to 70100.
+  rabbitmq: {
+    cases: 100,
+    differing: 2,
+    differences: ['1 case: the length of a queue after a crash', '1 case: the order in a queue that gets dead letters'],
+  },
+};
