@@ -90,7 +90,9 @@ export function openSocket(world: World, process: number, peer: number, id: numb
   return socket;
 }
 
-export function closeSocket(world: World, { process, peer }: Socket): void {
+/** The messages that the socket still had to send count as dropped. */
+export function closeSocket(world: World, { process, peer, unsent }: Socket): void {
+  if (unsent.size > 0) world.drops = { ...world.drops, connection: (world.drops['connection'] ?? 0) + unsent.size };
   const record = world.processes[process]!;
   record.sockets!.delete(peer);
   forgetTimer(world, record, timerName(world, peer));
@@ -134,10 +136,11 @@ function sendingSocket(world: World, { sender, destination, place }: Packet): So
 /**
  * Queues a lost message for retransmission. Does nothing if the lost packet is a connection reset, or a duplicate that
  * a link made.
+ * @returns whether the message is queued
  */
-export function noteLoss(world: World, packet: Packet): void {
+export function noteLoss(world: World, packet: Packet): boolean {
   const socket = packet.place!.number > 0 && packet.copy === 0 && sendingSocket(world, packet);
-  if (!socket) return;
+  if (!socket) return false;
   // This message would restart Linux's tail loss probe timer, as does every message sent within the congestion window.
   // So clear the socket's timer here; it is set again below.
   if (socket.tries === 0 && socket.unsent.size * SEGMENT < INITIAL_WINDOW && !isBlocked(socket, world.time)) {
@@ -147,6 +150,7 @@ export function noteLoss(world: World, packet: Packet): void {
     }
   }
   keepUnsent(world, socket, packet);
+  return true;
 }
 
 /**

@@ -193,7 +193,9 @@ export function silence(world: World, node: number, by: string): void {
 export function countDrop(world: World, packet: Packet, reason: DropReason): void {
   world.lastDropped = { event: world.event, packet };
   world.dropped++;
-  if (packet.place) noteLoss(world, packet);
+  const isQueued = packet.place && noteLoss(world, packet);
+  // A refused message is counted when the reset closes its socket.
+  if (isQueued && reason === 'connection') return;
   world.drops = { ...world.drops, [reason]: (world.drops[reason] ?? 0) + 1 };
 }
 
