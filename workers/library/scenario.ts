@@ -35,7 +35,8 @@ async function registryOf<State>(protocol: Runnable<State>): Promise<Registry> {
       ...(protocol.transport ? [protocol.transport] : []),
       ...(protocol.request ? [STORE] : []),
     ]);
-    return [...below, ownProtocolOf({ value: directRunner(protocol) }, null, below)];
+    const handlers = Object.values(protocol).filter((value) => typeof value === 'function');
+    return [...below, ownProtocolOf({ value: directRunner(protocol) }, null, below, handlers.join('\n'))];
   }
   const [own] = await catalog.protocols([protocol.builtin]);
   const below = await catalog.protocols([ROUTING, ...(own?.lowerLayers ? ['tcp', 'raft', 'gossip', 'mqtt'] : [])]);

@@ -135,8 +135,20 @@ describe('many events at one instant', () => {
   });
 });
 
+test.each(Object.entries(ways))(
+  '%s, a bug switch that is not declared is off, with a warning',
+  async (_way, fileOf) => {
+    const file = fileOf(ring.replace('start(self) {', "start(self) {\n    if (self.bug('misspelt')) return null;"));
+    const { status, out } = await say(['run', file, '--json']);
+    expect([status, JSON.parse(out).warnings]).toEqual([
+      0,
+      [{ code: 'code-unknown-bug', text: expect.stringContaining('“misspelt”') }],
+    ]);
+  },
+);
+
 test('a run that an error has halted does not say that nothing is violated', async () => {
-  const file = ways['as a module'](ring.replace('start(self) {', "start(self) {\n    self.bug('misspelt');"));
+  const file = ways['as a module'](ring.replace('start(self) {', 'start(self) {\n    self.random(0);'));
   const { status, out } = await say(['run', file]);
   expect(status).toBe(2);
   expect(out).toMatch(/^Halted by an error at 0 s/);

@@ -61,7 +61,6 @@ export type MistakeKind =
   | 'no-result'
   | 'drawing'
   | 'no-expire'
-  | 'unknown-bug'
   | 'reply'
   | 'chance'
   | 'clock'

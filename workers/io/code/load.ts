@@ -28,20 +28,14 @@ function nearestOrAll(word: string, known: readonly string[]): string {
   return nearest(word, known) ?? (known.join(', ') || '–');
 }
 
-/** @param bugs the declared bug switches */
-function errorOf(
-  { kind, what, line, stack }: Mistake,
-  within: string,
-  origin: Origin,
-  bugs: readonly string[],
-): InputError {
+function errorOf({ kind, what, line, stack }: Mistake, within: string, origin: Origin): InputError {
   // A wrong result is found when the function has returned, and the stack knows nothing of it.
   const found = kind === 'loop' && line > 0 ? undefined : placeIn(stack, origin);
   const named = ['no-result', 'unknown-key', 'definition'].includes(kind) ? what : within;
   const at = found?.[1] ?? (line || (origin?.keys.get(named)?.[0] ?? 0));
   const file = (origin?.file ?? found?.[0] ?? '').replace(/^.*[/\\]/, '');
   const key = Object.hasOwn(texts, `code.${kind}`) ? (`code.${kind}` as const) : 'code.error';
-  const meant = nearestOrAll(what, kind === 'unknown-bug' ? bugs : definitionKeys);
+  const meant = nearestOrAll(what, definitionKeys);
   return new InputError(key, {
     place: at > 0 ? `${file}:${at}` : within || file,
     line: at,
@@ -69,6 +63,14 @@ function warningsOf(scenario: Scenario, registry: Registry, origin: Origin): rea
   return isImpure(scenario, registry) ? [{ key: 'warning.code-impure', args: {} }, ...unportable] : unportable;
 }
 
+/** A switch that is not declared is always off, which hides a slip of the pen. */
+function undeclaredBugWarnings(code: string, declared: readonly string[]): readonly ProtocolWarning[] {
+  const read = new Set([...code.matchAll(/\.bug\(\s*(['"])([^'"\n]*)\1\s*\)/g)].map(([, , name]) => name!));
+  return [...read]
+    .filter((what) => !declared.includes(what))
+    .map((what) => ({ key: 'warning.code-unknown-bug', args: { what, declared: declared.join(', ') || '–' } }));
+}
+
 /** The algorithm comes last, and an example of its name is left out. */
 export const withOwn = (builtin: Registry, own: ProtocolEntry): Registry => [
   ...builtin.filter(({ protocol }) => protocol.name !== own.protocol.name),
@@ -78,11 +80,12 @@ export const withOwn = (builtin: Registry, own: ProtocolEntry): Registry => [
 /**
  * @param builtin the protocols beside which the algorithm runs; a name of theirs gets the prefix `my-`, but for an
  * example's, whose place the algorithm takes
+ * @param code the algorithm's text, as far as it is known
  * @throws InputError where the definition is wrong
  */
-export function ownProtocolOf(loaded: Result<Runner>, origin: Origin, builtin: Registry): ProtocolEntry {
+export function ownProtocolOf(loaded: Result<Runner>, origin: Origin, builtin: Registry, code: string): ProtocolEntry {
   const failed = (mistake: Pick<Mistake, 'kind' | 'what'>): InputError =>
-    errorOf({ line: 0, stack: '', ...mistake }, '', origin, []);
+    errorOf({ line: 0, stack: '', ...mistake }, '', origin);
   if ('mistake' in loaded) throw failed(loaded.mistake);
   const runner = loaded.value;
   const declared = runner.describe();
@@ -99,13 +102,16 @@ export function ownProtocolOf(loaded: Result<Runner>, origin: Origin, builtin: R
       ...description,
       name,
       runner,
-      errorOf: (mistake, within) => errorOf(mistake, within, origin, [...description.bugs.keys()]),
+      errorOf: (mistake, within) => errorOf(mistake, within, origin),
     }),
     code: {
       keys: Object.fromEntries(origin?.keys ?? []),
       scenario: { title: description.name, ...description.scenario },
     },
-    warnings: (scenario) => warningsOf(scenario, withOwn(builtin, entry), origin),
+    warnings: (scenario) => [
+      ...warningsOf(scenario, withOwn(builtin, entry), origin),
+      ...undeclaredBugWarnings(code, [...description.bugs.keys()]),
+    ],
   };
   return entry;
 }

@@ -42,7 +42,7 @@ async function loadAlgorithm(source: string, builtin: Registry): Promise<Protoco
   const runner = load
     ? await load(compiled)
     : await (await import('./sandboxed.ts')).sandboxedRunner(compiled, new Watchdog(source, file));
-  return ownProtocolOf(runner, compiled, builtin);
+  return ownProtocolOf(runner, compiled, builtin, compiled.body);
 }
 
 /** A run of code that was stopped ends at its first event, so that the editor can stand beside it. */

@@ -14,7 +14,6 @@ export const texts = {
   'code.drawing': '{place}: “{what}” must return an object; arrows has up to three keys, each with ids of nodes.',
   'code.no-result': '{place}: “{what}” returned nothing; a check returns true or false, and a metric a number.',
   'code.no-expire': '{place}: the timer {what} is set, but there is no handler expire(self, state, timer).',
-  'code.unknown-bug': '{place}: self.bug reads “{what}”, which is not declared under bugs; expected: {meant}.',
   'code.reply':
     '{place}: write self.reply(request, { ok, value }), self.redirect(request, node) or self.apply(store, request), with the request as a client has sent it.',
   'code.no-request': '{name} needs an algorithm with the handler request(self, state, request).',
@@ -50,6 +49,8 @@ export const texts = {
     'The scenario names the file {file}, which is read only where the command line runs or shows this scenario; open that file itself, or write its source under code.',
   'warning.code-impure':
     'The algorithm does something else when the same run is repeated: it keeps a variable outside its state. Stepping back, hunting and links will not show the same run.',
+  'warning.code-unknown-bug':
+    'self.bug reads “{what}”, which is not declared under bugs, and so is always off. Declared: {declared}.',
   'warning.code-unportable':
     'Line {line} calls {what}, whose result differs between JavaScript engines: a module and the sandbox may give different digests.',
   'node.recorded': 'This run was recorded from real processes: it can be stepped through, but not changed or branched.',
@@ -129,6 +130,8 @@ export const texts = {
   'scenario.not-end': '{path} is {found}, which is not an end of the link {link}.',
   'warning.protocols-changed':
     'These protocols have changed since the recording, so the run may differ from it: {protocols}.',
+  'warning.network-changed':
+    'The network has changed since Netsplit 0.3.0, which may be why this run differs from its recording: packets that a node sends after a restart now overtake one of its delayed packets. To keep the old order, delay them too.',
   'warning.second-run-ignored': 'The recording holds two runs side by side; only the first is run.',
   'replay.gone': 'The recorded violation of {invariant} (at {seconds} s) no longer happens.',
   'replay.again': 'The recorded violation of {invariant} still happens, at event {event} ({seconds} s).',

@@ -12,7 +12,6 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'code.drawing': '{place}：“{what}”应返回一个对象；arrows 最多有三个键，值是节点的 id。',
   'code.no-result': '{place}：“{what}”没有返回值；检查应返回 true 或 false，指标应返回数字。',
   'code.no-expire': '{place}：设置了定时器 {what}，却没有写 expire(self, state, timer) 处理函数。',
-  'code.unknown-bug': '{place}：self.bug 读取的“{what}”没有在 bugs 里声明；应为：{meant}。',
   'code.reply':
     '{place}：应写成 self.reply(request, { ok, value })、self.redirect(request, node) 或 self.apply(store, request)，其中 request 是客户端发来的那个请求。',
   'code.no-request': '{name} 需要算法带有处理函数 request(self, state, request)。',
@@ -43,6 +42,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
     '场景引用了文件 {file}，只有在命令行里直接运行的场景才能这样做；请直接打开那个文件，或把源代码写在 code 下面。',
   'warning.code-impure':
     '同一次运行重复一遍，算法的行为却变了：它在状态之外保存了变量。后退、查找缺陷和分享链接都无法重现同一次运行。',
+  'warning.code-unknown-bug': 'self.bug 读取的“{what}”没有在 bugs 里声明，所以总是关闭。已声明：{declared}。',
   'warning.code-unportable':
     '第 {line} 行调用了 {what}，它的结果因 JavaScript 引擎而异：作为模块运行和在沙箱里运行，摘要可能不同。',
   'node.recorded': '这次运行录自真实进程：可以逐步查看，但不能修改或分支。',
@@ -115,6 +115,8 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'scenario.not-running': '{path}：{process} 不在 {node} 上运行。',
   'scenario.not-end': '{path} 是 {found}，它不是链路 {link} 的端点。',
   'warning.protocols-changed': '录制之后，{protocols} 有了改动，运行结果可能与录像不同。',
+  'warning.network-changed':
+    'Netsplit 0.3.0 之后网络有了改动，这次运行可能因此与录像不同：节点重启后发出的数据包，现在会超过它先前被延迟的数据包。要保持原来的顺序，请把这些数据包也延迟。',
   'warning.second-run-ignored': '录像里有两次并排的运行，这里只运行第一次。',
   'replay.gone': '录像中对 {invariant} 的违反（{seconds} s）已不再出现。',
   'replay.again': '录像中对 {invariant} 的违反仍然出现，位于事件 {event}（{seconds} s）。',

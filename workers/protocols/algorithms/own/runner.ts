@@ -152,8 +152,7 @@ function applyRequest(store: Store, request: ClientRequest): ReturnType<Self['ap
   return { store: { values: written, sessions: { ...sessions, [client]: { sequence, answer } } }, answer };
 }
 
-/** @param bugs the declared switches */
-function selfOf({ input, known, random }: Call, bugs: object, trace: Trace, doings: Doings): Self {
+function selfOf({ input, known, random }: Call, trace: Trace, doings: Doings): Self {
   const { actions } = doings;
   const readClock = (time: number): number => {
     doings.readsClock = true;
@@ -177,10 +176,7 @@ function selfOf({ input, known, random }: Call, bugs: object, trace: Trace, doin
     },
     links: known.links,
     config: known.config,
-    bug(name) {
-      if (!Object.hasOwn(bugs, name)) throw new MistakeError('unknown-bug', name);
-      return input.bugs.includes(name);
-    },
+    bug: (name) => input.bugs.includes(name),
     random(below) {
       if (!Number.isSafeInteger(below) || below < 1) throw new MistakeError('random', String(below));
       return random(below);
@@ -245,7 +241,7 @@ export function createRunner<State, Message, Request>(
       ),
     handle(input, known, random) {
       const doings: Doings = { actions: [], readsClock: false };
-      const self = selfOf({ input, known, random }, definition.bugs ?? {}, trace, doings);
+      const self = selfOf({ input, known, random }, trace, doings);
       return attempt(() => {
         const { handler, args } = input;
         // Whatever a handler is given is frozen, so that a change fails at its line.
