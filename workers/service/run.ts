@@ -3,7 +3,7 @@ import type { BranchEdit, BranchId, BranchInfo, Recorded, Recording, RunFacts, R
 import { drawn } from '../io/scenarios/drawn.ts';
 import type { Rerun } from '../io/scenarios/rerun.ts';
 import { InputError } from '../io/text/input-error.ts';
-import { changedProtocols, violationFindings, type Finding } from '../io/recordings/replay-report.ts';
+import { changedProtocols, networkFindings, violationFindings, type Finding } from '../io/recordings/replay-report.ts';
 import { warningsOf } from '../io/scenarios/warnings.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../core/tape/keyframes.ts';
 import { interventionsAfterEdit, Tape, type Steps } from '../core/tape/tape.ts';
@@ -219,7 +219,10 @@ export class Run {
     yield* this.ahead(branch);
     // Computing stopped early, at the limit on events, so the violations may still happen later: report nothing.
     if (tape.nextTime !== null && tape.nextTime <= branch.wanted) return [];
-    return violationFindings(this.#recorded.violations, tape.head.world.violations, isSameTape);
+    return [
+      ...networkFindings(tape.setup.interventions, isSameTape),
+      ...violationFindings(this.#recorded.violations, tape.head.world.violations, isSameTape),
+    ];
   }
 
   /** Computes a branch's events up to the time `branch.wanted`, but at most `EVENTS_AHEAD_MAX` of them. */

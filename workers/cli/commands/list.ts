@@ -32,7 +32,7 @@ export async function list({ json, search }: ListOptions, terminal: Terminal, ca
 }
 
 async function rowsOf(catalog: Catalog, search: string | undefined): Promise<readonly Row[]> {
-  const { bugsOf } = await import('../../io/scenarios/scenario.ts');
+  const { listBugs } = await import('../../io/scenarios/settings.ts');
   const { searchOf } = await import('../../io/scenarios/search.ts');
   const registry = await catalog.registry();
   const scenarios =
@@ -42,7 +42,7 @@ async function rowsOf(catalog: Catalog, search: string | undefined): Promise<rea
     family: scenario.family,
     title: scenario.text.en.title,
     protocols: [...new Set(scenario.processes.map((spec) => spec.protocol))],
-    bugs: bugsOf(scenario, registry),
+    bugs: listBugs(scenario, registry),
   }));
 }
 

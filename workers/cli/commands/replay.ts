@@ -3,12 +3,17 @@ import { filled, InputError } from '../../io/text/input-error.ts';
 import { recordedScenario } from '../../io/recordings/recording.ts';
 import {
   changedProtocols,
+  meetsNetworkChange,
+  networkFindings,
   scenarioFindings,
   violationFindings,
   type Finding,
 } from '../../io/recordings/replay-report.ts';
 import { texts as english } from '../../io/text/text.en.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import type { Warning } from '../../io/scenarios/warnings.ts';
 import { digestOf, interventionsOf, kernelOf, run } from './execution.ts';
 import { findRecording } from '../system/input.ts';
 import { explanations, violationsText } from './run-summary.ts';
@@ -39,18 +44,36 @@ function runOn(kernel: Kernel, { violations: recorded = [] }: Recording, termina
   }
 }
 
+function replayEvents(recording: Recording, scenario: Scenario, registry: Registry, terminal: Terminal) {
+  const kernel = kernelOf(scenario, interventionsOf(scenario, []), registry);
+  const digest = digestOf(kernel, { until: Infinity, events: recording.events, atQuiescence: false }, terminal);
+  // A run that was kept while it was worked on has no digest: then there is nothing to compare.
+  const same = recording.digest === undefined || digest === recording.digest;
+  return { kernel, digest, same };
+}
+
+/** A recording does not say which network it had, so its events are compared where that matters. */
+export function networkWarnings(recording: Recording, registry: Registry, terminal: Terminal): Warning[] {
+  const scenario = recordedScenario(recording, registry);
+  if (!meetsNetworkChange(scenario.interventions)) return [];
+  return networkFindings(scenario.interventions, replayEvents(recording, scenario, registry, terminal).same);
+}
+
 async function replayed(recording: Recording, terminal: Terminal, catalog: Catalog) {
   const registry = await registryFor(recording, catalog);
   const scenario = recordedScenario(recording, registry);
-  const kernel = kernelOf(scenario, interventionsOf(scenario, []), registry);
-  const digest = digestOf(kernel, { until: Infinity, events: recording.events, atQuiescence: false }, terminal);
+  const { kernel, digest, same } = replayEvents(recording, scenario, registry, terminal);
   const events = kernel.world.event;
-  // A run that was kept while it was worked on has no digest: then there is nothing to compare.
-  const same = recording.digest === undefined || digest === recording.digest;
+  const ofNetwork = networkFindings(scenario.interventions, same);
   const stops = runOn(kernel, recording, terminal);
   const { violations } = kernel.world;
   const ofScenario = await scenarioFindings(scenario, catalog);
-  const findings = [...violationFindings(recording.violations, violations, same), ...stops, ...ofScenario];
+  const findings = [
+    ...ofNetwork,
+    ...violationFindings(recording.violations, violations, same),
+    ...stops,
+    ...ofScenario,
+  ];
   if (recording.beside) findings.push({ key: 'warning.second-run-ignored', args: {} });
   const result = {
     scenario: scenario.id,
@@ -59,7 +82,7 @@ async function replayed(recording: Recording, terminal: Terminal, catalog: Catal
     same,
     digest,
     recorded: recording.digest ?? null,
-    changed: changedProtocols(recording.behaviours, registry),
+    changed: [...changedProtocols(recording.behaviours, registry), ...ofNetwork.map(() => 'network')],
     scenarioChanged: ofScenario.length > 0,
     violations,
     recordedViolations: recording.violations ?? null,

@@ -11,6 +11,7 @@ import { measuredAt, nextEventBy, summaryOf, usualEnd, type End } from '../../an
 import { duration, findRun, inputsOf, readFile, wholeNumber } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
 import { checkOutputs, writeFile } from '../system/output.ts';
+import { networkWarnings } from './replay.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
@@ -129,7 +130,9 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   const interventions = interventionsOf(scenario, addedInterventions(options.with, scenario, registry));
   // So many events may fit where the whole run does not.
   if (end.events === Infinity) checkHeap({ ...scenario, interventions }, registry, end.until);
-  const ofRecording = recording ? recordingWarnings(recording, registry) : [];
+  const ofRecording = recording
+    ? [...recordingWarnings(recording, registry), ...networkWarnings(recording, registry, terminal)]
+    : [];
   const warnings = warn(
     [...ofOptions, ...ofRecording, ...warningsOf({ ...scenario, interventions }, registry)],
     terminal,

@@ -3,7 +3,7 @@ import type { Family } from '../../core/model/presentation/family.ts';
 import type { Parameter, Scenario } from '../../core/model/scenario.ts';
 import { writeDuration } from '../../core/model/time.ts';
 import type { Json } from '../../core/util/json.ts';
-import { bugsOf } from '../../io/scenarios/scenario.ts';
+import { listBugs } from '../../io/scenarios/settings.ts';
 import { families, registry } from '../../protocols/registry.ts';
 import { cell, tableOf } from './markdown.ts';
 
@@ -126,9 +126,9 @@ function settingsTable(scenarios: readonly Scenario[], meaningOf: (parameter: Pa
 
 /** The bug switches of several scenarios, each with those to which it applies. */
 function bugsTable(scenarios: readonly Scenario[]): string {
-  const bugs = [...new Set(scenarios.flatMap((scenario) => bugsOf(scenario, registry)))];
+  const bugs = [...new Set(scenarios.flatMap((scenario) => listBugs(scenario, registry)))];
   const where = (bug: string): string => {
-    const those = scenarios.filter((scenario) => bugsOf(scenario, registry).includes(bug));
+    const those = scenarios.filter((scenario) => listBugs(scenario, registry).includes(bug));
     return those.length === scenarios.length ? 'all' : those.map(({ id }) => `\`${id}\``).join(', ');
   };
   return tableOf(

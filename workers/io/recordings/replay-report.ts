@@ -1,6 +1,7 @@
 /** What has changed since a run was recorded, for the page and the command line alike. */
 import type { Problem, Recording } from '../../core/contract/types.ts';
 import { firstViolations, type Violation, type ViolationPlace } from '../../core/model/invariant.ts';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
@@ -15,6 +16,23 @@ export type Finding = Problem & { readonly key: ProblemKey };
 export function changedProtocols(behaviours: Recording['behaviours'], registry: Registry): string[] {
   const now = new Map(registry.map(({ protocol }) => [protocol.name, protocol.behaviour]));
   return Object.entries(behaviours).flatMap(([name, behaviour]) => (now.get(name) === behaviour ? [] : [name]));
+}
+
+/**
+ * Whether a run may meet the one change of the network itself. Up to 0.3.0, the packets that a node sent after a restart
+ * waited behind one that had been delayed before.
+ */
+export function meetsNetworkChange(interventions: readonly AddressedIntervention[]): boolean {
+  const kinds = new Set(interventions.map((intervention) => intervention.do.kind));
+  return kinds.has('restart') && (kinds.has('delay') || kinds.has('hold'));
+}
+
+/** The reason for other events, where that change may be it. */
+export function networkFindings(
+  interventions: readonly AddressedIntervention[],
+  isSameTape: boolean,
+): (Finding & Warning)[] {
+  return !isSameTape && meetsNetworkChange(interventions) ? [{ key: 'warning.network-changed', args: {} }] : [];
 }
 
 /** What whoever runs a recording as a scenario should know. */

@@ -15,6 +15,7 @@ import { nearest } from '../text/nearest.ts';
 import { checkParameterValue } from './parameter.ts';
 import { bugsOf } from './scenario.ts';
 import { expansionOf, ratesAtLoad, withSourceSettings } from './short/source.ts';
+import { listTransportBugs } from './short/transport.ts';
 
 /** What a person may lay over a scenario before it runs. */
 export type Overrides = {
@@ -156,9 +157,19 @@ function openingOf({ opening }: Scenario, parameter: Parameter, value: Json): Sc
   return moved && typeof value === 'string' ? { ...opening, select: value } : opening;
 }
 
+/** The bug switches that can be turned on: those of the scenario's protocols, and those that bring TCP into a system. */
+export function listBugs(scenario: Scenario, registry: Registry): readonly string[] {
+  return [...new Set([...listTransportBugs(scenario.source?.document ?? {}, registry), ...bugsOf(scenario, registry)])];
+}
+
 function withBug(scenario: Scenario, name: string, registry: Registry): Scenario {
-  const known = bugsOf(scenario, registry);
-  if (known.includes(name)) return { ...scenario, bugs: [...scenario.bugs.filter((bug) => bug !== name), name] };
+  const known = listBugs(scenario, registry);
+  if (known.includes(name)) {
+    const isOwn = bugsOf(scenario, registry).includes(name);
+    const fit = isOwn ? scenario : withSourceSettings(scenario, { transport: 'tcp' }, registry);
+    if (!fit) throw new InputError('settings.bug', { name: shown(name), known: bugsOf(scenario, registry) });
+    return { ...fit, bugs: [...scenario.bugs.filter((bug) => bug !== name), name] };
+  }
   const meant = nearest(name, known);
   if (meant !== null) throw new InputError('settings.bug-nearest', { name: shown(name), nearest: meant });
   if (known.length === 0) throw new InputError('settings.bug-none', { name: shown(name) });

@@ -178,3 +178,8 @@ until: 20s`).headline;
     expect(error(figures('10ms', 'hedge: 10ms', 2).delayMeanMs, 10 * (1 - Math.exp(-1) / 2))).toBeLessThan(0.02);
   });
 });
+
+test('a step that a kind of part cannot take is refused in plain words', () => {
+  const file = 'parts: { db: { is: database, steps: [{ call: chat }] }, chat: service }';
+  expect(() => runYaml(file)).toThrow('a database calls nothing');
+});

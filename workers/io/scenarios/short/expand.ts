@@ -23,6 +23,7 @@ import { isList, itemsOf, objectOf, omitted, picked, Reader, ShortFormError, typ
 import { entriesOfRun, readRun, runnablesOf, type Running } from './run.ts';
 import { recordedKey, recordedWarnings } from './recorded.ts';
 import { readSuggestion } from './suggestion.ts';
+import { transportOf } from './transport.ts';
 import { readSettings } from './values.ts';
 import { laidOut } from './layout.ts';
 import { partParameters, readPartRegions, readParts, type System } from './parts.ts';
@@ -150,8 +151,7 @@ function mentionedNodes(document: JsonObject, registry: Registry): readonly stri
 /** Fills `names` from `parts`, `nodes` and `regions`, or else from what the document mentions. */
 function readNames(reader: Reader, document: JsonObject, names: Names, registry: Registry): System | undefined {
   const { parts, nodes, regions } = document;
-  const transport = document['transport'] === 'tcp' ? 'tcp' : 'messages';
-  const system = parts === undefined ? undefined : readParts(reader, parts, names, transport);
+  const system = parts === undefined ? undefined : readParts(reader, parts, names, transportOf(document, registry));
   readNodes(reader, nodes, names);
   readPartRegions(reader, document, names);
   const isListed = nodes !== undefined || parts !== undefined;
@@ -227,6 +227,12 @@ function warningsOf(
     ...(isObject(links) && 'between' in links && hasOneRegion
       ? [{ key: 'warning.one-region', args: {} } as const]
       : []),
+    ...parts
+      .filter(({ settings }) => hasOneRegion && settings['preferLocal'] === true)
+      .map(
+        ({ name: part }) =>
+          ({ key: 'warning.parts-setting', args: { part, name: 'preferLocal', needs: 'region' } }) as const,
+      ),
     ...(endOfLoad(parts) > horizon
       ? [
           {
@@ -378,7 +384,12 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const known = namesOf(draft, draft.interventions, registry);
   for (const [{ do: action }, path] of events) reader.attempt(path, (name) => checkIntervention(action, known, name));
   const isTest = runsMaelstrom(document);
-  const all = [...(isTest ? [] : running.warnings), ...warnings, ...warningsOf(document, names, draft, parts)];
+  const all = [
+    ...(isTest ? [] : running.warnings),
+    ...warnings,
+    ...(context.parts?.warnings ?? []),
+    ...warningsOf(document, names, draft, parts),
+  ];
   const scenario = isTest ? completedTest(draft) : draft;
   const { warnings: unfit, ...suggested } = readSuggestion(document['suggestion'], draft, context);
   const whole = { ...scenario, ...bugsAndExpectations, ...suggested };

@@ -1,24 +1,39 @@
 /** Follows the settings of the parts through the events that change them. */
-import type { Registry } from '../../../core/model/protocol.ts';
+import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { compose } from '../../../protocols/systems/parts/compose.ts';
+import { ineffective } from '../../../protocols/systems/parts/ineffective.ts';
 import { callersOf, instancesOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { readPart, type System } from './parts.ts';
-import { isList, objectOf, omitted, type Path, type Reader } from './reader.ts';
+import { isList, objectOf, omitted, picked, type Path, type Reader } from './reader.ts';
+import { hasSteps, STEP_SETTINGS, withPartSetting } from './step-settings.ts';
 
 /** Objects that hold several settings. Percentiles, a histogram and a mix of calls are one value each. */
 const NESTED = ['count', 'endpoints'];
 
-/** A part as it is written, with other settings. What a nested setting does not name stays. */
-function withSettings(part: Json | undefined, set: JsonObject): JsonObject {
-  const before = typeof part === 'string' ? { is: part } : objectOf(part);
-  const merged = NESTED.flatMap((key) =>
+/** Settings over earlier ones. What a nested setting does not name stays. */
+function merged(before: JsonObject, set: JsonObject): JsonObject {
+  const nested = NESTED.flatMap((key) =>
     isObject(set[key]) ? [[key, { ...objectOf(before[key]), ...set[key] }]] : [],
   );
-  return { ...before, ...set, ...Object.fromEntries(merged) };
+  return { ...before, ...set, ...Object.fromEntries(nested) };
+}
+
+/** A part as it is written, with other settings. */
+function withSettings(part: Json | undefined, set: JsonObject): JsonObject {
+  const before = typeof part === 'string' ? { is: part } : objectOf(part);
+  const ofSteps = hasSteps(before) ? Object.entries(picked(set, STEP_SETTINGS)) : [];
+  const others = merged(
+    before,
+    omitted(
+      set,
+      ofSteps.map(([key]) => key),
+    ),
+  );
+  return ofSteps.reduce((changed, [key, value]) => withPartSetting(changed, key, value), others);
 }
 
 export class PartChanges {
@@ -27,6 +42,7 @@ export class PartChanges {
   /** What has been set for single instances. */
   readonly #own = new Map<NodeId, JsonObject>();
   readonly #draining = new Set<NodeId>();
+  readonly #warnings = new Map<string, ProtocolWarning>();
   readonly #system: System;
   readonly #registry: Registry;
 
@@ -39,6 +55,11 @@ export class PartChanges {
 
   get names(): readonly string[] {
     return this.#parts.map(({ name }) => name);
+  }
+
+  /** Of the settings that events have given, those that change nothing. */
+  get warnings(): readonly ProtocolWarning[] {
+    return [...this.#warnings.values()];
   }
 
   /** The part of this name, or of which this is an instance. */
@@ -66,6 +87,10 @@ export class PartChanges {
     const part = this.find(name)!;
     const set = reader.object(written, path);
     const before = this.#written.get(part.name);
+    const errors = reader.findings.length;
+    // A value is judged before it is spread over the steps.
+    if (hasSteps(objectOf(before))) readPart(reader, name, { is: part.is, ...picked(set, STEP_SETTINGS) }, [], path);
+    if (reader.findings.length > errors || !reader.attempt(path, () => withSettings(before, set))) return [];
     const between = (from: JsonObject, to: JsonObject) =>
       this.#between(reader, part, [from, to], Object.keys(set), path);
     const ofInstance = (node: NodeId, base: Json | undefined, from: JsonObject, to: JsonObject) => {
@@ -78,7 +103,7 @@ export class PartChanges {
     };
     if (name !== part.name) {
       const own = this.#own.get(name) ?? {};
-      return ofInstance(name, before, own, withSettings(own, set));
+      return ofInstance(name, before, own, merged(own, set));
     }
     const after = withSettings(before, set);
     const whole = between(withSettings(before, {}), after);
@@ -104,9 +129,17 @@ export class PartChanges {
     const isFixed = keys.includes('is') || keys.includes('region');
     const changes =
       isFixed || 'problems' in from! || 'problems' in to! ? null : this.#compare(from!.processes, to!.processes);
+    if (changes) this.#noteIneffective(after!, part.name, keys);
     return changes
       ? { changes, parts: after! }
       : reader.report(path, 'settings.fixed', { name: `${part.name}.${keys.join(', ')}` });
+  }
+
+  #noteIneffective(parts: readonly Part[], part: string, keys: readonly string[]): void {
+    for (const [name, needs] of ineffective(parts, parts[this.names.indexOf(part)]!)) {
+      if (keys.includes(name))
+        this.#warnings.set(`${part}.${name}`, { key: 'warning.parts-setting', args: { part, name, needs } });
+    }
   }
 
   /** @returns null where the processes differ in what cannot change during a run */

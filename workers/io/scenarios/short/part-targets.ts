@@ -3,7 +3,8 @@ import { defaultsOf, type Setting, type Settings } from '../../../core/model/set
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { autoscalingSettings, callOptions, kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 import { rateRange, shareOfPercentile, workRange } from './part-values.ts';
-import { isList, objectOf, omitted } from './reader.ts';
+import { isList, objectOf } from './reader.ts';
+import { hasSteps, meanWorkOfSteps } from './step-settings.ts';
 
 /** A value inside a part as it is written. `path` leads to it, and `name` is what follows the part's name. */
 export type PartValue = { readonly name: string; readonly path: readonly (string | number)[]; readonly shape: Setting };
@@ -58,9 +59,9 @@ export function listPartValues(part: JsonObject): readonly PartValue[] {
   const { work, count, endpoints, steps } = part;
   const { target } = objectOf(count);
   const rate = typeof target === 'string' && target.includes('/') && { target: { ...rateRange, default: 1 } };
-  const replaced = endpoints || steps ? ['work', 'parallel', 'callShares'] : [];
+  const ofSteps = hasSteps(part) && { work: { ...workRange, default: meanWorkOfSteps(part) } };
   return [
-    ...listSettings(is ? partKinds[is].settings : {}, part).filter(({ name }) => !replaced.includes(name)),
+    ...listSettings({ ...(is && partKinds[is].settings), ...ofSteps }, part),
     ...listPercentiles(work),
     ...(isObject(count) ? inside('count', ['count'], listSettings({ ...autoscalingSettings, ...rate })) : []),
     ...inside('steps', ['steps'], listStepValues(steps)),
@@ -75,8 +76,7 @@ export function withPartValue(written: Json | undefined, [key, ...rest]: PartVal
   if (key === undefined) return value;
   if (isList(written)) return written.with(Number(key), withPartValue(written[Number(key)], rest, value));
   const object = typeof written === 'string' ? { call: written } : objectOf(written);
-  // A rate takes the place of a log.
-  return { ...(key === 'rate' ? omitted(object, ['trace']) : object), [key]: withPartValue(object[key], rest, value) };
+  return { ...object, [key]: withPartValue(object[key], rest, value) };
 }
 
 export function readPartValue(written: Json | undefined, [key, ...rest]: PartValue['path']): Json | undefined {

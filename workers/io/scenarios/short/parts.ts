@@ -147,10 +147,11 @@ export function readPartRegions(reader: Reader, document: JsonObject, names: Nam
 }
 
 export function partParameters({ parts, written }: System): readonly Parameter[] {
-  return parts.flatMap(({ name: part, is, settings: given }) => {
+  return parts.flatMap(({ name: part, is, settings: given, endpoints }) => {
     const { settings } = partKinds[is];
     const defaults = defaultsOf(settings, given);
     return Object.keys(settings).flatMap((key, at): Parameter[] => {
+      if (endpoints && key === 'work') return [];
       const isStructured =
         typeof objectOf(written[part])[key] === 'object' && !('list' in settings[key]!) && key !== 'trace';
       const range = (at < OFFERED || key in given || key === 'trace') && !isStructured && rangeOfSetting(settings, key);

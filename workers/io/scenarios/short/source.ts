@@ -15,6 +15,7 @@ import { linksObject, linkValues, SHAPES } from './links.ts';
 import { listPartValues, readPartValue, withPartValue, type PartValue } from './part-targets.ts';
 import { itemsOf, objectOf, omitted, Reader } from './reader.ts';
 import { entriesOfRun, isExact, runnablesOf } from './run.ts';
+import { withPartSetting } from './step-settings.ts';
 import { readValue, writtenValue } from './values.ts';
 import { rangeOfSetting } from '../../../core/model/parameter.ts';
 import { generalParameters } from '../general-settings.ts';
@@ -107,8 +108,12 @@ function partTargets(document: JsonObject): [string, Target][] {
     const written = objectOf(within['parts'])[name];
     return typeof written === 'string' ? { is: written } : objectOf(written);
   };
-  const withinPart = (before: JsonObject, name: string, path: PartValue['path'], value: Json): JsonObject =>
-    withValue(before, ['parts', name], withPartValue(partIn(before, name), path, value));
+  const withinPart = (before: JsonObject, name: string, path: PartValue['path'], value: Json): JsonObject => {
+    const part = partIn(before, name);
+    const changed =
+      path.length === 1 ? withPartSetting(part, String(path[0]), value) : withPartValue(part, path, value);
+    return withValue(before, ['parts', name], changed);
+  };
   const names = Object.keys(objectOf(document['parts']));
   const clients = names.filter((name) => partIn(document, name)['is'] === 'clients');
   const own = names.flatMap((name) =>

@@ -58,5 +58,13 @@ export function inferBalancer(visits: readonly Visit[]): JsonObject | null {
   if (count < 2 || !areEnough(requests)) return null;
   const other = isLeastConnections(requests) ? 'least-connections' : 'random';
   const policy = isRoundRobin(requests, count) ? 'round-robin' : other;
-  return { is: 'balancer', policy, retries: 1, retryOn: ['refused', 'reset'], retryAt: 'untried', retryBudget: 0 };
+  return {
+    is: 'balancer',
+    policy,
+    retries: 1,
+    retryOn: ['refused', 'reset'],
+    retryAt: 'untried',
+    retryBudget: 0,
+    retriesMax: 0,
+  };
 }

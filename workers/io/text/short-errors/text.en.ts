@@ -3,7 +3,7 @@
 export const texts = {
   'parts.name': 'The name {part} has one of / # + *, which topics and arrows use; choose another.',
   'parts.unknown': '{part} names {name}, which is no part; the parts are {known}.',
-  'parts.no-arrow': '{part} is a {kind}, and a {kind} {arrow} nothing.',
+  'parts.no-arrow': '{part} cannot have this step: a {kind} {arrow} nothing.',
   'parts.arrow': '{part} cannot have “{arrow}: {name}”, because {name} is of the kind {kind}; possible kinds: {kinds}.',
   'parts.no-topic':
     '{part} names {text}; a part is expected, PART/TOPIC for a broker, or PART/ENDPOINT for a part with endpoints.',

@@ -1,4 +1,4 @@
-/** Warnings about the known differences between a balancer and the real program that `like` names. */
+/** Warnings where a balancer differs from the real program that `like` names, or from an earlier release. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { configsOf } from '../../shared/scenarios/configs.ts';
@@ -17,7 +17,22 @@ function mayReorderQueue(config: BalancerConfig): boolean {
   return like === 'haproxy' && hasLimits(config) && (losesPlace || backups.length > 0);
 }
 
+/** `retryBudget: 0` used to allow three retries at once. A program's defaults and `retriesMax` leave no doubt. */
+function budgetWarnings({ processes }: Scenario, protocol: string): readonly ProtocolWarning[] {
+  return processes.flatMap(({ protocol: name, config }) => {
+    const { retryBudget, attempts = 1, balancers = [], like = 'generic' } = config;
+    const isOpen = retryBudget === 0 && attempts !== 1 && like === 'generic' && !('retriesMax' in config);
+    const node = config['part'] ?? [balancers].flat()[0] ?? name;
+    return name === protocol && isOpen
+      ? [{ key: 'warning.no-retry-budget', args: { node: String(node) } } as const]
+      : [];
+  });
+}
+
 export function departureWarnings(scenario: Scenario, protocol: string): readonly ProtocolWarning[] {
   const differs = [...configsOf(scenario, protocol, balancerSettings).values()].some(mayReorderQueue);
-  return differs ? [{ key: 'warning.haproxy-queue', args: {} }] : [];
+  return [
+    ...(differs ? [{ key: 'warning.haproxy-queue', args: {} } as const] : []),
+    ...budgetWarnings(scenario, protocol),
+  ];
 }

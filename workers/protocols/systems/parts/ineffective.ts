@@ -57,6 +57,12 @@ function calleeRules(parts: readonly Part[], part: Part): readonly Rule[] {
   return [[['deadlines'], `${caller.name}.timeout`, getsDeadline(parts, part)]];
 }
 
+/** Whether any time of work is a mean, and not measured. */
+function hasMeanWork({ settings, endpoints }: Part): boolean {
+  const works = endpoints?.flatMap(({ steps }) => steps.flatMap((step) => ('work' in step ? [step.work] : [])));
+  return (works ?? [settings]).some((work) => !('percentiles' in work));
+}
+
 function commonRules(parts: readonly Part[], part: Part): readonly Rule[] {
   const hasCalls = (part.calls ?? []).length > 0;
   const hasShape = ['log-normal', 'pareto'].some((name) => name === settingOf(part, 'distribution'));
@@ -64,11 +70,12 @@ function commonRules(parts: readonly Part[], part: Part): readonly Rule[] {
   const isAside = parts.flatMap(listCalls).some(({ to, otherwise }) => to === part.name && otherwise);
   const isOpenLoop = !(numberOf(part, 'users') > 0);
   return [
-    [['timeout', 'retries', 'breaker', 'parallel', 'async', 'blocking', 'hedge'], 'calls', hasCalls],
+    [['timeout', 'retries', 'breaker', 'parallel', 'async', 'blocking', 'hedge', 'preferLocal'], 'calls', hasCalls],
+    [['parallel', 'callShares'], 'calls: [A, B]', !part.endpoints],
     [['coalescing'], 'calls', hasCalls || isAside],
     [['pool'], 'calls: DATABASE', endsOf(parts, part, 'calls').some(({ is }) => is === 'database')],
     [['poolMin', 'poolTimeout'], 'pool', hasPool],
-    [['distribution', 'shape'], 'work: 10ms', !('percentiles' in part.settings)],
+    [['distribution', 'shape'], 'work: 10ms', hasMeanWork(part)],
     [['rate', 'arrivals'], 'trace: []', !isOpenLoop || [part.settings['trace'] ?? []].flat().length === 0],
     [['blocking'], 'async: false', settingOf(part, 'async') !== true],
     [['backOff', 'retryBudget'], 'retries', numberOf(part, 'retries') > 0],

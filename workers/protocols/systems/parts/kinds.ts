@@ -45,7 +45,7 @@ const count = (usual: number, maximum = INSTANCES_MAX) =>
   ({ type: 'integer', default: usual, minimum: 1, maximum }) as const;
 
 const called: readonly KindName[] = ['balancer', 'service', 'cache', 'database', 'raft'];
-const brokers: readonly KindName[] = ['kafka', 'rabbitmq', 'mqtt'];
+export const brokerKinds: readonly KindName[] = ['kafka', 'rabbitmq', 'mqtt'];
 
 const retryBudget = { type: 'number', default: 0, minimum: 0, maximum: 100, unit: 'share' } as const;
 /** For each of `calls`, the share of the requests that make this call; 1 where there is none. */
@@ -135,7 +135,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       ...pickSettings(service, ['parallel', 'fanOut']),
       callShares,
     },
-    arrows: { calls: called, publishes: brokers },
+    arrows: { calls: called, publishes: brokerKinds },
   },
   balancer: {
     icon: 'M2 8h12M6 8c2.5 0 2-4.5 4.5-4.5H14M6 8c2.5 0 2 4.5 4.5 4.5H14',
@@ -190,7 +190,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       group: { type: 'text', default: '' },
     },
     hasSteps: true,
-    arrows: { calls: called, publishes: brokers, consumes: brokers },
+    arrows: { calls: called, publishes: brokerKinds, consumes: brokerKinds },
   },
   cache: {
     icon: 'M4.5 4.5h7v7h-7zM6.5 2v2.5M9.5 2v2.5M6.5 11.5V14M9.5 11.5V14M2 6.5h2.5M2 9.5h2.5M11.5 6.5H14M11.5 9.5H14',

@@ -53,6 +53,7 @@ function balancerConfig(parts: readonly Part[], part: Part): JsonObject {
     balancers: instancesOf(part),
     servers: endsOf(parts, part, 'calls').flatMap(instancesOf),
     attempts: numberOf(part, 'retries') + 1,
+    ...('retriesMax' in part.settings && { retriesMax: numberOf(part, 'retriesMax') }),
     ...('ejectMost' in part.settings && { ejectMost: 100 * numberOf(part, 'ejectMost') }),
     ...(('panicThreshold' in part.settings || 'like' in part.settings) && {
       panicThreshold: 100 * numberOf(part, 'panicThreshold'),
