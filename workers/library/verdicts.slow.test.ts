@@ -59,11 +59,14 @@ test('a hunt repairs its faults, and runs on to a verdict', async () => {
   expect((await hunt(never, { seeds: 3, until: '3s' })).violations).toHaveLength(3);
 });
 
-test('a check that throws is an error at its line, and so is a bug switch that is not declared', async () => {
+test('a check that throws is an error at its line', async () => {
   const invariants = { one: (states: States<Leading>) => states['n9']!.leads };
   await expect(simulate({ ...fixed, invariants })).rejects.toThrow(/verdicts\.slow\.test\.ts:\d+: TypeError/);
+});
+
+test('a bug switch that is not declared gets a warning', async () => {
   const typo = defineProtocol({ ...fixed, bugs: { lead: '' }, start: (self) => ({ leads: self.bug('leads') }) });
-  await expect(simulate(typo)).rejects.toThrow('“leads”, which is not declared under bugs; expected: lead');
+  expect((await simulate(typo)).warnings).toMatchObject([{ text: expect.stringMatching(/“leads”.*Declared: lead/) }]);
 });
 
 const tossing = (leads: (self: { random(below: number): number; now: number }) => boolean) =>
