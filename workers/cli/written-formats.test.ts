@@ -12,7 +12,7 @@ const NAMES = ['x|y', 'say "a, b"', '<b>&amp;', '*_`[a]`_*', '~~$1$~~', '50% #1 
 
 async function printed(...args: string[]): Promise<string> {
   const { status, out, error } = await say(args);
-  expect(status, error).toBe(0);
+  expect({ status, error }).toMatchObject({ status: 0 });
   return out;
 }
 

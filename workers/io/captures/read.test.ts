@@ -148,7 +148,7 @@ describe('a file', () => {
 
   test('that was packed and then changed is refused', () => {
     const packed = gzipSync(queue, { level: 0 });
-    expect(() => read(packed.with(-20, packed.at(-20)! ^ 1))).toThrow('cut off or damaged');
+    expect(() => read(packed.with(packed.length - 20, packed.at(-20)! ^ 1))).toThrow('cut off or damaged');
   });
 
   test('that is damaged is refused with the place', () => {

@@ -111,8 +111,9 @@ export function costOf(
       : costDivide === undefined
         ? number
         : Math.max(1, Math.round(number / costDivide));
-  if (wholeCosts ? Number.isInteger(cost) && cost >= 1 && cost <= OSPF_COST_MAX : cost >= 0 && cost <= COST_MAX)
+  if (wholeCosts ? Number.isInteger(cost) && cost >= 1 && cost <= OSPF_COST_MAX : cost >= 0 && cost <= COST_MAX) {
     return cost;
+  }
   // A self-loop leads nowhere: what it costs does not matter.
   if (from === to) return 1;
   const wrong = { link: shown(`${from}–${to}`), attribute };

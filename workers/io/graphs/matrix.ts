@@ -166,6 +166,21 @@ function readCells(rows: readonly Row[]): readonly (readonly string[])[] {
   return rows.map(({ fields }) => fields.map((field) => cells.get(field)!));
 }
 
+/** As a table of distances has. */
+const hasEmptyHalf = (cells: readonly (readonly string[])[]): boolean =>
+  [1, -1].some((side) =>
+    cells.every((fields, row) => fields.every((cell, column) => side * (row - column) <= 0 || cell === '')),
+  );
+
+/** @returns null for a sign that stands for no link */
+function weightOf(cell: string, line: number): number | null {
+  const weight = numberOf(cell);
+  if (weight === null && (isNumeral(cell) || !isEntry(cell))) {
+    throw fileError('matrix.entry', { line, found: shown(cell) });
+  }
+  return weight;
+}
+
 /** @throws InputError that names the line of an entry that is none */
 export function readMatrix({ names, rows, range }: Matrix, all: readonly Row[], name: string): Graph {
   const ids = names ?? rows.map((_, at) => String(at));
@@ -174,17 +189,11 @@ export function readMatrix({ names, rows, range }: Matrix, all: readonly Row[], 
   const absent = absentNumbers(outside);
   const mentions = new Mentions();
   ids.forEach((id, at) => mentions.node(id, { line: rows[at]!.line, column: 1 }));
-  // A table of distances has one half empty.
-  const isHalf = [1, -1].some((side) =>
-    cells.every((fields, row) => fields.every((cell, column) => side * (row - column) <= 0 || cell === '')),
-  );
+  const isHalf = hasEmptyHalf(cells);
   for (const [row, { line }] of rows.entries()) {
     for (const [column, cell] of cells[row]!.entries()) {
       if (cell === '0' && absent.includes(0)) continue;
-      const weight = numberOf(cell);
-      if (weight === null && (isNumeral(cell) || !isEntry(cell))) {
-        throw fileError('matrix.entry', { line, found: shown(cell) });
-      }
+      const weight = weightOf(cell, line);
       if (weight === null || row === column || absent.includes(weight)) continue;
       const edge = { source: ids[row]!, target: ids[column]!, directed: true, unstated: isHalf };
       mentions.link({ ...edge, attributes: new Map([['weight', weight]]), place: { line, column: 1 } });

@@ -139,8 +139,9 @@ function readDocument(document: Document, text: string): Json {
     code === 'MULTIPLE_DOCS' ? { error: new ShortError('short.documents'), from, to } : syntax(message, from, to),
   );
   for (const [from, to] of repeatedKeys(document)) errors.push(syntax('Map keys must be unique', from, to));
-  for (const [from, to] of circularAliases(document))
+  for (const [from, to] of circularAliases(document)) {
     errors.push({ error: new ShortError('short.circular'), from, to });
+  }
   if (errors.length > 0) throw new TextError(text, errors);
   try {
     return document.toJS();
