@@ -89,6 +89,7 @@ export function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | n
     drops: world.drops,
     ...(system && { parts: system.parts }),
     bottleneck: system?.bottleneck?.name ?? null,
+    ...(system?.bottleneck?.instance !== undefined && { bottleneckInstance: system.bottleneck.instance }),
     expectations: judgeRun(kernel, time),
   };
 }

@@ -120,20 +120,24 @@ function outageLine(outage: RunOutage, { interventions, report }: RunStory): str
   return `Outage ${span}${after}: ${harm}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
 }
 
-function bottleneckLine({ name, instance, kind, reason, count, utilisation }: Bottleneck): string {
+function bottleneckLine({ name, instance, kind, reason, failed, utilisation }: Bottleneck): string {
   const why = {
     down: 'is down',
-    unreachable: kind === 'link' ? 'is cut' : 'cannot be reached',
-    'was-down': `was down for ${count} calls`,
+    'was-down': 'was down',
     paused: 'is paused',
-    erring: `failed ${count} requests with errors of its own`,
+    'was-paused': 'was paused',
+    unreachable: kind === 'link' ? 'is cut' : 'was slow or impossible to reach',
     leaderless: 'has no leader with a majority',
-    refusing: `refused ${count} requests`,
-    waiting: `is where work waits longest${count > 0 ? `, ${count} at the end` : ''}`,
-    pool: `has too small a pool of connections${count > 0 ? `, for which ${count} wait at the end` : ''}`,
+    erring: 'answered with errors',
+    refusing: 'refused requests',
+    waiting: 'kept requests waiting in its queue',
+    pool: 'kept requests waiting for its pool of connections',
+    slow: kind === 'link' ? 'delayed or lost packets' : 'took too long',
     busy: `is ${Math.round(100 * utilisation)}% busy`,
   };
-  return `Bottleneck: ${kind === 'link' ? 'the link ' : ''}${instance ?? name} ${why[reason]}.`;
+  const harm =
+    failed > 0 && reason !== 'down' ? `, and ${failed} ${failed === 1 ? 'request' : 'requests'} failed there` : '';
+  return `Bottleneck: ${kind === 'link' ? 'the link ' : ''}${instance ?? name} ${why[reason]}${harm}.`;
 }
 
 function expectationLine({ text, value, met }: JudgedExpectation, groups: readonly string[]): string {
@@ -199,7 +203,7 @@ export function summaryText(summary: Summary, story: RunStory): string {
     ),
     ['drops', entriesText(Object.entries(summary.drops))],
     ['headline', entriesText(Object.entries(summary.headline))],
-    ...(summary.parts ? [['bottleneck', summary.bottleneck ?? 'none'] as const] : []),
+    ...(summary.parts ? [['bottleneck', story.bottleneck?.instance ?? summary.bottleneck ?? 'none'] as const] : []),
     ...(summary.parts ?? []).map((part) => [`part ${part.name}`, partText(part)] as const),
     ...Object.entries(summary.metrics).map(([name, value]) => [name, rounded(value)] as const),
   ];

@@ -4,7 +4,7 @@
  */
 import { splitIntoClusters } from './clusters.ts';
 import type { ChartFold, ChartReading } from '../model/presentation/chart.ts';
-import type { SystemFold, SystemLoad, SystemQuery } from '../model/presentation/system.ts';
+import type { SystemFold, SystemLoad, SystemQuery, SystemTimes } from '../model/presentation/system.ts';
 import type { NoteArgs, TapeEvent } from '../model/event.ts';
 import type { HeadlineReading, HeadlineSubject, WorkCounts, WorkReport } from '../model/headline.ts';
 import { unavailableUntil } from '../model/work/account.ts';
@@ -164,6 +164,7 @@ export class Folds {
   /** The protocol of each metric. */
   readonly #metricOwners: readonly ProtocolEntry[];
   readonly #system: SystemFold | undefined;
+  readonly #systemTimes: SystemTimes;
   /** Invariants that have a deadline, the soonest first. */
   readonly #deadlines: readonly {
     readonly invariant: Invariant;
@@ -206,6 +207,10 @@ export class Folds {
     this.#metricOwners = measured.map(({ owner }) => owner);
     const system = measures ? entries.find((entry) => entry.system)?.system : undefined;
     this.#system = system;
+    const needs = entries.find((entry) => entry.system)?.headline?.needs;
+    const known = new Map<string, Nanoseconds>();
+    const unloaded = (part: string) => known.get(part) ?? known.set(part, needs!(scenario, part)).get(part)!;
+    this.#systemTimes = { window: this.subject.window, unloaded };
     const declared = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
     this.invariants = declared.filter((invariant) => invariant.concerns?.(scenario) ?? true);
     this.liveness = this.invariants.flatMap((invariant, fold) =>
@@ -229,7 +234,7 @@ export class Folds {
       .sort((a, b) => a.deadline - b.deadline);
     const counting: Reader | undefined = system && {
       ...system,
-      step: (value, event, worldView) => system.step(value, event, worldView, this.subject.window),
+      step: (value, event, worldView) => system.step(value, event, worldView, this.#systemTimes),
     };
     const readers = [...this.metrics, ...this.charts, ...this.#accounts, ...(counting ? [counting] : [])] as Reader[];
     const leads = readers.map((reader) =>
@@ -465,7 +470,7 @@ export class Folds {
     const query = {
       period,
       time,
-      window: this.subject.window,
+      ...this.#systemTimes,
       worldView: new KernelWorldView(world),
       report,
       leaderless,

@@ -23,10 +23,7 @@ export type PartLoad = {
   readonly failed: number;
 };
 
-/**
- * The component or link that limits a system. `count` is the number of refused requests or, if none were refused, of
- * requests now waiting.
- */
+/** The component or link at which requests failed or were held up most. `failed`: the requests that failed there. */
 export type Bottleneck = {
   readonly name: string;
   readonly kind: 'part' | 'link';
@@ -34,16 +31,18 @@ export type Bottleneck = {
     | 'down'
     | 'was-down'
     | 'paused'
+    | 'was-paused'
     | 'unreachable'
     | 'leaderless'
     | 'refusing'
     | 'erring'
     | 'waiting'
     | 'pool'
+    | 'slow'
     | 'busy';
-  readonly count: number;
+  readonly failed: number;
   readonly utilisation: number;
-  /** The instance that is down, paused or unreachable, where others of the component are not. */
+  /** The instance that stands out among several of the component. */
   readonly instance?: string;
 };
 
@@ -59,11 +58,16 @@ export type SystemLoad = {
   readonly warning: TextRef | null;
 };
 
+export type SystemTimes = {
+  readonly window: Nanoseconds;
+  /** The time within which a component answers when nothing is queued, by the settings at the start of the run. */
+  readonly unloaded: (part: string) => Nanoseconds;
+};
+
 /** The inputs for computing a system's load. With `period: 'whole'`, utilisation still covers only the last 60 s. */
-export type SystemQuery = {
+export type SystemQuery = SystemTimes & {
   readonly period: 'whole' | 'recent';
   readonly time: Nanoseconds;
-  readonly window: Nanoseconds;
   readonly worldView: WorldView;
   readonly report: WorkReport;
   /** The nodes of the clusters that have had no leader for too long. */
@@ -74,6 +78,6 @@ export type SystemQuery = {
 export interface SystemFold<Value extends Json = Json> {
   readonly on: readonly string[];
   readonly initial: Value;
-  step(value: Value, event: TapeEvent, worldView: WorldView, window: Nanoseconds): Value;
+  step(value: Value, event: TapeEvent, worldView: WorldView, times: SystemTimes): Value;
   read(value: Value, query: SystemQuery): SystemLoad;
 }

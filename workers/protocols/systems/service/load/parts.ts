@@ -1,6 +1,5 @@
 /** How busy each part is over a period, from the counters and the states of its instances. */
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
-import { queuedJobs } from '../../../shared/requests/queue.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { PartFlow, PartLoad, SystemQuery } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
@@ -65,30 +64,23 @@ export function listParts(worldView: WorldView): readonly Part[] {
   });
 }
 
-export const isBalancer = ({ nodes, config }: Part): boolean => config.balancers.includes(nodes[0]!);
+const isBalancer = ({ nodes, config }: Part): boolean => config.balancers.includes(nodes[0]!);
 export const hasWorkers = (part: Part): boolean =>
   !isBalancer(part) && !part.config.clients.includes(part.nodes[0]!) && part.config.instances.length === 0;
 
-export function countInPeriod({ first, last }: Period, nodes: readonly NodeId[], count: keyof NodeCounts): number {
+function countInPeriod({ first, last }: Period, nodes: readonly NodeId[], count: keyof NodeCounts): number {
   const at = (snapshot: Snapshot, node: NodeId): number => (tableGet(snapshot.nodes, node) ?? noNodeCounts)[count];
   return nodes.reduce((sum, node) => sum + at(last, node) - at(first, node), 0);
 }
 
 /** The calls of a period, by the names of the parts at both ends. */
-export function callsInPeriod({ first, last, query: { worldView } }: Period): readonly CallCounts[] {
+function callsInPeriod({ first, last, query: { worldView } }: Period): readonly CallCounts[] {
   const byParts = new Map<string, CallCounts>();
   tableForEach(last.calls, (now, key) => {
     const [from, to] = [partName(worldView, now.from), partName(worldView, now.to)];
     const [before, known] = [tableGet(first.calls, key), byParts.get(joinNames([from, to]))];
-    const sum = (count: 'calls' | 'retries' | 'unconnected'): number =>
-      (known?.[count] ?? 0) + now[count] - (before?.[count] ?? 0);
-    byParts.set(joinNames([from, to]), {
-      from,
-      to,
-      calls: sum('calls'),
-      retries: sum('retries'),
-      unconnected: sum('unconnected'),
-    });
+    const sum = (count: 'calls' | 'retries'): number => (known?.[count] ?? 0) + now[count] - (before?.[count] ?? 0);
+    byParts.set(joinNames([from, to]), { from, to, calls: sum('calls'), retries: sum('retries') });
   });
   return [...byParts.values()];
 }
@@ -103,17 +95,17 @@ export function measureFlows(period: Period): readonly PartFlow[] {
   }));
 }
 
+/** The figures of the messages that are meant for a part; undefined unless it consumes. */
+export function findConsumerGroup({ name, nodes, config }: Part, { report, worldView }: SystemQuery) {
+  const { 'group.id': kafkaGroup } = (worldView.config(nodes[0]!, config.broker) ?? {}) as {
+    readonly 'group.id'?: string;
+  };
+  return report.groups.find((each) => config.consumes && (each.name === name || each.name === kafkaGroup));
+}
+
 /** The messages that a consumer's group has yet to begin with, in the broker or in its own queue. */
-function backlogOf(
-  { name, config }: Part,
-  instances: readonly InstanceState[],
-  { report, worldView }: SystemQuery,
-  node: NodeId,
-): number {
-  const { 'group.id': kafkaGroup } = (worldView.config(node, config.broker) ?? {}) as { readonly 'group.id'?: string };
-  const group = config.consumes
-    ? report.groups.find((each) => each.name === name || each.name === kafkaGroup)
-    : undefined;
+function backlogOf(part: Part, instances: readonly InstanceState[], query: SystemQuery): number {
+  const [group, { config }] = [findConsumerGroup(part, query), part];
   const begun = instances.reduce((sum, { busy, calling }) => sum + busy.size + (config.blocking ? 0 : calling.size), 0);
   return group ? Math.max(0, group.overdue + group.pending - begun) : 0;
 }
@@ -127,14 +119,6 @@ function measureBusyTime({ first, last }: Period, node: NodeId): Nanoseconds {
 function utilisationInPeriod(period: Period, node: NodeId, state: InstanceState): number {
   if (period.query.period === 'whole') return utilisationOf(state.load);
   return Math.min(1, measureBusyTime(period, node) / Math.max(1, period.last.time - period.first.time));
-}
-
-/** The time for which a part's workers were held, added up. */
-export function sumWorkerTime({ nodes }: Part, period: Period): Nanoseconds {
-  return nodes.reduce((sum, node) => {
-    const workers = workingInstances(period.query.worldView, [node])[0]?.workers ?? 0;
-    return sum + workers * measureBusyTime(period, node);
-  }, 0);
 }
 
 export function measurePart(part: Part, period: Period): PartLoad {
@@ -151,14 +135,8 @@ export function measurePart(part: Part, period: Period): PartLoad {
     utilisation: busy.reduce((sum, share) => sum + share, 0) / Math.max(1, busy.length),
     utilisationMax: Math.max(0, ...busy),
     utilisationPeak: Math.max(0, ...busy, ...nodes.map((node) => tableGet(period.last.nodes, node)?.peak ?? 0)),
-    waiting: Math.max(queued, backlogOf(part, instances, period.query, nodes[0]!)),
+    waiting: Math.max(queued, backlogOf(part, instances, period.query)),
     done: countInPeriod(period, nodes, 'done'),
     failed: countInPeriod(period, nodes, 'failed'),
   };
-}
-
-/** The time that the jobs in a part's queues have waited so far. */
-export function waitOfQueued({ nodes }: Part, { worldView, time }: SystemQuery): Nanoseconds {
-  const jobs = workingInstances(worldView, nodes).flatMap(({ waiting }) => queuedJobs(waiting, 'FIFO'));
-  return jobs.reduce((sum, { arrivedAt }) => sum + Math.max(0, time - arrivedAt), 0);
 }

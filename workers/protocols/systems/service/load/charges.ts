@@ -1,0 +1,65 @@
+/** Charges requests to the places where they failed, counted one by one, and where they were held up, by sampling. */
+import type { TapeEvent } from '../../../../core/model/event.ts';
+import type { WorldView } from '../../../../core/model/invariant.ts';
+import type { SystemTimes } from '../../../../core/model/presentation/system.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
+import { joinNames } from '../../../../core/util/names.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
+import { configOf } from '../../../shared/folds/access.ts';
+import { service } from '../protocol.ts';
+import { FailureTracer, isFailure, type Causes } from './failures.ts';
+import { Locator, SAMPLES_A_WINDOW, type Place } from './locate.ts';
+
+export type Charge = Place & { readonly time: Nanoseconds; readonly failed: number };
+
+export type Charges = {
+  readonly byPlace: Table<Charge>;
+  readonly sampledAt: Nanoseconds;
+  /** Where most of the last sample was held up. */
+  readonly held: Place | null;
+  readonly causes: Causes;
+};
+
+export const noCharges: Charges = { byPlace: emptyTable(), sampledAt: 0, held: null, causes: emptyTable() };
+
+const CALLS_A_SAMPLE = 8;
+
+function charge(byPlace: Table<Charge>, place: Place, time: Nanoseconds, failed: number): Table<Charge> {
+  const key = joinNames([place.node, place.caller ?? '', place.reason]);
+  const before = tableGet(byPlace, key) ?? { time: 0, failed: 0 };
+  return tableSet(byPlace, key, { ...place, time: before.time + time, failed: before.failed + failed });
+}
+
+/** Charges the time since the last sample for each call of a client or a consumer, and each that nobody waits for. */
+export function sample(before: Charges, locator: Locator): Charges {
+  const { worldView, time } = locator;
+  let { byPlace } = before;
+  let [held, most]: [Place | null, number] = [null, 0];
+  for (const node of worldView.nodes) {
+    const config = configOf(service, worldView, node);
+    const isOrigin = config?.consumes || config?.clients.includes(node);
+    if (!isOrigin && !config?.calls.some(({ async = config.async }) => async)) continue;
+    const calls = locator.contents(node).calls.filter(({ job }) => isOrigin || job === 0);
+    const stride = Math.max(1, calls.length / CALLS_A_SAMPLE);
+    for (let at = stride / 2; at < calls.length; at += stride) {
+      const place = locator.ofCall(node, calls[Math.floor(at)]!);
+      byPlace = charge(byPlace, place, stride * (time - before.sampledAt), 0);
+      if (place.reason !== 'usual' && stride > most) [held, most] = [place, stride];
+    }
+  }
+  return { byPlace, sampledAt: time, held, causes: before.causes };
+}
+
+export function chargeEvent(before: Charges, event: TapeEvent, worldView: WorldView, times: SystemTimes): Charges {
+  const [isDue, hasFailed] = [
+    event.time >= before.sampledAt + times.window / SAMPLES_A_WINDOW,
+    event.effects.some(isFailure),
+  ];
+  if (!isDue && !hasFailed) return before;
+  const locator = new Locator(worldView, event.time, times);
+  const sampled = isDue ? sample(before, locator) : before;
+  if (!hasFailed) return sampled;
+  const tracer = new FailureTracer(sampled, event, locator);
+  const byPlace = tracer.trace().reduce((table, place) => charge(table, place, 0, 1), sampled.byPlace);
+  return { ...sampled, byPlace, causes: tracer.causes };
+}

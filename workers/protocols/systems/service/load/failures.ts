@@ -1,0 +1,118 @@
+/** Traces a failure to its origin. A node that fails an answer keeps the cause, and its caller takes that over. */
+import type { Effect, NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { isObject } from '../../../../core/util/json.ts';
+import { joinNames } from '../../../../core/util/names.ts';
+import { tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
+import { durationInNote } from '../../../balancing/balance/checks/metrics.ts';
+import { configOf } from '../../../shared/folds/access.ts';
+import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
+import { service } from '../protocol.ts';
+import { spanOf } from '../trace.ts';
+import type { Locator, Place } from './locate.ts';
+
+/** The last cause for each node and subject, such as its answers or its calls to one part. */
+export type Causes = Table<{ readonly place: Place; readonly at: Nanoseconds }>;
+
+const ATTEMPTS = ['service.return', 'service.pool', 'balance.bad', 'balance.timeout'];
+/** The caller does not even try, because of the attempts that failed before. */
+const UNTRIED = ['service.breaker-refuses', 'balance.nobody'];
+const ANSWERS = ['service.refuse', 'balance.reply'];
+export const failureNotes = new Set([...ATTEMPTS, ...UNTRIED, ...ANSWERS, 'service.fail', 'service.skip']);
+/** These are written for a success too. */
+const ENDS = ['service.return', 'service.pool', 'balance.reply'];
+
+export function isFailure(effect: Effect): effect is Extract<Effect, { kind: 'note' }> {
+  if (effect.kind !== 'note' || !failureNotes.has(effect.key)) return false;
+  const { form } = effect.args;
+  return form === undefined ? !ENDS.includes(effect.key) : form !== 'miss' && form !== 'cancelled';
+}
+
+export class FailureTracer {
+  causes: Causes;
+  readonly #held: Place | null;
+  readonly #event: TapeEvent;
+  readonly #node: NodeId;
+  readonly #locator: Locator;
+
+  /** @param before `held` is where most requests are held up, which may be what a timeout had spent its time on */
+  constructor(before: { readonly causes: Causes; readonly held: Place | null }, event: TapeEvent, locator: Locator) {
+    this.causes = before.causes;
+    this.#held = before.held;
+    this.#event = event;
+    this.#node = event.node!;
+    this.#locator = locator;
+  }
+
+  /** @returns the origin of each user's request and each message that fails at the event */
+  trace(): readonly Place[] {
+    const origins: Place[] = [];
+    let cause: Place | undefined;
+    for (const { key, args } of this.#event.effects.filter(isFailure)) {
+      const calls = `calls ${String(args['part'])}`;
+      if (ATTEMPTS.includes(key)) cause = this.#keep(calls, this.#ofAttempt(key, args));
+      else if (UNTRIED.includes(key)) cause = this.#recall(calls)?.place ?? this.#stoppedServer();
+      else if (ANSWERS.includes(key)) this.#keep('answers', cause ?? this.#ofOwn(args));
+      else origins.push(cause ?? this.#ofOwn(args));
+    }
+    return origins;
+  }
+
+  #recall(subject: string, node = this.#node) {
+    return tableGet(this.causes, joinNames([node, subject]));
+  }
+
+  #keep(subject: string, place: Place): Place {
+    this.causes = tableSet(this.causes, joinNames([this.#node, subject]), { place, at: this.#event.time });
+    return place;
+  }
+
+  /** A search takes as long as there are requests under way, so its result serves for as long as a sample's does. */
+  #search(subject: string, find: () => Place): Place {
+    const known = this.#recall(subject);
+    if (known && this.#event.time < known.at + this.#locator.interval) return known.place;
+    const place = find();
+    return this.#keep(subject, place.reason === 'usual' ? (this.#held ?? { ...place, reason: 'slow' }) : place);
+  }
+
+  #stoppedServer(): Place | undefined {
+    return this.#locator.stopped(configOf(service, this.#locator.worldView, this.#node)!.servers[0] ?? this.#node);
+  }
+
+  #ofOwn({ form = 'error', status }: NoteArgs): Place {
+    if (form === 'error') return this.#locator.place(this.#node, 'erring');
+    if (form === 'rate-limit' || status === 429) return this.#locator.place(this.#node, 'refusing');
+    const reason = form === 'timeout' ? 'waiting' : 'refusing';
+    return this.#search(reason, () => this.#locator.behindQueue(this.#node, reason, this.#event.time));
+  }
+
+  #ofAttempt(key: string, args: NoteArgs): Place {
+    const [locator, node, { input, time }] = [this.#locator, this.#node, this.#event];
+    const target = configOf(service, locator.worldView, node)!.calls.find(({ part }) => part === args['part']);
+    const nodes = target?.nodes ?? [String(args['target'])];
+    if (target?.route === 'kv') return { ...locator.place(nodes[0]!, 'slow'), part: target.part };
+    if (key === 'service.pool') return this.#search('pool', () => locator.behindPool(node, nodes, time));
+    if (input.kind === 'timer') return this.#search(`timeout ${nodes[0]!}`, () => this.#ofTimeout(nodes, args));
+    if (input.kind === 'receive' && isObject(input.message) && input.message['kind'] === 'Response') {
+      return this.#recall('answers', input.from)?.place ?? locator.place(input.from, 'erring');
+    }
+    if (input.kind === 'receive') return locator.place(input.from, 'down');
+    const peer = (input.kind === 'told' && (input.data as ConnectionEnded).peer) || nodes[0]!;
+    return locator.stopped(peer) ?? locator.place(peer, 'slow', node);
+  }
+
+  /** The call is gone from its caller's state, so the instance that it went to is known only by what is left. */
+  #ofTimeout(nodes: readonly NodeId[], args: NoteArgs): Place {
+    const [locator, from] = [this.#locator, this.#node];
+    const client = String(args['client'] ?? from);
+    const request = Number(args['request'] ?? String(args['span']).slice(from.length + 1));
+    const to =
+      nodes.find((node) => locator.contents(node).bySpan.has(spanOf(client, request))) ??
+      locator.contents(from).calls.find(({ node }) => nodes.includes(node!))?.node ??
+      nodes.find((node) => locator.stopped(node)) ??
+      nodes[0]!;
+    const at = locator.time - durationInNote(args, 'took' in args ? 'took' : 'waited');
+    return locator.ofRequest(from, to, { client, request, at });
+  }
+}

@@ -1,0 +1,160 @@
+/** Follows a request down its calls to the place where it is now. One that is queued is where those before it are. */
+import type { WorldView } from '../../../../core/model/invariant.ts';
+import type { Bottleneck, SystemTimes } from '../../../../core/model/presentation/system.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { numberMapGet, numberMapValues } from '../../../../core/util/number-map.ts';
+import { tableValues } from '../../../../core/util/table.ts';
+import type { ForwardedRequest } from '../../../balancing/balance/state.ts';
+import { configOf, stateOf } from '../../../shared/folds/access.ts';
+import { queuedJobs } from '../../../shared/requests/queue.ts';
+import { poolFor } from '../pools.ts';
+import { service } from '../protocol.ts';
+import type { Call, InstanceState, Job } from '../state.ts';
+import { spanOf } from '../trace.ts';
+import { partName } from './parts.ts';
+
+/** A node, or with `caller` the network between the two. `usual`: the request takes no longer there than it should. */
+export type Place = {
+  readonly part: string;
+  readonly node: NodeId;
+  readonly reason: Bottleneck['reason'] | 'usual';
+  readonly caller: NodeId | null;
+};
+
+/** A request as its caller knows it. `at`: when it was sent. */
+export type Sent = { readonly client: NodeId; readonly request: number; readonly at: Nanoseconds };
+
+/** What a node is busy with. `workers`: the requests that keep those in its queue waiting. */
+type Contents = {
+  readonly bySpan: ReadonlyMap<string, Job | ForwardedRequest>;
+  readonly workers: readonly (Job | ForwardedRequest)[];
+  readonly calls: readonly Call[];
+};
+
+export const SAMPLES_A_WINDOW = 16;
+
+const noContents: Contents = { bySpan: new Map(), workers: [], calls: [] };
+
+/** Valid for one instant: it indexes the nodes that it passes. */
+export class Locator {
+  readonly worldView: WorldView;
+  readonly time: Nanoseconds;
+  /** The time between two samples. */
+  readonly interval: Nanoseconds;
+  readonly #unloaded: SystemTimes['unloaded'];
+  readonly #contents = new Map<NodeId, Contents>();
+  /** The queues on the way so far. In a deadlock the way leads in a circle. */
+  readonly #passed = new Set<NodeId>();
+
+  constructor(worldView: WorldView, time: Nanoseconds, { window, unloaded }: SystemTimes) {
+    this.worldView = worldView;
+    this.time = time;
+    this.interval = window / SAMPLES_A_WINDOW;
+    this.#unloaded = unloaded;
+  }
+
+  place(node: NodeId, reason: Place['reason'], caller: NodeId | null = null): Place {
+    return { part: partName(this.worldView, node), node, reason, caller };
+  }
+
+  /** The node's place if the node is down or paused. */
+  stopped(node: NodeId): Place | undefined {
+    if (!this.worldView.isUp(node)) return this.place(node, 'down');
+    return this.worldView.isPaused(node) ? this.place(node, 'paused') : undefined;
+  }
+
+  contents(node: NodeId): Contents {
+    if (!this.#contents.has(node)) this.#contents.set(node, this.#listContents(node));
+    return this.#contents.get(node)!;
+  }
+
+  #listContents(node: NodeId): Contents {
+    const state = stateOf(service, this.worldView, node);
+    if (!state) return noContents;
+    if (state.role === 'balancer') {
+      const workers = [...numberMapValues(state.underway), ...numberMapValues(state.connecting)];
+      return { bySpan: new Map(workers.map((each) => [spanOf(each.client, each.request), each])), workers, calls: [] };
+    }
+    const [busy, calling] = [state.busy, state.calling].map((map) => numberMapValues<{ job: Job }>(map).map(jobOf));
+    const jobs = [...busy!, ...calling!, ...tableValues(state.cache.fetching).flat()];
+    // The broker hands a consumer its next message only after the calls for the last one, blocking or not.
+    const workers = configOf(service, this.worldView, node)!.consumes ? jobs : busy!;
+    return {
+      bySpan: new Map(jobs.map((job) => [job.scope.parent, job])),
+      workers,
+      calls: numberMapValues(state.calls),
+    };
+  }
+
+  #judge(node: NodeId, takes: Nanoseconds): Place['reason'] {
+    return takes > this.#unloaded(partName(this.worldView, node)) ? 'slow' : 'usual';
+  }
+
+  ofCall(from: NodeId, { id, target, node, at }: Call): Place {
+    const { route, part, nodes } = configOf(service, this.worldView, from)!.calls[target]!;
+    if (route === 'kv')
+      return { part, node: nodes[0]!, reason: this.#judge(from, this.time - (at ?? this.time)), caller: null };
+    if (at !== null) return this.ofRequest(from, node!, { client: from, request: id, at });
+    const { waiting } = poolFor(stateOf(service, this.worldView, from) as InstanceState, node ?? '');
+    return numberMapGet(waiting, id) ? this.behindPool(from, [node!], id) : this.place(from, 'usual');
+  }
+
+  ofRequest(from: NodeId, to: NodeId, { client, request, at }: Sent): Place {
+    const stopped = this.stopped(to);
+    if (stopped) return stopped;
+    const begun = this.contents(to).bySpan.get(spanOf(client, request));
+    if (begun) return this.#ofBegun(to, begun);
+    if (this.#mayBeQueued(from, to, at)) return this.behindQueue(to, 'waiting', request);
+    return this.place(to, this.#judge(from, this.time - at), from);
+  }
+
+  /** A queue can be too long to search at every sample, but it holds nothing that was sent long before its head came. */
+  #mayBeQueued(from: NodeId, to: NodeId, sentAt: Nanoseconds): boolean {
+    const state = stateOf(service, this.worldView, to);
+    if (state?.role === 'balancer') return state.waiting.size + state.backlogged > 0;
+    const head = state && queuedJobs(state.waiting, 'FIFO', 1)[0];
+    return head !== undefined && this.#judge(from, head.arrivedAt - sentAt) === 'usual';
+  }
+
+  #ofBegun(node: NodeId, begun: Job | ForwardedRequest): Place {
+    const config = configOf(service, this.worldView, node)!;
+    if ('server' in begun) return this.ofRequest(node, config.servers[begun.server]!, begun);
+    const { id, scope, source, arrivedAt } = begun;
+    const { role, busy, calling } = stateOf(service, this.worldView, node) as InstanceState;
+    // The requests that a cache has joined wait for the call of the first.
+    const call = this.contents(node).calls.find((each) =>
+      role === 'cache' ? each.scope.key === scope.key : each.job === id,
+    );
+    if (call) return this.ofCall(node, call);
+    const worker = numberMapGet(busy, id);
+    if (!worker || numberMapGet(calling, id)) return this.place(node, this.#judge(node, this.time - arrivedAt));
+    if (!worker.isAnswered || source.kind !== 'call')
+      return this.place(node, this.#judge(node, worker.until - worker.from));
+    return (
+      this.stopped(source.from) ?? this.place(node, this.#judge(source.from, this.time - worker.until), source.from)
+    );
+  }
+
+  /**
+   * The place of one of the node's workers, or the node itself if nothing holds that worker up.
+   * @param turn chooses the worker, so that many requests share out as the workers do
+   */
+  behindQueue(node: NodeId, reason: Place['reason'], turn: number): Place {
+    const { workers } = this.contents(node);
+    if (workers.length === 0 || this.#passed.has(node)) return this.place(node, reason);
+    this.#passed.add(node);
+    const place = this.#ofBegun(node, workers[turn % workers.length]!);
+    this.#passed.delete(node);
+    return place.reason === 'usual' ? this.place(node, reason) : place;
+  }
+
+  /** The same for a pool of connections to one of `callees`. */
+  behindPool(node: NodeId, callees: readonly NodeId[], turn: number): Place {
+    const sent = this.contents(node).calls.filter((call) => call.at !== null && callees.includes(call.node!));
+    const place = sent.length > 0 && this.ofCall(node, sent[turn % sent.length]!);
+    return !place || place.reason === 'usual' ? this.place(node, 'pool') : place;
+  }
+}
+
+const jobOf = ({ job }: { readonly job: Job }): Job => job;
