@@ -30,9 +30,10 @@ type Props = {
 };
 
 /** One run by itself, as long as it was measured. */
-function requestOf({ scenario, plan }: Experiment, { settings }: Point, seed: number): OpenRequest {
+function requestOf({ scenario, plan }: Experiment, { settings, runs }: Point, seed: number): OpenRequest {
   const { beside: _beside, ...opening } = scenario.opening;
-  return { scenario: { ...scenario, opening, horizon: plan.until ?? scenario.horizon }, seed, set: settings };
+  const horizon = runs.find((run) => run.seed === seed)?.capacity?.until ?? plan.until ?? scenario.horizon;
+  return { scenario: { ...scenario, opening, horizon }, seed, set: settings };
 }
 
 /** What a reader must know before trusting the curves. */

@@ -91,6 +91,7 @@ type Progress = Pick<Experiment, 'plan' | 'total' | 'runs' | 'isSearch' | 'limit
 type MeasureAll = (
   runs: readonly { readonly set: JsonObject; readonly seed: number }[],
   take: (result: Measurement, at: number) => void,
+  isOfCapacity?: boolean,
 ) => Promise<void>;
 
 /** Runs `work` on workers of its own, and shows and stores what `read` says meanwhile. */
@@ -121,11 +122,11 @@ function runOnWorkers(
     show(false, problem);
     void keepExperiment(address);
   };
-  const measureAll: MeasureAll = async (runs, take) => {
+  const measureAll: MeasureAll = async (runs, take, isOfCapacity = false) => {
     const waiting = runs.entries();
     const measure = async (simulator: Simulator): Promise<void> => {
       for (const [at, run] of waiting) {
-        const answer = await simulator.sweepRun({ scenario, ...run }, plan);
+        const answer = await simulator.sweepRun({ scenario, ...run }, { ...plan, isOfCapacity });
         if (!answer.ok) end(answer.problem);
         if (isOver || !answer.ok) throw new Error('The experiment is over');
         take(answer.value, at);
@@ -154,13 +155,13 @@ export function startExperiment(facts: RunFacts, asked: Asked, plan: SweepPlan):
   );
 }
 
-/** A search for a limit mostly tries about so many values. */
-const TRIALS_USUAL = 8;
+/** A search for a limit mostly takes about so many runs on each curve, and two for each seed at its end. */
+const RUNS_USUAL = 6;
 
 /** The values that the search tries are the points of the experiment. */
 export function startLimitSearch(facts: RunFacts, asked: Asked, method: SweepPlan, parameter: Parameter): void {
   const search = new LimitSearch(parameter, facts.scenario);
-  const usual = TRIALS_USUAL * (asked.seeds + search.curves.length - 1);
+  const usual = RUNS_USUAL * search.curves.length + 2 * asked.seeds;
   let isFound = false;
   const read = (): Progress => {
     const { axes, runs, limit } = search.summarise();
@@ -174,10 +175,11 @@ export function startLimitSearch(facts: RunFacts, asked: Asked, method: SweepPla
     };
   };
   runOnWorkers(facts, asked, read, async (measureAll) => {
-    await search.run(async (set, isEdge) => {
-      const runs = Array.from({ length: isEdge ? 1 : asked.seeds }, (_, index) => ({ set, seed: index + 1 }));
+    const seeds = Array.from({ length: asked.seeds }, (_, index) => index + 1);
+    await search.run(seeds, async (set, chosen, isOfCapacity) => {
       const trial: (Measurement & { readonly seed: number })[] = [];
-      await measureAll(runs, (result, at) => trial.push({ ...result, seed: at + 1 }));
+      const runs = chosen.map((seed) => ({ set, seed }));
+      await measureAll(runs, (result, at) => trial.push({ ...result, seed: chosen[at]! }), isOfCapacity);
       return trial;
     });
     isFound = true;

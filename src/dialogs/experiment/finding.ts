@@ -1,3 +1,4 @@
+import { KEEPS_UP } from '../../../workers/analysis/sweep/report/limit.ts';
 import { spreadOf } from '../../../workers/analysis/sweep/report/points.ts';
 import { parseExpectation } from '../../../workers/core/model/expectation.ts';
 import type { Limit } from '../../../workers/service/contract.ts';
@@ -32,21 +33,25 @@ function wordExpectation(expectation: string): string {
 }
 
 export function describeLimit(
-  { isHighest, label, throughputPerS, beyond, band }: Limit,
+  { isHighest, label, throughputPerS, requestsPerS, beyond, band }: Limit,
   setting: string,
   text: Translate,
 ): string {
   const holds = beyond === null ? 'everywhere' : isHighest ? 'up-to' : 'down-to';
+  const missed = beyond?.missed.filter((each) => each !== KEEPS_UP).map(wordExpectation) ?? [];
+  const edge = (limit: Limit): string =>
+    requestsPerS === undefined ? (limit.label ?? '–') : figure(limit.throughputPerS);
   const sentences = [
-    text(label === null ? 'experiment.limit.nowhere' : `experiment.limit.${holds}`, {
-      setting,
-      value: label,
-      rate: figure(throughputPerS),
-    }),
-    beyond &&
-      text('experiment.limit.missed', { value: beyond.label, missed: beyond.missed.map(wordExpectation).join(', ') }),
+    requestsPerS === undefined
+      ? text(label === null ? 'experiment.limit.nowhere' : `experiment.limit.${holds}`, {
+          setting,
+          value: label,
+          rate: figure(throughputPerS),
+        })
+      : text('experiment.limit.handles', { rate: figure(requestsPerS) }),
     beyond?.bottleneck && text('experiment.limit.bottleneck', { part: beyond.bottleneck }),
-    band && text('experiment.limit.band', { fewest: band.fewest.label ?? '–', twice: band.twice.label ?? '–' }),
+    missed.length > 0 && text('experiment.limit.missed', { missed: missed.join(', ') }),
+    band && text('experiment.limit.band', { fewest: edge(band.fewest), twice: edge(band.twice) }),
   ];
   return sentences.filter(Boolean).join(' ');
 }

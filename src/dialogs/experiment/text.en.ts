@@ -29,13 +29,14 @@ export const texts = {
   'experiment.limit': 'How much can it take?',
   'experiment.limit.expect': 'What must hold',
   'experiment.limit.find': 'Find the limit',
+  'experiment.limit.handles': 'It handles about {rate} requests a second.',
   'experiment.limit.up-to': '{setting} can go up to {value}, with {rate} requests per second done.',
   'experiment.limit.down-to': '{setting} can go down to {value}, with {rate} requests per second done.',
   'experiment.limit.everywhere':
     '{setting}: the expectations hold at every value that was tried, as far as {value} ({rate} requests per second).',
   'experiment.limit.nowhere': '{setting}: the expectations hold at no value that was tried.',
-  'experiment.limit.missed': 'Missed at {value}: {missed}.',
-  'experiment.limit.bottleneck': '{part} gives way first.',
+  'experiment.limit.missed': 'Beyond that it misses {missed}.',
+  'experiment.limit.bottleneck': 'The limit is {part}.',
   'experiment.limit.band':
     'This rests on assumed numbers of workers: the limit is about {fewest} with the fewest that the recording allows, and about {twice} with twice the assumed.',
   'experiment.limit.searching': 'Searching for the limit…',

@@ -28,11 +28,12 @@ export const texts = {
   'experiment.limit': '能扛多大负载？',
   'experiment.limit.expect': '必须满足的条件',
   'experiment.limit.find': '查找极限值',
+  'experiment.limit.handles': '每秒大约能处理 {rate} 个请求。',
   'experiment.limit.up-to': '{setting}最高可到 {value}，此时每秒完成 {rate} 个请求。',
   'experiment.limit.down-to': '{setting}最低可到 {value}，此时每秒完成 {rate} 个请求。',
   'experiment.limit.everywhere': '{setting}：试过的值都满足条件，一直到 {value}（每秒 {rate} 个请求）。',
   'experiment.limit.nowhere': '{setting}：试过的值都不满足条件。',
-  'experiment.limit.missed': '取 {value} 时未满足：{missed}。',
+  'experiment.limit.missed': '超出之后无法满足：{missed}。',
   'experiment.limit.bottleneck': '最先撑不住的是 {part}。',
   'experiment.limit.band':
     '这个结果依赖假设的线程数：取记录允许的最少线程数时，上限约为 {fewest}；取假设值的两倍时，约为 {twice}。',

@@ -11,6 +11,7 @@ import { computeFigures, totalsBetween } from '../../core/model/work/reading.ts'
 import { noTotals, type Totals } from '../../core/model/work/tally.ts';
 import { judgeRun } from '../figures.ts';
 import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
+import { CapacityRun, keepsItsLength } from './capacity-run.ts';
 import { isSteady } from './steady-state.ts';
 
 /** The totals from the start of the run up to a time. */
@@ -24,8 +25,12 @@ const SNAPSHOT_GAP_MIN = 32;
 
 const countOf = ({ done, failed }: Totals): number => done + failed;
 
-/** Runs to the end, which is that of `netsplit run`. A warm-up of a given time gets a snapshot of its own. */
-function runWithSnapshots(kernel: Kernel, end: End, warmUp: WarmUp): readonly Snapshot[] {
+/**
+ * A warm-up of a given time gets a snapshot of its own.
+ * @param stops the run goes on to each of these times, and ends at the last or at `usual`
+ */
+function runWithSnapshots(kernel: Kernel, usual: End, stops: Iterable<Nanoseconds>, warmUp: WarmUp) {
+  let end = usual;
   const { world, folds } = kernel;
   const snapshots = [start];
   const take = (time = world.time): void =>
@@ -38,13 +43,19 @@ function runWithSnapshots(kernel: Kernel, end: End, warmUp: WarmUp): readonly Sn
       next = Math.max(next + SNAPSHOT_GAP_MIN, next * SNAPSHOT_GROWTH);
     }
   };
-  if ('time' in warmUp) {
-    runTo(warmUp.time);
-    take(warmUp.time);
+  let warmUpEnd = 'time' in warmUp ? warmUp.time : null;
+  for (const until of stops) {
+    end = { ...usual, until };
+    if (warmUpEnd !== null && warmUpEnd <= until) {
+      runTo(warmUpEnd);
+      take(warmUpEnd);
+      warmUpEnd = null;
+    }
+    runTo(until);
   }
-  runTo(Infinity);
+  if (warmUpEnd !== null) take(warmUpEnd);
   take(folds.outcomes(world).offered > countOf(folds.outcomes(world)) ? measuredAt(kernel, end) : world.time);
-  return snapshots;
+  return { snapshots, end };
 }
 
 /** The index of the snapshot at which the warm-up ends. */
@@ -72,9 +83,14 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
     folds: 'metrics',
     ...neededMetrics(scenario, method),
   });
-  const end =
+  const usual =
     method.until === null ? usualEnd(scenario) : { until: method.until, events: Infinity, atQuiescence: false };
-  const snapshots = runWithSnapshots(kernel, end, method.warmUp);
+  const capacityRun = method.isOfCapacity && new CapacityRun(kernel);
+  const choosesLength = capacityRun && method.until === null && !keepsItsLength(scenario);
+  const warmUp = 'time' in method.warmUp ? method.warmUp.time : 0;
+  const stops = capacityRun ? capacityRun.stops(choosesLength ? null : usual.until, warmUp) : [usual.until];
+  const planned = choosesLength ? { ...usual, atQuiescence: false } : usual;
+  const { snapshots, end } = runWithSnapshots(kernel, planned, stops, method.warmUp);
   const violation = kernel.world.violations[0]?.invariant ?? null;
   if (kernel.halt) return { metrics: {}, steady: null, violation, halted: kernel.halt.key };
   const measured = snapshots.slice(endOfWarmUp(snapshots, method.warmUp));
@@ -88,11 +104,15 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
   );
   const report = kernel.folds.report(kernel.world, measuredAt(kernel, end))!;
   const bottleneck = kernel.folds.system(kernel.world, 'whole', report)?.bottleneck?.name;
+  const { hasKeptUp, load } = capacityRun ? capacityRun.judge(measuredAt(kernel, end)) : {};
+  const steady = isSteady(measured.map(({ delays }) => ({ count: delays.histogram.count, sum: delays.sum })));
   return {
+    ...(load !== undefined && { capacity: { load, until: end.until, unit: kernel.folds.subject.unit } }),
     ...(bottleneck !== undefined && { bottleneck }),
     metrics: { ...Object.fromEntries(expected), ...kernel.folds.metricValues(kernel.world, last.time), ...headline },
     ...(judged.length > 0 && { missed: judged.filter(({ met }) => !met).map(({ text }) => text) }),
-    steady: isSteady(measured.map(({ delays }) => ({ count: delays.histogram.count, sum: delays.sum }))),
+    // Near its capacity a system's delay wanders, which is no sign of overload.
+    steady: hasKeptUp && steady === null ? null : (hasKeptUp ?? steady),
     violation,
     halted: null,
   };

@@ -1,4 +1,5 @@
 /** What a sweep, or one share of it, measured; shares put together; and the result as a table and a chart. */
+import { KEEPS_UP } from '../../analysis/sweep/report/limit.ts';
 import * as v from 'valibot';
 import { RUNS_MAX, VALUES_MAX } from '../../analysis/sweep/plan.ts';
 import { printPalette, sweepChart } from '../../analysis/sweep/report/chart.ts';
@@ -119,19 +120,30 @@ function describeEdge(title: string, { name: setting, label, throughputPerS, bey
   return `${title}: ${limit}${beyond?.bottleneck ? `; ${beyond.bottleneck} gives way first` : ''}. [${sizes.join(' ')}]`;
 }
 
+/** The answer of a search, which stands before its table. */
+function limitAnswer({ requestsPerS, beyond }: Limit): string {
+  const sentences = [
+    ...(requestsPerS === undefined ? [] : [`It handles about ${requestsPerS} requests a second.`]),
+    ...(beyond?.bottleneck ? [`The limit is ${beyond.bottleneck}.`] : []),
+  ];
+  return sentences.length === 0 ? '' : `${table([sentences.join(' ')], [])}\n`;
+}
+
 function limitLines(
   { name: setting, isHighest, label, throughputPerS, beyond, band }: Limit,
   expect: readonly string[],
 ): readonly string[] {
   const rate = throughputPerS === null ? '' : ` (${rounded(throughputPerS)} done a second)`;
   const which = `the ${isHighest ? 'highest' : 'lowest'} ${beyond ? 'value' : 'that was tried'}`;
-  const givesWay = beyond?.bottleneck ? ` ${beyond.bottleneck} gives way first.` : '';
+  const missed = beyond?.missed.includes(KEEPS_UP)
+    ? 'it falls behind there, or too close above'
+    : beyond?.missed.join(', ');
   return [
     `Expected in every seed: ${expect.join(', ')}.`,
     label === null
       ? `No value of ${setting} that was tried meets that.`
       : `Limit: ${setting}=${label}, ${which} that meets that${rate}.`,
-    ...(beyond ? [`Missed at ${setting}=${beyond.label}: ${beyond.missed.join(', ')}.${givesWay}`] : []),
+    ...(beyond ? [`Missed at ${setting}=${beyond.label}: ${missed}.`] : []),
     ...(band
       ? [
           'This rests on assumed numbers of workers, for which the recording shows no upper limit. Give the real ones with --set.',
@@ -199,6 +211,7 @@ export function resultTable(result: SweepResult): string {
     seeds.first === seeds.last ? `seed ${seeds.first}` : `median (min–max) of seeds ${seeds.first}..${seeds.last}`;
   const caption = table([`${scenario}: ${range}, warm-up ${leftOut}`], []);
   return (
+    (result.limit ? limitAnswer(result.limit) : '') +
     caption +
     table([...axes.map((varied) => varied.name), ...metrics, 'runs', ''], rows) +
     expectationLines(result)

@@ -1,5 +1,5 @@
 import { splitIntoClusters } from '../../core/kernel/clusters.ts';
-import { labelValue, LimitSearch, usualExpectations } from '../../analysis/sweep/report/limit.ts';
+import { labelValue, LimitSearch, usualExpectations, type MeasureSeeds } from '../../analysis/sweep/report/limit.ts';
 import { findLimited, readAxes, readUntil, readWarmUp } from '../../analysis/sweep/plan.ts';
 import {
   hasFewSamples,
@@ -11,7 +11,7 @@ import {
   sweepCsv,
   unsteadyRuns,
 } from '../../analysis/sweep/report/points.ts';
-import type { Measurement, SweepRun, Varied } from '../../core/contract/sweep.ts';
+import type { SweepRun, Varied } from '../../core/contract/sweep.ts';
 import { protocolsOf } from '../../core/kernel/folds.ts';
 import { parseExpectation } from '../../core/model/expectation.ts';
 import { withExpectations } from '../../io/scenarios/expectations.ts';
@@ -28,9 +28,19 @@ import { interruptedStatus } from '../system/interrupt.ts';
 import { checkOutputs, writeFile } from '../system/output.ts';
 import { CommandError, jsonText, type Terminal } from '../system/terminal.ts';
 import { settingsOf } from './prepare.ts';
-import { checkScenarioOrMerge, fingerprintOf, inBatches, seedsOf, shardOf, share, type Context } from './shards.ts';
+import {
+  checkScenarioOrMerge,
+  fingerprintOf,
+  inBatches,
+  seedsOf,
+  shardOf,
+  share,
+  withWorkerPool,
+  type Context,
+} from './shards.ts';
 import { documentOf, mergedFiles, resultChart, resultTable, type SweepResult } from './sweep-result.ts';
 import { checkHeap, warn } from './warnings.ts';
+import type { WorkerPool } from './worker-pool.ts';
 
 export type SweepOptions = {
   readonly vary?: readonly string[];
@@ -173,18 +183,23 @@ async function searched(name: string, options: SweepOptions, catalog: Catalog, c
       throw error;
     }
   };
-  await search.run(async (set, isEdge) => {
-    const point = context.signal?.aborted ? null : withSettings(set);
-    if (!point) return null;
-    context.terminal.progress?.(`trying ${parameter.name}=${labelValue(parameter, Number(set[parameter.name]))}`);
-    checkHeap(point, registry, method.until ?? point.horizon);
-    const trial: (Measurement & { readonly seed: number })[] = [];
-    const chosen = isEdge ? [seeds.first] : share(seeds, shardOf(undefined));
-    await inBatches(chosen, 1, context, async (workerPool, [seed]) => {
-      trial.push({ ...(await workerPool.measure({ ...point, seed: seed! }, { ...method, metrics })), seed: seed! });
-    });
-    return context.signal?.aborted ? null : trial.toSorted((a, b) => a.seed - b.seed);
-  });
+  const measureOn =
+    (workerPool: WorkerPool): MeasureSeeds =>
+    async (set, chosen, isOfCapacity) => {
+      const point = context.signal?.aborted ? null : withSettings(set);
+      if (!point) return null;
+      context.terminal.progress?.(`trying ${parameter.name}=${labelValue(parameter, Number(set[parameter.name]))}`);
+      checkHeap(point, registry, method.until ?? point.horizon);
+      return Promise.all(
+        chosen.map(async (seed) => ({
+          ...(await workerPool.measure({ ...point, seed }, { ...method, metrics, isOfCapacity })),
+          seed,
+        })),
+      );
+    };
+  await withWorkerPool(context, async (workerPool) =>
+    search.run(share(seeds, shardOf(undefined)), measureOn(workerPool)),
+  );
   const { axes, runs, limit } = search.summarise();
   return {
     sweep: 1,

@@ -1,4 +1,5 @@
 /** Sweeps: runs of one scenario over the values of one or two settings, and over seeds. */
+import type { HeadlineUnit } from '../model/headline.ts';
 import type { Parameter } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { Json, JsonObject } from '../util/json.ts';
@@ -27,6 +28,8 @@ export type SweepMethod = {
   readonly warmUp: WarmUp;
   /** The metrics to collect besides delay, throughput and reliability. Default: all. */
   readonly metrics?: readonly string[];
+  /** The run is part of a search for capacity. Without `until` it chooses its own length. */
+  readonly isOfCapacity?: boolean;
 };
 
 /** The inputs of the page's sweep form, as typed. An empty `until` means the scenario's own end time. */
@@ -49,15 +52,20 @@ export type Measurement = {
    * The run's metrics, by name. Delay, throughput and reliability exclude the warm-up; all others cover the whole run.
    */
   readonly metrics: { readonly [name: string]: number | null };
-  /** Whether the delay had settled after the warm-up; null where there were too few messages or requests to tell. */
+  /**
+   * Whether the delay had settled after the warm-up; in a search for capacity, whether the system kept up. Null where
+   * there were too few messages or requests to tell.
+   */
   readonly steady: boolean | null;
   /**
    * The scenario's assertions, such as `reliability >= 99.9%`, that failed in this run. Absent if the scenario has
    * none.
    */
   readonly missed?: readonly string[];
-  /** For a system of services: the component at which requests queue up or are refused at the end of the run. */
+  /** For a system of services: the component at which requests failed or were held up most. */
   readonly bottleneck?: string;
+  /** In a search for capacity: the load on the busiest component as a share of what it can do, and the run's end. */
+  readonly capacity?: { readonly load: number; readonly until: Nanoseconds; readonly unit: HeadlineUnit };
   /** The first invariant that was violated. */
   readonly violation: string | null;
   /** The reason if the run aborted, for example because a handler threw. An aborted run has no metrics. */
@@ -83,6 +91,8 @@ export type Limit = {
   readonly label: string | null;
   /** The throughput with the setting at `value`: the median over all seeds. */
   readonly throughputPerS: number | null;
+  /** The same as a round number, if the setting is the load and a limit was found. */
+  readonly requestsPerS?: number;
   readonly beyond: {
     readonly value: number;
     readonly label: string;

@@ -9,21 +9,36 @@ import { BAND_CURVES, findSteadyLoad, listBandSettings, type BandCurve } from '.
 /** For a scenario that expects nothing. */
 export const usualExpectations = ['reliability >= 99%', 'state == healthy'];
 
-/** The search goes at most a thousand times above or below the present value. */
-const DOUBLINGS_MAX = 10;
+/** Among `missed`: the expectations may hold, but the system does not keep up, or would not with the margin. */
+export const KEEPS_UP = 'keeps up';
+/** A run of some length absorbs an overload of a few percent, so a load counts only if so much more is kept up with. */
+const MARGIN = 1.1;
+/** The search goes at most so many times above or below the present value. */
+const RANGE = 1024;
+/** The first step away from a value that is expected to be near the limit. Each next step is twice as long. */
+const SMALL_STEP = 1.04;
 /** It ends when the two values lie so close. The edges of a band are rough anyway. */
 const PRECISION = 0.02;
 const EDGE_PRECISION = 0.1;
 /** Of these more is harder, and of these easier. Any other setting is searched in both directions. */
 const LOAD = /(^|\.)(scale|load|rate|users|work(\.min|\.max)?|p[\d.]+|latency|jitter|loss|errors)$/;
 const CAPACITY = /(^|\.)(count(\.min|\.max)?|servers|workers|shards|brokers|partitions|size|bandwidth)$/;
+/** The load on the busiest part is proportional to these. */
+const RATE = /(^|\.)(scale|load|rate)$/;
+const WORK = /(^|\.)work$/;
 
-/** The runs of a value that was tried, one for each seed. */
-export type Trial = readonly (Measurement & { readonly seed: number })[];
-type Trials = Map<number, Trial>;
+type Run = Measurement & { readonly seed: number };
+/** Runs each of the seeds. Null for settings that the scenario refuses, and after an interruption. */
+export type MeasureSeeds = (
+  set: JsonObject,
+  seeds: readonly number[],
+  isOfCapacity: boolean,
+) => Promise<readonly Run[] | null>;
 
-const holdsIn = (runs: readonly Measurement[]): boolean =>
-  runs.every(({ missed = [], halted, violation }) => missed.length === 0 && halted === null && violation === null);
+const missedIn = ({ missed = [], violation, halted }: Measurement): readonly string[] =>
+  missed.concat(violation ?? halted ?? []);
+const meets = (run: Measurement): boolean => missedIn(run).length === 0;
+const keepsUp = ({ capacity, steady }: Measurement): boolean => !capacity || steady !== false;
 
 export function labelValue(parameter: Parameter, value: number): string {
   const quantity = quantityOf(parameter, parameter.sets[0]?.config ?? parameter.name);
@@ -35,71 +50,160 @@ function fitted({ type, minimum = 0, maximum = Infinity }: Parameter, value: num
   return Math.min(maximum, Math.max(minimum, type === 'duration' ? Math.round(rounded) : rounded));
 }
 
-/** Doubles or halves the present value until the verdict changes, and then bisects. @param holdsAt runs all seeds; null for a value that the scenario refuses */
-async function bisect(
-  parameter: Parameter,
-  precision: number,
-  holdsAt: (value: number) => Promise<boolean | null>,
-): Promise<void> {
-  const { name, type, default: present } = parameter;
-  const first = fitted(
-    parameter,
-    Number(present) || (type === 'duration' ? MILLISECOND : type === 'integer' ? 1 : 0.01),
-  );
-  const holds = await holdsAt(first);
-  const bracket = async (factor: number): Promise<readonly [same: number, other: number] | null> => {
-    for (let [same, step] = [first, 0]; step < DOUBLINGS_MAX; step++) {
-      const next = fitted(parameter, same * factor);
-      if (next === same) return null;
-      const verdict = await holdsAt(next);
+/** The search on one curve. It bisects with one seed, and spends the others on the value that it has found. */
+class Bisection {
+  readonly runs = new Map<number, readonly Run[]>();
+  /** For each value that was judged, the runs that speak against it. */
+  readonly #objections = new Map<number, readonly Run[]>();
+  readonly #parameter: Parameter;
+  readonly #precision: number;
+  readonly #hasMargin: boolean;
+  readonly #present: number;
+  #measure!: (value: number, seeds: readonly number[]) => ReturnType<MeasureSeeds>;
+
+  constructor(parameter: Parameter, precision: number) {
+    const { name, type, default: present } = parameter;
+    this.#parameter = parameter;
+    this.#precision = precision;
+    this.#hasMargin = RATE.test(name) || WORK.test(name);
+    this.#present = fitted(
+      parameter,
+      Number(present) || (type === 'duration' ? MILLISECOND : type === 'integer' ? 1 : 0.01),
+    );
+  }
+
+  async search(
+    seeds: readonly number[],
+    measure: (value: number, seeds: readonly number[]) => ReturnType<MeasureSeeds>,
+  ): Promise<void> {
+    this.#measure = measure;
+    let seed = seeds[0]!;
+    const load = (await this.#runsAt(this.#present, [seed]))?.[0]?.capacity?.load;
+    const estimate =
+      load && RATE.test(this.#parameter.name) ? this.#present * Math.min(RANGE, 1.02 / MARGIN / load) : 0;
+    await this.#bisect(seed, fitted(this.#parameter, estimate || this.#present), estimate ? SMALL_STEP : 2);
+    for (let value; (value = this.limit.value) !== null;) {
+      if (await this.#judge(value, seeds)) await this.#runsAt(value, seeds);
+      const objection = (await this.#judge(value, seeds)) === false && this.#objections.get(value)![0];
+      if (!objection) return;
+      seed = objection.seed;
+      await this.#bisect(seed, value, SMALL_STEP);
+    }
+  }
+
+  async #runsAt(value: number, seeds: readonly number[]): Promise<readonly Run[] | null> {
+    const known = this.runs.get(value) ?? [];
+    const missing = seeds.filter((seed) => known.every((run) => run.seed !== seed));
+    const added = missing.length > 0 ? await this.#measure(value, missing) : [];
+    if (added)
+      this.runs.set(
+        value,
+        [...known, ...added].sort((a, b) => a.seed - b.seed),
+      );
+    return added && this.runs.get(value)!.filter(({ seed }) => seeds.includes(seed));
+  }
+
+  /** The runs that fail a test at a value. A load needs no run if a lower one has failed, or a higher one has passed. */
+  async #failing(
+    value: number,
+    seeds: readonly number[],
+    passes: (run: Run) => boolean,
+  ): Promise<readonly Run[] | null> {
+    const listRuns = (isKept: (other: number) => boolean): readonly Run[] =>
+      [...this.runs].flatMap(([other, runs]) => (other === value || (this.#hasMargin && isKept(other)) ? runs : []));
+    const failed = listRuns((other) => other < value).filter((run) => seeds.includes(run.seed) && !passes(run));
+    if (failed.length > 0) return failed;
+    const passed = listRuns((other) => other > value).filter(passes);
+    const open = seeds.filter((seed) => passed.every((run) => run.seed !== seed));
+    return open.length === 0 ? [] : ((await this.#runsAt(value, open))?.filter((run) => !passes(run)) ?? null);
+  }
+
+  /** @returns whether the value holds in these seeds; null if it cannot be run */
+  async #judge(value: number, seeds: readonly number[]): Promise<boolean | null> {
+    const higher = this.#hasMargin ? fitted(this.#parameter, value * MARGIN) : value;
+    const behind = await this.#failing(higher, seeds, keepsUp);
+    const failed = behind?.length === 0 ? await this.#failing(value, seeds, meets) : behind;
+    if (failed && !this.#objections.get(value)?.length) this.#objections.set(value, failed);
+    return failed && this.#objections.get(value)!.length === 0;
+  }
+
+  /** Takes growing steps until the verdict changes. @returns the values on both sides of the change */
+  async #bracket(
+    seed: number,
+    first: number,
+    holds: boolean,
+    firstFactor: number,
+  ): Promise<readonly [same: number, other: number] | null> {
+    for (let [same, factor] = [first, firstFactor]; ; factor = Math.min(2, Math.max(0.5, factor * factor))) {
+      const next = fitted(this.#parameter, same * factor);
+      if (next === same && factor > 0.5 && factor < 2) continue;
+      if (next === same || next > this.#present * RANGE || next < this.#present / RANGE) return null;
+      const verdict = await this.#judge(next, [seed]);
       if (verdict !== holds) return verdict === null ? null : [same, next];
       same = next;
     }
-    return null;
-  };
-  const factor = holds === CAPACITY.test(name) ? 0.5 : 2;
-  const found = (await bracket(factor)) ?? (LOAD.test(name) || CAPACITY.test(name) ? null : await bracket(1 / factor));
-  if (!found) return;
-  for (let [same, other] = found; Math.abs(same - other) > precision * Math.min(same, other);) {
-    const middle = fitted(parameter, (same + other) / 2);
-    if (middle === same || middle === other) return;
-    if ((await holdsAt(middle)) === holds) same = middle;
-    else other = middle;
+  }
+
+  async #bisect(seed: number, first: number, step: number): Promise<void> {
+    const { name } = this.#parameter;
+    const holds = await this.#judge(first, [seed]);
+    if (holds === null) return;
+    const factor = holds === this.limit.isHighest ? step : 1 / step;
+    const found =
+      (await this.#bracket(seed, first, holds, factor)) ??
+      (LOAD.test(name) || CAPACITY.test(name) ? null : await this.#bracket(seed, first, holds, 1 / factor));
+    if (!found) return;
+    for (let [same, other] = found; Math.abs(same - other) > this.#precision * Math.min(same, other);) {
+      const middle = fitted(this.#parameter, (same + other) / 2);
+      if (middle === same || middle === other) return;
+      if ((await this.#judge(middle, [seed])) === holds) same = middle;
+      else other = middle;
+    }
+  }
+
+  get limit(): Limit {
+    return readLimit(this.#parameter, this.#objections, this.runs);
   }
 }
 
-function readLimit(parameter: Parameter, trials: Trials): Limit {
-  const values = [...trials.keys()].sort((a, b) => a - b);
-  const [good, bad] = [true, false].map((holds) => values.filter((value) => holdsIn(trials.get(value)!) === holds));
-  const isHighest = good!.length > 0 && bad!.length > 0 ? good![0]! < bad![0]! : !CAPACITY.test(parameter.name);
-  const value = (isHighest ? good!.at(-1) : good![0]) ?? null;
-  // What gives way may show clearly only a little further out.
+type RunsByValue = ReadonlyMap<number, readonly Run[]>;
+
+function readLimit(parameter: Parameter, objections: RunsByValue, runs: RunsByValue): Limit {
+  const { name } = parameter;
+  const values = [...objections.keys()].sort((a, b) => a - b);
+  const [good, bad] = [true, false].map((holds) =>
+    values.filter((value) => (objections.get(value)!.length === 0) === holds),
+  );
+  const isKnown = LOAD.test(name) || CAPACITY.test(name) || good!.length === 0 || bad!.length === 0;
+  const isHighest = isKnown ? !CAPACITY.test(name) : good![0]! < bad![0]!;
   const missing = isHighest ? bad! : bad!.toReversed();
-  const bottleneck =
-    missing.flatMap((each) => trials.get(each)!).find((run) => !holdsIn([run]) && run.bottleneck)?.bottleneck ?? null;
-  const rates = (trials.get(value ?? NaN) ?? [])
-    .flatMap(({ metrics }) => metrics['throughputPerS'] ?? [])
-    .sort((a, b) => a - b);
   const [next] = missing;
+  const value =
+    (isHighest ? good!.findLast((each) => each < (next ?? Infinity)) : good!.find((each) => each > (next ?? -1))) ??
+    null;
+  const atLimit = runs.get(value ?? NaN) ?? [];
+  const rates = atLimit.flatMap(({ metrics }) => metrics['throughputPerS'] ?? []).sort((a, b) => a - b);
+  const throughputPerS = rates[Math.floor(rates.length / 2)] ?? null;
+  const isAnswer = RATE.test(name) && next !== undefined && atLimit[0]?.capacity?.unit === 'requests';
+  const against = objections.get(next ?? NaN) ?? [];
+  // A run with the margin says nothing about the expectations without it.
+  const missed = against.flatMap((run) => (keepsUp(run) || runs.get(next!)?.includes(run) ? missedIn(run) : []));
+  // What gives way may show clearly only a little further out.
+  const bottleneck = missing.flatMap((each) => objections.get(each)!).find((run) => run.bottleneck)?.bottleneck ?? null;
   return {
-    name: parameter.name,
+    name,
     isHighest,
     value,
     label: value === null ? null : labelValue(parameter, value),
-    throughputPerS: rates[Math.floor(rates.length / 2)] ?? null,
+    throughputPerS,
+    ...(isAnswer && throughputPerS !== null && { requestsPerS: Number(throughputPerS.toPrecision(3)) }),
     beyond:
       next === undefined
         ? null
         : {
             value: next,
             label: labelValue(parameter, next),
-            missed: [
-              ...new Set(
-                trials
-                  .get(next)!
-                  .flatMap(({ missed = [], violation, halted }) => missed.concat(violation ?? halted ?? [])),
-              ),
-            ],
+            missed: missed.length > 0 ? [...new Set(missed)] : [KEEPS_UP],
             bottleneck,
           },
   };
@@ -108,15 +212,20 @@ function readLimit(parameter: Parameter, trials: Trials): Limit {
 /** A model with assumed numbers of workers is searched twice more, with one seed, for the edges of its band. */
 export class LimitSearch {
   readonly #parameter: Parameter;
-  readonly #document: JsonObject;
+  readonly #steadyLoad: JsonObject;
   readonly #band: Record<BandCurve, JsonObject> | null;
-  readonly #trials: Record<BandCurve, Trials> = { assumed: new Map(), fewest: new Map(), twice: new Map() };
+  readonly #bisections: Record<BandCurve, Bisection>;
 
   /** @param fixed the settings that the user has given, which are no assumptions any more */
   constructor(parameter: Parameter, { source }: Scenario, fixed: readonly string[] = []) {
     this.#parameter = parameter;
-    this.#document = source?.document ?? {};
-    this.#band = listBandSettings(this.#document, [...fixed, parameter.name]);
+    const document = source?.document ?? {};
+    this.#steadyLoad = Object.fromEntries(
+      Object.entries(findSteadyLoad(document)).filter(([name]) => !fixed.includes(name)),
+    );
+    this.#band = listBandSettings(document, [...fixed, parameter.name]);
+    const begin = (precision: number): Bisection => new Bisection(parameter, precision);
+    this.#bisections = { assumed: begin(PRECISION), fewest: begin(EDGE_PRECISION), twice: begin(EDGE_PRECISION) };
   }
 
   get curves(): readonly BandCurve[] {
@@ -124,39 +233,37 @@ export class LimitSearch {
   }
 
   #settingsAt(value: number): JsonObject {
-    const varied = { [this.#parameter.name]: value };
-    return { ...findSteadyLoad(this.#document, varied), ...varied };
+    return { ...this.#steadyLoad, [this.#parameter.name]: value };
   }
 
-  /** @param measure null for settings that the scenario refuses, and after an interruption */
-  async run(measure: (set: JsonObject, isEdge: boolean) => Promise<Trial | null>): Promise<void> {
+  async run(seeds: readonly number[], measure: MeasureSeeds): Promise<void> {
+    const isOfCapacity = [RATE, WORK, CAPACITY].some((names) => names.test(this.#parameter.name));
     for (const curve of this.curves) {
-      const isEdge = curve !== 'assumed';
-      await bisect(this.#parameter, isEdge ? EDGE_PRECISION : PRECISION, async (value) => {
-        const trial = await measure({ ...this.#settingsAt(value), ...this.#band?.[curve] }, isEdge);
-        if (trial) this.#trials[curve].set(value, trial);
-        return trial && holdsIn(trial);
-      });
+      await this.#bisections[curve].search(curve === 'assumed' ? seeds : seeds.slice(0, 1), async (value, chosen) =>
+        measure({ ...this.#settingsAt(value), ...this.#band?.[curve] }, chosen, isOfCapacity),
+      );
     }
   }
 
-  /** The trials so far as the points of a sweep, and the limit that they show. */
+  /** The runs so far as the points of a sweep, and the limit that they show. */
   summarise(): { readonly axes: readonly SweepAxis[]; readonly runs: readonly SweepRun[]; readonly limit: Limit } {
-    const [parameter, band, trials] = [this.#parameter, this.#band, this.#trials];
-    const tried = [...new Set(this.curves.flatMap((curve) => [...trials[curve].keys()]))].sort((a, b) => a - b);
+    const [parameter, band, bisections] = [this.#parameter, this.#band, this.#bisections];
+    const tried = [...new Set(this.curves.flatMap((curve) => [...bisections[curve].runs.keys()]))].sort(
+      (a, b) => a - b,
+    );
     const values = tried.map((value) => {
       const set = this.#settingsAt(value);
       return { value, label: labelValue(parameter, value), ...(Object.keys(set).length > 1 && { set }) };
     });
     const runs = this.curves.flatMap((curve, row) =>
       tried.flatMap((value, at) =>
-        (trials[curve].get(value) ?? []).map((run) => ({ ...run, point: row * tried.length + at })),
+        (bisections[curve].runs.get(value) ?? []).map((run) => ({ ...run, point: row * tried.length + at })),
       ),
     );
-    const [along, limit] = [{ name: parameter.name, values }, readLimit(parameter, trials.assumed)];
+    const [along, limit] = [{ name: parameter.name, values }, bisections.assumed.limit];
     if (!band) return { axes: [along], runs, limit };
     const across = { name: 'workers', values: BAND_CURVES.map((label) => ({ value: label, label, set: band[label] })) };
-    const readEdge = (curve: BandCurve) => ({ ...readLimit(parameter, trials[curve]), set: band[curve] });
+    const readEdge = (curve: BandCurve) => ({ ...bisections[curve].limit, set: band[curve] });
     return {
       axes: [along, across],
       runs,

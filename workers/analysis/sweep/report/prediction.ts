@@ -1,13 +1,10 @@
-/** What a search for a limit sets besides, in a model that was fitted to a recording. */
+/** What a search for a limit sets besides: a steady load, and the workers of a model that was fitted to a recording. */
 import { listEndpoints, listPoolSizes, objectIn } from '../../../core/model/recorded.ts';
 import { parseDuration, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 
-/** A run has so many requests, and lasts at least so long: a short one absorbs an overload in its queues. */
-const REQUESTS = 4000;
-const LENGTH_MIN = 20 * SECOND;
-const LENGTH_MIN_IN_P99S = 20;
-const LENGTH_MAX = 3600 * SECOND;
+/** Time for caches and brokers to settle, in the place of the recording's length. */
+const LENGTH = 20 * SECOND;
 
 export const BAND_CURVES = ['assumed', 'fewest', 'twice'] as const;
 export type BandCurve = (typeof BAND_CURVES)[number];
@@ -35,23 +32,15 @@ function readRate({ rate, trace }: JsonObject): number {
   return length ? Number((((requests.length - 1) * SECOND) / length).toPrecision(3)) : 1;
 }
 
-/**
- * A steady load in the place of a short recording that is played again, and a run as long as that load needs. A curve
- * of the load, and a model with events, keep their own time.
- * @param varied the setting that is searched, with its value
- */
-export function findSteadyLoad(document: JsonObject, varied: { readonly [name: string]: number }): JsonObject {
+/** A load without end in the place of a number of requests, or of a short recording. A curve and events stay. */
+export function findSteadyLoad(document: JsonObject): JsonObject {
   const clients = Object.entries(objectIn(document['parts'])).flatMap(([name, written]) => {
     const part = objectIn(written);
-    const rate = varied[`${name}.rate`] ?? readRate(part);
-    const scale = varied['scale'] ?? varied[`${name}.scale`] ?? Number(part['scale'] ?? 1);
-    return part['is'] === 'clients' ? { name, rate, scale } : [];
+    return part['is'] === 'clients' ? { name, rate: readRate(part), isCounted: 'requests' in part } : [];
   });
-  const total = clients.reduce((sum, { rate, scale }) => sum + rate * scale, 0);
-  if (listEndpoints(document).length === 0 || 'events' in document || !(total > 0)) return {};
-  const length = Math.max((REQUESTS * SECOND) / total, LENGTH_MIN, LENGTH_MIN_IN_P99S * findSlowestP99(document));
-  return {
-    ...Object.fromEntries(clients.map(({ name, rate }) => [`${name}.rate`, rate])),
-    until: SECOND * Math.ceil(Math.min(LENGTH_MAX, length) / SECOND),
-  };
+  if ('events' in document) return {};
+  const endless = clients.filter(({ isCounted }) => isCounted).map(({ name }) => [`${name}.requests`, 0] as const);
+  const isRecorded = listEndpoints(document).length > 0 && clients.every(({ rate }) => rate > 0);
+  const steady = [...clients.map(({ name, rate }) => [`${name}.rate`, rate] as const), ['until', LENGTH] as const];
+  return Object.fromEntries([...endless, ...(isRecorded ? steady : [])]);
 }
