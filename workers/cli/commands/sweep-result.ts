@@ -136,7 +136,7 @@ function limitLines(
   const rate = throughputPerS === null ? '' : ` (${rounded(throughputPerS)} done a second)`;
   const which = `the ${isHighest ? 'highest' : 'lowest'} ${beyond ? 'value' : 'that was tried'}`;
   const missed = beyond?.missed.includes(KEEPS_UP)
-    ? 'it falls behind there, or too close above'
+    ? 'it falls behind, or has less than 10% to spare'
     : beyond?.missed.join(', ');
   return [
     `Expected in every seed: ${expect.join(', ')}.`,
