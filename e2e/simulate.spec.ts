@@ -45,7 +45,7 @@ test('a trace gives a prediction, which asks for the number that it rests on', a
   await dialog.getByLabel(/even\.workers.*What is the real number/).fill('10');
   await page.keyboard.press('Enter');
   // Ten workers of 100 ms serve 100 requests a second.
-  await expect(dialog).toContainText(/with (9\d|10\d)[.\d]* requests per second done.*even gives way first/, WORK);
+  await expect(dialog).toContainText(/about (8[5-9]|9\d)[.\d]* requests a second\. The limit is even/, WORK);
   await expect(dialog).toContainText('set by you');
   await expect(dialog).not.toContainText('This rests on assumed');
 });
@@ -58,12 +58,12 @@ test('workers that a trace cannot tell from blocking ones are freed by a switch,
   await dialog.getByLabel('Highest acceptable p99').fill('1000');
   await page.keyboard.press('Enter');
   // Every second request holds one of shop's workers for two calls of 100 ms: at most 40 requests a second.
-  await expect(dialog).toContainText(/with 3\d[.\d]* requests per second done.*shop gives way first/, WORK);
+  await expect(dialog).toContainText(/about 3\d[.\d]* requests a second\. The limit is shop/, WORK);
   await expect(dialog.getByRole('switch', { name: /blocks in calls/ })).toHaveCount(1);
   const blocking = dialog.getByRole('switch', { name: /^shop blocks in calls/ });
   await blocking.click();
   // Now it holds only one of each callee's, for 100 ms: at most 80.
-  await expect(dialog).toContainText(/with [67]\d[.\d]* requests per second done.*(stock|pay) gives way first/, WORK);
+  await expect(dialog).toContainText(/about [67]\d[.\d]* requests a second\. The limit is (stock|pay)/, WORK);
   await expect(blocking).not.toBeChecked();
 });
 

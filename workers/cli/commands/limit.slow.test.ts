@@ -25,6 +25,29 @@ test('the highest load is the one that M/M/1 gives, and the database gives way f
   expect([status, beyond.missed, beyond.bottleneck]).toEqual([0, ['delayMeanMs < 31'], 'db']);
 });
 
+test.each([
+  ['M/M/2 of 200 ms', 10, 'a', '{ is: service, workers: 2, work: 200ms }'],
+  ['M/M/4 of 1 ms', 4000, 'a', '{ is: service, workers: 4, work: 1ms }'],
+  [
+    'a chain',
+    160,
+    'b',
+    '{ is: service, workers: 2, work: 10ms, calls: b }, b: { is: service, workers: 8, work: 50ms }',
+  ],
+])(
+  '%s handles 85 to 100 percent of its capacity of %i a second, whatever the length of the scenario',
+  async (_name, capacity, part, a) => {
+    const file = temporaryFile(
+      'system.yaml',
+      `{ parts: { users: { is: clients, rate: 8/s, calls: a }, a: ${a} }, until: 2s }`,
+    );
+    const { out } = await say(['sweep', file, '--limit', '--seeds', '1..2']);
+    const [, rate, named] = /^It handles about ([\d.]+) requests a second\. The limit is (\w+)\.\n/.exec(out)!;
+    expect(Number(rate) / capacity).toSatisfy((share: number) => share >= 0.85 && share <= 1);
+    expect(named).toBe(part);
+  },
+);
+
 test('of instances it finds the fewest', async () => {
   const found = await limit(
     system(),

@@ -360,16 +360,16 @@ test("the inspector's utilisation falls while an idle instance has no events", (
   expect(percentAt(world.time + 5 * SECOND)).toBeLessThan(percentAt(world.time));
 });
 
-test.each([
-  [['a'], { key: 'service.bottleneck.part.down', args: { part: 'a' } }],
-  [['a', 'b'], { key: 'service.bottleneck.parts.down', args: { part: ['a', 'b'] } }],
-])('the warning names all that are down: %j', (down, warning) => {
+test('the page’s warning names the part at which the requests fail', () => {
   const { kernel } = run(
     { users: users({ calls: ['api'], requests: 400 }), api: fixed(1, { calls: ['a', 'b'] }), a: fixed(1), b: fixed(1) },
-    { seconds: 4, events: down.map((node) => [1, { kind: 'crash', node }]) },
+    { seconds: 4, events: ['a', 'b'].map((node) => [1, { kind: 'crash', node }]) },
   );
   const { folds, world } = kernel;
-  expect(folds.system(world, 'recent', folds.report(world)!)!.warning).toMatchObject(warning);
+  expect(folds.system(world, 'recent', folds.report(world)!)!.warning).toMatchObject({
+    key: 'service.bottleneck.part.down',
+    args: { part: 'a' },
+  });
 });
 
 test('a dead broker is an outage at once, however slow its consumer is', () => {
