@@ -126,6 +126,11 @@ describe('the bottleneck', () => {
     expect(find(parts, '{ at: 2s, pause: db }')).toMatchObject({ name: 'db', reason: 'paused' });
   });
 
+  test.each([false, true])('is the database behind a cache that misses (coalescing: %s)', (coalescing) => {
+    const parts = `api: { is: cache, keys: 1, ttl: 1s, coalescing: ${coalescing}, calls: db }, db: { is: database, connections: 2 }`;
+    expect(find(parts, '{ at: 2s, configure: db, set: { work: 5s } }')).toMatchObject({ name: 'db' });
+  });
+
   test('is a callee that nobody waits for, if it falls behind', () => {
     const parts = 'api: { is: service, async: true, calls: mail }, mail: { is: service, workers: 1, work: 100ms }';
     expect(find(parts)).toMatchObject({ name: 'mail', reason: 'waiting' });

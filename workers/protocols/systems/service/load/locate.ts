@@ -122,10 +122,10 @@ export class Locator {
     if ('server' in begun) return this.ofRequest(node, config.servers[begun.server]!, begun);
     const { id, scope, source, arrivedAt } = begun;
     const { role, busy, calling } = stateOf(service, this.worldView, node) as InstanceState;
+    const { calls } = this.contents(node);
     // The requests that a cache has joined wait for the call of the first.
-    const call = this.contents(node).calls.find((each) =>
-      role === 'cache' ? each.scope.key === scope.key : each.job === id,
-    );
+    const isForKey = (call: Call): boolean => role === 'cache' && call.scope.key === scope.key;
+    const call = calls.find(({ job }) => job === id) ?? calls.find(isForKey);
     if (call) return this.ofCall(node, call);
     const worker = numberMapGet(busy, id);
     if (!worker || numberMapGet(calling, id)) return this.place(node, this.#judge(node, this.time - arrivedAt));
