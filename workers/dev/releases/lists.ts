@@ -12,8 +12,9 @@ export function readList(text: string): readonly string[] {
 
 export function writeList(all: readonly string[]): string {
   const groups = new Map<string, string[]>();
-  for (const [group = '', name = ''] of all.map((each) => each.split(': ')))
+  for (const [group = '', name = ''] of all.map((each) => each.split(': '))) {
     groups.set(group, [...(groups.get(group) ?? []), name]);
+  }
   const lines = new Map<string, { kind: string; owners: string[]; names: string }>();
   for (const [group, own] of groups) {
     const [kind, names] = [/^.+? of /.exec(group)?.[0] ?? '', own.toSorted().join(' ')];

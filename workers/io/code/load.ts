@@ -80,10 +80,10 @@ export const withOwn = (builtin: Registry, own: ProtocolEntry): Registry => [
 /**
  * @param builtin the protocols beside which the algorithm runs; a name of theirs gets the prefix `my-`, but for an
  * example's, whose place the algorithm takes
- * @param code the algorithm's text, as far as it is known
+ * @param text the algorithm's text, as far as it is known
  * @throws InputError where the definition is wrong
  */
-export function ownProtocolOf(loaded: Result<Runner>, origin: Origin, builtin: Registry, code: string): ProtocolEntry {
+export function ownProtocolOf(loaded: Result<Runner>, origin: Origin, builtin: Registry, text: string): ProtocolEntry {
   const failed = (mistake: Pick<Mistake, 'kind' | 'what'>): InputError =>
     errorOf({ line: 0, stack: '', ...mistake }, '', origin);
   if ('mistake' in loaded) throw failed(loaded.mistake);
@@ -110,7 +110,7 @@ export function ownProtocolOf(loaded: Result<Runner>, origin: Origin, builtin: R
     },
     warnings: (scenario) => [
       ...warningsOf(scenario, withOwn(builtin, entry), origin),
-      ...undeclaredBugWarnings(code, [...description.bugs.keys()]),
+      ...undeclaredBugWarnings(text, [...description.bugs.keys()]),
     ],
   };
   return entry;

@@ -79,6 +79,16 @@ test('only instances that have started work, and whatever a request has taken is
         count ? `${what} at ${node}` : [],
       );
     });
-    expect([...violations.filter((name) => name.startsWith('service.')), ...taken], JSON.stringify(run)).toEqual([]);
+    const wrong = [...violations.filter((name) => name.startsWith('service.')), ...taken];
+    expect({ run, wrong }).toEqual({ run, wrong: [] });
   }
+});
+
+test('the check notices callers that take starting instances for ready', () => {
+  const count = { max: 2, target: '1%', period: '2s', startup: '5min' };
+  const parts = { users: { is: 'clients', rate: '20/s', calls: 'api' }, api: { is: 'service', count } };
+  const { scenario } = expandShort({ parts, until: '4s' }, registry);
+  const uninformed = (config: JsonObject) => ({ ...config, callers: [], ...('clients' in config && { standby: [] }) });
+  const processes = scenario.processes.map((spec) => ({ ...spec, config: uninformed(spec.config) }));
+  expect(runOf({ ...scenario, processes }, [], 'all').violations).toEqual(['service.only-started-work']);
 });

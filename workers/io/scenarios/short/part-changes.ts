@@ -137,8 +137,9 @@ export class PartChanges {
 
   #noteIneffective(parts: readonly Part[], part: string, keys: readonly string[]): void {
     for (const [name, needs] of ineffective(parts, parts[this.names.indexOf(part)]!)) {
-      if (keys.includes(name))
+      if (keys.includes(name)) {
         this.#warnings.set(`${part}.${name}`, { key: 'warning.parts-setting', args: { part, name, needs } });
+      }
     }
   }
 

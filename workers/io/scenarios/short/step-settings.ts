@@ -40,8 +40,9 @@ export function meanWorkOfSteps(part: JsonObject): number {
 /** A mean, percentiles or a histogram, with each time multiplied. */
 function scaledWork(work: Json, factor: number): Json {
   const scaled = (time: Json): string => {
+    // Only the last bound of a histogram is no time.
     const read = readNumber(new Reader(), workRange, time, []);
-    return read === undefined ? String(time) : writeDuration(Math.round(factor * read));
+    return read === undefined ? '+Inf' : writeDuration(Math.round(factor * read));
   };
   const scaledBounds = (buckets: JsonObject) =>
     Object.fromEntries(Object.entries(buckets).map(([bound, count]) => [scaled(bound), count]));
@@ -78,7 +79,7 @@ function withParallel(steps: Steps, isParallel: Json): Steps {
 
 /** `db 2` for an endpoint's second call to `db`. */
 function nameCalls(steps: Steps): readonly string[] {
-  const callees = steps.flatMap(callsIn).map(({ call }) => endOf(String(call)).part);
+  const callees = steps.flatMap(callsIn).map(({ call }) => endOf(new Reader().name(call, []) ?? '').part);
   return callees.map(
     (callee, at) => `${callee} ${callees.slice(0, at + 1).filter((other) => other === callee).length}`,
   );

@@ -22,10 +22,8 @@ function budgetWarnings({ processes }: Scenario, protocol: string): readonly Pro
   return processes.flatMap(({ protocol: name, config }) => {
     const { retryBudget, attempts = 1, balancers = [], like = 'generic' } = config;
     const isOpen = retryBudget === 0 && attempts !== 1 && like === 'generic' && !('retriesMax' in config);
-    const node = config['part'] ?? [balancers].flat()[0] ?? name;
-    return name === protocol && isOpen
-      ? [{ key: 'warning.no-retry-budget', args: { node: String(node) } } as const]
-      : [];
+    const node = [config['part'], balancers].flat().find((each) => typeof each === 'string') ?? name;
+    return name === protocol && isOpen ? [{ key: 'warning.no-retry-budget', args: { node } } as const] : [];
   });
 }
 

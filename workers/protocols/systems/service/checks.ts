@@ -58,8 +58,9 @@ const onlyStartedWork: Invariant<Table<number>> = {
   step(most, event, worldView, broken) {
     const node = event.node!;
     const [scaled] = notesOf(event, 'service.scale');
-    if (scaled?.['form'] === 'in')
+    if (scaled?.['form'] === 'in') {
       return tableSet(most, node, Math.max(tableGet(most, node) ?? 0, Number(scaled['from'])));
+    }
     const state = stateOf(service, worldView, node);
     if (!state || state.role === 'balancer' || state.phase === 'ready') return most;
     const { controlPlane, standby } = configOf(service, worldView, node)!;

@@ -213,8 +213,9 @@ function overdue(self: Process, state: BalancerState): BalancerState {
  * @param timeout that of the clients; 0: none
  */
 export function dropAbandoned(self: Process, state: BalancerState, timeout: Nanoseconds): BalancerState {
+  if (timeout === 0) return state;
   let after = state;
-  for (let oldest; timeout > 0 && (oldest = numberMapFirst(after.underway)) && oldest.at + timeout <= self.now;) {
+  for (let oldest; (oldest = numberMapFirst(after.underway)) && oldest.at + timeout <= self.now;) {
     const { client, request, server } = oldest;
     self.note('balance.abandoned', { node: self.id, client, request, server, target: self.config.servers[server]! });
     after = settled(self, after, oldest);
