@@ -28,7 +28,7 @@ test(
     await openScenario(page, 'routing-two-cuts', '20s');
     const strip = page.getByRole('region', { name: 'Live metrics' });
     const [state, reliability] = [/^State/, /^Reliability/].map((name) => strip.getByRole('button', { name }));
-    await expect(state!).toContainText('Stalled since 11 s');
+    await expect(state!).toContainText(/Stalled\s*outage since 11 s/);
     await expect(reliability!).toContainText(/last ~1 s\s*0%/);
     await goTo(page, '50 s');
     await expect(state!).toContainText(/Healthy\s*outage from 11 s to 35.2 s/);
@@ -57,7 +57,7 @@ test('the end of an outage is a mark, and a line of what happened', async ({ pag
 
 for (const [scenario, at, says] of [
   ['system-metastable', '12s', /none done for.*of \d.*\/s offered.*Stalled\s*outage since 3/s],
-  ['paxos-two-proposers', '5s', /Stalled since 1 s\s*outcome awaited since/],
+  ['paxos-two-proposers', '5s', /Stalled\s*outcome awaited since/],
   ['raft-election', '2s', /Healthy\s*S\d leads a majority since/],
   ['routing-textbook', '1s', /Nodes settled\s*\d/],
 ] as const) {

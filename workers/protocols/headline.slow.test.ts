@@ -235,11 +235,11 @@ test.each([
 
 test.each([
   ['coordination-lock-delay', 'Consul’s lock waits for gossip and the lock-delay', 8, 18],
-  ['coordination-old-leader', 'one client cannot connect while the other is served', 6, 13],
-  ['application-sensor-fleet', 'one gateway is cut off, and until its backlog is stored', 10, 20.7],
+  ['coordination-old-leader', 'one client cannot connect while the other is served', 4, 13],
+  ['application-sensor-fleet', 'one gateway is cut off, until its next batch is in time', 10, 24.6],
   ['broker-restart', 'the crash destroys messages that are older than it', 1.75, 5],
 ])('%s has an outage while %s', (id, _reason, from, to) => {
-  const outage = reportAt(id, to + 3).outages.at(-1)!;
+  const outage = reportAt(id, to + 15).outages.at(-1)!;
   expect(outage.from / 1e9).toBeCloseTo(from, 0);
   expect(outage.to! / 1e9).toBeCloseTo(to, 0);
 });
@@ -263,7 +263,7 @@ test('a broadcast storm loses the messages that come after it has filled the lin
 
 test('a cancelled call is no failure, and an expired stream fails at its deadline', () => {
   expect(reportAt('message-cancellation', 2)).toMatchObject({ headline: { offered: 0, state: 'idle' }, outages: [] });
-  expect(reportAt('message-stream', 3).headline).toMatchObject({ state: 'failing', since: 0.6e9 });
+  expect(reportAt('message-stream', 3).outages).toMatchObject([{ from: 0.6e9, failed: 14 }]);
 });
 
 test('a response with the status 400 is a failure', () => {

@@ -134,7 +134,8 @@ describe.each(Object.entries(families))('%s', (_name, { scenario, servers, queue
     const broken = await run({ ...scenario(20, 0.3), events, until: '11s' }, 1);
     expect(['stalled', 'failing']).toContain(broken.headline.state);
     expect(broken.outages).toMatchObject([{ to: null }]);
-    expect(broken.outages[0].from / 1e9).toBeGreaterThanOrEqual(8);
+    // A message that is in the queue at the crash dates the outage a little earlier.
+    expect(broken.outages[0].from / 1e9).toBeGreaterThan(7.9);
     expect(broken.outages[0].from / 1e9).toBeLessThan(8.4);
     const repaired = [...events, { at: '11s', [repair]: repair === 'heal' ? 'all' : servers }];
     const { headline, outages } = await run({ ...scenario(20, 0.3), events: repaired, until: '25s' }, 1);

@@ -17,19 +17,19 @@ describe('the headline', () => {
     const { headline, outages } = await run('stall-cut');
     expect(headline).toMatchObject({ state: 'stalled', offered: 188, done: 20, failed: 0 });
     expect([headline.reliability < 0.15, headline.delayP99Ms > 8000]).toEqual([true, true]);
-    expect(outages).toMatchObject([{ from: 1e9, to: null }]);
+    expect(outages).toMatchObject([{ from: expect.closeTo(1.1e9, -8), to: null }]);
   });
 
-  test('says Stalled within a few delays of a cut, also where work takes long', async () => {
+  test('says Stalled by the backlog, long before the deadline of slow work', async () => {
     const slow = { users: { ...users, rate: '2/s', timeout: '60s' }, api: { is: 'service', work: '1s', workers: 8 } };
-    const file = system(slow, { events: [{ at: '20s', cut: ['users', 'api'] }], until: '27s' });
+    const file = system(slow, { events: [{ at: '20s', cut: ['users', 'api'] }], until: '40s' });
     expect((await json('run', file)).headline.state).toBe('stalled');
   });
 
   test('names a silence in which nothing is overdue yet, and none of a calm run', async () => {
     const firstLine = async (...args: string[]) => (await say(['run', ...args])).out.split('\n')[0];
-    expect(await firstLine('broker-rabbitmq-memory-alarm', '--until', '4s')).toMatch(
-      /But 25 are pending, and none has been done since 2 s/,
+    expect(await firstLine(system(calm, { events: [{ at: '3.5s', pause: 'api' }], until: '4.5s' }))).toMatch(
+      /^Healthy .* But \d+ are pending, and none has been done since 3\.\d+ s/,
     );
     expect(await firstLine(system(calm))).toBe('Healthy at the end, no outage.');
   });
@@ -247,9 +247,9 @@ test('the short form of a scenario that comes to rest is the same run', async ()
 
 test('the text begins with the answer', async () => {
   expect((await say(['run', fixture('dead-part')])).out.split('\n').slice(0, 4)).toEqual([
-    'Stalled since 5.025 s.',
+    'Stalled since 5.043 s.',
     expect.stringContaining('Requests: 188 offered, 97 done, 91 failed'),
-    'Outage from 5.025 s to the end, after crash db at 5 s: 91 failed, 0 late (users).',
+    'Outage from 5.043 s to the end, after crash db at 5 s: 91 failed, 0 late (users).',
     'Bottleneck: db is down.',
   ]);
 });

@@ -36,7 +36,6 @@ const failsByItself = new Set([
   'raft-transfer',
   'system-cache-stampede',
   'system-late-autoscaler',
-  'system-retry-amplification',
   'system-scale-out',
 ]);
 

@@ -128,10 +128,11 @@ export function logMetric({
     name,
     ...counted,
     read(counts, _worldView, work) {
-      // The time since the last commit counts as well, but only if a request is pending or an outage is ongoing.
+      // The time since the last commit counts as well, but only without a leader, or if a request has gone unanswered.
       const { time, groups, unavailable } = work();
-      const isDown = [unavailable, ...groups.map((group) => group.outages)].some((each) => each.at(-1)?.to === null);
-      const lasting = isDown || groups.some(({ open }) => open.length > 0) ? time - (counts.lastAt ?? 0) : 0;
+      const lastAt = counts.lastAt ?? 0;
+      const isWanted = groups.some(({ open, tally }) => open.length > 0 || tally.history.lastOfferedAt > lastAt);
+      const lasting = isWanted || unavailable.at(-1)?.to === null ? time - lastAt : 0;
       return read({ ...counts, silence: Math.max(counts.silence, lasting) });
     },
   });

@@ -124,6 +124,11 @@ describe('an outage', () => {
     expect([spans, outages]).toMatchObject([[[1005, 2005]], [{ failed: 100, late: 0, overdue: 0 }]]);
   });
 
+  test('begins at the deadline at the latest, if that is stated shorter than the unloaded time', () => {
+    const terms = { unloaded: SECOND, overdueAfter: 50 * MILLISECOND };
+    expect(judged([{ at: 0, ...HANGS }], 100, terms)).toMatchObject({ state: 'stalled', spans: [[50, null]] });
+  });
+
   test('begins with the loss, if its first unit was destroyed in time', () => {
     const destroyed = steady(105, (number) => number >= 100 && { how: 'lose', takes: 1500 - 10 * number });
     expect(judged(destroyed, 1500).spans).toEqual([[1500, null]]);
@@ -177,7 +182,7 @@ describe('an outage', () => {
 
   test('comes after the last intervention within one deadline, and after a fault rather than a repair', () => {
     const faults = [2, 3, 4, 20].map((time) => ({ id: `at ${time}`, time, isRepair: time === 4 }));
-    expect([5, 9, 10].map((from) => causeOf(faults, from, 5)?.id)).toEqual(['at 3', 'at 4', undefined]);
+    expect([5, 9, 10].map((from) => causeOf(faults, from - 5, from)?.id)).toEqual(['at 3', 'at 4', undefined]);
   });
 });
 

@@ -129,15 +129,18 @@ function stopped({ score, lastDoneAt, lastEndAt }: History): Score {
 }
 
 /** The score after units that have ended or are late. Open ones are late. */
-function scored(history: History, score: Score, units: Units | Ended, isLate: boolean, hasHung = false): Score {
+function scored(history: History, score: Score, units: Units | Ended, isLate: boolean, now: Nanoseconds): Score {
   const { since: at, count } = units;
-  const due = at + history.terms.unloaded;
-  if (!hasEnded(units)) return withBad(score, { at, from: due, count, hasFailed: false, hasHung });
+  const due = Math.min(at + history.terms.unloaded, at + deadlineOf(history.terms));
+  if (!hasEnded(units)) {
+    const hasHung = isOverdue(history, units, now) && (history.lastDoneAt ?? 0) <= at;
+    return withBad(score, { at, from: due, count, hasFailed: false, hasHung });
+  }
   const { how, end, doneBefore } = units;
   if (how === 'gone') return score;
   if (how === 'done' && !isLate) return withGood(withSilence(score, doneBefore, end), end, count);
   const from = how === 'lost' ? end : Math.min(due, end);
-  const next = withBad(score, { at, from, count, hasFailed: how !== 'done', hasHung });
+  const next = withBad(score, { at, from, count, hasFailed: how !== 'done', hasHung: false });
   return how === 'done' ? withSilence(next, doneBefore, end) : next;
 }
 
@@ -146,10 +149,9 @@ export function advance(history: History, now: Nanoseconds): void {
   for (let head; (head = tableFirst(history.line)?.value);) {
     const isLate = !hasEnded(head);
     if (isLate && !isOverdue(history, head, now)) return;
-    const hasHung = isLate && (history.lastDoneAt ?? 0) <= head.since;
-    const strictScore = isQuick(history, head) ? null : (history.strictScore ?? history.score);
-    history.strictScore = strictScore && scored(history, strictScore, head, true, hasHung);
-    history.score = scored(history, history.score, head, isLate, hasHung);
+    const strictScore = history.strictScore ?? history.score;
+    history.strictScore = isQuick(history, head) ? null : scored(history, strictScore, head, true, now);
+    history.score = scored(history, history.score, head, isLate, now);
     history.line = tableRemove(history.line, head.place);
   }
 }
@@ -227,7 +229,7 @@ function scoreSoFar(history: History, isStrict: boolean, now: Nanoseconds): Scor
     // A unit that has overtaken an undecided one does not prove a recovery.
     const provesNothing = hasUndecided && score.outage !== null && !isLate && !isOpen && units.how === 'done';
     if (isOpen && !isLate) hasUndecided = true;
-    else if (!provesNothing) score = scored(history, score, units, isLate);
+    else if (!provesNothing) score = scored(history, score, units, isLate, now);
   }
   return score;
 }

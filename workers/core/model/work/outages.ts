@@ -30,9 +30,9 @@ export function periodsOf({ from, to, bad, failed, silence }: GroupOutage, now: 
   return [whole, { from: silence.from, to: to === null && silence.to === now ? null : silence.to, state: 'stalled' }];
 }
 
-/** The last intervention within one deadline before an outage, and a fault rather than a repair. It judges nothing. */
-export function causeOf(faults: readonly Fault[], from: Nanoseconds, deadline: Nanoseconds): Fault | null {
-  const recent = faults.filter(({ time }) => from - deadline <= time && time <= from);
+/** The last intervention from `earliest` until an outage begins, and a fault rather than a repair. It judges nothing. */
+export function causeOf(faults: readonly Fault[], earliest: Nanoseconds, from: Nanoseconds): Fault | null {
+  const recent = faults.filter(({ time }) => earliest <= time && time <= from);
   return recent.findLast(({ isRepair }) => !isRepair) ?? recent.at(-1) ?? null;
 }
 

@@ -82,7 +82,15 @@ export function readAccount(account: Account, rules: AccountRules, time: Nanosec
     ),
     agreement: account.agreement,
     unavailable: unavailableUntil(account, time).map(({ from, to, failed }) => {
-      return { from, to, failed, late: 0, overdue: 0, cause: causeOf(account.faults, from, DEADLINE_MIN), groups: [] };
+      return {
+        from,
+        to,
+        failed,
+        late: 0,
+        overdue: 0,
+        cause: causeOf(account.faults, from - DEADLINE_MIN, from),
+        groups: [],
+      };
     }),
   };
 }
@@ -117,7 +125,7 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], moment: 
   const whole = { ...totalsBetween(noTotals, tally), waits: waitsFrom(0) };
   const periods = outages.flatMap((outage) => periodsOf(outage, time));
   const told = outages.map((outage) => {
-    const cause = causeOf(faults, outage.from, deadlineOf(tally.history.terms));
+    const cause = causeOf(faults, outage.firstAt - deadlineOf(tally.history.terms), outage.from);
     return { from: outage.from, to: outage.to, ...countsOf(outage, open, time), cause, groups: [] };
   });
   return { name, whole, recent, otherwise, periods, outages: told, tally, open };
