@@ -296,7 +296,7 @@ export class AccountDraft {
     const last = unavailable.at(-1);
     if (isAvailable === (last?.to !== null)) return;
     this.#account.unavailable = isAvailable
-      ? unavailable.with(-1, { ...last!, to: this.#now })
+      ? [...unavailable.slice(0, -1), { ...last!, to: this.#now }]
       : [...unavailable, { from: this.#now, to: null, grace, failed: 0 }];
   }
 
@@ -320,7 +320,8 @@ export class AccountDraft {
     this.#tally(units.group).fail(units, count, how);
     const { open, unavailable } = this.#account;
     const last = unavailable.at(-1);
-    if (last?.to === null) this.#account.unavailable = unavailable.with(-1, { ...last, failed: last.failed + count });
+    if (last?.to === null)
+      this.#account.unavailable = [...unavailable.slice(0, -1), { ...last, failed: last.failed + count }];
     this.#account.open =
       count === units.count ? tableRemove(open, key) : tableSet(open, key, { ...units, count: units.count - count });
     return { ...units, count };
