@@ -3,8 +3,10 @@ import { splitAnswer, type RunDifference } from '../../../workers/core/model/pre
 import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { Text } from '../../base/i18n/Text.tsx';
-import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { translateOr, useLanguage, useText } from '../../base/i18n/text.ts';
 import { violationText } from '../../run/checks/violations.ts';
+
+const outcomeText = (outcome: string): string => translateOr(`outcome.${outcome}`, outcome);
 
 /** The scenario's own sentence with its figures in bold, or else what differs. A file's sentence is never markup. */
 export function AnswerText({ answer: { written, sentences } }: { readonly answer: RunDifference }): ReactNode {
@@ -15,8 +17,12 @@ export function AnswerText({ answer: { written, sentences } }: { readonly answer
     return pieces.map((piece, at) => (at % 2 === 0 ? piece : <b key={at}>{written.slots[piece]}</b>));
   }
   return sentences.map(({ key, args }) => {
-    const { violation } = args;
-    const named = typeof violation === 'string' ? { violation: violationText(violation, text) } : args;
+    const { violation, outcome, before = null } = args;
+    const named = {
+      ...args,
+      ...(typeof violation === 'string' && { violation: violationText(violation, text) }),
+      ...(typeof outcome === 'string' && { outcome: outcomeText(outcome), before: outcomeText(String(before)) }),
+    };
     return (
       <Fragment key={key}>
         <Text id={runtimeKey(key)} args={named} />

@@ -21,7 +21,7 @@ export function HeadlineCharts({ session }: { readonly session: Session }): Reac
   }, [asked]);
   return (
     <div ref={box} className="overview">
-      {subject && subject.unit !== 'packets'
+      {subject && subject.unit !== 'packets' && !subject.resultMetrics
         ? runs.map((run) => (
             <div key={run.letter ?? ''} className="workstory" data-asked={asked?.id === 'state'}>
               <WorkChart run={run} window={subject.window} end={end} />

@@ -3,9 +3,11 @@ import { useStore } from 'zustand';
 import type { HeadlineSubject } from '../../../workers/core/model/headline.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
+import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { Curves } from './Curves.tsx';
+import { resultFigures } from './result-figures.ts';
 import { stateDetail, stateIcons } from './state.ts';
 import { useHeadlines, type RunHeadline } from './useHeadlines.ts';
 import { Values } from './Values.tsx';
@@ -15,10 +17,12 @@ import './headline.css';
 export function LiveMetrics({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const { subject, figures, runs, end } = useHeadlines(session);
+  const readings = runs.flatMap(({ history, now }) => (now ? [...history, now] : history));
+  const ofResult = subject && resultFigures(subject, readings, text, sessionNames(session));
   const only = runs.length === 1 ? runs[0]! : null;
   return (
     <section className="livemetrics" aria-label={text('headline.title')} data-runs={runs.length}>
-      {figures.map((figure) => (
+      {(ofResult ?? figures).map((figure) => (
         <Cell key={figure.id} session={session} id={figure.id} title={text('headline.open')}>
           <span className="figurename">
             {figure.name} <small>{figure.period} </small>
@@ -30,7 +34,7 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
           <Curves series={figure.series.slice(-1)} runs={runs} end={end} />
         </Cell>
       ))}
-      {subject ? (
+      {subject && !ofResult && subject.unit !== 'packets' ? (
         <Cell session={session} id="state" state={only?.now?.state} title={text('headline.open-story')}>
           <span className="figurename">
             {text('headline.state')} <small>{text('headline.now')} </small>

@@ -145,7 +145,7 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
 /** The name of a metric ends in its unit: `Convergence time (ms)`. */
 const UNIT_AT_END = /^(.*?)\s*[(（]([^()（）]{1,8})[)）]$/u;
 
-function metricFigure(id: string, metric: string, text: Translate): Figure {
+export function metricFigure(id: string, metric: string, text: Translate): Figure {
   const whole = translateOr(`metric.${metric}`, metric);
   const [, name = whole, unit = ''] = UNIT_AT_END.exec(whole) ?? [];
   const amountOf = (value: number): Amount =>

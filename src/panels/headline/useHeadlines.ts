@@ -65,7 +65,9 @@ export function useHeadlines(session: Session): Headlines {
   const latest = Math.max(horizon, ...measures.map((each) => each?.work?.headline.time ?? 0));
   const runs = onPage.map((run, at): RunHeadline => {
     const { event = -1, work = null, windows = [], expectations = [] } = measures[at] ?? {};
-    const { headlines = [], outages = [], violations = [], losses = [], periods } = indexes[at] ?? {};
+    const { headlines = [], outages: all = [], violations = [], losses = [], periods } = indexes[at] ?? {};
+    // A finite job has a result, and no outages.
+    const outages = subject?.resultMetrics ? [] : all;
     const report = work && periods ? judgedBy(work, { outages, periods }) : work;
     const hasErrors = [...violations, ...losses].some((each) => each.event <= event);
     const now = report?.headline ?? null;

@@ -190,7 +190,8 @@ const BAND_HEIGHT = 12;
  */
 function OutageBands({ run: { session, letter }, kind, span, width, y, known }: BandsProps): ReactNode {
   const index = useStore(session.store, (state) => state.index);
-  if (!index) return null;
+  const isFinite = useStore(session.store, ({ info }) => Boolean(info.subject?.resultMetrics));
+  if (!index || isFinite) return null;
   const x = (time: number): number => toX(span, width, valueAtTime(kind, index, time));
   return index.outages?.map(({ from, to }) => {
     const end = to === null ? Math.max(known, x(Math.max(from, index.time))) : x(to);

@@ -1,4 +1,5 @@
 /** Says how any two runs differ: what the protocol did, what that costs, and the figures. Knows no protocol. */
+import { leadersOf } from '../../core/kernel/folds.ts';
 import type { HeadlineUnit } from '../../core/model/headline.ts';
 import {
   FIGURES_SHOWN,
@@ -31,27 +32,29 @@ function tellChecks(runs: TwoRuns): AnswerSentence | null {
   return mended === undefined ? null : { key: 'answer.check.mended', args: { violation: mended } };
 }
 
-/** The running nodes that believe that they lead. */
-function leadersOf({ kernel: { world } }: RunWatch): NodeId[] {
-  return world.processes.flatMap(({ entry: { view }, state, node }) => {
-    const role = state === undefined ? undefined : view.project(state).role;
-    return role !== undefined && lookUp(view.roles ?? {}, role)?.leads ? [world.nodes[node]!.spec.id] : [];
-  });
-}
-
 function tellLeader(runs: TwoRuns, before: NodeId | null, node: NodeId | null): AnswerSentence | null {
   if (node === before) return null;
   if (node === null) return { key: 'answer.leader.none', args: {} };
   if (before === null) return { key: 'answer.leader', args: { node } };
   return {
-    key: leadersOf(runs.with).includes(before) ? 'answer.leader.two' : 'answer.leader.new',
+    key: leadersOf(runs.with.kernel.world).includes(before) ? 'answer.leader.two' : 'answer.leader.new',
     args: { node, before },
   };
 }
 
+function tellElected(before: readonly NodeId[], now: readonly NodeId[]): AnswerSentence | null {
+  if (now.join() === before.join()) return null;
+  if (now.length === 1) return { key: 'answer.leader', args: { node: now[0]! } };
+  return now.length === 0
+    ? { key: 'answer.leaders.none', args: {} }
+    : { key: 'answer.leaders', args: { count: now.length } };
+}
+
 function tellAgreement(runs: TwoRuns): AnswerSentence | null {
-  const [was, is] = [runs.without, runs.with].map((run) => run.report(runs.until).headline.agreement);
-  if (!is || (was && was.on !== is.on)) return null;
+  const [unchanged, changed] = [runs.without.report(runs.until).headline, runs.with.report(runs.until).headline];
+  const [was, is] = [unchanged.agreement, changed.agreement];
+  if (!is) return tellElected(unchanged.leaders ?? [], changed.leaders ?? []);
+  if (was && was.on !== is.on) return null;
   const before = was?.value ?? null;
   if (is.on === 'leader') return tellLeader(runs, before, is.value);
   if (is.on === 'lock') return is.value === null && was?.value !== null ? { key: 'answer.lock.none', args: {} } : null;
@@ -68,13 +71,18 @@ function compareWork(runs: TwoRuns): ComparedFigure[] {
   if (unit === 'packets' || other === 'packets') {
     return unit === other ? [{ name: 'lost', without: before.failed, with: after.failed }] : [];
   }
+  // A finite job has too few units for percentiles, and its outcome says what became of them.
+  const { resultMetrics } = runs.with.kernel.folds.subject;
+  if (resultMetrics && runs.with.report(runs.until).headline.agreement) return [];
   return [
     { name: 'failed', without: before.failed + before.overdue, with: after.failed + after.overdue },
-    ...(['done', 'delayP50Ms', 'delayP99Ms'] as const).map((name) => ({
-      name,
-      without: before[name],
-      with: after[name],
-    })),
+    ...(resultMetrics ? (['done', 'delayMeanMs'] as const) : (['done', 'delayP50Ms', 'delayP99Ms'] as const)).map(
+      (name) => ({
+        name,
+        without: before[name],
+        with: after[name],
+      }),
+    ),
   ];
 }
 
@@ -96,7 +104,9 @@ function tellCost({ name, without, with: now }: ComparedFigure, unit: HeadlineUn
 function compareMetrics({ without, with: changed, until }: TwoRuns): ComparedFigure[] {
   const { subject, metrics } = changed.kernel.folds;
   const [before, after] = [without.figures(until), changed.figures(until)];
-  const names = new Set([subject.keyMetric ?? [], subject.idleMetrics, metrics.map(({ name }) => name)].flat());
+  const names = new Set(
+    [subject.resultMetrics ?? [], subject.keyMetric ?? [], subject.idleMetrics, metrics.map(({ name }) => name)].flat(),
+  );
   return [...names].flatMap((name) => {
     const [was, now] = [lookUp(before, name), lookUp(after, name)];
     return was === undefined || now === undefined ? [] : [{ name, without: was, with: now }];

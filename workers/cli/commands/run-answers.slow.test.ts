@@ -271,3 +271,14 @@ test('an outage of a lock is not told as one without a leader', async () => {
   const { out } = await say(['run', 'coordination-session', '--no-digest']);
   expect(out).toContain('after crash A at 5 s: no running client held the lock.');
 });
+
+test.each([
+  ['paxos-round', /^Outcome: tea, known at 0\.17 s\.\n\n/],
+  ['commit-blocked', /^No outcome: awaited since/m],
+  ['algorithm-ring-election', /^Leader: n\d\. \d+ of \d+ messages arrived, the last at [\d.]+ s\.\n\n/],
+  ['message-wait-or-send', /^5 of 5 messages arrived, the last at [\d.]+ s\.\n\n/],
+])('the text of the finite job %s begins with its result, and has no state', async (id, result) => {
+  const { out } = await say(['run', id]);
+  expect(out).toMatch(result);
+  expect(out).not.toMatch(/Healthy|Outage|Delay p50/);
+});

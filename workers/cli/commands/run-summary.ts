@@ -4,6 +4,7 @@ import { explainViolation } from '../../analysis/verdicts.ts';
 import type { JudgedExpectation } from '../../core/model/expectation.ts';
 import {
   hasEndedWithoutOutcome,
+  type HeadlineSubject,
   type HeadlineUnit,
   type RunOutage,
   type WorkReport,
@@ -11,6 +12,7 @@ import {
 } from '../../core/model/headline.ts';
 import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
 import { firstViolations, type Violation } from '../../core/model/invariant.ts';
+import { formatFigure } from '../../core/model/presentation/answer.ts';
 import type { Bottleneck, PartLoad } from '../../core/model/presentation/system.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
@@ -22,7 +24,7 @@ type Summary = ReturnType<typeof summaryOf> & { readonly halted?: boolean };
 /** What the text says besides the fields of `--json`. */
 export type RunStory = {
   readonly report: WorkReport;
-  readonly unit: HeadlineUnit;
+  readonly subject: HeadlineSubject;
   readonly bottleneck: Bottleneck | null;
   readonly interventions: readonly AddressedIntervention[];
   readonly registry: Registry;
@@ -85,11 +87,26 @@ function stateLine({ headline, outages }: WorkReport, unit: HeadlineUnit, hasErr
   if (!agreement) return offered === 0 ? 'No work was offered.' : said + silenceNote(headline);
   const at = seconds(agreement.since);
   if (agreement.on === 'lock') return agreement.value === null ? `${said} No running client holds the lock.` : said;
-  if (hasEndedWithoutOutcome(headline)) return `${said} No agreed outcome.`;
-  if (agreement.on === 'decision') {
-    return `${said} ${agreement.value === null ? `Outcome awaited since ${at}` : `Outcome known at ${at}: ${agreement.value}`}.`;
+  return `${agreement.value === null ? 'No leader with a majority' : `${agreement.value} leads a majority`} since ${at}. ${said}`;
+}
+
+/** What came of a finite job: who was elected, what was chosen, what arrived. */
+function resultLine({ headline }: WorkReport, { unit, resultMetrics }: HeadlineSubject): string {
+  const { agreement, leaders = [], done, offered, lastDoneAt, metrics } = headline;
+  if (agreement) {
+    if (agreement.value !== null) return `Outcome: ${agreement.value}, known at ${seconds(agreement.since)}.`;
+    return hasEndedWithoutOutcome(headline)
+      ? 'No agreed outcome.'
+      : `No outcome: awaited since ${seconds(agreement.since)}.`;
   }
-  return `${said} ${agreement.value === null ? 'No leader with a majority' : `${agreement.value} leads a majority`} since ${at}.`;
+  const elected =
+    leaders.length === 0 ? [] : [`${leaders.length === 1 ? 'Leader' : 'Leaders'}: ${leaders.join(', ')}.`];
+  const measured =
+    unit === 'packets' ? resultMetrics!.map((name) => `${name}: ${formatFigure(name, metrics[name] ?? 'none')}.`) : [];
+  const last = lastDoneAt === null ? '' : `, the last at ${seconds(lastDoneAt)}`;
+  const arrived =
+    offered === 0 ? [] : [`${done} of ${offered} ${unit === 'packets' ? 'messages' : unit} arrived${last}.`];
+  return [...elected, ...measured, ...arrived].join(' ') || 'No work was offered.';
 }
 
 function workLine(summary: WorkSummary): string {
@@ -147,8 +164,10 @@ function expectationLine({ text, value, met }: JudgedExpectation, groups: readon
 
 function answerLines(summary: Summary, story: RunStory): readonly string[] {
   const { violations, losses, unknown, expectations, halted, time } = summary;
-  const { report, unit, bottleneck } = story;
-  const { headline, groups, outages } = report;
+  const { report, subject, bottleneck } = story;
+  const { unit, resultMetrics } = subject;
+  const { headline, groups } = report;
+  const outages = resultMetrics ? [] : report.outages;
   return [
     ...(violations.length > 0 ? [`Violated: ${violationsText(violations)}.`] : []),
     ...explanations(violations, story.registry),
@@ -156,9 +175,15 @@ function answerLines(summary: Summary, story: RunStory): readonly string[] {
     ...(unknown.length > 0 ? [`Not judged: ${unknown.map(({ invariant }) => invariant).join(', ')}.`] : []),
     halted
       ? `Halted by an error at ${seconds(time)}: the figures are of the run until then.`
-      : stateLine(report, unit, violations.length + losses.length > 0),
-    ...(headline.offered > 0 ? [`${unit[0]!.toUpperCase()}${unit.slice(1)}: ${workLine(headline)}`] : []),
-    ...(groups.length > 1 ? groups.map((group) => `${group.name}: ${group.state}. ${workLine(group)}`) : []),
+      : resultMetrics
+        ? resultLine(report, subject)
+        : stateLine(report, unit, violations.length + losses.length > 0),
+    ...(headline.offered > 0 && !resultMetrics
+      ? [`${unit[0]!.toUpperCase()}${unit.slice(1)}: ${workLine(headline)}`]
+      : []),
+    ...(groups.length > 1 && !resultMetrics
+      ? groups.map((group) => `${group.name}: ${group.state}. ${workLine(group)}`)
+      : []),
     ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, story)),
     ...(outages.length > OUTAGES_MAX ? [`${outages.length - OUTAGES_MAX} more outages are in --json.`] : []),
     ...(bottleneck ? [bottleneckLine(bottleneck)] : []),

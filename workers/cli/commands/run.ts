@@ -111,7 +111,7 @@ function storyOf(kernel: Kernel, end: End): RunStory {
   const { folds, world, setup } = kernel;
   const report = folds.report(world, measuredAt(kernel, end))!;
   const bottleneck = folds.system(world, 'whole', report)?.bottleneck ?? null;
-  return { report, unit: folds.subject.unit, bottleneck, interventions: setup.interventions, registry: setup.registry };
+  return { report, subject: folds.subject, bottleneck, interventions: setup.interventions, registry: setup.registry };
 }
 
 /** Runs a scenario. @returns 1 when an invariant was violated, or an expectation missed */

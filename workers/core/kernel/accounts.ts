@@ -94,6 +94,7 @@ export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEn
     keyMetric:
       entries.findLast((entry) => entry.keyMetric && (entry.hasKeyMetric?.(scenario) ?? true))?.keyMetric ?? null,
     idleMetrics: topLayer(scenario, entries)?.idleMetrics ?? [],
+    resultMetrics: topLayer(scenario, entries)?.resultMetrics?.(scenario) ?? null,
     window: windowOfScenario(scenario),
   };
 }
@@ -304,7 +305,9 @@ export function reportWork(
     recent: recentFigures(groups, time - windowStart(time, window)),
   });
   const run = judgeRun(readings, unavailable);
-  const lastDoneAt = highest(own.groups.flatMap(({ tally }) => (tally.done > 0 && tally.history.lastDoneAt) || []));
+  const lastDoneAt = highest(
+    own.groups.flatMap(({ tally }) => (tally.done > 0 && (tally.history.lastDoneAt ?? tally.lastPacketAt)) || []),
+  );
   const deadlines = own.groups.map(({ tally }) => deadlineOf(tally.history.terms));
   const { state, since } = stateAt(run.periods, { time, state: run.otherwise, lastDoneAt });
   const groups = [...namedGroups(readings)].map(([name, parts]) => {

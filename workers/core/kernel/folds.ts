@@ -23,6 +23,7 @@ import { isObject, type Json } from '../util/json.ts';
 import type { ProtocolEntry, Registry, Routes } from '../model/protocol.ts';
 import { EVERY_LAYER, hasLeadersAbove } from '../model/presentation/layers.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { lookUp } from '../util/names.ts';
 import { emptyTable, tableValues } from '../util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
 import type { LinkId, LinkSpec, NodeId } from '../model/topology.ts';
@@ -137,6 +138,14 @@ type Broken = Parameters<Invariant['step']>[3];
 export function protocolsOf(scenario: Scenario, registry: Registry): readonly ProtocolEntry[] {
   const names = [...new Set(scenario.processes.map((process) => process.protocol))];
   return names.map((name) => findEntry(registry, name));
+}
+
+/** The running nodes that believe that they lead. */
+export function leadersOf({ processes, nodes }: World): NodeId[] {
+  return processes.flatMap(({ entry: { view }, state, node }) => {
+    const role = state === undefined || !view.roles ? undefined : view.project(state).role;
+    return role !== undefined && lookUp(view.roles!, role)?.leads ? [nodes[node]!.spec.id] : [];
+  });
 }
 
 /** Whether a scenario replays a recording of real processes. */
@@ -487,11 +496,11 @@ export class Folds {
     const below = this.#accounts.flatMap(({ countsBelow }, index) =>
       index > 0 && countsBelow ? [this.#readAccount(world, index, time)] : [],
     );
-    const { keyMetric, idleMetrics, window } = this.subject;
+    const { keyMetric, idleMetrics, resultMetrics, window } = this.subject;
     const read = this.#metricReader(world, time);
     const metrics = Object.fromEntries(
       this.metrics.flatMap(({ name }, index) =>
-        name === keyMetric || idleMetrics.includes(name) ? [[name, read(index)]] : [],
+        name === keyMetric || idleMetrics.includes(name) || resultMetrics?.includes(name) ? [[name, read(index)]] : [],
       ),
     );
     const key = this.metrics.findIndex(({ name }) => name === keyMetric);
@@ -505,7 +514,15 @@ export class Folds {
       index > 0 && isNeededAbove ? [this.#readAccount(world, index, time)] : [],
     );
     const unavailable = [own, ...needed].flatMap((reading) => reading.unavailable);
-    return reportWork([own, ...below], { counted, unavailable, time, lastEventAt: world.time, window, metrics });
+    const report = reportWork([own, ...below], {
+      counted,
+      unavailable,
+      time,
+      lastEventAt: world.time,
+      window,
+      metrics,
+    });
+    return resultMetrics ? { ...report, headline: { ...report.headline, leaders: leadersOf(world) } } : report;
   }
 
   headline(world: World, time = world.time): HeadlineReading | null {

@@ -7,6 +7,7 @@ import type { TapeEvent } from './event.ts';
 import type { WorldView } from './invariant.ts';
 import type { Scenario, WorkloadRequest } from './scenario.ts';
 import type { Nanoseconds } from './time.ts';
+import type { NodeId } from './topology.ts';
 import type { AccountDraft, Agreement, DroppedPacket } from './work/account.ts';
 import { joinOutages, type RunOutage } from './work/outages.ts';
 import type { HeadlineFigures, WorkCounts, WorkSummary } from './work/reading.ts';
@@ -123,6 +124,8 @@ export type HeadlineSubject = {
    * The names of the metrics shown in place of delay, throughput and reliability until the first request or message.
    */
   readonly idleMetrics: readonly string[];
+  /** The metrics that tell how a finite job went; null for a run with ongoing traffic. */
+  readonly resultMetrics: readonly string[] | null;
   readonly window: Nanoseconds;
 };
 
@@ -145,6 +148,8 @@ export type HeadlineReading = WorkSummary & {
    */
   readonly overdueAfter: Nanoseconds | null;
   readonly agreement: Agreement | null;
+  /** In a finite job: the running nodes that believe that they lead. */
+  readonly leaders?: readonly NodeId[];
   /**
    * The values of the protocol-specific metrics that the page shows with the live metrics, by name: the protocol's
    * `keyMetric` and its `idleMetrics`. If the key metric starts anew during a run, `countedFromMs` says when it last did.

@@ -294,6 +294,11 @@ export interface ProtocolEntry {
    */
   readonly idleMetrics?: readonly string[];
   /**
+   * For a scenario in which the protocol does one finite job, such as an election: the names of the metrics that tell
+   * how it went. They stand beside its result in place of delay, throughput and reliability. Null for ongoing traffic.
+   */
+  readonly resultMetrics?: (scenario: Scenario) => readonly string[] | null;
+  /**
    * Implements `--set load`: returns the settings that make requests arrive at the fraction `load` of the system's
    * capacity; null if no settings achieve that.
    */

@@ -32,6 +32,8 @@ export type Tally = Totals & {
   readonly history: Readonly<History>;
   /** The longest time between two units that were done. */
   readonly pauseMax: Nanoseconds;
+  /** When the last packet arrived, where packets are counted in place of work. */
+  readonly lastPacketAt: Nanoseconds | null;
   /** For the sliding window: the running totals at the start of each recent time slot in which something happened. */
   readonly slots: readonly (Totals & { readonly slot: number })[];
   /** The number of requests or messages submitted in each time window. `failedIn` counts how many of them failed. */
@@ -140,7 +142,10 @@ export class TallyDraft {
     const { tally } = this;
     tally.offered++;
     if (delay === null) tally.failed++;
-    else this.#countDone(this.#now - delay);
+    else {
+      this.#countDone(this.#now - delay);
+      tally.lastPacketAt = this.#now;
+    }
   }
 
   #beginSlot(): void {

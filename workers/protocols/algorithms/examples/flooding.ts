@@ -24,6 +24,7 @@ export default defineProtocol<State, 'Flood'>({
   arrows: ({ from }) => ({ 'first heard from': from }),
   invariants: { 'each node forwards once': (states) => Object.values(states).every(({ forwarded }) => forwarded <= 1) },
   eventually: { 'all have the message': (states) => Object.values(states).every(({ from }) => from !== null) },
+  metrics: { informed: (states) => Object.values(states).filter(({ from }) => from !== null).length },
   bugs: { forgets: { en: 'A node remembers that it has seen the message', zh: '节点要记住自己见过这条消息' } },
   texts: {
     informed: { en: 'Informed', zh: '已收到' },

@@ -78,6 +78,7 @@ export function entryOf(program: Program): ProtocolEntry {
     headline: { ...packetHeadline(name), concerns: (scenario) => !hasServedClients(scenario) },
     ...(program.has.has('request') && { takesAnyRequest: true }),
     keyMetric: metrics[0] ?? 'algorithmMessages',
+    resultMetrics: () => metrics.slice(0, 1),
     bugs: [...bugs].map(([bug, { en }]) => ({ name: bug, rule: en })),
     ...(program.overTcp && { lowerLayers: (_config, nodes) => [overTcp(nodes, name)] }),
     texts: { en: textsIn('en', program), zh: textsIn('zh', program) },

@@ -21,7 +21,7 @@ const sending = ['sent', 'to'];
 export const ownAppearance: ProtocolAppearance<Json> = {
   nodes: { disc: { name: 'own.node', outline: 'disc' } },
   roles: {
-    'own-leader': { look: 'solid', hue: 'violet' },
+    'own-leader': { look: 'solid', hue: 'violet', leads: true },
     'own-candidate': { look: 'dashed', hue: 'orange' },
     'own-active': { look: 'solid', hue: 'blue' },
     'own-done': { look: 'solid', hue: 'teal' },

@@ -20,6 +20,7 @@ export const commitDefinition = defineEntry({
   bytes: commitBytes,
   headline: commitHeadline,
   keyMetric: 'decisionMs',
+  resultMetrics: () => ['decisionMs', 'commitMessages'],
   bugs: commitBugs,
   placements: [commitPlacement],
   limit: { nodes: 100 },

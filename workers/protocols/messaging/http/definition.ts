@@ -17,6 +17,7 @@ export const httpDefinition = defineEntry({
   charts: httpCharts,
   headline: httpHeadline,
   keyMetric: 'pageCompleteMs',
+  resultMetrics: () => ['pageCompleteMs'],
   bugs: httpBugs,
   bytes: httpBytes,
   lowerLayers: (_config, nodes) => [overTcp(nodes, 'http')],

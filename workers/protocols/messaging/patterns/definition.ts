@@ -1,3 +1,4 @@
+import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { patternsHeadline } from './headline.ts';
 import { patternsBytes } from './bytes.ts';
@@ -10,6 +11,13 @@ import { deliveredAgain, patternsSums } from './charts/sums.ts';
 import { patternsWaiting } from './charts/waiting.ts';
 import { patternsRequests, patternsSettings } from './settings.ts';
 
+/** Up to so many messages of each sender are one finite job. More are traffic, and so is 0, which has no end. */
+const FEW = 20;
+
+function sendsFew({ protocol, config: { messages = 0 } }: ProcessSpec): boolean {
+  return protocol === 'patterns' && Number(messages) > 0 && Number(messages) <= FEW;
+}
+
 export const patternsDefinition = defineEntry({
   protocol: patterns,
   view: patternsView,
@@ -21,6 +29,7 @@ export const patternsDefinition = defineEntry({
   bytes: patternsBytes,
   headline: patternsHeadline,
   keyMetric: 'messageCopies',
+  resultMetrics: ({ processes }) => (processes.some(sendsFew) ? ['messageCopies'] : null),
   bugs: patternsBugs,
   placements: patternsPlacements,
   limit: { nodes: 200 },

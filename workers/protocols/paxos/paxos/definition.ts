@@ -20,6 +20,7 @@ export const paxosDefinition = defineEntry({
   bytes: paxosBytes,
   headline: paxosHeadline,
   keyMetric: 'ballots',
+  resultMetrics: () => ['firstChosenMs', 'paxosMessages'],
   bugs: paxosBugs,
   placements: [paxosPlacement],
   limit: { nodes: 200 },

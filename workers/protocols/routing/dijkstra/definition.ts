@@ -12,7 +12,7 @@ export const dijkstraDefinition = defineEntry({
   settings: dijkstraSettings,
   invariants: dijkstraInvariants,
   metrics: dijkstraMetrics,
-  idleMetrics: dijkstraMetrics.map(({ name }) => name),
+  resultMetrics: () => dijkstraMetrics.map(({ name }) => name),
   bugs: dijkstraBugs,
   placements: [dijkstraPlacement],
   limit: { nodes: 1_000 },

@@ -21,6 +21,7 @@ export const distanceVectorDefinition = defineEntry({
   bytes: distanceVectorBytes,
   placements: [distanceVectorPlacement],
   keyMetric: 'convergenceTimeMs',
+  resultMetrics: () => ['convergenceTimeMs'],
   bugs: distanceVectorBugs,
   warnings: distanceVectorWarnings,
   limit: { nodes: 500, links: 1_000, memory: distanceVectorMemory },

@@ -19,6 +19,7 @@ export const linkStateDefinition = defineEntry({
   charts: linkStateCharts,
   bytes: linkStateBytes,
   keyMetric: 'convergenceTimeMs',
+  resultMetrics: () => ['convergenceTimeMs'],
   bugs: linkStateBugs,
   warnings: linkStateWarnings,
   placements: [linkStatePlacement],

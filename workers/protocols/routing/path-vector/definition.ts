@@ -19,6 +19,7 @@ export const pathVectorDefinition = defineEntry({
   bytes: pathVectorBytes,
   placements: [pathVectorPlacement],
   keyMetric: 'convergenceTimeMs',
+  resultMetrics: () => ['convergenceTimeMs'],
   bugs: pathVectorBugs,
   warnings: pathVectorWarnings,
   limit: { nodes: 200, links: 400, memory: pathVectorMemory },

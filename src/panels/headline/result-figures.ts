@@ -1,0 +1,68 @@
+/** The figures of a finite job, such as an election: its result, the time that it took, and its messages. */
+import type { HeadlineReading, HeadlineSubject } from '../../../workers/core/model/headline.ts';
+import { formatCount } from '../../base/i18n/format.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
+import { translateOr, type Translate } from '../../base/i18n/text.ts';
+import { formatAmount, latency } from '../charts/amounts.ts';
+import { metricFigure, type Figure } from './figures.ts';
+
+const FIGURES_MAX = 3;
+
+type Drawn = Pick<Figure, 'series' | 'format'>;
+
+function figure(id: string, name: string, shown: Figure['shown'], drawn?: Drawn): Figure {
+  const plain = { period: '', series: [], format: formatCount, soFar: () => '', isAlarming: () => false };
+  return { ...plain, id, name, shown, formula: () => '', ...drawn };
+}
+
+const word = (number: string) => [{ number, unit: '' }];
+
+/** @param readings of all runs, over all that is computed of them: a tile must not appear in the middle of a run */
+function result({ unit }: HeadlineSubject, readings: readonly HeadlineReading[], text: Translate, names: DisplayNames) {
+  const none = text('headline.result.none');
+  if (readings.some(({ leaders = [] }) => leaders.length > 0)) {
+    const leading = ({ leaders = [] }: HeadlineReading) => word(leaders.map(names.node).join(', ') || none);
+    return figure('result', text('headline.result.leader'), leading);
+  }
+  if (readings.some(({ agreement }) => agreement)) {
+    const outcome = ({ agreement }: HeadlineReading) => {
+      const { value = null } = agreement ?? {};
+      return word(value === null ? none : translateOr(`outcome.${value}`, value));
+    };
+    return figure('result', text('headline.result.outcome'), outcome);
+  }
+  if (unit === 'packets') return null;
+  const share = ({ done, offered }: HeadlineReading) => word(`${formatCount(done)} / ${formatCount(offered)}`);
+  const series = [{ name: '', value: ({ done }: HeadlineReading) => done }];
+  return figure('result', text('headline.result.done'), share, { series, format: formatCount });
+}
+
+function lastArrival(text: Translate): Figure {
+  const shown = ({ lastDoneAt }: HeadlineReading) => (lastDoneAt === null ? [] : [latency(lastDoneAt)]);
+  const format = (time: number): string => formatAmount(time, 'time');
+  return figure('time', text('headline.result.time'), shown, { series: [], format });
+}
+
+function messages(text: Translate): Figure {
+  const series = [{ name: '', value: ({ offered }: HeadlineReading) => offered }];
+  const shown = ({ offered }: HeadlineReading) => word(formatCount(offered));
+  return figure('messages', text('headline.result.messages'), shown, { series, format: formatCount });
+}
+
+/** @returns null for a run with ongoing traffic */
+export function resultFigures(
+  subject: HeadlineSubject,
+  readings: readonly HeadlineReading[],
+  text: Translate,
+  names: DisplayNames,
+): readonly Figure[] | null {
+  const { resultMetrics, unit } = subject;
+  if (!resultMetrics) return null;
+  const all = [
+    result(subject, readings, text, names),
+    ...resultMetrics.map((metric) => metricFigure(metric, metric, text)),
+    resultMetrics.some((metric) => metric.endsWith('Ms')) ? null : lastArrival(text),
+    unit === 'packets' ? messages(text) : null,
+  ];
+  return all.filter((each) => each !== null).slice(0, FIGURES_MAX);
+}
