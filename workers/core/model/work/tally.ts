@@ -46,7 +46,7 @@ export const SLOTS = 10;
 
 export function emptyTally(terms: Terms, now: Nanoseconds): Tally {
   const history = emptyHistory(terms, now);
-  return { ...noTotals, history, pauseMax: 0, slots: [], offeredIn: noCounts, failedIn: noCounts };
+  return { ...noTotals, history, pauseMax: 0, lastPacketAt: null, slots: [], offeredIn: noCounts, failedIn: noCounts };
 }
 
 /**
@@ -69,8 +69,19 @@ export class TallyDraft {
 
   /** Copies the statistics, and updates them to the current time. */
   constructor(before: Tally, now: Nanoseconds, window: Nanoseconds) {
-    const { offered, done, failed, delays, history, pauseMax, slots, offeredIn, failedIn } = before;
-    this.tally = { offered, done, failed, delays, history: copyHistory(history), pauseMax, slots, offeredIn, failedIn };
+    const { offered, done, failed, delays, history, pauseMax, lastPacketAt, slots, offeredIn, failedIn } = before;
+    this.tally = {
+      offered,
+      done,
+      failed,
+      delays,
+      history: copyHistory(history),
+      pauseMax,
+      lastPacketAt,
+      slots,
+      offeredIn,
+      failedIn,
+    };
     this.#now = now;
     this.#window = window;
     this.#beginSlot();
