@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
+import { delayP99, handledAgain } from './figures.ts';
 import { kafkaScenario } from './kafka/build.ts';
 
 /** The same orders, the same workers and the same crash, for a log and for a queue. */
@@ -8,18 +9,24 @@ export const sameJob = kafkaScenario({
   text: {
     en: {
       title: 'Kafka vs RabbitMQ: the same worker crashes',
-      watch:
-        'Two workers share the orders, and w1 crashes. In A (Kafka) nobody reads its partition until its session has timed out; then w2 repeats all that w1 had not committed. In B (RabbitMQ) the queue takes any unacknowledged orders back as soon as the connection is gone, and w2 goes on at once.',
-      try: 'Compare in both runs: how long does an order wait, and which are handled twice? A shorter session timeout helps Kafka only in part.',
+      watch: 'Two workers share the same orders, through Kafka in A and through RabbitMQ in B. w1 crashes at 5 s.',
+      try: 'w1 crashes. Which gives its share to w2 sooner: Kafka or RabbitMQ?',
     },
     zh: {
       title: 'Kafka 与 RabbitMQ：同一个消费者崩溃',
-      watch:
-        '两个消费者分担订单，w1 崩溃了。A（Kafka）里，会话到期之前没有消费者读它的分区，之后 w2 把 w1 没有提交的全部重做一遍。B（RabbitMQ）里连接一断，未确认的订单（如果有）就回到队列，w2 马上接着处理。',
-      try: '比较两次运行：订单要等多久，哪些处理了两次？缩短会话超时，对 Kafka 也只能缓解一部分。',
+      watch: '两个消费者分担同一批订单，A 用 Kafka，B 用 RabbitMQ。w1 在 5 s 时崩溃。',
+      try: 'w1 崩溃了。Kafka 和 RabbitMQ，谁更快把它的那份工作交给 w2？',
     },
   },
-  suggestion: { in: 'A', set: { 'session.timeout.ms': 6000 }, expect: ['delayP99Ms < before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'RabbitMQ, as soon as the connection closes. Kafka waits for w1’s session to time out, and then repeats {before.messagesHandledAgain} uncommitted orders.',
+      zh: 'RabbitMQ，连接一断就转交。Kafka 要等 w1 的会话超时，之后还会重做 {before.messagesHandledAgain} 份未提交的订单。',
+    },
+    figures: [delayP99, handledAgain],
+    expect: ['delayP99Ms < 0.2 * before', 'outageMs = 0', 'before.outageMs > 0', 'before.messagesHandledAgain > 1'],
+  },
   producers: ['shop'],
   consumers: ['w1', 'w2'],
   config: {

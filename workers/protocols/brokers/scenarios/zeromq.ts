@@ -1,9 +1,10 @@
 /** ZeroMQ: what its sockets do with messages when a peer is slow, late or dead. */
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { zeromqSettings } from '../zeromq/settings.ts';
 import { brokerScenario } from './build.ts';
+import { handled, handledBy, lost, overdue } from './figures.ts';
 
 type Draft = Omit<Parameters<typeof brokerScenario>[0], 'system' | 'protocol' | 'settings' | 'brokers'>;
 
@@ -27,17 +28,29 @@ const slowReader = zeromqScenario({
     en: {
       title: 'ZeroMQ: a slow subscriber hits the high-water mark',
       watch:
-        'The camera publishes 20 pictures a second. The recorder keeps up, but the phone needs 200 ms for each. Its messages pile up: at the phone, in TCP, then at the camera. At the high-water mark of 10 the camera drops further pictures for the phone. It learns of free room only in steps of five, so its queue may look shorter.',
-      try: 'Set the pattern to PUSH/PULL: nothing is dropped now, but each picture goes to only one of the two.',
+        'The camera publishes 20 pictures a second, and the phone handles five. Its pictures pile up until, at the high-water mark of 10, the camera drops them.',
+      try: 'PUB/SUB drops pictures for the slow phone. Does PUSH/PULL drop any?',
     },
     zh: {
       title: 'ZeroMQ：慢订阅者触及高水位',
       watch:
-        '摄像头每秒发布 20 张图片。录像机跟得上，手机每张要 200 ms。手机的消息越积越多：先在手机上，再在 TCP 里，最后在摄像头上。到了高水位线（10 条），摄像头就丢弃后续发给手机的图片。队列每腾出五个位置它才得知一次，所以看上去可能还没满。',
-      try: '把模式改成 PUSH/PULL：现在不再丢弃，但每张图片只发给其中一方。',
+        '摄像头每秒发布 20 张图片，手机只能处理 5 张。发给手机的图片越积越多，到了高水位线（10 条），摄像头就开始丢弃。',
+      try: 'PUB/SUB 会丢弃发给慢手机的图片。PUSH/PULL 也会丢吗？',
     },
   },
-  suggestion: { set: { pattern: 'PUSH/PULL' }, expect: ['messagesLost = 0', 'messagesHandled = 200'] },
+  suggestion: {
+    label: { en: 'Use PUSH/PULL', zh: '改用 PUSH/PULL' },
+    set: { pattern: 'PUSH/PULL' },
+    answer: {
+      en: 'No. But each picture now goes to only one receiver, so the recorder gets {recorder} instead of {before.recorder}.',
+      zh: '不会。但每张图片只发给一个接收方，录像机只收到 {recorder} 张，而不是 {before.recorder} 张。',
+    },
+    figures: [
+      { name: 'messagesLost', label: { en: 'Dropped', zh: '被丢弃' } },
+      handledBy('recorder', { en: 'Recorder gets', zh: '录像机收到' }),
+    ],
+    expect: ['messagesLost = 0', 'before.messagesLost > 0', 'recorder < before'],
+  },
   producers: ['camera'],
   consumers: ['recorder', 'phone'],
   config: {
@@ -64,17 +77,25 @@ const slowJoiner = zeromqScenario({
     en: {
       title: 'ZeroMQ: a slow joiner misses the first messages',
       watch:
-        'The ticker publishes from the start, and the subscribers “all” and “tea” connect at the same moment. The ticker drops every message until their subscriptions have reached it: ZeroMQ filters at the publisher.',
-      try: 'Set the time of the first message to 100 ms. Is anything missing now?',
+        'The ticker publishes from the start, while the subscribers “all” and “tea” are still connecting. Watch their subscriptions travel to it.',
+      try: 'The first messages go missing. Does it help if the ticker waits 100 ms?',
     },
     zh: {
       title: 'ZeroMQ：刚加入的订阅者错过开头',
-      watch:
-        '行情源 ticker 一开始就发布，订阅者 all 和 tea 也在同一刻连接。订阅到达 ticker 之前发布的消息都被丢弃：ZeroMQ 在发布端过滤消息。',
-      try: '把第一条消息推迟到 100 ms。现在还缺消息吗？',
+      watch: '行情源 ticker 一开始就发布，这时订阅者 all 和 tea 还在连接。留意它们的订阅何时到达 ticker。',
+      try: '开头的几条消息丢了。让 ticker 先等 100 ms，有用吗？',
     },
   },
-  suggestion: { set: { publishFrom: 100 * MILLISECOND }, expect: ['messagesLost = 0'] },
+  suggestion: {
+    label: { en: 'Let the ticker wait 100 ms', zh: '让 ticker 先等 100 ms' },
+    set: { publishFrom: 100 * MILLISECOND },
+    answer: {
+      en: 'Yes. The ticker drops what nobody has subscribed to yet, and now the subscriptions arrive before its first message.',
+      zh: '有用。ticker 会丢弃还没人订阅的消息，而现在订阅赶在第一条消息之前到达了。',
+    },
+    figures: [lost, handled, { name: 'early', count: 'broker.lose', slots: { form: 'unwanted' } }],
+    expect: ['messagesLost = 0', 'early = 0', 'before.early > 0'],
+  },
   producers: ['ticker'],
   consumers: ['all', 'tea'],
   config: {
@@ -109,17 +130,25 @@ const stuck = zeromqScenario({
     en: {
       title: 'ZeroMQ: REQ waits for ever for a dead server',
       watch:
-        'The shop asks two servers in turn. s2 crashes while it works on a request. Nobody sends that request again, and the shop may not send another one before it has its answer: it is stuck, although s1 is idle and s2 comes back.',
-      try: 'Set the pattern to DEALER/ROUTER, which sends the next request without waiting for an answer.',
+        'The shop asks two servers in turn through a REQ socket, which needs an answer before the next request. s2 crashes while it works on one.',
+      try: 'REQ waits for ever for one lost answer. Does a DEALER socket get stuck too?',
     },
     zh: {
       title: 'ZeroMQ：REQ 一直等待已宕机的服务器',
-      watch:
-        '商店轮流请求两个服务器。s2 在处理请求时崩溃。没有人重发这个请求，而商店得到应答之前不能再发：它卡住了，尽管 s1 闲着，s2 也已恢复。',
-      try: '把模式改成 DEALER/ROUTER：它不必等到应答就能继续。',
+      watch: '商店用 REQ 套接字轮流请求两台服务器，收到应答才能发下一个。s2 在处理请求时崩溃。',
+      try: '丢了一个应答，REQ 就永远等下去。DEALER 套接字也会卡住吗？',
     },
   },
-  suggestion: { set: { pattern: 'DEALER/ROUTER' }, expect: ['messagesHandled > 3 * before'] },
+  suggestion: {
+    label: { en: 'Use DEALER/ROUTER', zh: '改用 DEALER/ROUTER' },
+    set: { pattern: 'DEALER/ROUTER' },
+    answer: {
+      en: 'No. DEALER sends on without waiting for answers, so {answered} requests are answered instead of {before.answered}.',
+      zh: '不会。DEALER 不等应答就继续发送，所以有 {answered} 个请求得到应答，而不是 {before.answered} 个。',
+    },
+    figures: [{ name: 'answered', count: 'zeromq.answered', label: { en: 'Answered', zh: '得到应答' } }, overdue],
+    expect: ['answered > before', 'overdue = 0', 'before.overdue > 0'],
+  },
   config: { pattern: 'REQ/REP', binds: 'consumers', publishRate: 5, messages: 40, handling: [100 * MILLISECOND] },
   opening: { time: 2.15 * SECOND, speed: 0.05, select: 'shop' },
 });
@@ -131,20 +160,30 @@ const unstuck = zeromqScenario({
     en: {
       title: 'ZeroMQ: DEALER goes on when a server dies',
       watch:
-        'A shop asks two servers in turn through a DEALER socket, which does not wait for answers. When s2 crashes, the request it was handling is lost. Every second request after that waits at the shop until s2 is back, and the others are answered.',
-      try: 'Restart s2 later or never, and count the requests that wait for it at the shop.',
+        'The shop asks two servers in turn through a DEALER socket, which does not wait for answers. s2 crashes, and restarts at 5 s.',
+      try: 'If s2 never comes back, does s1 take over its requests?',
     },
     zh: {
       title: 'ZeroMQ：服务器宕机，DEALER 照常工作',
-      watch:
-        '商店用 DEALER 套接字轮流请求两个服务器，不等应答。s2 崩溃时，它正在处理的请求丢了。之后每两个请求就有一个在商店等 s2 恢复，其余的都得到应答。',
-      try: '让 s2 晚些重启，或者不重启，数一数有多少发给它的请求积压在 shop。',
+      watch: '商店用 DEALER 套接字轮流请求两台服务器，不等应答。s2 崩溃，5 s 时重启。',
+      try: '如果 s2 再也不恢复，s1 会接手它的请求吗？',
     },
   },
   suggestion: {
     label: { en: 'Never restart s2', zh: '不再重启 s2' },
     without: ['restart'],
-    expect: ['messagesHandled < 0.8 * before'],
+    answer: {
+      en: 'No. DEALER still sets every second request aside for s2, so {overdue} are left waiting at the shop.',
+      zh: '不会。DEALER 仍把一半请求留给 s2，{overdue} 个请求只能一直等在商店里。',
+    },
+    figures: [overdue, handledBy('s1'), handledBy('s2')],
+    expect: [
+      'overdue > 1',
+      'before.overdue = 0',
+      's1 = before',
+      's2 < before',
+      noted('zeromq.answered', { form: 'unawaited' }),
+    ],
   },
   config: { pattern: 'DEALER/ROUTER', binds: 'consumers', publishRate: 5, messages: 40, handling: [100 * MILLISECOND] },
   opening: { time: 2.15 * SECOND, speed: 0.05, select: 'shop' },
@@ -159,20 +198,28 @@ const meshed = brokerScenario({
     en: {
       title: 'ZeroMQ pipeline: a slow worker takes its backlog along',
       watch:
-        'The source pushes jobs to two workers in turn, which push their results to the sink. w2 is slow, and still gets every second job. It is stopped at 4 s and finishes the job at hand. The jobs that wait in its socket are lost, and neither source nor sink is told.',
-      try: 'Make w2 as fast as w1. How many results does the sink get now?',
+        'The source pushes jobs to two workers in turn, which push results to the sink. The slow w2 still gets every second job, and is stopped at 4 s.',
+      try: 'Stopping w2 loses jobs. Would it if w2 were as fast as w1?',
     },
     zh: {
       title: 'ZeroMQ 流水线：慢的工作进程带走了积压的任务',
-      watch:
-        '任务源 source 把任务轮流推给两个工作进程，它们再把结果推给汇总端 sink。w2 很慢，却照样分到一半任务。4 s 时它被正常停止，只做完手头的任务。套接字里排队的任务全部丢失，两端都不知情。',
-      try: '让 w2 和 w1 一样快。sink 现在能收到多少个结果？',
+      watch: 'source 把任务轮流推给两个工作进程，它们再把结果推给 sink。w2 很慢，却照样分到一半任务，4 s 时它被停止。',
+      try: '停止 w2 会丢任务。如果它和 w1 一样快，还会丢吗？',
     },
   },
   suggestion: {
     label: { en: 'Make w2 as fast as w1', zh: '让 w2 和 w1 一样快' },
     set: { handling: [150 * MILLISECOND, 150 * MILLISECOND, 50 * MILLISECOND] },
-    expect: ['messagesLost < 0.5 * before'],
+    answer: {
+      en: 'No. Only jobs that wait in w2’s socket are lost, and now none pile up. The sink gets {sink} results instead of {before.sink}.',
+      zh: '不会。丢的只是在 w2 套接字里排队的任务，而现在没有积压。sink 收到 {sink} 个结果，而不是 {before.sink} 个。',
+    },
+    figures: [
+      lost,
+      handledBy('sink', { en: 'Results', zh: '结果数' }),
+      { name: 'queued', count: 'broker.lose', slots: { form: 'closed' } },
+    ],
+    expect: ['messagesLost = 0', 'before.queued > 0', 'sink > before'],
   },
   system: 'ZeroMQ',
   protocol: 'zeromq',
@@ -210,17 +257,31 @@ const linger = zeromqScenario({
     en: {
       title: 'ZeroMQ LINGER: a program exits before its messages have left',
       watch:
-        'The job sends 10 reports and exits at 2 s. Every send has succeeded, but the collector binds its socket only at 4 s, so the reports still wait in the job’s socket. With LINGER 0, closing the socket drops them.',
-      try: 'Set LINGER to -1, the default: the job waits for the collector. Then try 1000 ms.',
+        'The job sends 10 reports and exits at 2 s, but the collector starts only at 4 s. With LINGER 0, closing the socket drops what still waits in it.',
+      try: 'The job exits before the collector is up. Do its reports arrive if the socket may linger?',
     },
     zh: {
       title: 'ZeroMQ LINGER：消息还没发出，程序就退出了',
       watch:
-        '作业 job 发出 10 份报告，2 s 时退出。每次发送都成功了，但收集器 4 s 才绑定套接字，报告其实还在 job 的套接字里排队。LINGER 为 0 时，一关闭套接字它们就被丢弃。',
-      try: '把 LINGER 设为默认值 -1：job 会一直等到收集器就绪。再试试 1000 ms。',
+        '作业 job 发出 10 份报告，2 s 时退出，而收集器 4 s 才就绪。LINGER 为 0 时，一关闭套接字，还在排队的报告就被丢弃。',
+      try: '收集器还没就绪，job 就退出了。如果套接字关闭前可以等待，报告能送到吗？',
     },
   },
-  suggestion: { set: { LINGER: -1 }, expect: ['messagesLost = 0'] },
+  suggestion: {
+    label: { en: 'Let the socket linger', zh: '让套接字等待后再关闭' },
+    set: { LINGER: -1 },
+    answer: {
+      en: 'Yes. Closing the socket now waits until the collector is there, so all {messagesHandled} reports arrive.',
+      zh: '能。套接字会等到收集器就绪才关闭，{messagesHandled} 份报告全部送到。',
+    },
+    figures: [{ name: 'messagesHandled', label: { en: 'Arrived', zh: '已送到' } }, lost],
+    expect: [
+      'messagesLost = 0',
+      'messagesUnderWay = 0',
+      'messagesHandled > before',
+      noted('zeromq.close', { form: 'endless' }),
+    ],
+  },
   producers: ['job'],
   consumers: ['collector'],
   config: { binds: 'consumers', publishRate: 6, messages: 10, connectFrom: [4 * SECOND], LINGER: 0 },

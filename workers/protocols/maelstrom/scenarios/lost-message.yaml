@@ -5,16 +5,20 @@ title:
 watch:
   en: >-
     These nodes pass each number on once, which is enough for challenge 3b of Gossip Glomers. The link between n1 and
-    n2 is cut for one second. What it drops, in either direction, is never sent again, so the final reads on the
-    other side lack it.
-  zh: 这些节点对每个数字只转发一次，用来通过 Gossip Glomers 的挑战 3b 足够了。n1 与 n2 之间的链路断开一秒，期间两个方向上丢掉的消息不会重发，另一侧的节点最终读取时就少了。
+    n2 is cut for one second.
+  zh: 这些节点对每个数字只转发一次，用来通过 Gossip Glomers 的挑战 3b 足够了。n1 与 n2 之间的链路会断开一秒。
 try:
-  en: At the broken check at the end, “Why?” leads back to the cut. Then let the nodes repeat what is not acknowledged.
-  zh: 在结尾未通过的检查处问“为什么？”，会一路追溯到断线。再让节点重发未被确认的消息。
+  en: A brief link failure loses numbers for good. Do retries bring them to every node?
+  zh: 链路只断一下，有些数字就永远丢了。重试能把它们送到每个节点吗？
 suggestion:
   label: { en: Let the nodes retry, zh: 让节点重试 }
   set: { maelstrom.example: retry }
-  expect: [{ kind: check, invariant: maelstrom.valid, violated: false }]
+  answer:
+    en: Yes. Each number is repeated until it is acknowledged, which takes {serverMessages} messages instead of {before.serverMessages}.
+    zh: 能。每个数字都会重发到对方确认为止，为此用了 {serverMessages} 条消息，而不是 {before.serverMessages} 条。
+  figures:
+    - { name: serverMessages, label: { en: Messages between nodes, zh: 节点间消息 } }
+  expect: [{ kind: check, invariant: maelstrom.valid, violated: false }, serverMessages > before]
 run:
   maelstrom:
     { workload: broadcast, example: flood, nodeCount: 3, timeLimit: 3s, rate: 5, latency: 100ms, topology: line }

@@ -4,15 +4,22 @@ title:
   zh: Maelstrom 广播：树形拓扑最省消息
 watch:
   en: >-
-    Challenges 3d and 3e of Gossip Glomers count messages and measure latency. All nine nodes are linked, but they
-    pass messages on only along the shaded tree. So a broadcast takes eight messages between nodes, and a read none.
-  zh: Gossip Glomers 的挑战 3d 和 3e 既数消息，也量延迟。九个节点两两相连，但只沿灰色标出的那棵树转发消息，所以每次广播只要八条节点间的消息，读取则一条也不用。
+    Challenges 3d and 3e of Gossip Glomers count messages. All nine nodes are linked, but they pass numbers on only
+    along the shaded tree: eight messages for each broadcast.
+  zh: Gossip Glomers 的挑战 3d 和 3e 要数消息。九个节点两两相连，但只沿灰色标出的那棵树转发数字，每次广播只要八条消息。
 try:
-  en: Choose the topology grid, then total. How many messages does an operation take now?
-  zh: 把拓扑改成 grid，再改成 total。现在每次操作要多少条消息？
+  en: How many messages does it take if every node passes each number to all the others?
+  zh: 如果每个节点都把数字转发给其他所有节点，要用多少条消息？
 suggestion:
-  set: { maelstrom.topology: grid }
-  expect: [messagesPerOperation > 1.5 * before]
+  label: { en: Pass numbers on to everyone, zh: 转发给所有节点 }
+  set: { maelstrom.topology: total }
+  answer:
+    en: '{serverMessages} instead of {before.serverMessages}. Most of them bring a node a number that it already has.'
+    zh: '{serverMessages} 条，而不是 {before.serverMessages} 条。其中大多数送去的，都是对方已经有的数字。'
+  figures:
+    - { name: serverMessages, label: { en: Messages between nodes, zh: 节点间消息 } }
+    - { name: messagesPerOperation, label: { en: Per operation, zh: 每次操作的消息 } }
+  expect: [{ kind: check, invariant: maelstrom.valid, violated: false }, serverMessages > 2 * before]
 # The nodes have been told their neighbours by then.
 opening: { time: 1ms, speed: 0.2 }
 run:

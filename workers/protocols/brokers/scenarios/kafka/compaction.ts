@@ -8,17 +8,28 @@ export const compaction = kafkaScenario({
     en: {
       title: 'Kafka log compaction: the newest of each key',
       watch:
-        'The sensors of five rooms report their temperature. The topic is compacted: from time to time the brokers clean all but the last segment of the log, and keep only the newest message of each room. Offsets stay as they are, so the log has gaps, which the lag counts too. The display connects late, and still learns the last temperature of every room.',
-      try: 'Run it again with log.cleanup.policy=delete, and compare how many messages the display has to read. Or select the sensors and delete a key: they send a tombstone.',
+        'Five rooms report their temperature. The brokers compact the older part of the log, which leaves gaps in the offsets. The display connects at 15 s.',
+      try: 'The display connects late. How much must it read without compaction?',
     },
     zh: {
       title: 'Kafka 日志压缩：每个键只留最新值',
-      watch:
-        '五个房间的传感器报告温度。这个主题会压实：除了正在写入的日志段，broker 会不时清理，给每个房间只留最新的一条消息。偏移量不变，所以日志里会有空洞，积压量把空洞也算在内。显示屏较晚才连接，仍能知道每个房间最后的温度。',
-      try: '把 log.cleanup.policy 改成 delete 重新运行，比较显示屏要读多少条消息。也可以在传感器上删除一个键：它会发送一条墓碑消息。',
+      watch: '五个房间报告温度。broker 不时压实日志中较旧的部分，偏移量因此留下空洞。显示屏到 15 s 才连接。',
+      try: '显示屏很晚才连接。如果不压实日志，它要读多少条消息？',
     },
   },
-  suggestion: { set: { 'log.cleanup.policy': 'delete' }, expect: ['messagesHandled > 2 * before'] },
+  suggestion: {
+    label: { en: 'Turn compaction off', zh: '关闭日志压实' },
+    set: { 'log.cleanup.policy': 'delete' },
+    answer: {
+      en: '{messagesHandled} messages instead of {before.messagesHandled}. The log now keeps every old temperature, where compaction kept only the newest of each room.',
+      zh: '{messagesHandled} 条，而不是 {before.messagesHandled} 条。现在每条旧温度都留在日志里，而压实只给每个房间留最新的一条。',
+    },
+    figures: [
+      { name: 'messagesHandled', label: { en: 'Messages read', zh: '读取的消息' } },
+      { name: 'messagesSuperseded', label: { en: 'Compacted away', zh: '压实掉的消息' } },
+    ],
+    expect: ['messagesHandled > before', 'messagesSuperseded = 0', 'before.messagesSuperseded > 0'],
+  },
   producers: ['sensors'],
   consumers: ['display'],
   config: {

@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { noted } from '../../../shared/scenarios/builder.ts';
 import { kafkaScenario } from './build.ts';
 
 /** A slow member holds up a classic rebalance, but not one in the consumer protocol. */
@@ -9,17 +8,29 @@ export const consumerProtocol = kafkaScenario({
     en: {
       title: 'Kafka consumer protocol (KIP-848): the group keeps reading',
       watch:
-        'c3 joins while the slow c2 is in the middle of a long batch. In A (classic) c1 gives up all its partitions, and nothing is assigned until c2 has rejoined. In B (group.protocol=consumer) the coordinator moves each partition by itself: c1 keeps reading, and releases one, which c3 gets with its next heartbeat.',
-      try: 'Compare when c3 handles its first order. Which partition still has to wait for c2 in B?',
+        'c3 joins while the slow c2 is in a long batch. A uses the classic protocol. B uses the consumer protocol, which moves each partition by itself.',
+      try: 'c3 joins the group. With which protocol does it start work sooner?',
     },
     zh: {
       title: 'Kafka consumer 协议（KIP-848）：再均衡时全组不用停',
-      watch:
-        'c3 加入时，较慢的 c2 正在处理一大批消息。A（classic）里 c1 交出全部分区，c2 重新加入之前谁也分不到。B（group.protocol=consumer）里协调者逐个转移分区：c1 照常读取，只交出一个分区，c3 在下一次心跳时接手。',
-      try: '比较两边的 c3 何时处理第一份订单。B 里还有哪个分区要等 c2？',
+      watch: 'c3 加入时，较慢的 c2 正在处理一大批消息。A 用 classic 协议；B 用 consumer 协议，分区逐个转移。',
+      try: 'c3 加入消费者组。用哪种协议，它能更早开始工作？',
     },
   },
-  suggestion: { at: 19.5 * SECOND, select: 'c3', expect: [noted('broker.handle', { node: 'c3' })] },
+  suggestion: {
+    compares: true,
+    at: 19.5 * SECOND,
+    select: 'c3',
+    answer: {
+      en: 'The consumer protocol: after {startMs} instead of {before.startMs}. The classic protocol assigns nothing until the slow c2 has finished its batch.',
+      zh: 'consumer 协议：只等 {startMs}，而不是 {before.startMs}。classic 协议要等较慢的 c2 处理完这一批，才分配分区。',
+    },
+    figures: [
+      { name: 'startMs', first: 'broker.handle', node: 'c3', label: { en: 'c3 waits', zh: 'c3 等待' } },
+      { name: 'batchMs', first: 'kafka.revoke', node: 'c2' },
+    ],
+    expect: ['startMs < 0.5 * before', 'before.batchMs > 5000'],
+  },
   producers: ['shop'],
   consumers: ['c1', 'c2', 'c3'],
   config: {

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
+import { handled, overdue } from '../figures.ts';
 import { kafkaScenario } from './build.ts';
 
 /** The controllers' quorum does not depend on the brokers. */
@@ -9,14 +10,13 @@ export const controllers = kafkaScenario({
     en: {
       title: 'Kafka dedicated controllers: the last broker goes on',
       watch:
-        'k1, k2 and k3 are controllers and hold no partition. Two of the three brokers crash. Had the brokers been the controllers too, their quorum would be gone, and nobody could choose a leader. Here k1 fences both, and b3 leads the partition alone (min.insync.replicas=1).',
-      try: 'Crash k1 and k2 before the brokers crash. Orders go on at first: when do they stop?',
+        'The controllers k1, k2 and k3 hold no partition; they appoint the leaders. The brokers b1 and b2 crash, and b3 goes on alone.',
+      try: 'Can b3 still take over if two of the three controllers are down too?',
     },
     zh: {
       title: 'Kafka 独立控制器：只剩一个 broker 也能继续',
-      watch:
-        'k1、k2、k3 是控制器，不保存分区。三个 broker 里有两个崩溃了。如果控制器由 broker 兼任，此时已凑不够多数，选不出领导者。这里 k1 隔离了这两个 broker，分区由 b3 独自领导（min.insync.replicas=1）。',
-      try: '在 broker 崩溃之前先让 k1 和 k2 崩溃。订单起初不受影响，到什么时候才停下？',
+      watch: '控制器 k1、k2、k3 不保存分区，只负责指定领导者。broker b1 和 b2 崩溃后，由 b3 独自继续。',
+      try: '如果三个控制器也倒下两个，b3 还能接手吗？',
     },
   },
   suggestion: {
@@ -25,7 +25,12 @@ export const controllers = kafkaScenario({
       { kind: 'crash', node: 'k1' },
       { kind: 'crash', node: 'k2' },
     ],
-    expect: ['state = stalled'],
+    answer: {
+      en: 'No. One controller of three is no majority, so nobody appoints a new leader, and {overdue} orders are left waiting.',
+      zh: '不能。三个控制器只剩一个，凑不够多数派，没有谁能指定新的领导者，{overdue} 份订单只能一直等着。',
+    },
+    figures: [handled, overdue, { name: 'leaders', count: 'kafka.lead' }],
+    expect: ['leaders = 0', 'before.leaders > 0', 'overdue > 1', 'state = stalled'],
   },
   producers: ['shop'],
   consumers: ['c1'],

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { handledAgain, lost } from '../figures.ts';
 import { kafkaScenario } from './build.ts';
 
 /** What a consumer had fetched and not committed when it dies is read again by somebody else. */
@@ -9,19 +10,24 @@ export const deadConsumer = kafkaScenario({
     en: {
       title: 'Kafka: a consumer crashes before it commits',
       watch:
-        'c1 crashes. Since its last commit it has handled five orders, and it has fetched nine more. The brokers keep them all, but know only the committed offset. Its session ends 10 s after its last heartbeat; c2 learns of the rebalance at its next heartbeat, and resumes from that offset.',
-      try: 'Predict which of c1’s orders are handled twice, and whether any is lost. Then commit every 500 ms: fewer are repeated.',
+        'c1 crashes with orders that it has handled but not committed. Its session ends 10 s after its last heartbeat, and c2 takes over its partition.',
+      try: 'c1 crashes between two commits. Are fewer orders handled twice if it commits more often?',
     },
     zh: {
       title: 'Kafka：消费者提交偏移量前崩溃',
-      watch:
-        'c1 崩溃。自上次提交以来，它处理了五份订单，另外还拉取了九份。这些订单 broker 都留着，但 broker 只知道已提交的偏移量。c1 连续 10 s 没有心跳，会话到期；c2 在下一次心跳时得知要再均衡，随后从这个偏移量继续读取。',
-      try: '先猜一猜：c1 的哪些订单会处理两次，有没有丢失的。再改为每 500 ms 提交一次：重复的变少了。',
+      watch: 'c1 崩溃时，有些订单已经处理，却还没提交偏移量。连续 10 s 没有心跳后，它的会话到期，分区由 c2 接手。',
+      try: 'c1 在两次提交之间崩溃。提交得更勤，重复处理的订单会变少吗？',
     },
   },
   suggestion: {
+    label: { en: 'Commit every 500 ms', zh: '每 500 ms 提交一次' },
     set: { 'auto.commit.interval.ms': 500 },
-    expect: ['messagesHandledAgain < before', 'messagesLost = 0'],
+    answer: {
+      en: 'Yes, {messagesHandledAgain} instead of {before.messagesHandledAgain}. c2 resumes at c1’s last commit, and repeats only what c1 handled after it.',
+      zh: '会，从 {before.messagesHandledAgain} 份降到 {messagesHandledAgain} 份。c2 从 c1 最后一次提交处接着读，只有在那之后处理的订单才会重复。',
+    },
+    figures: [handledAgain, lost],
+    expect: ['messagesHandledAgain < before', 'messagesLost = 0', noted('kafka.rebalance', { form: 'silent' })],
   },
   producers: ['shop'],
   consumers: ['c1', 'c2'],

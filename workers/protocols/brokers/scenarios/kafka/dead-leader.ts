@@ -1,5 +1,6 @@
 import { SECOND, MILLISECOND } from '../../../../core/model/time.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
+import { handled, lost } from '../figures.ts';
 import { kafkaScenario } from './build.ts';
 
 /** The leader dies with what nobody else has: in one run it was confirmed before. */
@@ -9,17 +10,29 @@ export const deadLeader = kafkaScenario({
     en: {
       title: 'Kafka acks: what survives the leader’s crash',
       watch:
-        'b1 leads the only partition. It is cut off from its followers, and crashes soon after. In A it confirms an order as soon as it has it (acks=1): orders that no follower has are lost, although they were confirmed. In B it waits for all in-sync replicas (acks=all), so the shop sends those orders again.',
-      try: 'Continue until b1 restarts at 20 s: what does it do with the orders that only it had? Compare the messages lost in both runs.',
+        'b1 leads the only partition. It is cut off from its followers, crashes soon after, and restarts at 20 s. A uses acks=1, B uses acks=all.',
+      try: 'The leader crashes. Which keeps every confirmed order: acks=1 or acks=all?',
     },
     zh: {
       title: 'Kafka acks：leader 崩溃后还剩什么',
-      watch:
-        'b1 是唯一分区的领导者，先与跟随者断开，不久又崩溃了。A 里它自己写入订单后就确认（acks=1）：尚未复制的订单都丢了，商店却已收到确认。B 里它要等所有同步副本（acks=all），所以商店会把这些订单重新发送。',
-      try: '继续播放，直到 b1 在 20 s 时重启：那些没来得及复制的订单，它会怎么处理？比较两边丢失的消息。',
+      watch: 'b1 是唯一分区的领导者。它先与跟随者断开，随后崩溃，20 s 时重启。A 用 acks=1，B 用 acks=all。',
+      try: '领导者崩溃了。acks=1 和 acks=all，哪个能保住所有已确认的订单？',
     },
   },
-  suggestion: { at: 20 * SECOND, select: 'b1', expect: ['messagesLost >= 1'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'acks=all, which confirms only what the followers have too. With acks=1, {before.messagesLost} confirmed orders were on b1 alone, and are lost.',
+      zh: 'acks=all，它等跟随者也写入后才确认。acks=1 时，有 {before.messagesLost} 份已确认的订单只在 b1 上，全都丢了。',
+    },
+    figures: [lost, handled],
+    expect: [
+      'messagesLost = 0',
+      'messagesMissingFromLog = 0',
+      'before.messagesLost > 1',
+      'before.messagesMissingFromLog > 1',
+    ],
+  },
   producers: ['shop'],
   consumers: ['c1'],
   config: {

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
 import { kafkaScenario } from './build.ts';
 
 /** A program reads orders and writes bills. It dies between the two. */
@@ -9,25 +9,23 @@ export const exactlyOnce = kafkaScenario({
     en: {
       title: 'Kafka transactions: exactly once',
       watch:
-        'The billing program reads orders and writes a bill for each. It crashes after writing some bills, but before committing its offsets. In A it begins again at the last commit, and writes these bills a second time. In B bills and offsets share one transaction: the unfinished transaction is aborted, and the consumer “books” never sees its bills.',
-      try: 'Count the duplicate bills that “books” handles. Then crash billing at other moments: can you get a duplicate bill in B?',
+        'billing reads orders and writes a bill for each, which books reads. billing crashes before committing its offsets. Only B uses transactions.',
+      try: 'billing crashes and starts again. Does a transaction prevent duplicate bills?',
     },
     zh: {
       title: 'Kafka 事务：精确一次',
-      watch:
-        'billing 程序读订单，为每份订单写一张账单。它写了几张账单之后、提交偏移量之前崩溃了。A 里它从上次提交处重来，这几张账单又写了一遍。B 里账单和偏移量属于同一个事务：未提交的事务被中止，消费者 books 看不到其中的账单。',
-      try: '数一数 books 处理了多少张重复的账单。再让 billing 在别的时刻崩溃：你能让 B 出现重复账单吗？',
+      watch: 'billing 读订单、写账单，账单由 books 读取。billing 在提交偏移量之前崩溃。只有 B 使用事务。',
+      try: 'billing 崩溃后重启。事务能避免重复的账单吗？',
     },
   },
   suggestion: {
-    label: { en: 'Crash billing once more', zh: '让 billing 再崩溃一次' },
-    in: 'B',
-    at: 15.5 * SECOND,
-    do: [
-      { kind: 'crash', node: 'billing' },
-      { kind: 'restart', node: 'billing' },
-    ],
-    expect: ['outputsDuplicated = 0', 'delayMeanMs > before'],
+    compares: true,
+    answer: {
+      en: 'Yes. Bills and offsets are committed together or not at all. Without a transaction, {before.outputsDuplicated} bills are written twice.',
+      zh: '能。账单和偏移量要么一起提交，要么都不提交。不用事务时，有 {before.outputsDuplicated} 张账单写了两遍。',
+    },
+    figures: [{ name: 'outputsDuplicated', label: { en: 'Duplicate bills', zh: '重复的账单' } }],
+    expect: ['outputsDuplicated = 0', 'before.outputsDuplicated > 1', noted('kafka.decide', { form: 'commit' })],
   },
   producers: ['shop'],
   consumers: ['billing', 'books'],

@@ -8,20 +8,27 @@ export const lag = kafkaScenario({
     en: {
       title: 'Kafka: consumer lag grows',
       watch:
-        'The shop sends 20 orders a second, and c1 manages 12. The brokers keep everything, and the lag grows. After 15 s c2 takes over half of the partitions, but c1 keeps the two partitions that most keys hash to, and still falls behind.',
-      try: 'Make the consumers twice as fast: the lag stays small. Would a second consumer help with a single partition?',
+        'The shop sends 20 orders a second, and c1 manages 12. After 15 s c2 joins, but c1 keeps the two busiest partitions.',
+      try: 'Unread orders pile up. Does that stop if the consumers are twice as fast?',
     },
     zh: {
       title: 'Kafka：消费积压越来越多',
-      watch:
-        '商店每秒发送 20 份订单，c1 只能处理 12 份。broker 把消息都留着，积压越来越多。15 s 后，c2 接手一半分区，但分到键最多的两个分区仍归 c1，它还是跟不上。',
-      try: '让消费者快一倍：积压就一直很少。如果只有一个分区，第二个消费者还有用吗？',
+      watch: '商店每秒发送 20 份订单，c1 只能处理 12 份。15 s 后 c2 加入，但最忙的两个分区仍归 c1。',
+      try: '未读的订单越积越多。消费者快一倍，积压还会增长吗？',
     },
   },
   suggestion: {
     label: { en: 'Make the consumers twice as fast', zh: '让消费者快一倍' },
     set: { handling: [40 * MILLISECOND] },
-    expect: ['consumerLag < 0.3 * before'],
+    answer: {
+      en: 'Yes. They now keep up with the shop, so the lag ends at {consumerLag} orders instead of {before.consumerLag}.',
+      zh: '不会。消费者跟得上商店了，最后只积压 {consumerLag} 份订单，而不是 {before.consumerLag} 份。',
+    },
+    figures: [
+      { name: 'consumerLag', label: { en: 'Lag', zh: '积压量' } },
+      { name: 'delayP50Ms', label: { en: 'Median delay', zh: '时延中位数' } },
+    ],
+    expect: ['consumerLag < 0.3 * before', 'overdue = 0', 'before.overdue > 0'],
   },
   producers: ['shop'],
   consumers: ['c1', 'c2'],

@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { noted } from '../../../shared/scenarios/builder.ts';
 import { kafkaScenario } from './build.ts';
 
 /** Keys choose partitions, and a partition has one reader in a group. */
@@ -9,17 +8,33 @@ export const partitions = kafkaScenario({
     en: {
       title: 'Kafka: keys pick partitions',
       watch:
-        'The shop sends orders of five customers. The hash of the customer determines the partition, so each customer’s orders are read in the sequence in which they were sent. Two consumers of the group “billing” share the three partitions: c1 reads two of them, c2 reads one. No key hashes to P0, so it stays empty.',
-      try: 'Follow the orders of one customer. Then run it again with six partitions: whose orders now go to another partition?',
+        'The shop sends orders of five customers, whose names are the keys. c1 reads two partitions, c2 reads one. No key hashes to P0, so it stays empty.',
+      try: 'All of ada’s orders go to one partition. Is it still the same one with six partitions?',
     },
     zh: {
       title: 'Kafka：键决定分区',
-      watch:
-        '商店发送五位顾客的订单。顾客名的哈希决定分区，所以同一位顾客的订单保持先后顺序。billing 组的两个消费者分担三个分区：c1 读两个，c2 读一个。没有哪个键落到 P0，所以它一直是空的。',
-      try: '跟踪一位顾客的订单。再把分区数改成六个重新运行：谁的订单换了分区？',
+      watch: '商店发送五位顾客的订单，顾客名就是键。c1 读两个分区，c2 读一个。没有哪个键落到 P0，所以它一直是空的。',
+      try: 'ada 的订单都进同一个分区。改成六个分区后，还是原来那个吗？',
     },
   },
-  suggestion: { set: { 'num.partitions': 6 }, expect: [noted('kafka.append', { partition: 'orders-5', key: 'ada' })] },
+  suggestion: {
+    label: { en: 'Use six partitions', zh: '改用六个分区' },
+    set: { 'num.partitions': 6 },
+    answer: {
+      en: 'No, they go to P{partition} instead of P{before.partition}. The partition is the key’s hash modulo the number of partitions.',
+      zh: '不是，它们进了 P{partition}，而不是 P{before.partition}。分区号等于键的哈希值对分区数取余。',
+    },
+    figures: [
+      {
+        name: 'partition',
+        first: 'broker.publish',
+        slots: { key: 'ada' },
+        slot: 'index',
+        label: { en: 'Partition of ada', zh: 'ada 的分区' },
+      },
+    ],
+    expect: ['partition != before'],
+  },
   producers: ['shop'],
   consumers: ['c1', 'c2'],
   config: {

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
+import { handledBy } from '../figures.ts';
 import { kafkaScenario } from './build.ts';
 
 /** A program commits its input while its output still waits in the producer. */
@@ -9,22 +10,32 @@ export const pipeline = kafkaScenario({
     en: {
       title: 'Kafka pipeline: committed, but never written',
       watch:
-        'billing reads orders and writes bills, which wait up to 2 s for their batch (linger.ms). In A the automatic commit does not wait for them: billing crashes, and nine bills are lost. Eight of their orders count as done; only the last is read again. In B it flushes its producer and only then commits, so every order gets its bill.',
-      try: 'In A, stop billing gracefully instead of crashing it. Is a bill still lost?',
+        'billing reads orders and writes bills, which wait up to 2 s to be sent (linger.ms). A commits automatically. B sends the bills first, and then commits.',
+      try: 'billing crashes. Which gives every order its bill: committing automatically, or after sending?',
     },
     zh: {
       title: 'Kafka 流水线：提交了，却没写出去',
-      watch:
-        'billing 读订单、写账单，账单最多要等 2 s 才凑成批次发出（linger.ms）。A 里自动提交不等账单：billing 一崩溃，九张账单就丢了。其中八份订单已算处理过，只有最后一份会重读。B 里它先 flush 生产者再提交，每份订单都有账单。',
-      try: '在 A 里把 billing 的崩溃换成正常停止。还会丢账单吗？',
+      watch: 'billing 读订单、写账单，账单最多要等 2 s 才发出（linger.ms）。A 自动提交；B 先发出账单，再提交。',
+      try: 'billing 崩溃了。自动提交和发出后再提交，哪种能让每份订单都有账单？',
     },
   },
   suggestion: {
-    in: 'A',
-    at: 6150 * MILLISECOND,
-    without: ['crash'],
-    do: [{ kind: 'stop', node: 'billing' }],
-    expect: ['messagesLost = 0'],
+    compares: true,
+    answer: {
+      en: 'Committing after sending. The automatic commit marks orders as done while their bills are still unsent, so {increase.books} orders never get one.',
+      zh: '发出后再提交。自动提交在账单还没发出时就把订单记为已处理，结果 {increase.books} 份订单永远没有账单。',
+    },
+    figures: [
+      handledBy('books', { en: 'Bills received', zh: '收到的账单' }),
+      { name: 'orders', count: 'broker.publish', node: 'shop', label: { en: 'Orders', zh: '订单数' } },
+    ],
+    expect: [
+      'increase.books > 1',
+      'messagesLost = 0',
+      'before.messagesLost > 1',
+      'messagesHandledAgain = 0',
+      'overdue = 0',
+    ],
   },
   producers: ['shop'],
   consumers: ['billing', 'books'],

@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { handledBy } from '../figures.ts';
 import { kafkaScenario } from './build.ts';
 
 /** Reading deletes nothing: a second group begins again from an old offset. */
@@ -7,22 +8,29 @@ export const replay = kafkaScenario({
   text: {
     en: {
       title: 'Kafka: replaying a topic from an offset',
-      watch:
-        'c1 reads the orders as they come. At 8 s the consumer “audit”, in a group of its own, goes back to offset 20 and reads everything from there once more. The brokers give it the same messages in the same order, and c1 is not affected.',
-      try: 'Let audit read once more, from the beginning. Reading deletes nothing: only retention or compaction does.',
+      watch: 'c1 and audit read the same orders, each in a group of its own. At 8 s audit goes back to offset 20.',
+      try: 'audit has read every order so far. Can it read them all again?',
     },
     zh: {
       title: 'Kafka：从某个偏移量重新消费',
-      watch:
-        '订单一到，c1 就读取。8 s 时，属于另一个消费者组的 audit 回到偏移量 20，从那里把所有订单再读一遍。broker 给它同样的消息、同样的顺序，c1 不受影响。',
-      try: '让 audit 从头再读一遍。读取不会删除任何东西：只有保留期限和压缩才会。',
+      watch: 'c1 和 audit 分属两个消费者组，读的是同一批订单。8 s 时，audit 回到偏移量 20。',
+      try: '到目前为止的订单 audit 都读过了。它还能从头再读一遍吗？',
     },
   },
   suggestion: {
     label: { en: 'Let audit read from offset 0', zh: '让 audit 从偏移量 0 读起' },
     at: 12 * SECOND,
     do: [{ kind: 'request', node: 'audit', process: 'kafka', request: { kind: 'seek', offset: 0 } }],
-    expect: ['messagesHandledAgain > 2 * before'],
+    answer: {
+      en: 'Yes. Reading deletes nothing, so audit gets {increase.audit} orders once more, and c1 is not affected.',
+      zh: '能。读取不会删除消息，所以 audit 重读了 {increase.audit} 份订单，c1 不受影响。',
+    },
+    figures: [
+      handledBy('audit'),
+      handledBy('c1'),
+      { name: 'oldest', count: 'broker.deliver', node: 'audit', slots: { offset: 0 } },
+    ],
+    expect: ['audit > before', 'oldest >= 1', 'c1 = before'],
   },
   producers: ['shop'],
   consumers: ['c1', 'audit'],

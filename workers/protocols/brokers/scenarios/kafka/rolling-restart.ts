@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { delayP99 } from '../figures.ts';
 import { kafkaScenario } from './build.ts';
 
 /** Each broker in turn is stopped and started again. */
@@ -9,17 +10,24 @@ export const rollingRestart = kafkaScenario({
     en: {
       title: 'Kafka rolling restart: hand over before stopping',
       watch:
-        'Each broker in turn is stopped for 6 s. In A it just exits: it still counts as a leader and as in sync, so orders wait until it is back. In B it shuts down in a controlled way, as Kafka does by default: others lead its partitions first, and orders hardly wait. Once back in sync, preferred leaders return at the controller’s next check, here every 10 s.',
-      try: 'Compare how long orders wait. In B, stop b2 while b3 is still down: why are orders refused?',
+        'Each broker in turn is stopped for 6 s. In A it just exits. In B it first hands over its partitions: a controlled shutdown, Kafka’s default.',
+      try: 'The brokers restart one by one. Do orders wait less if each hands over its partitions first?',
     },
     zh: {
       title: 'Kafka 滚动重启：先移交，再停机',
-      watch:
-        '三个 broker 轮流停机 6 s。A 里它直接退出，却仍被当作领导者和同步副本，订单只能等它回来。B 里它按 Kafka 的默认做法受控关闭：分区先交给别的 broker，订单几乎不用等。控制器定期检查（这里每 10 s 一次），把分区交还给已重新同步的首选领导者。',
-      try: '比较两边订单的等待时间。在 B 里趁 b3 还没恢复就停止 b2：订单为什么被拒绝？',
+      watch: '三个 broker 轮流停机 6 s。A 里它直接退出；B 里它先移交分区，这就是 Kafka 默认的受控关闭。',
+      try: 'broker 逐个重启。先移交分区再停机，订单会少等一些吗？',
     },
   },
-  suggestion: { in: 'B', at: 5 * SECOND, do: [{ kind: 'stop', node: 'b2' }], expect: ['delayP99Ms > 5 * before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Yes. Nobody waits for a stopped leader, so 99% of orders take at most {delayP99Ms} instead of {before.delayP99Ms}.',
+      zh: '会。订单不用再等已停机的领导者，99% 的订单在 {delayP99Ms} 内完成，而不是 {before.delayP99Ms}。',
+    },
+    figures: [delayP99],
+    expect: ['delayP99Ms < 0.3 * before', 'outageMs = 0', noted('kafka.shutdown')],
+  },
   producers: ['shop'],
   consumers: ['c1'],
   config: {

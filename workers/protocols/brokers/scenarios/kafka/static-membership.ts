@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { delayP99 } from '../figures.ts';
 import { kafkaScenario } from './build.ts';
 
 /** A consumer is restarted: either the group rebalances twice, or it waits for the same member. */
@@ -9,20 +10,26 @@ export const staticMembership = kafkaScenario({
     en: {
       title: 'Kafka static membership: restart without a rebalance',
       watch:
-        'c1 is stopped for an upgrade, and starts again 5 s later. In A it leaves the group and joins as a new member: c2 gives up its partitions in two rebalances. In B each consumer has a group.instance.id: the partitions of c1 wait for it, and c2 notices nothing.',
-      try: 'Leave c1 stopped for longer than session.timeout.ms. How long do its orders wait in A, and how long in B?',
+        'c1 is stopped for an upgrade, and starts again 5 s later. In B each consumer is a static member, with a fixed group.instance.id.',
+      try: 'c1 restarts. Does static membership spare c2 the rebalances?',
     },
     zh: {
       title: 'Kafka 静态成员：重启而不再均衡',
-      watch:
-        'c1 停机升级，5 s 后重新启动。A 里它先退出消费者组，再以新成员身份加入，两次再均衡都让 c2 交出分区。B 里每个消费者都有 group.instance.id：c1 的分区原地等它回来，c2 完全不受影响。',
-      try: '让 c1 停止的时间超过 session.timeout.ms。它的订单在 A 里等多久，在 B 里等多久？',
+      watch: 'c1 停机升级，5 s 后重新启动。B 里的消费者都是静态成员，各有固定的 group.instance.id。',
+      try: 'c1 重启。用静态成员，c2 能免去再均衡吗？',
     },
   },
   suggestion: {
-    label: { en: 'Leave c1 stopped', zh: '让 c1 一直停着' },
-    without: ['restart'],
-    expect: [noted('kafka.rebalance', {}, { to: 2 })],
+    compares: true,
+    answer: {
+      en: 'Yes. The group keeps c1’s partition for it, so c2 is never interrupted. The price: c1’s orders wait until c1 is back.',
+      zh: '能。消费者组替 c1 留着它的分区，c2 一次也没被打断。代价是 c1 的订单要等它回来。',
+    },
+    figures: [
+      { name: 'interruptions', count: 'kafka.revoke', node: 'c2', label: { en: 'c2 interrupted', zh: 'c2 被打断' } },
+      delayP99,
+    ],
+    expect: ['interruptions = 0', 'before.interruptions > 0', 'delayP99Ms > before', noted('kafka.static')],
   },
   producers: ['shop'],
   consumers: ['c1', 'c2'],

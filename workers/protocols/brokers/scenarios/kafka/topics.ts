@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { handledBy, lost } from '../figures.ts';
 import { kafkaScenario } from './build.ts';
 
 /** Two topics on one cluster survive the same crash differently. */
@@ -9,17 +10,36 @@ export const topics = kafkaScenario({
     en: {
       title: 'Kafka topics: one replica for clicks, three for payments',
       watch:
-        'The topic payments has three replicas of its own; clicks has the brokers’ default of one. b1 leads both, and loses power before it has flushed. Once it is fenced, b2 leads payments, and none is missing. The clicks that the slow consumer had not fetched are lost. A dead machine closes no connection, so the clients go on only at about 35 s.',
-      try: 'Set default.replication.factor to 3, and compare the messages lost.',
+        'payments has three replicas, clicks has one. b1 leads both, and loses power before writing to disk. It closes no connection, so clients resume only at about 35 s.',
+      try: 'b1 loses power, and the payments survive. Would three replicas save the clicks too?',
     },
     zh: {
       title: 'Kafka 多主题：付款三副本，点击日志单副本',
       watch:
-        '主题 payments 单独设了三个副本，clicks 沿用 broker 默认的一个。两者的领导者都是 b1，它还没刷盘就断电了。b1 被隔离后，payments 由 b2 接手，一条不少；较慢的消费者还没拉取的点击却全丢了。断电的机器不会关闭连接，所以客户端到 35 s 左右才恢复。',
-      try: '把 default.replication.factor 改成 3，再比较丢失的消息。',
+        'payments 有三个副本，clicks 只有一个。两者的领导者 b1 还没刷盘就断电了。它不会关闭连接，所以客户端到 35 s 左右才恢复。',
+      try: 'b1 断电，付款记录一条没丢。三个副本也能保住点击记录吗？',
     },
   },
-  suggestion: { set: { 'default.replication.factor': 3 }, expect: ['messagesLost = 0'] },
+  suggestion: {
+    label: { en: 'Give clicks three replicas', zh: '给 clicks 三个副本' },
+    set: { 'default.replication.factor': 3 },
+    answer: {
+      en: 'Yes. Another broker has a copy and takes over. With a single replica, {before.messagesLost} unread clicks were lost.',
+      zh: '能。另一个 broker 有副本，可以接手。只有一个副本时，{before.messagesLost} 条还没读取的点击丢了。',
+    },
+    figures: [
+      lost,
+      handledBy('stats', { en: 'Clicks read', zh: '读到的点击' }),
+      handledBy('books', { en: 'Payments read', zh: '读到的付款' }),
+    ],
+    expect: [
+      'messagesLost = 0',
+      'before.messagesLost > 1',
+      'stats > before',
+      'books = before',
+      noted('kafka.lead', { partition: 'clicks-0', was: 'b1' }),
+    ],
+  },
   producers: ['shop', 'web'],
   consumers: ['books', 'stats'],
   config: {

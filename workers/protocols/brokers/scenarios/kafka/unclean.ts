@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { overdue } from '../figures.ts';
 import { kafkaScenario } from './build.ts';
 
 /** The last one in sync dies: wait for it, or go on with one that lacks something. */
@@ -9,20 +10,30 @@ export const unclean = kafkaScenario({
     en: {
       title: 'Kafka unclean election: available, or complete?',
       watch:
-        'b3 was down for so long that it is out of sync. Now b1 and b2, which have every order, die as well, and b3 comes back. In A the partition has no leader, and orders wait. In B an unclean election makes b3 the leader (unclean.leader.election.enable): new orders are accepted again, but those that b3 lacks are gone from the log, although they were confirmed.',
-      try: 'Restart b1 in both runs: what becomes of the orders that b3 lacks?',
+        'b3 was down and lacks orders. It comes back just after the other replicas, b1 and b2, have died. Only B lets it lead (unclean.leader.election.enable).',
+      try: 'Only the outdated replica b3 is left. What does it cost to make it the leader?',
     },
     zh: {
       title: 'Kafka unclean 选举：要可用还是要完整？',
       watch:
-        'b3 停机太久，已经不同步。现在数据完整的 b1 和 b2 也崩溃了，b3 却恢复了。A 里分区没有领导者，订单只能等。B 里允许不同步的 b3 当选（unclean.leader.election.enable）：新订单又能写入，但 b3 没有的订单都从日志里消失了，尽管它们已得到确认。',
-      try: '在两边重启 b1：b3 缺少的那些订单会怎样？',
+        'b3 停机太久，缺少一些订单。另两个副本 b1 和 b2 刚崩溃，它就恢复了。只有 B 允许它当选（unclean.leader.election.enable）。',
+      try: '只剩下数据落后的副本 b3。让它当领导者，代价是什么？',
     },
   },
   suggestion: {
-    at: 30 * SECOND,
-    do: [{ kind: 'restart', node: 'b1' }],
-    expect: ['messagesHandled > 2 * before', 'messagesMissingFromLog = 0'],
+    compares: true,
+    answer: {
+      en: '{messagesMissingFromLog} confirmed orders vanish from the log, because b3 never had them. Without a leader none vanishes, but {before.overdue} new orders are left waiting.',
+      zh: '{messagesMissingFromLog} 份已确认的订单从日志里消失，因为 b3 上没有它们。不选领导者就一份不少，但 {before.overdue} 份新订单只能一直等着。',
+    },
+    figures: [{ name: 'messagesMissingFromLog', label: { en: 'Missing from log', zh: '日志中缺失' } }, overdue],
+    expect: [
+      'messagesMissingFromLog > 1',
+      'overdue = 0',
+      'before.messagesMissingFromLog = 0',
+      'before.overdue > 1',
+      noted('kafka.lead', { node: 'b3', form: 'unclean' }),
+    ],
   },
   producers: ['shop'],
   consumers: ['c1'],

@@ -9,17 +9,35 @@ export const lastWill = mqttScenario({
     en: {
       title: 'MQTT: the last will reports a dead device',
       watch:
-        'The pump loses power at 3 s and cannot close its connection. The broker waits for 1.5 times the keep-alive of 2 s after the pump’s last packet, and looks for silent clients only every 6 s. So it publishes the pump’s last will, “offline”, at 6 s.',
-      try: 'Crash the fan. Then undo that, select it and choose “Disconnect gracefully” under “Request”: only one of these makes the broker publish the fan’s last will.',
+        'Each device leaves the broker a last will, “offline”. The pump loses power at 3 s; the broker notices its silence, and publishes its will at 6 s.',
+      try: 'The fan’s program crashes without saying goodbye. Does the screen find out?',
     },
     zh: {
       title: 'MQTT：遗嘱消息报告设备掉线',
       watch:
-        '水泵 pump 在 3 s 时断电，来不及关闭连接。保活时间是 2 s，broker 要从水泵的最后一个报文起等满它的 1.5 倍，而且每 6 s 才检查一次。所以到 6 s 时，它才发布水泵的遗嘱消息：offline。',
-      try: '让 fan 崩溃。再撤销，选中它，改为请求它正常断开：只有其中一种情况会发布 fan 的遗嘱。',
+        '每台设备都在 broker 留了一条遗嘱消息：offline。水泵 pump 在 3 s 时断电，broker 发现它没了动静，到 6 s 才发布它的遗嘱。',
+      try: '风扇 fan 的程序突然崩溃，来不及告别。屏幕能知道吗？',
     },
   },
-  suggestion: { do: [{ kind: 'crash', node: 'fan' }], expect: [noted('mqtt.gone', {}, { from: 2 })] },
+  suggestion: {
+    at: 8 * SECOND,
+    do: [{ kind: 'crash', node: 'fan' }],
+    answer: {
+      en: 'Yes, after {learnedMs}. The broker sees the connection close, and publishes the fan’s last will.',
+      zh: '能，只要 {learnedMs}。broker 发现连接关闭，就发布了风扇的遗嘱消息。',
+    },
+    figures: [
+      { name: 'wills', count: 'mqtt.will', slots: { client: 'fan' }, label: { en: 'Fan’s wills', zh: '风扇的遗嘱' } },
+      {
+        name: 'learnedMs',
+        first: 'mqtt.learn',
+        node: 'screen',
+        slots: { topic: 'status/fan' },
+        label: { en: 'Screen knows after', zh: '屏幕得知用时' },
+      },
+    ],
+    expect: ['wills = 1', 'learnedMs > 0', noted('mqtt.gone', { client: 'fan', form: 'lost' })],
+  },
   producers: ['pump', 'fan'],
   consumers: ['screen'],
   config: {

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { handledBy, lost } from '../figures.ts';
 import { mqttScenario, quality } from './build.ts';
 
 /** A program consumes and then publishes, and crashes between the two. */
@@ -9,20 +10,34 @@ export const mqttPipeline = mqttScenario({
     en: {
       title: 'MQTT pipeline: a stage acknowledges too early',
       watch:
-        'The resizer takes each photo from the broker and publishes a thumbnail for the gallery. It acknowledges a photo on receipt. When it crashes at 3 s, the photos that it holds are lost, although QoS is 1 and all sessions persist.',
-      try: 'Let consumers acknowledge after handling. No photo is lost now. How many thumbnails does the gallery get for the 20 photos?',
+        'The resizer turns photos into thumbnails for the gallery, and acknowledges each photo on receipt. It crashes at 3 s, and loses the photos that it holds.',
+      try: 'The resizer crashes. Are photos still lost if it acknowledges them only after handling?',
     },
     zh: {
       title: 'MQTT 流水线：中间一级确认得太早',
-      watch:
-        '缩图服务 resizer 从 broker 取照片，再为相册发布缩略图。它一收到照片就确认。3 s 时它崩溃了，手里的照片随之丢失，尽管 QoS 是 1，会话也都保留着。',
-      try: '让消费者处理完之后再确认。照片不再丢失。20 张照片，相册会收到几张缩略图？',
+      watch: 'resizer 为相册把照片做成缩略图，一收到照片就确认。3 s 时它崩溃，手里的照片随之丢失。',
+      try: 'resizer 崩溃了。如果处理完再确认，还会丢照片吗？',
     },
   },
   suggestion: {
     label: { en: 'Acknowledge after handling', zh: '处理完再确认' },
     set: { acknowledges: 'handled' },
-    expect: ['messagesLost = 0', 'gallery.done >= 20'],
+    answer: {
+      en: 'No. The broker sends unacknowledged photos again. The price is duplicates: {gallery} thumbnails for {photos} photos.',
+      zh: '不会。broker 会重发未确认的照片。代价是出现重复：{photos} 张照片得到了 {gallery} 张缩略图。',
+    },
+    figures: [
+      lost,
+      handledBy('gallery', { en: 'Thumbnails', zh: '缩略图' }),
+      { name: 'photos', count: 'broker.publish', node: 'camera' },
+    ],
+    expect: [
+      'messagesLost = 0',
+      'before.messagesLost > 0',
+      'messagesHandledAgain >= 1',
+      'overdue = 0',
+      noted('broker.return'),
+    ],
   },
   producers: ['camera'],
   consumers: ['resizer', 'gallery'],

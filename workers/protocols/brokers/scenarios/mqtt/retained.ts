@@ -1,5 +1,4 @@
 import { SECOND } from '../../../../core/model/time.ts';
-import { noted } from '../../../shared/scenarios/builder.ts';
 import { mqttScenario } from './build.ts';
 
 /** Who comes late still learns how things are. */
@@ -9,17 +8,34 @@ export const retained = mqttScenario({
     en: {
       title: 'MQTT: a late subscriber gets the retained message',
       watch:
-        'The door reports its state every 4 s, and the broker retains the last report. The phone subscribes at 6 s, between two reports, and still learns the state at once.',
-      try: 'Turn “retain messages” off and run it again: how long does the phone wait now?',
+        'The door reports its state every 4 s, and the broker retains the last report. The phone subscribes at 6 s, between two reports.',
+      try: 'The phone subscribes late. Without a retained message, does it learn the door’s state at once?',
     },
     zh: {
       title: 'MQTT：晚来的订阅者收到保留消息',
-      watch:
-        '门每 4 s 报告一次状态，broker 保留最近的一次。手机到 6 s 才订阅，正好在两次报告之间，却立刻知道了当前状态。',
-      try: '关掉“保留消息”再运行一次：手机现在要等多久？',
+      watch: '门每 4 s 报告一次状态，broker 保留最近的一次。手机到 6 s 才订阅，正好在两次报告之间。',
+      try: '手机订阅得晚。没有保留消息，它还能立刻知道门的状态吗？',
     },
   },
-  suggestion: { set: { retain: false }, expect: [noted('mqtt.learn', {}, { to: 0 })] },
+  suggestion: {
+    label: { en: 'Stop retaining messages', zh: '不再保留消息' },
+    set: { retain: false },
+    answer: {
+      en: 'No. The broker has kept nothing to give it, so the phone must wait for the door’s next report, at {reportMs}.',
+      zh: '不能。broker 手里没有可给的消息，手机只能等到 {reportMs} 时门的下一次报告。',
+    },
+    figures: [
+      {
+        name: 'retained',
+        count: 'mqtt.learn',
+        node: 'phone',
+        slots: { form: 'retained' },
+        label: { en: 'Retained messages received', zh: '收到的保留消息' },
+      },
+      { name: 'reportMs', first: 'broker.handle', node: 'phone' },
+    ],
+    expect: ['retained = 0', 'before.retained >= 1'],
+  },
   producers: ['door'],
   consumers: ['panel', 'phone'],
   config: {

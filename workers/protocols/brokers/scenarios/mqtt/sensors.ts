@@ -1,6 +1,7 @@
 import { LINKS } from '../../../../core/model/parameter.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
+import { lost } from '../figures.ts';
 import { mqttScenario, quality } from './build.ts';
 
 /** The same bad network for all three qualities of service. */
@@ -10,17 +11,25 @@ export const sensors = mqttScenario({
     en: {
       title: 'MQTT QoS: sensors on a bad network',
       watch:
-        'Two sensors publish over links that lose packets, and a screen subscribes. From 5 s to 9 s the screen has no network, and it connects again at 11 s. With QoS 0, what was published in these 6 s is lost.',
-      try: 'Run it again with QoS 1, then with QoS 2: nothing is lost any more. Count the packets needed for each message.',
+        'Two sensors publish with QoS 0 over lossy links, and a screen subscribes. The screen has no network from 5 s to 9 s, and reconnects at 11 s.',
+      try: 'The screen is offline for a while. Does it get every reading with QoS 1?',
     },
     zh: {
       title: 'MQTT QoS：弱网里的传感器',
-      watch:
-        '两个传感器通过有丢包的链路发布消息，一块屏幕订阅这些消息。5 s 到 9 s 之间，屏幕没有网络，到 11 s 才重新连上。QoS 为 0 时，这期间发布的消息都丢了。',
-      try: '改用 QoS 1 再运行一次，然后用 QoS 2：消息不再丢失。数一数每条消息需要多少个报文。',
+      watch: '两个传感器通过有丢包的链路以 QoS 0 发布读数，一块屏幕订阅。5 s 到 9 s 屏幕断网，到 11 s 才重新连上。',
+      try: '屏幕断网了一阵。改用 QoS 1，它能收到全部读数吗？',
     },
   },
-  suggestion: { set: { qos: 1 }, expect: ['messagesLost = 0'] },
+  suggestion: {
+    label: { en: 'Use QoS 1', zh: '改用 QoS 1' },
+    set: { qos: 1 },
+    answer: {
+      en: 'Yes. The broker keeps each reading until the screen acknowledges it. With QoS 0, {before.messagesLost} readings were lost.',
+      zh: '能。broker 会留着每条读数，直到屏幕确认。QoS 0 时丢了 {before.messagesLost} 条。',
+    },
+    figures: [lost, { name: 'messagesHandled', label: { en: 'Received', zh: '收到的读数' } }],
+    expect: ['messagesLost = 0', 'overdue = 0', 'before.messagesLost > 1', 'before.messagesConfirmed = 0'],
+  },
   producers: ['s1', 's2'],
   consumers: ['screen'],
   config: {

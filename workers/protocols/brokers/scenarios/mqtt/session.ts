@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { lost } from '../figures.ts';
 import { mqttScenario, quality } from './build.ts';
 
 /** A subscriber crashes in the middle of its work, and comes back. */
@@ -9,17 +10,25 @@ export const session = mqttScenario({
     en: {
       title: 'MQTT: a subscriber resumes its session',
       watch:
-        'The printer crashes at 3 s with a label that it has not acknowledged, and starts again at 6 s. The broker has kept its session, so it sends that label again, and then those that were published meanwhile.',
-      try: 'Run it with a clean session, then with QoS 0. Which labels are missing each time?',
+        'The printer crashes at 3 s, and starts again at 6 s. The broker keeps its session, with the labels that it has not acknowledged.',
+      try: 'The printer crashes and comes back. Does it still get every label with a clean session?',
     },
     zh: {
       title: 'MQTT：订阅者恢复会话',
-      watch:
-        '打印机在 3 s 时崩溃，此时还有一张标签没有确认，6 s 时重新启动。它的会话一直留在 broker 上，所以 broker 先重发这张标签，再发这期间新发布的。',
-      try: '先开启“清除会话”运行，再用 QoS 0 运行。每次各缺了哪些标签？',
+      watch: '打印机在 3 s 时崩溃，6 s 时重新启动。broker 留着它的会话，里面是它还没确认的标签。',
+      try: '打印机崩溃后又恢复了。改用清除会话，它还能收到全部标签吗？',
     },
   },
-  suggestion: { set: { clean: true }, expect: ['messagesHandled < before'] },
+  suggestion: {
+    label: { en: 'Use a clean session', zh: '改用清除会话' },
+    set: { clean: true },
+    answer: {
+      en: 'No. The broker forgets a clean session as soon as the printer is gone, so {messagesLost} labels are lost.',
+      zh: '不能。打印机一断开，broker 就清除它的会话，所以丢了 {messagesLost} 张标签。',
+    },
+    figures: [lost, { name: 'messagesHandled', label: { en: 'Printed', zh: '已打印' } }],
+    expect: ['messagesLost > 1', 'before.messagesLost = 0', noted('broker.lose', { form: 'unroutable' })],
+  },
   producers: ['shop'],
   consumers: ['printer'],
   config: {

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { delayP99, handledBy, lost } from '../figures.ts';
 import { mqttScenario, quality } from './build.ts';
 
 /** Workers share the messages of a topic, in turn: also with one that is away. */
@@ -9,17 +10,25 @@ export const sharedSubscription = mqttScenario({
     en: {
       title: 'MQTT: three workers share a subscription',
       watch:
-        'Each job goes to one of three workers, in turn. w2 crashes at 3 s. Its session persists, so the broker keeps every third job for it, and gives none of these to the others.',
-      try: 'Run it with clean sessions: now the others get all jobs, but those that w2 had not acknowledged are lost.',
+        'Jobs go to three workers in turn. w2 is down from 3 s to 12 s. Its session persists, so the broker keeps every third job for it.',
+      try: 'Jobs wait for the crashed w2. With clean sessions, do the others take over?',
     },
     zh: {
       title: 'MQTT：三个消费者共享订阅',
-      watch:
-        '任务轮流发给三个消费者中的一个。w2 在 3 s 时崩溃，但它的会话还在，所以每三个任务仍有一个留给它，不会转给另外两个。',
-      try: '开启“清除会话”再运行：现在任务都归另外两个，但 w2 尚未确认的任务会丢失。',
+      watch: '任务轮流发给三个消费者。w2 从 3 s 到 12 s 宕机，但它的会话还在，所以每三个任务仍有一个留给它。',
+      try: '任务在等已崩溃的 w2。改用清除会话，另外两个会接手吗？',
     },
   },
-  suggestion: { set: { clean: true }, expect: ['messagesLost >= 1', 'delayP99Ms < before'] },
+  suggestion: {
+    label: { en: 'Use clean sessions', zh: '改用清除会话' },
+    set: { clean: true },
+    answer: {
+      en: 'Yes. The broker forgets w2, and gives new jobs to the others. But what w2 had not acknowledged is lost.',
+      zh: '会。broker 清除 w2 的会话，把新任务都交给另外两个。但 w2 还没确认的任务丢了。',
+    },
+    figures: [delayP99, lost, handledBy('w1')],
+    expect: ['w1 > before', 'delayP99Ms < before', noted('broker.lose', { form: 'ended' })],
+  },
   producers: ['shop'],
   consumers: ['w1', 'w2', 'w3'],
   config: {

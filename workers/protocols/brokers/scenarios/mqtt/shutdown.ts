@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
+import { lost } from '../figures.ts';
 import { mqttScenario, quality } from './build.ts';
 
 /** The broker is stopped once and crashes once, while it keeps messages for a subscriber. */
@@ -9,17 +10,25 @@ export const mqttShutdown = mqttScenario({
     en: {
       title: 'MQTT persistence: a stop saves messages, a crash loses them',
       watch:
-        'The archive is away from 1 s to 12 s, and the broker keeps the meter’s readings for it. Stopped at 4 s, the broker saves them and has them again after its restart. The crash at 8 s loses all that it has confirmed since: mosquitto otherwise saves only every 30 minutes.',
-      try: 'Set the time between saves to 1 s. How many readings are still lost?',
+        'The broker keeps readings for the absent archive. It saves them when stopped at 4 s, but otherwise only every 30 minutes. At 8 s it crashes.',
+      try: 'The broker crashes. Does saving every second keep all readings?',
     },
     zh: {
       title: 'MQTT 持久化：正常停止不丢消息，崩溃会丢',
-      watch:
-        '归档服务 archive 在 1 s 时离开，到 12 s 才回来，broker 替它保存电表的读数。4 s 时 broker 正常停止，先存盘，重启后读数都在。8 s 时的崩溃却丢掉了此后确认过的所有读数：mosquitto 平时每 30 分钟才存一次盘。',
-      try: '把自动保存间隔设为 1 s。还会丢几条读数？',
+      watch: 'broker 替离线的 archive 保管读数。4 s 时它正常停止，会先存盘；平时每 30 分钟才存一次。8 s 时它崩溃。',
+      try: 'broker 崩溃了。每秒存一次盘，能保住全部读数吗？',
     },
   },
-  suggestion: { set: { autosave_interval: SECOND }, expect: ['messagesLost < 0.5 * before'] },
+  suggestion: {
+    label: { en: 'Save every second', zh: '每秒存一次盘' },
+    set: { autosave_interval: SECOND },
+    answer: {
+      en: 'No, but it loses {messagesLost} instead of {before.messagesLost}. A crash takes whatever has arrived since the last save.',
+      zh: '不能，但丢失的读数从 {before.messagesLost} 条降到 {messagesLost} 条。上次存盘之后到达的读数，崩溃时总会丢掉。',
+    },
+    figures: [lost, { name: 'saves', count: 'mqtt.save', label: { en: 'Saves', zh: '存盘次数' } }],
+    expect: ['messagesLost >= 1', 'messagesLost < before', 'saves > before'],
+  },
   producers: ['meter'],
   consumers: ['archive'],
   config: {

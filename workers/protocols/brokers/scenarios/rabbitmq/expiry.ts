@@ -9,20 +9,31 @@ export const expiry = rabbitScenario({
     en: {
       title: 'RabbitMQ TTL: expired, and still in the queue',
       watch:
-        'Odd-numbered messages expire after 3 s, even-numbered ones after 300 ms. Yet message 6 stays in the queue for a second after it has expired: the broker checks only the head of the queue, and message 5 is still ahead of it. Expired messages go to orders.late.',
-      try: 'Give all messages the same expiration, and each is removed on time. For different lifetimes, use a queue for each.',
+        'Odd-numbered messages expire after 3 s, even-numbered ones after 300 ms, and then go to orders.late. Watch message 6, behind message 5.',
+      try: 'Message 6 stays queued after it has expired. Does one lifetime for all messages help?',
     },
     zh: {
       title: 'RabbitMQ TTL：过期了还留在队列里',
-      watch:
-        '奇数号消息 3 s 后过期，偶数号消息 300 ms 后过期。但消息 6 过期之后还在队列里留了一秒：broker 只检查队首，而消息 5 还排在它前面。过期的消息进入 orders.late。',
-      try: '给所有消息设同样的有效期，它们就都能按时移出队列。需要不同的有效期时，请各用一个队列。',
+      watch: '奇数号消息 3 s 后过期，偶数号 300 ms 后过期，过期后转入 orders.late。留意排在消息 5 后面的消息 6。',
+      try: '消息 6 过期了还留在队列里。让所有消息的有效期相同，有用吗？',
     },
   },
   suggestion: {
     label: { en: 'Let all expire after 300 ms', zh: '全部改为 300 ms 过期' },
     set: { expiration: [300 * MILLISECOND] },
-    expect: [noted('rabbitmq.dead-letter', {}, { from: 8 })],
+    answer: {
+      en: 'Yes, it leaves on time, {decrease.leavesMs} sooner. The broker checks only the head of the queue, and now the head always expires first.',
+      zh: '有用，它按时离开，早了 {decrease.leavesMs}。broker 只检查队首，而现在最先过期的总是队首。',
+    },
+    figures: [
+      {
+        name: 'leavesMs',
+        first: 'rabbitmq.dead-letter',
+        slots: { number: 6 },
+        label: { en: 'Message 6 leaves', zh: '消息 6 离队时刻' },
+      },
+    ],
+    expect: ['leavesMs < before', noted('rabbitmq.dead-letter', { number: 6, overstayed: 0 })],
   },
   producers: ['shop'],
   consumers: ['w1'],

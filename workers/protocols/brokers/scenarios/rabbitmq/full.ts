@@ -8,17 +8,27 @@ export const fullQueue = rabbitScenario({
     en: {
       title: 'RabbitMQ: a full queue drops or rejects',
       watch:
-        'The worker handles 4 messages a second, but 10 arrive. The queue holds at most 5 waiting messages. Once it is full, A drops the oldest of these for each new one, and still confirms both. B refuses the new one, and the shop is told.',
-      try: 'Compare which messages are handled in A and in B. Then double the prefetch: messages already delivered to the worker do not count towards the limit.',
+        'Ten messages arrive each second, the worker handles four, and the queue holds five. When it is full, A drops the oldest message, and B refuses the new one.',
+      try: 'A full queue either drops or refuses messages. Which of the two does the shop notice?',
     },
     zh: {
       title: 'RabbitMQ：队列满了，丢弃还是拒绝',
-      watch:
-        '消费者每秒处理 4 条消息，而每秒到来 10 条。队列最多容纳 5 条等待的消息。队列满后，A 每来一条新消息就丢弃其中最旧的一条，而且两条都会确认。B 拒收新消息，并告知商店。',
-      try: '比较 A 和 B 中哪些消息得到处理。再把预取数加倍：已投递给消费者的消息不计入上限。',
+      watch: '每秒到来 10 条消息，消费者只能处理 4 条，队列最多容纳 5 条。队列满后，A 丢弃最旧的消息，B 拒收新消息。',
+      try: '队列满了，要么丢弃，要么拒收。哪一种商店能察觉？',
     },
   },
-  suggestion: { set: { prefetch: 4 }, expect: ['messagesHandled > before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Refusing: the shop is told of {told} messages that did not fit. Dropping loses {before.messagesLost} without a word.',
+      zh: '拒收：商店得知有 {told} 条消息没放进去。丢弃则悄悄丢掉了 {before.messagesLost} 条。',
+    },
+    figures: [
+      { name: 'told', count: 'rabbitmq.refused', label: { en: 'Reported to shop', zh: '已告知商店' } },
+      { name: 'messagesLost', label: { en: 'Lost silently', zh: '悄悄丢失' } },
+    ],
+    expect: ['told > 1', 'messagesLost = 0', 'before.told = 0', 'before.messagesLost > 1'],
+  },
   producers: ['shop'],
   consumers: ['w1'],
   config: { messages: 40, publishRate: 10, handling: [250 * MILLISECOND], prefetch: 2, 'max-length': 5 },

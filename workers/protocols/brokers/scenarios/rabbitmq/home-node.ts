@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
+import { handled, refused } from '../figures.ts';
 import { clusterScenario, withOwnSettings } from './build.ts';
 
 /** Programs on two nodes of a cluster, and their queue on the third. */
@@ -8,22 +9,23 @@ const cluster = clusterScenario({
   text: {
     en: {
       title: 'RabbitMQ cluster: a classic queue lives on one node',
-      watch:
-        'The shop is connected to b2 and the worker to b3, and b1 crashes. In A the queue is classic and lives on b1 alone: b2 and b3 stay up, yet the shop gets nacks and the worker nothing until b1 is back. In B it is a quorum queue, and after an election the work goes on.',
-      try: 'Crash b2 instead. Does the classic queue mind?',
+      watch: 'The shop is connected to b2, and the worker to b3. In A the queue is classic, in B it is a quorum queue.',
+      try: 'b1 crashes. Which queue keeps taking messages: classic or quorum?',
     },
     zh: {
       title: 'RabbitMQ 集群：经典队列只在一个节点上',
-      watch:
-        'shop 连接 b2，w1 连接 b3，崩溃的是 b1。A 中的经典队列只存在于 b1：b2 和 b3 都正常，shop 却不断收到 nack，w1 也要等 b1 恢复才有消息。B 中是仲裁队列，选出新的领导者后照常工作。',
-      try: '改为让 b2 崩溃。经典队列会受影响吗？',
+      watch: '商店连接 b2，消费者连接 b3。A 用经典队列，B 用仲裁队列。',
+      try: 'b1 崩溃了。经典队列和仲裁队列，哪个还能接收消息？',
     },
   },
   suggestion: {
-    at: 2100 * MILLISECOND,
-    without: ['crash', 'restart'],
-    do: [{ kind: 'crash', node: 'b2' }],
-    expect: ['messagesRefused = 0'],
+    compares: true,
+    answer: {
+      en: 'The quorum queue, which has copies on the other brokers. The classic queue lives on b1 alone, so {before.messagesRefused} messages are refused.',
+      zh: '仲裁队列，它在其他节点上有副本。经典队列只存在于 b1，所以有 {before.messagesRefused} 条消息被拒收。',
+    },
+    figures: [refused, handled, { name: 'unavailable', count: 'broker.lose', slots: { form: 'unavailable' } }],
+    expect: ['messagesRefused = 0', 'before.unavailable > 1', 'messagesHandled > before'],
   },
   producers: ['shop'],
   consumers: ['w1'],

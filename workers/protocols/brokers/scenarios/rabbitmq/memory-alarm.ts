@@ -1,4 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { noted } from '../../../shared/scenarios/builder.ts';
+import { handledBy, overdue } from '../figures.ts';
 import { queue, rabbitScenario } from './build.ts';
 
 /** A consumer that publishes on its only connection cannot work off the queue that has raised the alarm. */
@@ -8,17 +10,26 @@ export const memoryAlarm = rabbitScenario({
     en: {
       title: 'RabbitMQ memory alarm: a pipeline blocks itself',
       watch:
-        'Orders pile up until the broker raises its memory alarm, and blocks every connection that publishes. Billing publishes its invoices on the connection on which it consumes, so its acknowledgements are not read either. The queue cannot shrink, and the alarm never ends.',
-      try: 'Prevent the alarm with a max-length of 5. Or raise the watermark while the run plays, as an operator would.',
+        'Orders pile up until the memory alarm blocks every connection that publishes. billing publishes and acknowledges on one connection, so the queue cannot shrink.',
+      try: 'The pipeline has blocked itself. Does a higher memory limit get it going again?',
     },
     zh: {
       title: 'RabbitMQ 内存告警：流水线把自己堵死',
-      watch:
-        '订单越积越多，broker 触发内存告警，阻塞所有发布消息的连接。billing 消费订单和发布发票用的是同一条连接，于是它的确认也无人读取。队列无法变短，告警永远不会解除。',
-      try: '把 max-length 设为 5，告警就不会触发。也可以像运维人员那样，在运行中调高水位线。',
+      watch: '订单越积越多，内存告警阻塞了所有发布消息的连接。billing 的发布和确认走同一条连接，队列因此无法变短。',
+      try: '流水线把自己堵死了。调高内存上限，它能恢复吗？',
     },
   },
-  suggestion: { set: { 'max-length': 5 }, expect: ['overdue = 0'] },
+  suggestion: {
+    label: { en: 'Raise the memory limit', zh: '调高内存上限' },
+    at: 4 * SECOND,
+    do: [{ kind: 'configure', process: 'rabbitmq', set: { 'vm_memory_high_watermark.absolute': 40_000 } }],
+    answer: {
+      en: 'Yes. The alarm ends, the broker reads billing’s acknowledgements again, and the remaining {mailer} invoices are mailed.',
+      zh: '能。告警解除，broker 重新读取 billing 的确认，剩下的 {mailer} 张发票都寄出了。',
+    },
+    figures: [handledBy('mailer', { en: 'Further invoices', zh: '此后寄出的发票' }), overdue],
+    expect: ['mailer > 1', 'before.mailer = 0', 'overdue = 0', 'failed = 0', noted('rabbitmq.alarm-cleared')],
+  },
   producers: ['shop'],
   consumers: ['billing', 'mailer'],
   config: {

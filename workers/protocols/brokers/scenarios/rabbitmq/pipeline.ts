@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { handledBy } from '../figures.ts';
 import { queue, rabbitScenario } from './build.ts';
 
 /** A consumer that publishes, before a queue that refuses: when it acknowledges decides whether work is lost. */
@@ -8,20 +9,27 @@ export const pipeline = rabbitScenario({
     en: {
       title: 'RabbitMQ pipeline: acknowledge after the confirm',
       watch:
-        'For each order, billing publishes an invoice, and the slow mailer sends it. The queue of invoices holds three waiting ones and refuses more. In A, billing has already acknowledged the order when the nack comes, so that invoice is never sent. In B it waits for the confirm, and requeues the order after a nack.',
-      try: 'In B, count how often billing handles the same order: a stage of a pipeline has to be idempotent. Then make the mailer as fast as billing.',
+        'billing turns orders into invoices for the slow mailer, whose queue holds three. In A billing acknowledges an order at once, in B after its invoice is confirmed.',
+      try: 'The full queue refuses some invoices. When should billing acknowledge an order?',
     },
     zh: {
       title: 'RabbitMQ 流水线：收到发布确认后再确认消费',
       watch:
-        'billing 每处理一个订单就发布一张发票，由较慢的 mailer 寄出。发票队列最多容纳三条等待的消息，再多就拒收。A 中 nack 到达时订单早已确认，这张发票永远不会寄出。B 中 billing 先等发布确认，收到 nack 就把订单放回队列。',
-      try: '在 B 中数一数 billing 把同一个订单处理了几次：流水线的每一级都必须幂等。再让 mailer 和 billing 一样快。',
+        'billing 为每份订单开一张发票，交给较慢的 mailer，发票队列只容纳三条。A 中 billing 立即确认订单，B 中要等发票得到确认。',
+      try: '队列满了会拒收发票。billing 应该什么时候确认订单？',
     },
   },
   suggestion: {
-    label: { en: 'Make the mailer as fast as billing', zh: '让 mailer 和 billing 一样快' },
-    set: { handling: [200 * MILLISECOND, 200 * MILLISECOND] },
-    expect: ['messagesRefused = 0'],
+    compares: true,
+    answer: {
+      en: 'After its invoice is confirmed. A refused invoice is then tried again, so {mailer} are mailed instead of {before.mailer}.',
+      zh: '等发票得到确认之后。这样被拒收的发票会重开，最终寄出 {mailer} 张，而不是 {before.mailer} 张。',
+    },
+    figures: [
+      handledBy('mailer', { en: 'Invoices mailed', zh: '寄出的发票' }),
+      { name: 'messagesHandledAgain', label: { en: 'Orders tried again', zh: '订单重试次数' } },
+    ],
+    expect: ['mailer > before', 'messagesHandledAgain > before', 'before.messagesRefused > 0', 'failed = 0'],
   },
   producers: ['shop'],
   consumers: ['billing', 'mailer'],

@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { noted } from '../../../shared/scenarios/builder.ts';
 import { deadLettersTo, queue, rabbitScenario } from './build.ts';
 
 /** A message that nobody can handle comes back, until the queue has had enough of it. */
@@ -9,17 +8,33 @@ export const poison = rabbitScenario({
     en: {
       title: 'RabbitMQ: a poison message is dead-lettered',
       watch:
-        'No worker can handle message 4, and whoever gets it requeues it. It returns to the head of the queue and is delivered again at once, and its badge counts the deliveries. Once it exceeds the delivery limit, the quorum queue dead-letters it to invoices.dead.',
-      try: 'Set the delivery limit to −1 (none) and see how much work one message causes. Then turn requeue off, so that the workers reject it.',
+        'Whoever gets message 4 puts it back, and its badge counts the deliveries. Past the delivery limit it goes to the dead-letter queue invoices.dead.',
+      try: 'No worker can handle message 4. What happens without a delivery limit?',
     },
     zh: {
       title: 'RabbitMQ：毒消息进入死信队列',
-      watch:
-        '没有消费者能处理消息 4，每次都把它放回队列。它回到队首并立刻再次投递，角标上的次数加一。超过投递上限之后，仲裁队列不再投递它，把它转入 invoices.dead。',
-      try: '去掉投递上限（设为 −1），看一条消息会造成多少工作量。再关掉“把处理不了的消息放回队列”，让消费者直接拒绝它。',
+      watch: '谁拿到消息 4 都会把它放回队列，角标显示投递次数。超过投递上限后，它转入死信队列 invoices.dead。',
+      try: '消息 4 谁也处理不了。没有投递上限会怎样？',
     },
   },
-  suggestion: { set: { 'delivery-limit': -1 }, expect: [noted('broker.reject', {}, { from: 20 })] },
+  suggestion: {
+    label: { en: 'Remove the delivery limit', zh: '去掉投递上限' },
+    set: { 'delivery-limit': -1 },
+    answer: {
+      en: 'It keeps coming back. The workers fail on it {failures} times instead of {before.failures}, and it never reaches the dead-letter queue.',
+      zh: '它会不停地回来。消费者在它上面失败了 {failures} 次，而不是 {before.failures} 次，它始终进不了死信队列。',
+    },
+    figures: [
+      {
+        name: 'failures',
+        count: 'broker.reject',
+        slots: { number: 4 },
+        label: { en: 'Failed attempts', zh: '失败次数' },
+      },
+      { name: 'dead', count: 'rabbitmq.dead-letter', label: { en: 'Dead letters', zh: '死信' } },
+    ],
+    expect: ['failures > 3 * before', 'dead = 0', 'before.dead >= 1'],
+  },
   producers: ['shop'],
   consumers: ['w1', 'w2'],
   config: {

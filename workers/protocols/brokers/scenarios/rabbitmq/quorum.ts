@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
+import { overdue } from '../figures.ts';
 import { clusterScenario, queue } from './build.ts';
 
 export const quorumQueue = clusterScenario({
@@ -8,17 +9,28 @@ export const quorumQueue = clusterScenario({
     en: {
       title: 'RabbitMQ: a quorum queue loses its leader',
       watch:
-        'Three brokers have a copy of one queue. The shop gets a publisher confirm only after two of them have stored its message; a follower shows it when it learns of the commit. The leader b1 crashes and stays down. Another broker takes over, with every message that was confirmed.',
-      try: 'Crash a second broker as well. Why does the shop get no more confirms, although one copy is left?',
+        'Three brokers each have a copy of one queue. The leader b1 crashes, and another broker takes over with every confirmed message.',
+      try: 'b1 is down. Does the queue still work if b2 crashes too?',
     },
     zh: {
       title: 'RabbitMQ：仲裁队列失去领导者',
-      watch:
-        '三个节点各有一份队列 work 的副本。消息写入其中两个节点后，商店才收到确认；跟随者得知已提交后才显示这条消息。领导者 b1 崩溃后不再恢复，另一个节点接手，已确认的消息一条不少。',
-      try: '再让第二个节点崩溃。明明还有一份副本，为什么商店收不到确认了？',
+      watch: '三个节点各有一份队列副本。领导者 b1 崩溃后，另一个节点接手，已确认的消息一条不少。',
+      try: 'b1 已经宕机。如果 b2 也崩溃，队列还能用吗？',
     },
   },
-  suggestion: { at: 3100 * MILLISECOND, do: [{ kind: 'crash', node: 'b2' }], expect: ['messagesConfirmed < before'] },
+  suggestion: {
+    at: 3100 * MILLISECOND,
+    do: [{ kind: 'crash', node: 'b2' }],
+    answer: {
+      en: 'No. One broker of three is no majority, so nothing more is confirmed, and {overdue} messages are left waiting.',
+      zh: '不能。三个节点只剩一个，凑不够多数派，消息再也得不到确认，{overdue} 条只能一直等着。',
+    },
+    figures: [
+      { name: 'confirms', count: 'broker.confirm', label: { en: 'Further confirms', zh: '此后的确认' } },
+      overdue,
+    ],
+    expect: ['confirms = 0', 'before.confirms > 0', 'overdue > 1'],
+  },
   producers: ['shop'],
   consumers: ['w1'],
   config: {

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { handled, lost } from '../figures.ts';
 import { rabbitScenario } from './build.ts';
 
 /** The broker itself goes down, with persistent and transient messages in its queue. */
@@ -9,20 +10,24 @@ export const brokerRestart = rabbitScenario({
     en: {
       title: 'RabbitMQ: what survives a broker crash',
       watch:
-        'Odd-numbered messages are persistent, even-numbered ones are transient; the queue is durable. The broker crashes with some of each. When it is back, only the persistent ones are there, all marked as redelivered (select the broker), even those that were never delivered.',
-      try: 'Step through two confirms: the shop waits longer for that of an odd message. Then make all of them persistent.',
+        'Odd-numbered messages are persistent, even-numbered ones are transient. The queue is durable, and holds some of each when the broker crashes.',
+      try: 'The broker crashes. Does every message survive if all are persistent?',
     },
     zh: {
       title: 'RabbitMQ：broker 崩溃后还剩什么',
-      watch:
-        '奇数号消息是持久的，偶数号消息是非持久的；队列是持久的。broker 崩溃时两种消息都有。恢复之后只剩下持久消息，而且都标记为重新投递（选中 broker 可见），连从未投递过的也不例外。',
-      try: '单步查看两次确认：奇数号消息的确认，商店要等得更久。再把所有消息都设为持久。',
+      watch: '奇数号消息是持久的，偶数号是非持久的。队列本身是持久的，broker 崩溃时里面两种消息都有。',
+      try: 'broker 崩溃了。如果消息都是持久的，能全部保住吗？',
     },
   },
   suggestion: {
     label: { en: 'Make all messages persistent', zh: '让所有消息都持久化' },
     set: { persistent: [true] },
-    expect: ['messagesLost = 0'],
+    answer: {
+      en: 'Yes. The broker reads persistent messages back from disk. Before, {before.messagesLost} transient ones were lost with its memory.',
+      zh: '能。broker 重启后从磁盘读回持久消息。原先有 {before.messagesLost} 条非持久消息随内存一起丢失。',
+    },
+    figures: [lost, handled],
+    expect: ['messagesLost = 0', 'before.messagesLost > 1', 'messagesHandled > before', noted('rabbitmq.recover')],
   },
   producers: ['shop'],
   consumers: ['w1'],

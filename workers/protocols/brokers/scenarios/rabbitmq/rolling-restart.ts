@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { handled, refused } from '../figures.ts';
 import { clusterScenario } from './build.ts';
 
 const restartOf = (node: string, second: number) => [
@@ -14,17 +15,25 @@ export const rollingRestart = clusterScenario({
     en: {
       title: 'RabbitMQ rolling restart: one broker at a time',
       watch:
-        'b1, b2 and b3 are stopped and started in turn. A stopping broker closes its connections, and hands the quorum queue over if it is the leader. The programs move on to the next broker. No message is lost, but the one that the worker has in hand is delivered again, and the shop resends what is unconfirmed.',
-      try: 'Make the default queue type classic, and count the nacks while b1 is down. Then stop w1 gracefully: it finishes its message first.',
+        'b1, b2 and b3 are stopped and started in turn. A stopping leader hands the quorum queue over, and the programs move on to the next broker.',
+      try: 'The quorum queue takes every message during the restarts. Would a classic queue?',
     },
     zh: {
       title: 'RabbitMQ 滚动重启：一次只停一个节点',
-      watch:
-        'b1、b2、b3 依次停止再启动。节点停止前会断开连接，如果它是领导者，还会交出仲裁队列；程序则改连下一个节点。消息一条不丢，但消费者手上的那一条会再投递一次，商店也会重发未确认的消息。',
-      try: '把默认队列类型改为经典队列，数一数 b1 停机期间有多少 nack。再正常停止 w1：它会先处理完手上的消息。',
+      watch: 'b1、b2、b3 依次停止再启动。领导者停止前会交出仲裁队列，程序则改连下一个节点。',
+      try: '滚动重启期间，仲裁队列收下了每一条消息。经典队列也行吗？',
     },
   },
-  suggestion: { set: { default_queue_type: 'classic' }, expect: ['messagesRefused >= 1'] },
+  suggestion: {
+    label: { en: 'Use a classic queue', zh: '改用经典队列' },
+    set: { default_queue_type: 'classic' },
+    answer: {
+      en: 'No. A classic queue lives on one broker, so {messagesRefused} messages are refused while that broker is down.',
+      zh: '不行。经典队列只存在于一个节点，这个节点停机期间，有 {messagesRefused} 条消息被拒收。',
+    },
+    figures: [refused, handled],
+    expect: ['messagesRefused > 1', 'before.messagesRefused = 0', noted('broker.lose', { form: 'unavailable' })],
+  },
   producers: ['shop'],
   consumers: ['w1'],
   config: {

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { handledBy } from '../figures.ts';
 import { queue, rabbitScenario } from './build.ts';
 
 /** Calls and answers through two queues. A link fails between an answer's work and its acknowledgement. */
@@ -9,17 +10,39 @@ export const rpc = rabbitScenario({
     en: {
       title: 'RabbitMQ RPC: one call, two answers',
       watch:
-        'The caller publishes to calls and names the queue answers as reply-to. Two servers publish their answers there. The link of s1 fails while it works on call 3, so s2 gets that call too. When the link is back, s1 sends the answer that nobody has confirmed: the caller gets eleven answers to ten calls.',
-      try: 'Turn publisher confirms off. The second answer disappears, but was the call carried out only once?',
+        'Two servers answer ten calls through the queue answers. The link of s1 fails during call 3. When it is back, s1 resends its unconfirmed answer.',
+      try: 'Call 3 is answered twice. Without publisher confirms, is it carried out only once?',
     },
     zh: {
       title: 'RabbitMQ RPC：一次调用，两个应答',
-      watch:
-        'caller 把请求发到 calls，并在 reply-to 中写明队列 answers，两台服务器把应答发到那里。s1 处理第 3 个请求时链路中断，这个请求又交给了 s2。链路恢复后，s1 重发未获确认的应答：十次调用，收到十一个应答。',
-      try: '关掉发布确认。多出的应答消失了，可是这个请求真的只执行了一次吗？',
+      watch: '两台服务器通过队列 answers 应答十次调用。s1 处理第 3 次调用时链路中断，恢复后它重发了未获确认的应答。',
+      try: '第 3 次调用收到了两个应答。关掉发布确认，它就只执行一次吗？',
     },
   },
-  suggestion: { set: { confirms: false }, expect: ['answers.done = 10', 'messagesHandledAgain >= 1'] },
+  suggestion: {
+    label: { en: 'Turn publisher confirms off', zh: '关闭发布确认' },
+    set: { confirms: false },
+    answer: {
+      en: 'No. The second answer disappears, but both servers still carry out call 3: the broker gave it to s2 when s1 fell silent.',
+      zh: '不是。多出的应答没有了，但两台服务器仍然各执行了一次：s1 失联后，broker 把这次调用又交给了 s2。',
+    },
+    figures: [
+      handledBy('caller', { en: 'Answers', zh: '应答数' }),
+      {
+        name: 'executions',
+        count: 'broker.handle',
+        slots: { origin: 'caller', number: 3 },
+        label: { en: 'Call 3 executions', zh: '调用 3 执行次数' },
+      },
+    ],
+    expect: [
+      'decrease.caller = 1',
+      'executions = 2',
+      noted('broker.return', { number: 3, from: 's1' }),
+      noted('broker.handle', { node: 's2', origin: 'caller', number: 3 }),
+      noted('rabbitmq.silent'),
+    ],
+  },
   producers: ['caller'],
   consumers: ['s1', 's2'],
   config: {

@@ -8,20 +8,34 @@ export const topicExchange = rabbitScenario({
     en: {
       title: 'RabbitMQ: a topic exchange routes by pattern',
       watch:
-        'The shop publishes with the keys order.paid.eu, order.new.us, order.new.eu and order.paid.us in turn. The queue invoices is bound to order.paid.*, stock-eu to order.*.eu, audit to order.# and *.paid.*. Each queue gets one copy of a matching message, even if two of its bindings match; nobody reads stock-eu and audit.',
-      try: 'Add payment.eu to the keys. Which queue gets it, and is the shop told what happened to it?',
+        'Each queue gets one copy of a message whose key fits: invoices takes order.paid.*, stock-eu takes order.*.eu, audit takes order.# and *.paid.*. Only invoices is read.',
+      try: 'Which queue gets a message with the key payment.eu?',
     },
     zh: {
       title: 'RabbitMQ：主题交换机按模式路由',
       watch:
-        '商店依次使用路由键 order.paid.eu、order.new.us、order.new.eu 和 order.paid.us 发布消息。invoices 绑定 order.paid.*，stock-eu 绑定 order.*.eu，audit 绑定 order.# 和 *.paid.*。匹配的队列各得一份，匹配两个绑定也只得一份；没有人读取 stock-eu 和 audit。',
-      try: '加上路由键 payment.eu。哪个队列会得到它？商店能知道它是否进了队列吗？',
+        '路由键匹配哪个队列，哪个队列就得到一份：invoices 绑定 order.paid.*，stock-eu 绑定 order.*.eu，audit 绑定 order.# 和 *.paid.*。只有 invoices 有人读取。',
+      try: '路由键为 payment.eu 的消息会进哪个队列？',
     },
   },
   suggestion: {
     label: { en: 'Add the key payment.eu', zh: '加上路由键 payment.eu' },
     set: { messageKeys: ['order.paid.eu', 'order.new.us', 'order.new.eu', 'order.paid.us', 'payment.eu'] },
-    expect: ['messagesLost >= 1', 'messagesConfirmed = before'],
+    answer: {
+      en: 'None. No pattern fits, so the broker drops these {dropped} messages, and still confirms them to the shop.',
+      zh: '哪个也不进。没有模式与它匹配，broker 丢弃了这 {dropped} 条消息，却照样向商店确认。',
+    },
+    figures: [
+      { name: 'dropped', count: 'broker.lose', slots: { form: 'unroutable' }, label: { en: 'Dropped', zh: '被丢弃' } },
+      { name: 'messagesConfirmed', label: { en: 'Confirmed', zh: '已确认' } },
+    ],
+    expect: [
+      'dropped > 1',
+      'before.dropped = 0',
+      'messagesConfirmed = before',
+      'messagesConfirmed > 0',
+      'messagesRefused = 0',
+    ],
   },
   producers: ['shop'],
   consumers: ['w1', 'w2'],

@@ -8,17 +8,32 @@ export const unroutable = rabbitScenario({
     en: {
       title: 'RabbitMQ: confirmed, but unroutable',
       watch:
-        'Every third message has the key ordr, a typo. No queue is bound to that, so the broker drops the message, and confirms it all the same: in A the shop never learns of it. In B the messages have the mandatory flag, so the broker returns them.',
-      try: 'Open Metrics and scroll down to the numbers of A: messages published, confirmed and lost. Which of the three would your own monitoring show?',
+        'Every third message has the key ordr, a typo, and no queue is bound to that. In B the messages carry the mandatory flag.',
+      try: 'Some messages fit no queue. Does the mandatory flag let the shop find out?',
     },
     zh: {
       title: 'RabbitMQ：已确认，却无处可投',
-      watch:
-        '每三条消息中有一条把路由键误写成 ordr。没有队列绑定这个键，broker 丢弃消息，却照样确认：A 中的商店永远不会知道。B 把消息设为 mandatory，消息会被退回。',
-      try: '打开“指标”，向下滚动，看 A 已发布、已确认和丢失的消息数。你自己的监控能显示其中哪几项？',
+      watch: '每三条消息就有一条把路由键误写成 ordr，没有队列绑定这个键。B 中的消息带有 mandatory 标志。',
+      try: '有些消息进不了任何队列。加上 mandatory 标志，商店能发现吗？',
     },
   },
-  suggestion: { at: 5 * SECOND, open: 'metrics', expect: ['messagesConfirmed = 18', 'messagesLost = 6'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Yes. With the flag the broker returns these {returned} messages to the shop. Without it they are dropped silently.',
+      zh: '能。有这个标志，broker 会把这 {returned} 条消息退回商店；没有它，消息就被悄悄丢弃。',
+    },
+    figures: [
+      { name: 'returned', count: 'rabbitmq.returned', label: { en: 'Returned', zh: '被退回' } },
+      {
+        name: 'dropped',
+        count: 'broker.lose',
+        slots: { form: 'unroutable' },
+        label: { en: 'Dropped silently', zh: '悄悄丢弃' },
+      },
+    ],
+    expect: ['returned > 1', 'dropped = 0', 'before.returned = 0', 'before.dropped > 1'],
+  },
   producers: ['shop'],
   consumers: ['w1'],
   config: {

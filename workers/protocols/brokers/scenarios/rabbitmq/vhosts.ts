@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { noted } from '../../../shared/scenarios/builder.ts';
 import { queue, rabbitScenario, withOwnSettings } from './build.ts';
 
 const limit = (length: number) => ({ pattern: '^work$', 'apply-to': 'queues', definition: { 'max-length': length } });
@@ -11,17 +10,34 @@ const shared = rabbitScenario({
     en: {
       title: 'RabbitMQ vhosts: the same name, other limits',
       watch:
-        'The vhosts prod and test each have a queue named work, and a policy that allows it 20 messages. In test an operator policy allows only 3, and the lower limit holds. The same burst is handled whole in prod, and mostly dropped in test, although every message is confirmed.',
-      try: 'Set overflow to reject-publish. Which shop now learns that its messages do not fit?',
+        'shop sends to the vhost prod, testshop to test. A policy allows each queue 20 messages; in test an operator policy allows only 3.',
+      try: 'Both shops send to a queue named work. If full queues refuse messages, who is refused?',
     },
     zh: {
       title: 'RabbitMQ 虚拟主机：同名队列，不同上限',
       watch:
-        '虚拟主机 prod 和 test 各有一个名为 work 的队列，策略都允许 20 条消息。test 另有一条运维策略只允许 3 条，两者取较小值。同样一批消息，在 prod 中全部得到处理，在 test 中大半被丢弃，尽管每一条都收到了发布确认。',
-      try: '把 overflow 改为 reject-publish。现在哪个商店能知道消息放不下？',
+        'shop 发往虚拟主机 prod，testshop 发往 test。策略允许每个队列存 20 条消息；test 另有一条运维策略，只允许 3 条。',
+      try: '两个商店都发往名为 work 的队列。如果队列满了就拒收，谁会被拒？',
     },
   },
-  suggestion: { set: { overflow: 'reject-publish' }, expect: [noted('rabbitmq.refused', { node: 'testshop' })] },
+  suggestion: {
+    label: { en: 'Let full queues refuse messages', zh: '让满的队列拒收消息' },
+    set: { overflow: 'reject-publish' },
+    answer: {
+      en: 'Only testshop, {inTest} times. Each vhost has a queue of its own, and in test the lower limit holds.',
+      zh: '只有 testshop，被拒 {inTest} 次。每个虚拟主机各有自己的队列，而 test 里生效的是较小的上限。',
+    },
+    figures: [
+      {
+        name: 'inTest',
+        count: 'rabbitmq.refused',
+        node: 'testshop',
+        label: { en: 'Refused in test', zh: 'test 拒收' },
+      },
+      { name: 'inProd', count: 'rabbitmq.refused', node: 'shop', label: { en: 'Refused in prod', zh: 'prod 拒收' } },
+    ],
+    expect: ['inTest > 1', 'inProd = 0'],
+  },
   producers: ['shop', 'testshop'],
   consumers: ['w1', 'w2'],
   config: {

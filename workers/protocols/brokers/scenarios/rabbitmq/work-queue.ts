@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens, noted } from '../../../shared/scenarios/builder.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
+import { lost } from '../figures.ts';
 import { rabbitScenario } from './build.ts';
 
 /** Two workers share a queue, and one of them crashes with messages that it has not acknowledged. */
@@ -9,21 +10,24 @@ export const workQueue = rabbitScenario({
     en: {
       title: 'RabbitMQ: a worker crashes mid-task',
       watch:
-        'Two workers share one queue. A delivered message keeps its place in the queue, drawn dashed, until the worker acknowledges it. Then w1 crashes: what will happen to its messages?',
-      try: 'Watch w1 crash. Then let it lose power instead: nobody closes its connection, so the broker notices only when its heartbeats stop.',
+        'Two workers share one queue. A delivered message keeps its place in the queue, drawn dashed, until the worker acknowledges it.',
+      try: 'w1 crashes mid-task. Would its messages survive without acknowledgements?',
     },
     zh: {
       title: 'RabbitMQ：消费者处理到一半崩溃',
-      watch:
-        '两个消费者共用队列 work。消费者拿到的消息在确认之前仍留在队列里，位置用虚线表示。随后 w1 崩溃：它尚未确认的消息会怎样？',
-      try: '先看 w1 崩溃。再改为让它断电：没有人关闭连接，broker 要等心跳停止才会察觉。',
+      watch: '两个消费者共用一个队列。消息投递之后仍占着队列里的位置，用虚线表示，直到消费者确认。',
+      try: 'w1 处理到一半崩溃。如果不用确认，它手上的消息还保得住吗？',
     },
   },
   suggestion: {
-    at: 2300 * MILLISECOND,
-    without: ['crash'],
-    do: [{ kind: 'crash', node: 'w1', disk: 'synced' }],
-    expect: [noted('rabbitmq.silent')],
+    label: { en: 'Turn acknowledgements off', zh: '关闭消费确认' },
+    set: { 'no-ack': true },
+    answer: {
+      en: 'No. The broker forgets each message as it sends it, so {messagesLost} are lost. With acknowledgements they go back into the queue.',
+      zh: '保不住。broker 一发出消息就把它删掉，所以丢了 {messagesLost} 条。有确认时，这些消息会回到队列。',
+    },
+    figures: [lost, { name: 'requeued', count: 'broker.return', label: { en: 'Requeued', zh: '放回队列' } }],
+    expect: ['messagesLost > 1', 'requeued = 0', 'before.messagesLost = 0', 'before.requeued > 1'],
   },
   producers: ['shop'],
   consumers: ['w1', 'w2'],
