@@ -67,8 +67,12 @@ export class CapacityRun {
       const seen = parts.filter(({ utilisationMax }) => utilisationMax >= BUSY).map((part) => part.done + part.failed);
       const isEnough = Math.min(offered, ...seen) >= REQUESTS || this.#kernel.world.event >= EVENTS_MAX;
       const isOver = this.#kernel.halt || this.#kernel.nextTime === null || time > scenario.horizon * REQUESTS;
-      if (this.#isHopeless || (end === null && (isOver || (isEnough && time >= Math.max(least, deadline, 2 * warmUp)))))
+      if (
+        this.#isHopeless ||
+        (end === null && (isOver || (isEnough && time >= Math.max(least, deadline, 2 * warmUp))))
+      ) {
         return;
+      }
     }
   }
 

@@ -73,6 +73,18 @@ function neededMetrics({ expect = [] }: Scenario, { metrics }: SweepMethod): Pic
   return metrics && !expected.includes('key') ? { metrics: [...metrics, ...expected] } : {};
 }
 
+function runByMethod(kernel: Kernel, method: SweepMethod) {
+  const { scenario } = kernel.setup;
+  const usual =
+    method.until === null ? usualEnd(scenario) : { until: method.until, events: Infinity, atQuiescence: false };
+  const capacityRun = method.isOfCapacity && new CapacityRun(kernel);
+  const choosesLength = capacityRun && method.until === null && !keepsItsLength(scenario);
+  const warmUp = 'time' in method.warmUp ? method.warmUp.time : 0;
+  const stops = capacityRun ? capacityRun.stops(choosesLength ? null : usual.until, warmUp) : [usual.until];
+  const planned = choosesLength ? { ...usual, atQuiescence: false } : usual;
+  return { ...runWithSnapshots(kernel, planned, stops, method.warmUp), capacityRun };
+}
+
 export function measure(scenario: Scenario, registry: Registry, method: SweepMethod): Measurement {
   const interventions = scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
   const kernel = new Kernel({
@@ -83,14 +95,7 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
     folds: 'metrics',
     ...neededMetrics(scenario, method),
   });
-  const usual =
-    method.until === null ? usualEnd(scenario) : { until: method.until, events: Infinity, atQuiescence: false };
-  const capacityRun = method.isOfCapacity && new CapacityRun(kernel);
-  const choosesLength = capacityRun && method.until === null && !keepsItsLength(scenario);
-  const warmUp = 'time' in method.warmUp ? method.warmUp.time : 0;
-  const stops = capacityRun ? capacityRun.stops(choosesLength ? null : usual.until, warmUp) : [usual.until];
-  const planned = choosesLength ? { ...usual, atQuiescence: false } : usual;
-  const { snapshots, end } = runWithSnapshots(kernel, planned, stops, method.warmUp);
+  const { snapshots, end, capacityRun } = runByMethod(kernel, method);
   const violation = kernel.world.violations[0]?.invariant ?? null;
   if (kernel.halt) return { metrics: {}, steady: null, violation, halted: kernel.halt.key };
   const measured = snapshots.slice(endOfWarmUp(snapshots, method.warmUp));

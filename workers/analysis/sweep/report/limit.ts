@@ -95,11 +95,12 @@ class Bisection {
     const known = this.runs.get(value) ?? [];
     const missing = seeds.filter((seed) => known.every((run) => run.seed !== seed));
     const added = missing.length > 0 ? await this.#measure(value, missing) : [];
-    if (added)
+    if (added) {
       this.runs.set(
         value,
         [...known, ...added].sort((a, b) => a.seed - b.seed),
       );
+    }
     return added && this.runs.get(value)!.filter(({ seed }) => seeds.includes(seed));
   }
 
@@ -185,11 +186,6 @@ function readLimit(parameter: Parameter, objections: RunsByValue, runs: RunsByVa
   const rates = atLimit.flatMap(({ metrics }) => metrics['throughputPerS'] ?? []).sort((a, b) => a - b);
   const throughputPerS = rates[Math.floor(rates.length / 2)] ?? null;
   const isAnswer = RATE.test(name) && next !== undefined && atLimit[0]?.capacity?.unit === 'requests';
-  const against = objections.get(next ?? NaN) ?? [];
-  // A run with the margin says nothing about the expectations without it.
-  const missed = against.flatMap((run) => (keepsUp(run) || runs.get(next!)?.includes(run) ? missedIn(run) : []));
-  // What gives way may show clearly only a little further out.
-  const bottleneck = missing.flatMap((each) => objections.get(each)!).find((run) => run.bottleneck)?.bottleneck ?? null;
   return {
     name,
     isHighest,
@@ -197,15 +193,29 @@ function readLimit(parameter: Parameter, objections: RunsByValue, runs: RunsByVa
     label: value === null ? null : labelValue(parameter, value),
     throughputPerS,
     ...(isAnswer && throughputPerS !== null && { requestsPerS: Number(throughputPerS.toPrecision(3)) }),
-    beyond:
-      next === undefined
-        ? null
-        : {
-            value: next,
-            label: labelValue(parameter, next),
-            missed: missed.length > 0 ? [...new Set(missed)] : [KEEPS_UP],
-            bottleneck,
-          },
+    beyond: next === undefined ? null : readBeyond(parameter, missing, objections, runs),
+  };
+}
+
+/** @param missing the values that do not hold, the nearest first */
+function readBeyond(
+  parameter: Parameter,
+  missing: readonly number[],
+  objections: RunsByValue,
+  runs: RunsByValue,
+): Limit['beyond'] {
+  const value = missing[0]!;
+  // A run with the margin says nothing about the expectations without it.
+  const missed = objections
+    .get(value)!
+    .flatMap((run) => (keepsUp(run) || runs.get(value)?.includes(run) ? missedIn(run) : []));
+  // What gives way may show clearly only a little further out.
+  const bottleneck = missing.flatMap((each) => objections.get(each)!).find((run) => run.bottleneck)?.bottleneck ?? null;
+  return {
+    value,
+    label: labelValue(parameter, value),
+    missed: missed.length > 0 ? [...new Set(missed)] : [KEEPS_UP],
+    bottleneck,
   };
 }
 

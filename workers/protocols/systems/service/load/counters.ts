@@ -107,8 +107,9 @@ function countAll({ counts, uncounted }: Counters): Counts {
   for (let next = uncounted; next; next = next.earlier) {
     const node = next.event.node!;
     let draft = drafts.get(node);
-    if (!draft)
+    if (!draft) {
       drafts.set(node, (draft = { own: { ...(tableGet(counts.nodes, node) ?? noNodeCounts) }, calls: new Map() }));
+    }
     countNotes(next.event, draft, counts);
   }
   let { nodes, calls } = counts;

@@ -12,7 +12,6 @@ import { poolFor } from '../pools.ts';
 import { service } from '../protocol.ts';
 import type { Call, InstanceState, Job } from '../state.ts';
 import { spanOf } from '../trace.ts';
-import { partName } from './parts.ts';
 
 /** A node, or with `caller` the network between the two. `usual`: the request takes no longer there than it should. */
 export type Place = {
@@ -31,6 +30,11 @@ type Contents = {
   readonly workers: readonly (Job | ForwardedRequest)[];
   readonly calls: readonly Call[];
 };
+
+/** The name of a node's part; of anything else, its own name. */
+export function partName(worldView: WorldView, node: NodeId): string {
+  return configOf(service, worldView, node)?.part || node;
+}
 
 export const SAMPLES_A_WINDOW = 16;
 
@@ -93,8 +97,9 @@ export class Locator {
 
   ofCall(from: NodeId, { id, target, node, at }: Call): Place {
     const { route, part, nodes } = configOf(service, this.worldView, from)!.calls[target]!;
-    if (route === 'kv')
+    if (route === 'kv') {
       return { part, node: nodes[0]!, reason: this.#judge(from, this.time - (at ?? this.time)), caller: null };
+    }
     if (at !== null) return this.ofRequest(from, node!, { client: from, request: id, at });
     const { waiting } = poolFor(stateOf(service, this.worldView, from) as InstanceState, node ?? '');
     return numberMapGet(waiting, id) ? this.behindPool(from, [node!], id) : this.place(from, 'usual');
@@ -129,8 +134,9 @@ export class Locator {
     if (call) return this.ofCall(node, call);
     const worker = numberMapGet(busy, id);
     if (!worker || numberMapGet(calling, id)) return this.place(node, this.#judge(node, this.time - arrivedAt));
-    if (!worker.isAnswered || source.kind !== 'call')
+    if (!worker.isAnswered || source.kind !== 'call') {
       return this.place(node, this.#judge(node, worker.until - worker.from));
+    }
     return (
       this.stopped(source.from) ?? this.place(node, this.#judge(source.from, this.time - worker.until), source.from)
     );

@@ -9,6 +9,7 @@ import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import type { Config, InstanceState, State } from '../state.ts';
 import { noNodeCounts, type CallCounts, type NodeCounts, type Snapshot } from './counters.ts';
+import { partName } from './locate.ts';
 import { accrued, utilisationOf } from './utilisation.ts';
 
 /** The time between two snapshots. */
@@ -49,11 +50,6 @@ export function instanceLoads(worldView: WorldView, time: Nanoseconds): readonly
 export function busiestInstances(worldView: WorldView, time: Nanoseconds): readonly InstanceLoad[] {
   const all = instanceLoads(worldView, time);
   return all.filter((instance) => all.find(({ part }) => part === instance.part) === instance);
-}
-
-/** The name of a node's part; of anything else, its own name. */
-export function partName(worldView: WorldView, node: NodeId): string {
-  return configOf(service, worldView, node)?.part || node;
 }
 
 export function listParts(worldView: WorldView): readonly Part[] {
