@@ -28,10 +28,10 @@ test(
     await openScenario(page, 'routing-two-cuts', '20s');
     const strip = page.getByRole('region', { name: 'Live metrics' });
     const [state, reliability] = [/^State/, /^Reliability/].map((name) => strip.getByRole('button', { name }));
-    await expect(state!).toContainText(/Stalled\s*outage since 11 s/);
+    await expect(state!).toContainText(/Stalled\s*outage since 11.01 s/);
     await expect(reliability!).toContainText(/last ~1 s\s*0%/);
     await goTo(page, '50 s');
-    await expect(state!).toContainText(/Healthy\s*outage from 11 s to 35.2 s/);
+    await expect(state!).toContainText(/Healthy\s*outage from 11.01 s to 35.2 s/);
     await expect(reliability!).toContainText(/100%\s*so far 5\d(\.\d)?%/);
     await goTo(page, '3 s');
     await expect(state!).toContainText(/Healthy\s*no outage so far/);
