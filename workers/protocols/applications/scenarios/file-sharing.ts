@@ -54,22 +54,32 @@ export const manyPeers = sharingScenario({
     en: {
       title: 'BitTorrent: a file from many peers',
       watch:
-        'Four peers download a file of 12 pieces that only “origin” has. In A they also upload to each other. In B all download from origin and share its bandwidth.',
-      try: 'Once p1 in A has a piece, damage it on its disk: who notices it, and how?',
+        'Four peers download a file of 12 pieces that only “origin” has. In one run they share pieces; in the other all download from origin and share its bandwidth.',
+      try: 'Four peers want the same file. Is it faster if they also upload to each other?',
     },
     zh: {
       title: 'BitTorrent：从多个节点下载文件',
       watch:
-        '只有 origin 有这个文件，共 12 个分片，另外四个节点要下载它。A 中节点之间也互相上传；B 中所有节点都只从 origin 下载，分摊它的带宽。',
-      try: '等 A 里的 p1 拿到一个分片，就在它的磁盘上把它损坏：谁会发现，怎么发现？',
+        '只有 origin 有这个文件，共 12 个分片，另外四个节点要下载它。一边的节点互传分片；另一边都只从 origin 下载，分摊它的带宽。',
+      try: '四个节点要下载同一个文件。它们互相上传会更快吗？',
     },
   },
   suggestion: {
-    label: { en: 'Damage a piece of p1', zh: '损坏 p1 的一个分片' },
-    in: 'A',
-    at: 269 * MILLISECOND,
-    do: [{ kind: 'request', node: 'p1', process: 'bittorrent', request: { kind: 'damage', piece: 10 } }],
-    expect: ['piecesRefused >= 1'],
+    compares: true,
+    answer: {
+      en: 'Yes, all have it {increase.doneMs} sooner. They pass pieces on, so origin sends only {before.fromOrigin} pieces instead of {fromOrigin}.',
+      zh: '会，全部下完早了 {increase.doneMs}。节点之间互传分片，origin 只需发送 {before.fromOrigin} 片，而不是 {fromOrigin} 片。',
+    },
+    figures: [
+      { name: 'doneMs', last: 'bittorrent.piece', label: { en: 'All done at', zh: '全部下完的时刻' } },
+      {
+        name: 'fromOrigin',
+        count: 'bittorrent.give',
+        node: 'origin',
+        label: { en: 'Pieces from origin', zh: 'origin 发出的分片' },
+      },
+    ],
+    expect: ['doneMs > before', 'fromOrigin > before', 'filesComplete = 4', 'before.filesComplete = 4'],
   },
   parameters: ['sharing', 'selection', 'uploadSlots', 'unchokeInterval', 'pieces'],
   opening: { time: 250 * MILLISECOND, speed: 0.02, beside: { sharing: false } },
@@ -81,22 +91,27 @@ export const lastCopy = sharingScenario({
     en: {
       title: 'BitTorrent: rarest first saves the file',
       watch:
-        'At 0.62 s the peer “origin” leaves. In A the peers fetched the rarest pieces first: together they have every piece, and complete the file. In B they asked in order, and all lack the same pieces.',
-      try: 'Crash origin a little earlier, at 0.45 s. Can the peers in A still complete the file?',
+        'Four peers download a file of 12 pieces from “origin” and from each other. At 0.62 s origin leaves. Compare which pieces the peers have by then.',
+      try: 'The only peer with the whole file leaves. Who can still finish: peers that fetch rarest first, or in order?',
     },
     zh: {
       title: 'BitTorrent：最稀有优先保住了文件',
       watch:
-        '0.62 s 时 origin 离开。A 中各节点优先下载最稀有的分片，合起来拥有全部分片，所以都能下载完。B 中按顺序下载，各节点缺的是同样几片。',
-      try: '让 origin 早一点崩溃，在 0.45 s。A 里的节点还能凑齐文件吗？',
+        '四个节点从 origin 和彼此那里下载一个 12 个分片的文件。0.62 s 时 origin 离开。比较这时各节点手里有哪些分片。',
+      try: '唯一有完整文件的节点离开了。最稀有优先和按顺序下载，哪种还能下完？',
     },
   },
   suggestion: {
-    label: { en: 'Crash origin earlier', zh: '让 origin 早一点崩溃' },
-    at: 450 * MILLISECOND,
-    without: ['origin leaves'],
-    do: [{ kind: 'crash', node: 'origin' }],
-    expect: ['filesComplete = 0'],
+    compares: true,
+    answer: {
+      en: 'Rarest first: between them the peers have every piece, and all finish. In order, they all lack the same pieces, and nobody does.',
+      zh: '最稀有优先：各节点合起来拥有全部分片，所以都能下完。按顺序下载时，大家缺的是同样几片，谁也下不完。',
+    },
+    figures: [
+      { name: 'filesComplete', label: { en: 'Complete files', zh: '完整的文件' } },
+      { name: 'pieces', count: 'bittorrent.piece', label: { en: 'Pieces downloaded', zh: '下载的分片' } },
+    ],
+    expect: ['before.filesComplete = 4', 'filesComplete = 0', violates('bittorrent.available')],
   },
   parameters: ['selection', 'uploadSlots', 'pieces'],
   interventions: [happens('origin leaves', 620 * MILLISECOND, { kind: 'crash', node: 'origin' })],
@@ -109,20 +124,32 @@ export const damagedPieces = sharingScenario({
     en: {
       title: 'BitTorrent: hashes catch damaged pieces',
       watch:
-        'p1 has the whole file when a disk error damages half of its pieces (×). The other peers join from 1 s on. They check the hash of each piece, drop a damaged one and fetch it elsewhere.',
-      try: 'Turn off the rule that a piece is accepted only if its hash matches. Which peers accept a damaged piece?',
+        'p1 has the whole file when a disk error damages half of its pieces (×). The others join from 1 s on, and check each piece against its hash.',
+      try: 'Half of p1’s pieces are damaged. What if the others do not check the hashes?',
     },
     zh: {
       title: 'BitTorrent：哈希校验发现坏块',
-      watch:
-        'p1 下完整个文件后，磁盘故障损坏了它的一半分片（×）。其他节点从 1 s 起陆续加入，它们校验每个分片的哈希，丢弃损坏的，再向别的节点请求。',
-      try: '关掉“哈希正确的分片才算数”。谁会收下损坏的分片？',
+      watch: 'p1 下完整个文件后，磁盘故障损坏了它的一半分片（×）。其他节点从 1 s 起陆续加入，并校验每个分片的哈希。',
+      try: 'p1 的分片坏了一半。如果其他节点不校验哈希呢？',
     },
   },
   suggestion: {
     label: { en: 'Skip the hash check', zh: '不校验哈希' },
     bugs: ['hash-unchecked'],
-    expect: [violates('bittorrent.whole')],
+    answer: {
+      en: 'They keep the damaged pieces, and no download ends intact. With the check, {before.filesComplete} do.',
+      zh: '它们会收下损坏的分片，没有一份下载是完好的。校验哈希时，有 {before.filesComplete} 份完好。',
+    },
+    figures: [
+      { name: 'filesComplete', label: { en: 'Intact downloads', zh: '完好的下载' } },
+      {
+        name: 'kept',
+        count: 'bittorrent.piece',
+        slots: { damaged: true },
+        label: { en: 'Damaged pieces kept', zh: '收下的坏分片' },
+      },
+    ],
+    expect: [violates('bittorrent.whole'), 'filesComplete = 0', 'before.filesComplete > 1', 'kept >= 1'],
   },
   config: { joins: [0, 0, SECOND, 1200 * MILLISECOND, 1400 * MILLISECOND] },
   parameters: ['selection', 'uploadSlots'],

@@ -3,7 +3,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { mqttSettings } from '../../brokers/public.ts';
 import { tcpSettings } from '../../messaging/public.ts';
-import { happens, parametersFor, scenarioOf, violates } from '../../shared/scenarios/builder.ts';
+import { happens, noted, parametersFor, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import { fleetSettings } from '../fleet/settings.ts';
 
@@ -18,17 +18,28 @@ export const sensorFleet = scenarioOf(
       en: {
         title: 'IoT batching: an alarm among 3,000 sensors',
         watch:
-          'Each gateway batches the readings of 1,000 sensors. An alarm must reach the log within a second, but waits for its batch. From 10 s to 20 s the gateway “port” is cut off, and its full buffer drops readings.',
-        try: 'Turn on “alarms do not wait for a batch”. Which alarms are still late, and why?',
+          'Each gateway batches the readings of 1,000 sensors. An alarm must reach the log within a second. From 10 s to 20 s the gateway “port” is cut off.',
+        try: 'Alarms are late because they wait for a batch. Are all on time if they are sent at once?',
       },
       zh: {
         title: '物联网批量上报：三千个传感器里的一次告警',
-        watch:
-          '每个网关接收一千个传感器的读数，分批写入日志。警报必须在一秒内送达，却要等所在的批次一起发送。10 s 到 20 s 之间网关 port 断线：缓冲区渐满，最旧的读数被丢弃。',
-        try: '打开“警报不等批次”。哪些警报仍然迟到？为什么？',
+        watch: '每个网关把一千个传感器的读数分批写入日志。警报必须在一秒内送达。10 s 到 20 s 之间网关 port 断线。',
+        try: '警报要等批次，所以迟到。如果立即发送，就都能准时吗？',
       },
     },
-    suggestion: { set: { alarmsFirst: true }, expect: ['alarmsLate < 0.5 * before', 'alarmsLate >= 1'] },
+    suggestion: {
+      label: { en: 'Send alarms at once', zh: '立即发送警报' },
+      set: { alarmsFirst: true },
+      answer: {
+        en: 'Almost: {alarmsLate} are late instead of {before.alarmsLate}. Sending at once cannot help while the gateway “port” is cut off.',
+        zh: '差不多：迟到的从 {before.alarmsLate} 条减到 {alarmsLate} 条。网关 port 断线期间，立即发送也无济于事。',
+      },
+      figures: [
+        { name: 'alarmsLate', label: { en: 'Late alarms', zh: '迟到的警报' } },
+        { name: 'batches', count: 'fleet.send', label: { en: 'Batches sent', zh: '发送的批次' } },
+      ],
+      expect: ['alarmsLate < 0.25 * before', 'alarmsLate >= 1', noted('fleet.again', { node: 'port' })],
+    },
     topology: { nodes: nodesOf([...gateways, 'log']), links: gateways.map((gateway) => link(gateway, 'log', mobile)) },
     processes: [{ protocol: 'fleet', nodes: 'all', config: { gateways, log: 'log', buffer: 600 } }],
     parameters: parametersFor('fleet', [
@@ -61,17 +72,30 @@ export const fleetBroker = scenarioOf(
       en: {
         title: 'IoT over MQTT: alarms wait for TCP’s back-off',
         watch:
-          'The batches of 3,000 sensors go through an MQTT broker over TCP. The log is cut off from 10 s to 14 s, but alarms reach it only at 17.3 s: TCP doubles its timeout after each failed attempt.',
-        try: 'When “arrived late” appears at the top left, click it and follow the causes through the broker and TCP to the cut.',
+          'The readings of 3,000 sensors go through an MQTT broker over TCP. The log is cut off from 10 s to 14 s, but hears nothing until 17.3 s.',
+        try: 'The log’s link is repaired at 13 s instead of 14 s. Do the delayed readings arrive one second sooner?',
       },
       zh: {
         title: 'MQTT 物联网：告警卡在 TCP 的退避上',
         watch:
-          '三千个传感器的读数分批通过 TCP 发送，由 MQTT broker 转发。10 s 到 14 s 之间日志服务器断线，警报却到 17.3 s 时才送达：TCP 每重传失败一次，超时时间就加倍。',
-        try: '等左上角出现“警报超时送达”后点击它，沿着原因经过 broker 和 TCP，一直追到断线。',
+          '三千个传感器的读数通过 TCP 发送，由 MQTT broker 转发。10 s 到 14 s 之间日志服务器断线，却直到 17.3 s 才重新收到数据。',
+        try: '日志服务器的链路提前到 13 s 修好，而不是 14 s。积压的读数会早一秒到吗？',
       },
     },
-    suggestion: { at: 17.5 * SECOND, open: 'checks', expect: [violates('fleet.in-time')] },
+    suggestion: {
+      label: { en: 'Repair the link at 13 s', zh: '在 13 s 修好链路' },
+      at: 13 * SECOND,
+      do: [{ kind: 'restore', link: 'broker-log' }],
+      answer: {
+        en: 'No, a full {decrease.resumedMs} sooner. They wait for TCP’s next retry, and each pause is twice the last. The earlier repair catches an earlier retry.',
+        zh: '不止，早了 {decrease.resumedMs}。它们要等 TCP 下一次重传，而重传间隔每次加倍；提前修好，正好赶上了前一次重传。',
+      },
+      figures: [
+        { name: 'resumedMs', first: 'fleet.store', label: { en: 'Readings resume after', zh: '读数恢复用时' } },
+        { name: 'alarmsLate', label: { en: 'Late alarms', zh: '迟到的警报' } },
+      ],
+      expect: ['decrease.resumedMs > 1500', noted('tcp.timeout')],
+    },
     topology: {
       nodes: nodesOf([...gateways, 'broker', 'log']),
       links: [

@@ -4,7 +4,7 @@ import { mqttSettings } from '../../brokers/public.ts';
 import { tcpSettings } from '../../messaging/public.ts';
 import { linkStateSettings } from '../../routing/public.ts';
 import { abileneTopology } from '../../shared/scenarios/abilene.ts';
-import { happens, scenarioOf, violates } from '../../shared/scenarios/builder.ts';
+import { happens, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { city, link } from '../../shared/scenarios/topology.ts';
 import { replicationSettings } from '../replication/settings.ts';
 
@@ -29,17 +29,36 @@ export const layers = scenarioOf(
       en: {
         title: 'Network layers: a cut fibre, seen from the application',
         watch:
-          'A shop writes to the database db1, which waits for its replica db2 in Chicago. They communicate through an MQTT broker, over TCP and Link-State routing; the four hosts are routers too. At 14 s the fibre IPLS–KSCY is cut, and a write is late.',
-        try: 'When “write confirmed late” appears at the top left, click it and follow the causes through all layers to the fibre.',
+          'The shop writes to db1, which waits for its replica db2 in Chicago, through MQTT over TCP over Link-State routing. At 14 s the fibre IPLS–KSCY is cut.',
+        try: 'A fibre is cut, and a write is late. Would faster rerouting put it on time?',
       },
       zh: {
         title: '网络分层：从应用看一次光纤中断',
         watch:
-          '商店向数据库 db1 写入，db1 要等 Chicago 的副本 db2。它们经 MQTT broker 通信，传输层是 TCP，网络层使用链路状态路由，四台主机也兼作路由器。14 s 时 IPLS–KSCY 的光纤被切断，一次写入迟到了。',
-        try: '等左上角出现“写入超时确认”后点击它，沿着原因逐层往下，一直追到光纤。',
+          '商店向 db1 写入，db1 要等 Chicago 的副本 db2。消息依次经过 MQTT、TCP 和链路状态路由。14 s 时 IPLS–KSCY 的光纤被切断。',
+        try: '光纤断了，一次写入迟到。路由器更快改道，它就能准时吗？',
       },
     },
-    suggestion: { at: 14.5 * SECOND, open: 'checks', expect: [violates('replication.in-time')] },
+    suggestion: {
+      label: { en: 'Reroute without delay', zh: '立即改道' },
+      at: 13_950 * MILLISECOND,
+      do: [{ kind: 'configure', process: 'link-state', set: { spfInitial: 0 } }],
+      answer: {
+        en: 'Yes. The route is repaired {decrease.convergenceTimeMs} sooner, so TCP has no lost packet to send again. The slowest write takes {slowestMs} instead of {before.slowestMs}.',
+        zh: '能。路由早了 {decrease.convergenceTimeMs} 恢复，TCP 也就没有丢包要重传。最慢的写入从 {before.slowestMs} 降到 {slowestMs}。',
+      },
+      figures: [
+        { name: 'convergenceTimeMs', label: { en: 'Time to reroute', zh: '改道用时' } },
+        { name: 'slowestMs', since: 'delayP99Ms', label: { en: 'Slowest write', zh: '最慢的写入' } },
+      ],
+      expect: [
+        'convergenceTimeMs < before',
+        { kind: 'check', invariant: 'replication.in-time', violated: false },
+        'slowestMs < 0.5 * before',
+        'windowsHalved = 0',
+        'timeouts = 0',
+      ],
+    },
     topology: {
       nodes: [...abileneTopology.nodes, ...hosts.map(([host]) => host)],
       links: [...abileneTopology.links, ...hosts.map(([{ id }, router]) => inHouse(id, router))],

@@ -2,7 +2,7 @@
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens, parametersFor, scenarioOf, violates, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
+import { happens, parametersFor, scenarioOf, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
 import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import { multiPrimarySettings } from '../multi-primary/settings.ts';
 
@@ -49,20 +49,31 @@ export const twoPrimaries = multiPrimaryScenario({
     en: {
       title: 'Multi-primary: two databases, one cart',
       watch:
-        'Mia and Leo share a shopping cart, and each changes it in the database nearby. A cut separates the databases, and both keep accepting writes. Afterwards the later timestamp wins, and the other cart’s changes are lost.',
-      try: 'When “saved items lost” appears at the top left, click it to trace the loss back to the cut. Then merge the carts item by item: nothing is lost.',
+        'Mia and Leo share a shopping cart, and each changes it in the database nearby. From 2 s to 4.1 s the databases are cut apart, and both accept writes.',
+      try: 'Both databases changed the cart, and the later cart wins. Does merging item by item save the lost items?',
     },
     zh: {
       title: '多主复制：两个库，一个购物车',
-      watch:
-        'Mia 和 Leo 共用一个购物车，各自在附近的数据库里修改。两个数据库断开后，两边照常写入。恢复后以时间戳较晚的购物车为准，另一边的修改就丢了。',
-      try: '左上角提示商品丢失时，点击它，一路追溯到断线。再改为逐项合并购物车：就不会丢了。',
+      watch: 'Mia 和 Leo 共用一个购物车，各自在附近的数据库里修改。2 s 到 4.1 s 之间两个数据库断开，两边照常写入。',
+      try: '两个库都改了购物车，较晚的那份胜出。改为逐项合并，能保住丢失的商品吗？',
     },
   },
   suggestion: {
     label: { en: 'Merge item by item', zh: '逐项合并' },
     set: { resolution: 'set' },
-    expect: [{ kind: 'check', invariant: 'multi-primary.kept', violated: false }],
+    answer: {
+      en: 'Yes. Keeping only the later cart throws away {before.gone} saved items. Merging keeps the changes from both sides.',
+      zh: '能。只留较晚的购物车会丢掉 {before.gone} 件已保存的商品；逐项合并则保留两边的修改。',
+    },
+    figures: [
+      {
+        name: 'gone',
+        first: 'multi-primary.conflict',
+        slot: 'gone',
+        label: { en: 'Items thrown away', zh: '丢掉的商品' },
+      },
+    ],
+    expect: [{ kind: 'check', invariant: 'multi-primary.kept', violated: false }, 'gone = 0', 'before.gone > 1'],
   },
   interventions: split,
   opening: { time: 1900 * MILLISECOND, speed: 0.2 },
@@ -74,17 +85,35 @@ export const whoMerges = multiPrimaryScenario({
     en: {
       title: 'Multi-primary: removed items come back',
       watch:
-        'A cut separates two primaries. In A they keep both versions of the cart and a client takes their union, so removed items come back. In B the cart is a set that merges item by item, so removals hold.',
-      try: 'When “removed items came back” appears in A, click it to see which database missed the removal.',
+        'Mia and Leo add and remove items in one cart, each in the database nearby. From 2 s to 4.1 s the databases are cut apart.',
+      try: 'Two versions of a cart must be merged. Which keeps removed items out: their union, or merging item by item?',
     },
     zh: {
       title: '多主复制：删掉的商品又回来了',
-      watch:
-        '两个主库之间的链路被切断。A 保留购物车的两个版本，由客户端取并集，于是删掉的商品又出现了。B 的购物车是逐件合并的集合，删除不会被撤销。',
-      try: '等 A 中显示“删掉的商品又出现”后点击这条提示，看看哪个数据库错过了删除。',
+      watch: 'Mia 和 Leo 各自在附近的数据库里增删同一个购物车的商品。2 s 到 4.1 s 之间两个数据库断开。',
+      try: '购物车的两个版本要合并。取并集和逐项合并，哪种不会让删掉的商品回来？',
     },
   },
-  suggestion: { at: 5 * SECOND, open: 'checks', expect: [violates('multi-primary.removed')] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Merging item by item, which remembers removals. The union takes whatever either version still has, so {decrease.items} removed items come back.',
+      zh: '逐项合并，因为它记得哪些被删过。取并集会收下任一版本里还有的商品，于是 {decrease.items} 件删掉的商品又回来了。',
+    },
+    figures: [
+      {
+        name: 'items',
+        first: 'multi-primary.conflict',
+        slot: 'items',
+        label: { en: 'Items after merge', zh: '合并后的商品' },
+      },
+    ],
+    expect: [
+      { kind: 'check', invariant: 'multi-primary.removed', violated: false },
+      { kind: 'check', invariant: 'multi-primary.kept', violated: false },
+      'decrease.items > 1',
+    ],
+  },
   config: { resolution: 'siblings' },
   interventions: split,
   opening: { time: 3500 * MILLISECOND, speed: 0.2, beside: { resolution: 'set' } },
@@ -96,20 +125,30 @@ export const fastClock = multiPrimaryScenario({
     en: {
       title: 'Last write wins: a fast clock discards writes',
       watch:
-        'The later timestamp wins, and from 2.3 s on the clock of the database “west” is two seconds ahead. Once west has written, Mia’s changes on “east” look older: they are confirmed as saved, but discarded.',
-      try: 'Order the writes by vector clocks: they do not depend on the time of day, so nothing is lost.',
+        'Mia writes to the database “east”, Leo to “west”, and the later timestamp wins. From 2.3 s on, the clock of west is two seconds ahead.',
+      try: 'A fast clock makes Mia’s changes look old, and they are discarded. Do vector clocks save them?',
     },
     zh: {
       title: '最后写入胜出：偏快的时钟吞掉写入',
-      watch:
-        '冲突时以时间戳较晚的为准，而 west 的时钟在 2.3 s 时被拨快了两秒。west 再写入之后，Mia 在 east 上的修改都显示“已保存”，却因为时间戳显得更旧而被丢弃。',
-      try: '改用向量时钟判断写入的先后：它不依赖物理时间，所以不会丢失修改。',
+      watch: 'Mia 写数据库 east，Leo 写 west，以时间戳较晚的为准。从 2.3 s 起，west 的时钟快了两秒。',
+      try: '偏快的时钟让 Mia 的修改显得过时而被丢弃。向量时钟能保住它们吗？',
     },
   },
   suggestion: {
     label: { en: 'Use vector clocks', zh: '改用向量时钟' },
     set: { resolution: 'siblings' },
-    expect: [{ kind: 'check', invariant: 'multi-primary.kept', violated: false }],
+    answer: {
+      en: 'Yes. Vector clocks order writes by what each writer had seen, not by the time of day. Timestamps discarded {before.discarded} saved changes.',
+      zh: '能。向量时钟按写入者见过哪些修改来排序，与物理时间无关。按时间戳排序则丢弃了 {before.discarded} 次已保存的修改。',
+    },
+    figures: [
+      { name: 'discarded', count: 'multi-primary.too-old', label: { en: 'Changes discarded', zh: '被丢弃的修改' } },
+    ],
+    expect: [
+      { kind: 'check', invariant: 'multi-primary.kept', violated: false },
+      'discarded = 0',
+      'before.discarded > 1',
+    ],
   },
   interventions: [
     happens('the clock of west is set', 2300 * MILLISECOND, { kind: 'set-clock', node: 'west', offset: 2 * SECOND }),

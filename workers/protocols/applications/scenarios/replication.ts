@@ -76,19 +76,32 @@ export const lostWrite = replicationScenario({
     en: {
       title: 'Async replication: a confirmed write is lost',
       watch:
-        'db1 tells the shop “saved” before any replica has the write. Then a cut separates both from the others, db2 takes over, and what only db1 has is lost.',
-      try: 'When “saved writes lost” appears at the top left, click it to trace the loss back to the cut. Then let db1 wait for a replica: nothing is lost.',
+        'The shop writes to the primary db1. At 2 s a cut separates both from the others. db2 takes over, and what only db1 has is lost.',
+      try: 'db1 says “saved” before a replica has the write. Does waiting for a replica prevent the loss?',
     },
     zh: {
       title: '异步复制：已确认的写入丢了',
-      watch: 'db1 还没等副本收到，就告诉 shop“已保存”。随后两者与其他节点断开，db2 接管，只存在于 db1 上的写入就丢了。',
-      try: '左上角提示写入丢失时，点击它，一路追溯到断线。再让 db1 等一个副本确认：就不会丢了。',
+      watch: 'shop 向主库 db1 写入。2 s 时两者与其他节点断开，db2 接管，只存在于 db1 上的写入就丢了。',
+      try: '副本还没收到，db1 就答复“已保存”。先等一个副本确认，能避免丢失吗？',
     },
   },
   suggestion: {
     label: { en: 'Wait for a replica', zh: '等一个副本确认' },
     set: { mode: 'semi-synchronous' },
-    expect: [{ kind: 'check', invariant: 'replication.kept', violated: false }],
+    answer: {
+      en: 'Yes. Every confirmed write is also on a replica, so none is lost. But during the cut the shop waits {slowestMs} for an answer.',
+      zh: '能。确认过的写入副本上都有，所以一条也不丢。代价是断开期间 shop 要等 {slowestMs} 才有答复。',
+    },
+    figures: [
+      {
+        name: 'alone',
+        count: 'replication.confirm',
+        slots: { copies: 0 },
+        label: { en: 'Confirmed without replica', zh: '未经副本就确认' },
+      },
+      { name: 'slowestMs', metric: 'shop.delayP99Ms', label: { en: 'Shop’s slowest write', zh: 'shop 最慢的写入' } },
+    ],
+    expect: [{ kind: 'check', invariant: 'replication.kept', violated: false }, 'alone = 0', 'slowestMs > 2 * before'],
   },
   parameters: ['mode', 'fallback', 'misses', 'rewind'],
   interventions: away,
@@ -101,21 +114,31 @@ export const semiSynchronous = replicationScenario({
     en: {
       title: 'Semi-sync replication: how long to wait?',
       watch:
-        'The primary confirms a write when one replica has it. In A it waits for ever: during the cut the shop gets no answer, and no confirmed write is lost. In B it gives up after 400 ms, confirms alone, and loses writes.',
-      try: 'Make A asynchronous: the shop never waits for a replica, and now A loses writes too.',
+        'The primary db1 confirms a write when one replica has it. From 2 s to 5 s db1 and the shop are cut off, and db2 takes over.',
+      try: 'The primary is cut off from its replicas. Should it wait for ever, or confirm alone after 400 ms?',
     },
     zh: {
       title: '半同步复制：等从库要等多久？',
-      watch:
-        '有一个副本收到写入后，主库才确认。A 中主库一直等：断开期间 shop 得不到答复，但已确认的写入不会丢。B 中主库等 400 ms 就放弃，直接确认，结果丢了写入。',
-      try: '把 A 改为异步：shop 不再等副本，这下 A 也会丢写入。',
+      watch: '有一个副本收到写入后，主库 db1 才确认。2 s 到 5 s 之间，db1 和 shop 与其他节点断开，db2 接管。',
+      try: '主库与副本断开了。它该一直等下去，还是 400 ms 后独自确认？',
     },
   },
   suggestion: {
-    label: { en: 'Confirm at once', zh: '立即确认' },
-    in: 'A',
-    set: { mode: 'asynchronous' },
-    expect: [violates('replication.kept')],
+    compares: true,
+    answer: {
+      en: 'Both have a price. Waiting keeps every confirmed write on a replica, but stalls the shop for {before.slowestMs}. Confirming alone takes {slowestMs}, but loses confirmed writes.',
+      zh: '各有代价。一直等，确认过的写入副本上都有，但 shop 要停顿 {before.slowestMs}；独自确认只需 {slowestMs}，却会丢掉已确认的写入。',
+    },
+    figures: [
+      {
+        name: 'alone',
+        count: 'replication.confirm',
+        slots: { copies: 0 },
+        label: { en: 'Confirmed without replica', zh: '未经副本就确认' },
+      },
+      { name: 'slowestMs', metric: 'shop.delayP99Ms', label: { en: 'Shop’s slowest write', zh: 'shop 最慢的写入' } },
+    ],
+    expect: [violates('replication.kept'), 'before.alone = 0', 'slowestMs < 0.5 * before'],
   },
   config: { mode: 'semi-synchronous', fallback: 0 },
   parameters: ['mode', 'fallback', 'misses', 'rewind'],
@@ -129,20 +152,26 @@ export const ownWrites = replicationScenario({
     en: {
       title: 'Replication lag: reading your own writes',
       watch:
-        'Each client writes a value to the primary and reads it back from a replica, which needs 30 ms to apply a write. In A the replica answers at once, with an old value. In B it waits until it has applied what the client wrote.',
-      try: 'Let clients read from the primary: they get the latest value, but the replicas no longer share the read load.',
+        'Each client writes to the primary and reads from a replica, which needs 30 ms to apply a write. In one run the replica answers at once; in the other it waits.',
+      try: 'A client writes, then reads from a replica. Does it see its own write?',
     },
     zh: {
       title: '复制延迟：读不到自己刚写的数据',
-      watch:
-        '客户端写主库，然后从副本读回来；副本应用一次写入要 30 ms。A 的副本立刻答复，给的是旧值。B 的副本等到应用了客户端的写入才答复。',
-      try: '改为从主库读：读到的是最新值，但副本无法再分担读负载。',
+      watch: '客户端写主库，然后从副本读回来；副本应用一次写入要 30 ms。一边的副本立刻答复，另一边的副本先等待。',
+      try: '客户端写入后马上从副本读取。它能读到自己刚写的值吗？',
     },
   },
   suggestion: {
-    label: { en: 'Read from the primary', zh: '从主库读取' },
-    set: { readFrom: 'primary' },
-    expect: ['staleReads = 0'],
+    compares: true,
+    answer: {
+      en: 'Only if the replica waits until it has applied that write. A replica that answers at once returns an old value {before.staleReads} times.',
+      zh: '只有副本先等这次写入应用完才能读到。立即答复的副本有 {before.staleReads} 次返回了旧值。',
+    },
+    figures: [
+      { name: 'staleReads', label: { en: 'Old values read', zh: '读到旧值' } },
+      { name: 'waits', count: 'replication.read-waits', label: { en: 'Reads that wait', zh: '需等待的读取' } },
+    ],
+    expect: ['staleReads = 0', 'before.staleReads > 1', 'waits >= 1'],
   },
   config: { readFrom: 'replica', applying: 30 * MILLISECOND },
   parameters: ['readFrom', 'ownWrites', 'applying', 'mode'],

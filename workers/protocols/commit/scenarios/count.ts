@@ -17,15 +17,37 @@ export const count = commitScenario({
       title: 'Two-phase commit: model checking every order',
       watch:
         'Two-phase commit as Gray and Lamport specify it. “Try every order” (⋯) visits every state that it can reach.',
-      try: 'Turn off the rule that only a yes from everybody commits, and try every order: how few steps does it take to go wrong?',
+      try: 'R3 restarts before it has voted. What if TM commits with only a majority of the votes?',
     },
     zh: {
       title: '两阶段提交：用模型检测穷举所有顺序',
       watch: '按 Gray 和 Lamport 的规约实现的两阶段提交。“穷举所有顺序”（⋯）会访问它能到达的每一个状态。',
-      try: '关掉“全体赞成才提交”这条规则，然后穷举所有顺序：最少几步就会出错？',
+      try: 'R3 还没投票就重启了。如果 TM 只凭多数赞成票就提交呢？',
     },
   },
-  suggestion: { bugs: ['commit-without-all'], open: 'explore', expect: [violates('commit.all-voted')] },
+  suggestion: {
+    label: { en: 'Restart R3, commit anyway', zh: '重启 R3，照样提交' },
+    bugs: ['commit-without-all'],
+    at: 10 * MILLISECOND,
+    do: [
+      { kind: 'crash', node: 'R3' },
+      { kind: 'restart', node: 'R3' },
+    ],
+    answer: {
+      en: 'The transaction is only partly done: R1 and R2 commit, but R3 has lost its work and aborts.',
+      zh: '事务只完成了一部分：R1 和 R2 提交了，R3 却因丢失了工作而中止。',
+    },
+    figures: [
+      { name: 'committed', role: 'committed', label: { en: 'Nodes committed', zh: '已提交的节点' } },
+      { name: 'aborted', role: 'aborted', label: { en: 'Nodes aborted', zh: '已中止的节点' } },
+    ],
+    expect: [
+      violates('commit.atomic'),
+      { kind: 'role', node: 'R1', role: 'committed' },
+      { kind: 'role', node: 'R2', role: 'committed' },
+      { kind: 'role', node: 'R3', role: 'aborted' },
+    ],
+  },
   topology: { nodes: nodesOf(nodes), links: meshOf(nodes) },
   processes: [
     { protocol: 'commit', nodes, config: { coordinator: 'TM', managers, told: false, refusals: false, silence: 0 } },

@@ -9,19 +9,33 @@ export const twoPhase = commitScenario({
     en: {
       title: 'Two-phase commit: all or nothing',
       watch:
-        'TM asks three managers to do their part and to vote. When all have voted yes, it decides to commit and tells them.',
-      try: 'Crash one manager before it has voted: the others have to undo their part. Then crash one after its vote, and see what it does when it is back.',
+        'The coordinator TM asks three managers to do their part and to vote. When all have voted yes, it decides to commit and tells them.',
+      try: 'R3 crashes before it has voted. Do the other two commit?',
     },
     zh: {
       title: '两阶段提交：要么全做，要么全不做',
-      watch: 'TM 请三个资源管理器执行各自的部分并投票。只有全部赞成，它才决定提交，并通知各资源管理器。',
-      try: '让一个资源管理器在投票前崩溃：其他的必须撤销各自的部分。再让一个在投票后崩溃，看看它恢复后怎么做。',
+      watch: '协调者 TM 请三个资源管理器执行各自的部分并投票。全部赞成后，它决定提交，并通知各资源管理器。',
+      try: 'R3 还没投票就崩溃了。另外两个会提交吗？',
     },
   },
   suggestion: {
     at: 30 * MILLISECOND,
     do: [{ kind: 'crash', node: 'R3' }],
-    expect: [noted('commit.aborted', {}, { from: 2 })],
+    answer: {
+      en: 'No. A commit needs a yes from everybody. TM waits for R3 until its timeout and aborts, so R1 and R2 undo their part.',
+      zh: '不会。提交需要全体赞成。TM 等 R3 等到超时，便中止事务，R1 和 R2 撤销各自的部分。',
+    },
+    figures: [
+      { name: 'committed', role: 'committed', label: { en: 'Nodes committed', zh: '已提交的节点' } },
+      { name: 'aborted', role: 'aborted', label: { en: 'Nodes aborted', zh: '已中止的节点' } },
+      { name: 'decisionMs', label: { en: 'Decided at', zh: '作出决定的时刻' } },
+    ],
+    expect: [
+      'committed = 0',
+      noted('commit.abort-timeout'),
+      { kind: 'role', node: 'R1', role: 'aborted' },
+      { kind: 'role', node: 'R2', role: 'aborted' },
+    ],
   },
   processes: commitOn(),
 });
@@ -36,16 +50,29 @@ export const refused = commitScenario({
       title: 'Two-phase commit: one no aborts all',
       watch:
         'Every manager has 25 ms for its part. R3 needs 40 ms, so it gives up and votes no. TM aborts, and the two that had voted yes undo their part.',
-      try: 'Set “longest time for its work” to 50 ms: now all vote yes. Which is decided sooner, a commit or an abort?',
+      try: 'R3 runs out of time, and its no aborts everything. What if it gets more time?',
     },
     zh: {
       title: '两阶段提交：一票否决',
       watch:
         '每个资源管理器有 25 ms 完成自己的部分。R3 需要 40 ms，于是放弃并投反对票。TM 中止事务，另外两个投过赞成票的要撤销各自的部分。',
-      try: '把“工作的最长时间”改成 50 ms。这样就会全体赞成。提交和中止，哪个更早决定？',
+      try: 'R3 来不及做完，一票反对让事务整个中止。多给它一些时间呢？',
     },
   },
-  suggestion: { set: { patience: 50 * MILLISECOND }, expect: [noted('commit.commit')] },
+  suggestion: {
+    label: { en: 'Allow 50 ms for the work', zh: '把时限放宽到 50 ms' },
+    set: { patience: 50 * MILLISECOND },
+    answer: {
+      en: 'All vote yes, and the transaction commits. The decision comes {increase.decisionMs} later, because TM must wait for the slowest yes.',
+      zh: '全体赞成，事务提交。决定晚了 {increase.decisionMs}，因为 TM 必须等到最慢的那张赞成票。',
+    },
+    figures: [
+      { name: 'committed', role: 'committed', label: { en: 'Nodes committed', zh: '已提交的节点' } },
+      { name: 'aborted', role: 'aborted', label: { en: 'Nodes aborted', zh: '已中止的节点' } },
+      { name: 'decisionMs', label: { en: 'Decided at', zh: '作出决定的时刻' } },
+    ],
+    expect: ['committed = 4', 'before.aborted = 4', 'decisionMs > before'],
+  },
   processes: [
     ...commitOn(limit).map((spec) => ({ ...spec, nodes: ['TM', 'R1', 'R2'] })),
     ...commitOn({ ...limit, work: 40 * MILLISECOND }).map((spec) => ({ ...spec, nodes: ['R3'] })),
@@ -62,20 +89,27 @@ export const blocked = commitScenario({
     en: {
       title: 'Two-phase commit: a crashed coordinator blocks all',
       watch:
-        'TM crashes when all votes are in. The managers ask each other, but none of them knows whether TM has decided. Until it is back, they hold their locks and wait.',
-      try: 'Play on until the managers are blocked, then restart TM: what does it decide?',
+        'TM crashes when all votes are in. The managers ask each other, but none knows whether TM has decided. They hold their locks and wait.',
+      try: 'The managers are blocked, although all voted yes. What does TM decide when it returns?',
     },
     zh: {
       title: '两阶段提交：协调者崩溃，全体阻塞',
-      watch:
-        '投票刚收齐，TM 就崩溃了。资源管理器互相询问，但都不知道 TM 是否已作出决定。在 TM 恢复之前，它们只能持锁等待。',
-      try: '继续播放，直到资源管理器被阻塞，再重启 TM：它会怎样决定？',
+      watch: '投票刚收齐，TM 就崩溃了。资源管理器互相询问，但都不知道 TM 是否已作出决定，只能持锁等待。',
+      try: '资源管理器都投了赞成票，却被阻塞。TM 恢复后会怎样决定？',
     },
   },
   suggestion: {
     at: 0.5 * SECOND,
     do: [{ kind: 'restart', node: 'TM' }],
-    expect: [noted('commit.aborted', {}, { from: 3 })],
+    answer: {
+      en: 'It aborts, because it finds no decision on its disk. Only then can the managers release their locks.',
+      zh: '中止，因为它的磁盘上没有任何决定。直到这时，资源管理器才能释放锁。',
+    },
+    figures: [
+      { name: 'blocked', role: 'blocked', label: { en: 'Nodes blocked', zh: '被阻塞的节点' } },
+      { name: 'aborted', role: 'aborted', label: { en: 'Nodes aborted', zh: '已中止的节点' } },
+    ],
+    expect: [noted('commit.abort-recovered'), 'aborted = 4', 'before.blocked = 3'],
   },
   processes: commitOn(),
   interventions: [crash],
@@ -88,21 +122,26 @@ export const threePhase = commitScenario({
     en: {
       title: 'Three-phase commit: a crash blocks nobody',
       watch:
-        'TM crashes in both runs when all votes are in. With two phases (B) the managers are blocked. With three (A), a commit has to follow a pre-commit. No manager has received one, so they can safely abort.',
-      try: 'Play on until the managers time out: in A, R1 takes over and aborts; in B they block. Then restart TM to release those in B.',
+        'TM crashes in both runs. Three-phase commit sends a pre-commit to every manager before it commits; two-phase commit commits right after the votes.',
+      try: 'TM crashes when all votes are in. Which lets the managers finish alone: three phases or two?',
     },
     zh: {
       title: '三阶段提交：崩溃不再造成阻塞',
-      watch:
-        '两边的 TM 都在投票收齐时崩溃。两阶段提交（B）下，资源管理器被阻塞。三阶段提交（A）下，必须先预提交才能提交；此时资源管理器都没有收到预提交，所以可以安全地中止。',
-      try: '继续播放，直到资源管理器超时：A 里 R1 接替 TM 并中止事务，B 里它们被阻塞。再重启 TM，解除 B 里的阻塞。',
+      watch: '两边的 TM 都会崩溃。三阶段提交先向每个资源管理器发送预提交，然后才提交；两阶段提交收齐投票就提交。',
+      try: '投票刚收齐，TM 就崩溃了。三阶段和两阶段，哪种能让资源管理器自行了结？',
     },
   },
   suggestion: {
-    in: 'B',
-    at: SECOND,
-    do: [{ kind: 'restart', node: 'TM' }],
-    expect: [noted('commit.aborted', {}, { from: 3 })],
+    compares: true,
+    answer: {
+      en: 'Three phases: nobody has a pre-commit, so TM cannot have committed, and they abort. With two phases they cannot tell, and stay blocked.',
+      zh: '三阶段：谁都没收到预提交，说明 TM 不可能已提交，于是中止。两阶段下它们无从判断，只能一直阻塞。',
+    },
+    figures: [
+      { name: 'blocked', role: 'blocked', label: { en: 'Nodes blocked', zh: '被阻塞的节点' } },
+      { name: 'aborted', role: 'aborted', label: { en: 'Nodes aborted', zh: '已中止的节点' } },
+    ],
+    expect: ['before.aborted = 3', 'blocked = 3'],
   },
   processes: commitOn({ phases: 3 }),
   interventions: [crash],
@@ -120,16 +159,28 @@ export const backup = commitScenario({
     en: {
       title: 'Three-phase commit: a backup coordinator takes over',
       watch:
-        'TM crashes while it sends the pre-commit, and only R3 gets it. R1 takes over as backup coordinator, hears of the pre-commit from R3, and has everybody commit.',
-      try: 'Play it once. Then crash R3 as well, just after the pre-commit has reached it: what do the other two decide?',
+        'TM crashes while it sends the pre-commit, and only R3 gets it. R1 takes over as backup coordinator, and asks the others how far they have got.',
+      try: 'Only R3 has the pre-commit, and now it crashes too. What do R1 and R2 decide?',
     },
     zh: {
       title: '三阶段提交：后备协调者接手',
-      watch: 'TM 在发送预提交的途中崩溃，只有 R3 收到。R1 作为后备协调者接手，从 R3 得知预提交，于是让所有节点提交。',
-      try: '先播放一遍。再让 R3 在刚收到预提交时也崩溃：另外两个会怎样决定？',
+      watch: 'TM 在发送预提交的途中崩溃，只有 R3 收到。R1 作为后备协调者接手，询问其他节点各自进行到了哪一步。',
+      try: '只有 R3 收到了预提交，现在它也崩溃了。R1 和 R2 会怎样决定？',
     },
   },
-  suggestion: { at: 85 * MILLISECOND, do: [{ kind: 'crash', node: 'R3' }], expect: [noted('commit.alone-abort')] },
+  suggestion: {
+    at: 85 * MILLISECOND,
+    do: [{ kind: 'crash', node: 'R3' }],
+    answer: {
+      en: 'They abort. Neither has a pre-commit, so nobody can have committed. With R3 alive, they would have heard of it and committed.',
+      zh: '中止。它们都没收到预提交，说明不可能有节点已提交。如果 R3 还在，它们就会得知预提交并提交。',
+    },
+    figures: [
+      { name: 'committed', role: 'committed', label: { en: 'Nodes committed', zh: '已提交的节点' } },
+      { name: 'aborted', role: 'aborted', label: { en: 'Nodes aborted', zh: '已中止的节点' } },
+    ],
+    expect: [noted('commit.alone-abort'), 'aborted = 2', 'committed = 0', 'before.committed = 3'],
+  },
   topology: {
     ...oneAboveThree,
     links: oneAboveThree.links.map((link) => slowLinks.find(({ id }) => id === link.id) ?? link),
@@ -146,12 +197,12 @@ export const split = commitScenario({
       title: 'Three-phase commit: a partition splits the decision',
       watch:
         'Three-phase commit assumes that a timeout means a crash, but a partition causes timeouts too. TM has just sent the pre-commit to R1, R2 and R3.',
-      try: 'Make one manager commit and another one abort: cut R3 off from all others before the pre-commit reaches it, and play on.',
+      try: 'R3 is cut off before the pre-commit reaches it. Do all still decide the same?',
     },
     zh: {
       title: '三阶段提交：网络分区让决定不一致',
       watch: '三阶段提交假定超时就意味着崩溃，但网络分区同样会导致超时。TM 刚刚向 R1、R2 和 R3 发出预提交。',
-      try: '让一个资源管理器提交，另一个中止：在预提交到达 R3 之前，把它与其他所有节点断开，然后继续播放。',
+      try: '预提交还没送到，R3 就被隔开了。各节点的决定还会一致吗？',
     },
   },
   suggestion: {
@@ -159,7 +210,15 @@ export const split = commitScenario({
     at: 56 * MILLISECOND,
     // Halfway, the cut in R1–R3 would lie on TM–R2.
     do: [{ kind: 'partition', cuts: [{ link: 'TM-R3' }, { link: 'R1-R3', position: 0.75 }, { link: 'R2-R3' }] }],
-    expect: [violates('commit.atomic')],
+    answer: {
+      en: 'No. Each side takes the other for crashed: R3 aborts, while TM, R1 and R2 commit.',
+      zh: '不会。两边都以为对方崩溃了：R3 中止，TM、R1 和 R2 却提交了。',
+    },
+    figures: [
+      { name: 'committed', role: 'committed', label: { en: 'Nodes committed', zh: '已提交的节点' } },
+      { name: 'aborted', role: 'aborted', label: { en: 'Nodes aborted', zh: '已中止的节点' } },
+    ],
+    expect: [violates('commit.atomic'), { kind: 'role', node: 'R3', role: 'aborted' }, 'committed = 3'],
   },
   processes: commitOn({ phases: 3 }),
   opening: { time: 56 * MILLISECOND, speed: 0.02, select: 'R3', paused: true },

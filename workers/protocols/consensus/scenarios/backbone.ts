@@ -21,21 +21,35 @@ export const backbone = raftScenario({
       title: 'Raft: five cities over a routed backbone',
       watch:
         'Five Raft servers in five cities, connected by a network with Link-State routing. At 14 s the fibre from Denver (DNVR) to Kansas City (KSCY) is cut.',
-      try: 'See which heartbeats are lost before the routers have recomputed their routes. Then set “initial SPF delay” to 1 s: now an election timeout expires.',
+      try: 'A fibre is cut, and the routers take 1 s to reroute. Does Raft lose its leader?',
     },
     zh: {
       title: 'Raft：跨骨干网的五个城市',
       watch:
         '五台 Raft 服务器位于五座城市，由运行链路状态路由的网络相连。14 s 时，Denver（DNVR）到 Kansas City（KSCY）的光纤被切断。',
-      try: '看看路由器重新计算路由之前丢失了哪些心跳。再把“初始 SPF 延迟”设为 1 s：这时会有服务器选举超时。',
+      try: '光纤断了，路由器要 1 s 才改道。Raft 会失去领导者吗？',
     },
   },
   // Set from the start, the delay would also decide the first election, and the client would write to a follower.
   suggestion: {
-    label: { en: 'Delay SPF by 1 s', zh: '把 SPF 延迟设为 1 s' },
+    label: { en: 'Slow rerouting to 1 s', zh: '把改道推迟 1 s' },
     at: 13.9 * SECOND,
     do: [{ kind: 'configure', process: 'link-state', set: { spfInitial: SECOND } }],
-    expect: [noted('raft.pre-election', {}, { from: 1 })],
+    answer: {
+      en: 'No. Servers behind the cut miss its heartbeats and ask for votes, but the majority still hears {outcome} and refuses.',
+      zh: '不会。断点另一侧的服务器收不到心跳，开始拉票；但多数派仍能听到 {outcome}，拒绝了它们。',
+    },
+    figures: [
+      { name: 'convergenceTimeMs', label: { en: 'Time to reroute', zh: '改道用时' } },
+      { name: 'attempts', count: 'raft.pre-election', label: { en: 'Election attempts', zh: '尝试选举' } },
+      { name: 'outcome', label: { en: 'Leader', zh: '领导者' } },
+    ],
+    expect: [
+      'attempts > before',
+      noted('raft.vote-refused-leader'),
+      noted('raft.leader', {}, { to: 0 }),
+      'outcome = before',
+    ],
   },
   topology: abileneTopology,
   processes: [{ protocol: 'link-state', nodes: 'all', config: {} }, raftOn(servers, { ...timing, preVote: true })],

@@ -23,20 +23,34 @@ export const chaos = raftScenario({
     en: {
       title: 'Raft: try to break a linearizable store',
       watch:
-        'Three clients read and write two keys, replicated on five servers. Whichever servers and links fail, the clients must see one consistent store.',
-      try: 'Crash the leader or cut links, and see the clients retry. Then use “Find a bug…” to test hundreds of seeds with random faults.',
+        'Three clients read and write two keys, replicated on five servers. “Find a bug…” (⋯) tests this store with hundreds of random faults.',
+      try: 'The leader crashes while clients read and write. Do they ever see a wrong value?',
     },
     zh: {
       title: 'Raft：试着破坏线性一致的存储',
-      watch: '三个客户端读写两个键，数据复制在五台服务器上。无论哪些服务器或链路出故障，客户端看到的数据都必须一致。',
-      try: '让领导者崩溃或切断链路，观察客户端重试。再用“找出错误…”，以随机故障测试几百个种子。',
+      watch: '三个客户端读写两个键，数据复制在五台服务器上。“找出错误…”（⋯）会用几百种随机故障测试这个存储。',
+      try: '客户端正在读写，领导者崩溃了。它们会读到错误的值吗？',
     },
   },
   suggestion: {
     label: { en: 'Crash the leader', zh: '让领导者崩溃' },
     at: SECOND,
     do: [{ kind: 'crash', node: 'S4' }],
-    expect: ['operationRetries >= 1', { kind: 'check', invariant: 'linearizability', violated: false }],
+    answer: {
+      en: 'No. They get no answer for {operationGapMaxMs}, retry, and go on with the new leader {elected}, which has every confirmed write.',
+      zh: '不会。它们有 {operationGapMaxMs} 得不到答复，重试后转向新领导者 {elected}，已确认的写入它都有。',
+    },
+    figures: [
+      { name: 'operationGapMaxMs', label: { en: 'Longest pause', zh: '最长停顿' } },
+      { name: 'operationRetries', label: { en: 'Retries', zh: '重试次数' } },
+      { name: 'elected', last: 'raft.leader', slot: 'node' },
+    ],
+    expect: [
+      'operationGapMaxMs > 2 * before',
+      'operationRetries >= 1',
+      { kind: 'check', invariant: 'linearizability', violated: false },
+      'linearizabilityUnknown = 0',
+    ],
   },
   topology: {
     nodes: nodesOf([...servers, ...clients]),

@@ -28,18 +28,29 @@ export const disruptive = raftScenario({
   text: {
     en: {
       title: 'Raft: a returning server deposes the leader',
-      watch:
-        'S5 is cut off at 1 s, and each failed election raises its term. Its links are restored at 3 s: the higher term makes a healthy leader step down. The client goes on writing to S1, and is refused.',
-      try: 'Watch S1 step down although it can reach every server. Then turn PreVote on.',
+      watch: 'S5 is cut off from 1 s to 3 s, and each failed election raises its term. A client writes to S1 only.',
+      try: 'S5 returns and deposes a healthy leader. What if it first had to ask whether it could win?',
     },
     zh: {
       title: 'Raft：重新连上的节点逼领导者下台',
-      watch:
-        '1 s 时 S5 被隔离，每次选举失败都让它的任期增加。3 s 时链路恢复，这个更高的任期使正常工作的领导者退位。客户端仍向 S1 写入，都被拒绝。',
-      try: '观察 S1 明明能联系所有服务器，却仍然退位。再打开预投票（PreVote）。',
+      watch: 'S5 从 1 s 到 3 s 被隔离，每次选举失败都让它的任期增加。客户端只向 S1 写入。',
+      try: 'S5 一回来就逼正常的领导者下台。如果它必须先问问自己能否当选呢？',
     },
   },
-  suggestion: { set: { preVote: true }, expect: ['leaderElections = 1'] },
+  suggestion: {
+    label: { en: 'Ask first (PreVote)', zh: '先询问（预投票）' },
+    set: { preVote: true },
+    answer: {
+      en: 'Then S1 stays leader. Cut off, S5 gets no answer and never raises its term, so its return disturbs nobody.',
+      zh: '那 S1 就不会下台。S5 被隔离时得不到答复，也就不会提高任期，回来时不会打扰任何人。',
+    },
+    figures: [
+      { name: 'term', number: 'currentTerm', node: 'S5', label: { en: 'Term of S5', zh: 'S5 的任期' } },
+      { name: 'leaderElections', label: { en: 'Elections won', zh: '当选次数' } },
+      { name: 'failed', label: { en: 'Failed writes', zh: '失败的写入' } },
+    ],
+    expect: ['leaderElections = 1', 'outcome = S1', 'term = 1', 'failed = 0', 'before.leaderElections > 1'],
+  },
   processes: [raftOn(servers)],
   parameters: [...timingParameters, ...raftParameters('preVote', 'checkQuorum')],
   ...story,
@@ -52,21 +63,32 @@ export const preVote = raftScenario({
     en: {
       title: 'Raft PreVote: the leader stays',
       watch:
-        'S5 is cut off from 1 to 3 s. In run A it asks whether it could win before it raises its term (PreVote), so the leader stays. In run B it makes S1 step down, and the client, which goes on writing to S1, is refused.',
-      try: 'Follow S5 when its links are restored at 3 s: in run A its term is still 1, so it accepts the next heartbeat and follows S1 again.',
+        'S5 is cut off from 1 s to 3 s. With PreVote it asks whether it could win before it raises its term. A client writes to S1 only.',
+      try: 'S5 comes back after 2 s alone. Does S1 stay leader?',
     },
     zh: {
       title: 'Raft 预投票：领导者不受干扰',
-      watch:
-        'S5 从 1 s 到 3 s 被隔离。运行 A 启用了预投票（PreVote）：S5 先询问自己能否当选，再提高任期，恢复连接后不会扰乱集群。运行 B 里它迫使 S1 退位，客户端却继续写 S1，于是被拒绝。',
-      try: '在运行 A 中跟踪 S5 在 3 s 链路恢复后的过程：它的任期仍是 1，收到下一次心跳后就重新跟随 S1。',
+      watch: 'S5 从 1 s 到 3 s 被隔离。启用预投票（PreVote）时，它先询问自己能否当选，再提高任期。客户端只向 S1 写入。',
+      try: 'S5 被隔离 2 s 后回来了。S1 还能继续当领导者吗？',
     },
   },
   suggestion: {
-    label: { en: 'Follow S5 from 3 s', zh: '从 3 s 起跟踪 S5' },
-    at: 3 * SECOND,
-    select: 'S5',
-    expect: [noted('raft.concede', { node: 'S5', term: 1 }), 'leaderElections = 1'],
+    compares: true,
+    answer: {
+      en: 'Only with PreVote. Without it, S5 keeps raising its term while alone, and that higher term makes S1 step down.',
+      zh: '启用预投票才能。否则 S5 在隔离期间不断提高任期，回来后就逼得 S1 退位。',
+    },
+    figures: [
+      { name: 'term', number: 'currentTerm', node: 'S5', label: { en: 'Term of S5', zh: 'S5 的任期' } },
+      { name: 'leaderElections', label: { en: 'Elections won', zh: '当选次数' } },
+      { name: 'failed', label: { en: 'Failed writes', zh: '失败的写入' } },
+    ],
+    expect: [
+      'before.leaderElections = 1',
+      'before.outcome = S1',
+      noted('raft.step-down', { node: 'S1', from: 'S5' }),
+      'term > before',
+    ],
   },
   processes: [raftOn(servers, { preVote: true, checkQuorum: true })],
   parameters: [...timingParameters, ...raftParameters('preVote', 'checkQuorum')],

@@ -13,19 +13,29 @@ export const election = raftScenario({
       title: 'Raft: how a leader is elected',
       watch:
         'Five servers start without a leader. The ring around a server is its election timer: the server whose timer runs out first asks for votes.',
-      try: 'Step through the election and count the votes. Then crash the leader and see who is elected next.',
+      try: 'The new leader S4 crashes. Who takes over?',
     },
     zh: {
       title: 'Raft：领导者是怎样选出来的',
       watch: '五台服务器启动时没有领导者。服务器外的圆环是选举定时器，最先到期的服务器向其他服务器请求投票。',
-      try: '单步走完选举，数一数选票。然后让领导者崩溃，看看接下来谁会当选。',
+      try: '刚当选的 S4 崩溃了。谁来接替？',
     },
   },
   suggestion: {
     label: { en: 'Crash the leader', zh: '让领导者崩溃' },
     at: { note: 'raft.commit' },
     do: [{ kind: 'crash', node: 'S4' }],
-    expect: ['leaderElections >= 2'],
+    answer: {
+      en: '{outcome} does. Its timer runs out first, so it asks for votes, and leads {electedMs} after the crash.',
+      zh: '{outcome}。它的定时器最先到期，于是发起选举，在崩溃 {electedMs} 后当选。',
+    },
+    figures: [
+      { name: 'outcome', label: { en: 'Leader', zh: '领导者' } },
+      { name: 'leaderElections', label: { en: 'Elections won', zh: '当选次数' } },
+      { name: 'electedMs', first: 'raft.leader' },
+      { name: 'candidates', count: 'raft.election' },
+    ],
+    expect: ['before.outcome = S4', 'outcome != before', 'candidates = 1'],
   },
   topology: { nodes: nodesOf(servers), links: meshOf(servers) },
   processes: [raftOn(servers)],

@@ -1,6 +1,5 @@
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { meshOf, nodesOf } from '../../shared/scenarios/topology.ts';
 import { campaignAt, proposals } from '../public.ts';
 import { raftParameters, raftScenario } from './build.ts';
@@ -36,17 +35,30 @@ export const figure7 = raftScenario({
     en: {
       title: 'Raft: repairing divergent logs (figure 7)',
       watch:
-        'Figure 7 of the Raft paper: L leads term 8. Followers a to f lack entries, have extra ones, or both. One new entry makes all logs equal.',
-      try: 'Open the logs and step: each refusal moves the leader’s nextIndex back until the logs match. Then f’s conflicting entries are deleted.',
+        'Figure 7 of the Raft paper: L leads term 8. Followers a to f lack entries, have extra ones, or both. L searches backwards for where each log matches its own.',
+      try: 'L skips back a whole term after each refusal. What if it goes back one entry at a time?',
     },
     zh: {
       title: 'Raft：修复不一致的日志（图 7）',
       watch:
-        'Raft 论文的图 7：L 是任期 8 的领导者。跟随者 a 到 f 有的缺少条目，有的有多余条目，有的两者皆有。复制一条新条目后，所有日志变得一致。',
-      try: '打开日志，单步前进：每被拒绝一次，领导者的 nextIndex 就往回退，直到日志吻合。随后 f 里冲突的条目被删除。',
+        'Raft 论文的图 7：L 是任期 8 的领导者。跟随者 a 到 f 有的缺少条目，有的有多余条目，有的两者皆有。L 逐个往回查找日志吻合的位置。',
+      try: 'L 每被拒绝一次就回退一整个任期。如果每次只回退一条呢？',
     },
   },
-  suggestion: { open: 'logs', expect: [noted('raft.truncate', { node: 'f' })] },
+  suggestion: {
+    label: { en: 'Go back entry by entry', zh: '逐条回退' },
+    set: { conflictBackup: false },
+    answer: {
+      en: 'The logs still become equal, but L is refused {refusals} times instead of {before.refusals} before it finds where they match.',
+      zh: '日志最终仍会一致，但 L 要被拒绝 {refusals} 次才找到吻合的位置，原来只要 {before.refusals} 次。',
+    },
+    figures: [
+      { name: 'refusals', count: 'raft.back-up', label: { en: 'Refusals', zh: '拒绝次数' } },
+      { name: 'repairedMs', last: 'raft.matched', label: { en: 'Logs equal at', zh: '日志一致时刻' } },
+      { name: 'committed', number: 'commitIndex' },
+    ],
+    expect: ['refusals > before', 'repairedMs > before', 'committed = 77'],
+  },
   topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 20 * MILLISECOND, jitter: 0 }) },
   processes: logs.map(serverWith),
   parameters: [...raftParameters('conflictBackup')],

@@ -1,6 +1,6 @@
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens, violates } from '../../shared/scenarios/builder.ts';
+import { happens, noted, violates } from '../../shared/scenarios/builder.ts';
 import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { campaignAt, proposals } from '../public.ts';
 import { raftScenario } from './build.ts';
@@ -41,17 +41,38 @@ export const figure8 = raftScenario({
     en: {
       title: 'Raft: on a majority, but not committed (figure 8)',
       watch:
-        'Figure 8 of the Raft paper: by 1.2 s S1, leader again, has its old entry on three of five servers. It is still not committed: S5 overwrites it later.',
-      try: 'Look at S2’s log at 1.2 s, then at 1.9 s. Then turn the Figure 8 rule off, and see a committed entry lost. Its rival, x ← 3, counts as failed until it overwrites that entry, and then as late.',
+        'Figure 8 of the Raft paper: by 1.2 s S1, leader again, has its old entry x ← 2 on three of five servers. Watch the log of S2.',
+      try: 'An entry from an old term is on three of five servers. Is it safe to commit it?',
     },
     zh: {
       title: 'Raft：多数派已有，却还没提交（图 8）',
-      watch:
-        'Raft 论文的图 8：到 1.2 s，重新当选的 S1 已把旧条目复制到五台中的三台，但它仍未提交：之后 S5 会将它覆盖。',
-      try: '查看 S2 在 1.2 s 和 1.9 s 的日志。然后关掉图 8 的规则，看一条已提交的条目怎样丢失。与它争同一位置的 x ← 3 先算作失败，覆盖它之后改算延误。',
+      watch: 'Raft 论文的图 8：到 1.2 s，重新当选的 S1 已把旧条目 x ← 2 复制到五台中的三台。注意看 S2 的日志。',
+      try: '旧任期的条目已复制到五台中的三台。这时提交它安全吗？',
     },
   },
-  suggestion: { bugs: ['commit-old-terms'], expect: [violates('raft.leader-completeness')] },
+  suggestion: {
+    label: { en: 'Commit old entries by majority', zh: '旧条目过半即提交' },
+    bugs: ['commit-old-terms'],
+    answer: {
+      en: 'No. S1 commits x ← 2, but S5 is still elected and overwrites it: a committed entry is lost.',
+      zh: '不安全。S1 提交了 x ← 2，S5 却仍能当选并把它覆盖：已提交的条目丢了。',
+    },
+    figures: [
+      {
+        name: 'applied',
+        count: 'raft.apply',
+        slots: { command: 'x ← 2' },
+        label: { en: 'Servers applying x←2', zh: '执行 x←2 的服务器' },
+      },
+      { name: 'overwritten', count: 'raft.truncate', label: { en: 'Logs overwritten', zh: '被覆盖的日志' } },
+    ],
+    expect: [
+      violates('raft.leader-completeness'),
+      noted('raft.commit', { node: 'S1', index: 2 }),
+      'overwritten >= 1',
+      'outcome = S5',
+    ],
+  },
   topology: { nodes: nodesOf(servers), links },
   processes: logs.map(serverWith),
   workload: [

@@ -14,12 +14,12 @@ export const leaderCrash = raftScenario({
       title: 'Raft: the leader crashes',
       watch:
         'S1 crashes at 2.02 s while it is replicating entries. The others miss its heartbeats and elect a new leader. S1 comes back as a follower.',
-      try: 'Crash S1 at 2.005 s instead, with x ← 7 on the wire and on no follower yet. Does that entry survive?',
+      try: 'S1 crashes while x ← 7 is still on its way to the followers. Does that entry survive?',
     },
     zh: {
       title: 'Raft：领导者崩溃',
       watch: 'S1 在 2.02 s 崩溃，当时还有条目正在复制。其他服务器收不到心跳，选出了新的领导者；S1 重启后成为跟随者。',
-      try: '改让 S1 在 2.005 s 崩溃：这时 x ← 7 还在路上，没有一个跟随者收到。这个条目能保留下来吗？',
+      try: 'x ← 7 还在发往跟随者的路上，S1 就崩溃了。这个条目能保住吗？',
     },
   },
   suggestion: {
@@ -27,7 +27,25 @@ export const leaderCrash = raftScenario({
     at: 2005 * MILLISECOND,
     without: ['crash-1'],
     do: [{ kind: 'crash', node: 'S1' }],
-    expect: ['entriesCommitted < before'],
+    answer: {
+      en: 'Yes. It still reaches the followers, and the new leader {outcome} commits it. Only x ← 8, sent to the crashed S1, is lost.',
+      zh: '能。它照样送到了跟随者，由新领导者 {outcome} 提交。丢的只有发给已崩溃的 S1 的 x ← 8。',
+    },
+    figures: [
+      {
+        name: 'seventh',
+        count: 'raft.apply',
+        slots: { command: 'x ← 7' },
+        label: { en: 'Servers applying x←7', zh: '执行 x←7 的服务器' },
+      },
+      {
+        name: 'eighth',
+        count: 'raft.apply',
+        slots: { command: 'x ← 8' },
+        label: { en: 'Servers applying x←8', zh: '执行 x←8 的服务器' },
+      },
+    ],
+    expect: ['seventh = 5', 'eighth = 0', 'failed = 1', 'leaderElections = 2'],
   },
   topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 15 * MILLISECOND, jitter: 5 * MILLISECOND }) },
   processes: [raftOn(servers)],

@@ -1,6 +1,5 @@
 import type { WorkloadRequest } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { violates } from '../../shared/scenarios/builder.ts';
 import { clientMesh, clientsOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { clientParameters, kvOn, raftOn } from '../public.ts';
 import { raftParameters, raftScenario, timingParameters } from './build.ts';
@@ -41,16 +40,32 @@ export const leaseChaos = raftScenario({
     en: {
       title: 'Raft leases: the leader keeps changing',
       watch:
-        'Until 4.5 s the leader changes every half second. Each answers reads locally while its lease lasts, and no read may be stale.',
-      try: 'Turn off the rule that a server which has just heard from a leader does not vote. Then let “Find a bug…” look for a deposed leader that still answers reads.',
+        'Until 4.5 s the leader changes every half second, and no read may return an old value. “Find a bug…” (⋯) tests that under random faults.',
+      try: 'With a lease, the leader answers reads alone. How much does that save?',
     },
     zh: {
       title: 'Raft 租约：领导者不断更换',
-      watch: '4.5 s 之前，每半秒换一次领导者。租约期内，领导者在本地直接答复读请求，但任何一次读取都不能返回旧值。',
-      try: '关掉“刚收到过领导者消息的服务器不投票”这条规则，再用“找出错误…”查找已被取代却仍在答复读请求的领导者。',
+      watch: '4.5 s 之前，每半秒换一次领导者，但任何一次读取都不能返回旧值。“找出错误…”（⋯）会用随机故障来检验这一点。',
+      try: '有了租约，领导者可以独自答复读请求。这能省下多少？',
     },
   },
-  suggestion: { bugs: ['promise-ends-with-term'], open: 'hunt', expect: [violates('raft.lease-holds')] },
+  suggestion: {
+    label: { en: 'Read without a lease', zh: '不用租约读取' },
+    set: { reads: 'read-index' },
+    answer: {
+      en: 'A round trip. Without a lease the leader first asks a majority, so a typical request takes {delayP50Ms} instead of {before.delayP50Ms}.',
+      zh: '一次往返。没有租约，领导者要先询问多数派，请求的典型时延从 {before.delayP50Ms} 变成 {delayP50Ms}。',
+    },
+    figures: [
+      { name: 'delayP50Ms', label: { en: 'Median delay', zh: '时延中位数' } },
+      { name: 'leaseReads', count: 'raft.read-lease', label: { en: 'Reads from lease', zh: '凭租约的读取' } },
+    ],
+    expect: [
+      'delayP50Ms > 1.3 * before',
+      'leaseReads = 0',
+      { kind: 'check', invariant: 'linearizability', violated: false },
+    ],
+  },
   topology: {
     nodes: nodesOf([...servers, ...clients]),
     links: clientMesh(servers, clients, { latency: MILLISECOND, jitter: MILLISECOND }),

@@ -42,17 +42,40 @@ export const lease = raftScenario({
     en: {
       title: 'Raft leases: reads with a slow clock',
       watch:
-        'S1 answers reads from its lease, but its clock runs at 30% speed. Cut off at 1 s, it must stop answering before S2 or S3 becomes leader.',
-      try: 'See that C1 gets no stale answer at 1.8 s. Then turn the rule about clock drift off, and C1 reads an old value.',
+        'While its lease lasts, S1 answers reads without asking the others. Its clock runs at 30% speed. At 1 s it is cut off together with C1.',
+      try: 'S1 is cut off, and its clock is slow. What if its lease makes no allowance for that?',
     },
     zh: {
       title: 'Raft 租约：时钟偏慢时的读取',
-      watch:
-        'S1 在租约期内直接答复读请求，但它的时钟只有正常速度的 30%。1 s 时它被隔离，必须在 S2 或 S3 当选之前停止答复。',
-      try: '确认 C1 在 1.8 s 没有读到旧值。再关掉时钟漂移的规则，C1 就会读到旧值。',
+      watch: '租约期内，S1 不问其他服务器就直接答复读请求。它的时钟只有正常速度的 30%。1 s 时它连同 C1 被隔离。',
+      try: 'S1 被隔离，时钟又偏慢。如果租约不为此留出余量呢？',
     },
   },
-  suggestion: { bugs: ['lease-ignores-drift'], expect: [violates('linearizability')] },
+  suggestion: {
+    label: { en: 'Ignore clock drift', zh: '忽略时钟漂移' },
+    bugs: ['lease-ignores-drift'],
+    answer: {
+      en: 'C1 reads an old value. S1 believes that its lease still runs, and answers x = 1 after the new leader has written 2.',
+      zh: 'C1 会读到旧值。S1 以为租约还没到期，在新领导者写入 2 之后仍答复 x = 1。',
+    },
+    figures: [
+      {
+        name: 'leaseReads',
+        count: 'raft.read-lease',
+        node: 'S1',
+        label: { en: 'Reads from lease', zh: '凭租约的读取' },
+      },
+      {
+        name: 'read',
+        last: 'client.ok',
+        node: 'C1',
+        slots: { op: 'get' },
+        slot: 'value',
+        label: { en: 'Value C1 reads', zh: 'C1 读到的值' },
+      },
+    ],
+    expect: [violates('linearizability'), violates('raft.lease-holds'), 'leaseReads >= 1', 'read = 1'],
+  },
   topology: {
     nodes: nodesOf(all).map((node) => (node.id === 'S1' ? { ...node, clock: { offset: 0, drift: SLOW } } : node)),
     links,

@@ -28,20 +28,31 @@ export const membership = raftScenario({
       title: 'Raft: adding and removing servers',
       watch:
         'Three servers at first. S4 joins at 2 s and S5 at 3 s, each after its log has caught up. At 4 s the leader S1 is asked to remove itself.',
-      try: 'Watch the majority grow from 2 to 3 as the new configuration enters the log. When does S1 step down, and why not earlier?',
+      try: 'S2 and S3 crash just before S4 and S5 join. Can the newcomers make up a majority?',
     },
     zh: {
       title: 'Raft：增删成员',
       watch:
         '起初有三台服务器。S4 在 2 s、S5 在 3 s 请求加入，日志追上之后才成为成员。4 s 时，领导者 S1 被要求移除自己。',
-      try: '观察新配置写入日志时，多数派怎样从 2 台变成 3 台。S1 什么时候退位？为什么不能更早？',
+      try: 'S4 和 S5 正要加入，S2 和 S3 崩溃了。新成员能补足多数派吗？',
     },
   },
   suggestion: {
-    label: { en: 'Follow S1 from 4 s', zh: '从 4 s 起跟踪 S1' },
-    at: 4 * SECOND,
-    select: 'S1',
-    expect: [noted('raft.removed', { node: 'S1' })],
+    label: { en: 'Crash S2 and S3', zh: '让 S2 和 S3 崩溃' },
+    at: 1.98 * SECOND,
+    do: [
+      { kind: 'crash', node: 'S2' },
+      { kind: 'crash', node: 'S3' },
+    ],
+    answer: {
+      en: 'No. Servers join one at a time, and S1 and S4 are only two of four. Nothing is committed, so S5 never joins.',
+      zh: '不能。成员只能逐个加入，而 S1 和 S4 只占四台中的两台。什么都提交不了，S5 也就无法加入。',
+    },
+    figures: [
+      { name: 'commits', count: 'raft.commit', label: { en: 'Commits', zh: '提交次数' } },
+      { name: 'changes', count: 'raft.configuration', label: { en: 'Member changes begun', zh: '发起的成员变更' } },
+    ],
+    expect: ['commits = 0', 'changes = 1', noted('raft.configuration', { servers: 4 })],
   },
   topology,
   processes: started(['S1', 'S2', 'S3']),
@@ -64,21 +75,28 @@ export const joint = raftScenario({
     en: {
       title: 'Raft joint consensus: two majorities at once',
       watch:
-        'At 2 s S1 is asked to replace the members S1, S2, S3 by S3, S4, S5. While C_old,new is in force, every decision needs a majority of both sets.',
-      try: 'Cut S4 and S5 off during the change: the old majority alone can no longer decide anything.',
+        'At 2 s S1 is asked to replace the members S1, S2, S3 by S3, S4, S5. In between, the joint configuration C_old,new is in force.',
+      try: 'S4 and S5 are cut off during the change. Can the three old members go on alone?',
     },
     zh: {
       title: 'Raft 联合共识：同时需要两个多数派',
-      watch:
-        '2 s 时，S1 被要求把成员从 S1、S2、S3 一次变更为 S3、S4、S5。C_old,new 生效期间，每个决定都需要新旧两组各自的多数派同意。',
-      try: '在变更过程中隔离 S4 和 S5：仅凭旧的多数派，无法再作出任何决定。',
+      watch: '2 s 时，S1 被要求把成员从 S1、S2、S3 一次变更为 S3、S4、S5。过渡期间生效的是联合配置 C_old,new。',
+      try: '变更途中 S4 和 S5 被隔开。三个旧成员能自己继续吗？',
     },
   },
   suggestion: {
     label: { en: 'Cut S4 and S5 off', zh: '隔开 S4 和 S5' },
     at: { note: 'raft.joint' },
     do: [{ kind: 'partition', cuts: ['S1-S4', 'S2-S4', 'S3-S4', 'S1-S5', 'S2-S5', 'S3-S5'].map((link) => ({ link })) }],
-    expect: [noted('raft.commit', {}, { to: 0 })],
+    answer: {
+      en: 'No. They also need a majority of the new members, and reach only S3 of those. Nothing is committed, and nobody is elected.',
+      zh: '不能。它们还需要新成员中的多数，而新成员里只剩 S3。既提交不了，也选不出领导者。',
+    },
+    figures: [
+      { name: 'commits', count: 'raft.commit', label: { en: 'Commits', zh: '提交次数' } },
+      { name: 'outcome', label: { en: 'Leader', zh: '领导者' } },
+    ],
+    expect: ['commits = 0', 'outcome = none', noted('raft.leader', {}, { to: 0 })],
   },
   topology,
   processes: started(['S1', 'S2', 'S3'], { membership: 'joint', preVote: true, checkQuorum: true }),
@@ -100,18 +118,26 @@ export const transfer = raftScenario({
       title: 'Raft: transferring leadership',
       watch:
         'At 2 s S1 is asked to hand leadership to S3. It makes sure that S3’s log is up to date, then tells S3 to start an election at once.',
-      try: 'Compare with a crash: crash S1 just before 2 s, and measure how long there is no leader.',
+      try: 'What if S1 crashes instead of handing over? How much later is there a new leader?',
     },
     zh: {
       title: 'Raft：转移领导权',
       watch: '2 s 时 S1 被要求把领导权移交给 S3：它先确保 S3 的日志已经追上，再通知 S3 立即发起选举。',
-      try: '和崩溃比一比：让 S1 在快到 2 s 时崩溃，量一量有多久没有领导者。',
+      try: '如果 S1 没有移交就崩溃了，新领导者要晚多久才出现？',
     },
   },
   suggestion: {
     at: 1990 * MILLISECOND,
     do: [{ kind: 'crash', node: 'S1' }],
-    expect: [noted('raft.transfer', {}, { to: 0 }), 'leaderElections = 2'],
+    answer: {
+      en: '{increase.electedMs} later. Nobody is told to start an election, so the followers first wait for a timeout.',
+      zh: '晚 {increase.electedMs}。没有谁收到立即选举的通知，跟随者只能先等到超时。',
+    },
+    figures: [
+      { name: 'electedMs', first: 'raft.leader', label: { en: 'New leader after', zh: '新领导者用时' } },
+      { name: 'outcome', label: { en: 'Leader', zh: '领导者' } },
+    ],
+    expect: [noted('raft.transfer', {}, { to: 0 }), 'electedMs > 2 * before'],
   },
   topology,
   processes: started(servers),
@@ -141,18 +167,33 @@ export const bug2015 = raftScenario({
   text: {
     en: {
       title: 'Raft: the membership bug of 2015',
-      watch:
-        'S1 adds S5 while the two are cut off from the rest. The new leader S2 is asked to remove S1. By a rule from 2015, it must first commit an entry of its own term.',
-      try: 'See S2 refuse at 1.6 s. Then turn that rule off: two disjoint majorities then decide independently.',
+      watch: 'S1 adds S5 while the two are cut off from the rest. At 1.6 s the new leader S2 is asked to remove S1.',
+      try: 'May a new leader change the members before it has committed an entry of its own?',
     },
     zh: {
       title: 'Raft：2015 年的成员变更缺陷',
-      watch:
-        'S1 和 S5 被隔离时，S1 把 S5 加入集群；其他服务器选出的 S2 又被要求移除 S1。按 2015 年补充的规则，S2 必须先提交一条本任期的条目。',
-      try: '观察 S2 在 1.6 s 拒绝请求。再关掉这条规则：两个没有交集的多数派会各自作出决定。',
+      watch: 'S1 和 S5 被隔离时，S1 把 S5 加入集群。1.6 s 时，其他服务器选出的 S2 又被要求移除 S1。',
+      try: '新领导者还没提交过自己的条目，可以变更成员吗？',
     },
   },
-  suggestion: { bugs: ['change-before-own-commit'], expect: [violates('raft.leader-completeness')] },
+  suggestion: {
+    label: { en: 'Allow the change at once', zh: '允许立即变更' },
+    bugs: ['change-before-own-commit'],
+    answer: {
+      en: 'No. S1 and S2 then each commit with a majority of different members, and S1 overwrites what S2 has committed.',
+      zh: '不可以。那样 S1 和 S2 会各凭一套成员的多数派提交，S2 已提交的条目被 S1 覆盖。',
+    },
+    figures: [
+      { name: 'changes', count: 'raft.configuration', label: { en: 'Member changes begun', zh: '发起的成员变更' } },
+      { name: 'commits', count: 'raft.commit', node: 'S2', label: { en: 'Commits by S2', zh: 'S2 的提交' } },
+      { name: 'undone', count: 'raft.configuration-back', label: { en: 'Servers undoing it', zh: '撤销变更的服务器' } },
+    ],
+    expect: [
+      violates('raft.leader-completeness'),
+      'commits >= 1',
+      noted('raft.truncate', { node: 'S2', leader: 'S1' }),
+    ],
+  },
   topology: { nodes: nodesOf(servers), links: story },
   processes: [
     {

@@ -1,4 +1,4 @@
-import { happens, violates } from '../../shared/scenarios/builder.ts';
+import { happens, noted, violates } from '../../shared/scenarios/builder.ts';
 import { clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import type { Operation } from '../kv/state.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -28,16 +28,37 @@ export const retry = raftScenario({
     en: {
       title: 'Raft sessions: a retried request applies once',
       watch:
-        'C1 changes x from 1 to 2, but the answer is lost at 1.52 s. C1 retries, and the store recognises the request by its session.',
-      try: 'Turn “client sessions” off: the retry finds 2, so C1 is told that its change failed, yet C2 reads the changed value.',
+        'C1 asks to set x to 2 if it is 1. The answer is lost at 1.52 s. C1 retries, and the store recognises the request by its session.',
+      try: 'C1 sends its request a second time. What if the store cannot recognise it?',
     },
     zh: {
       title: 'Raft 会话：重试的请求只执行一次',
-      watch: 'C1 把 x 从 1 改为 2，但答复在 1.52 s 丢失。C1 重试，存储根据会话识别出这是同一个请求。',
-      try: '关掉“客户端会话”：重试时 x 已经是 2，C1 被告知修改失败，而 C2 读到的却是修改后的值。',
+      watch: 'C1 请求：若 x 是 1 就改为 2。答复在 1.52 s 丢失。C1 重试，存储根据会话识别出这是同一个请求。',
+      try: 'C1 把请求又发了一遍。如果存储认不出这是同一个请求呢？',
     },
   },
-  suggestion: { set: { sessions: false }, expect: [violates('linearizability')] },
+  suggestion: {
+    label: { en: 'Turn client sessions off', zh: '关闭客户端会话' },
+    set: { sessions: false },
+    answer: {
+      en: 'It runs the request again, and finds 2 instead of 1. C1 is told that its change failed, although it succeeded.',
+      zh: '它会再执行一遍，发现 x 已是 2 而不是 1。修改明明成功了，C1 却被告知失败。',
+    },
+    figures: [
+      {
+        name: 'recognised',
+        count: 'kv.duplicate',
+        node: 'S1',
+        label: { en: 'Retries recognised', zh: '识别出的重试' },
+      },
+      { name: 'operationsFailed', label: { en: 'Reported as failed', zh: '被告知失败' } },
+    ],
+    expect: [
+      violates('linearizability'),
+      noted('kv.cas-refused', { client: 'C1', was: '2' }),
+      noted('client.fail', { client: 'C1', op: 'cas' }),
+    ],
+  },
   topology: { nodes: nodesOf([...servers, ...clients]), links: meshOf([...servers, ...clients]) },
   processes: [raftOn(servers, { stateMachine: 'kv' }), kvOn(servers, clients, work)],
   parameters: [

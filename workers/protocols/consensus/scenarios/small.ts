@@ -14,16 +14,47 @@ export const small = raftScenario({
       title: 'Raft: model checking three servers',
       watch:
         'Three servers elect a leader. “Try every order” (⋯) checks how their messages and timeouts can interleave, with one crash at any moment, up to a limit.',
-      try: 'Turn off the rule that a vote is stored before it is answered, and try every order: eight steps lead to two leaders in one term.',
+      try: 'S1 votes for S2, restarts and forgets it. Then S3 asks too. Can one term have two leaders?',
     },
     zh: {
       title: 'Raft：对三个节点做模型检测',
       watch:
         '三台服务器选举领导者。“穷举所有顺序”（⋯）会在搜索上限之内尝试消息和超时的各种顺序，其间任何时刻都可能有一次崩溃。',
-      try: '关掉“先保存投票再答复”这条规则，然后穷举所有顺序：只需八步，同一任期就会出现两个领导者。',
+      try: 'S1 投票给 S2，重启后忘了这回事，这时 S3 也来拉票。同一任期会出现两个领导者吗？',
     },
   },
-  suggestion: { bugs: ['vote-not-persisted'], open: 'explore', expect: [violates('raft.election-safety')] },
+  suggestion: {
+    label: { en: 'Let S1 forget its vote', zh: '让 S1 忘掉投票' },
+    bugs: ['vote-not-persisted'],
+    at: { note: 'raft.vote', slots: { node: 'S1' }, after: 0.1 * MILLISECOND },
+    // The cut keeps S3 from hearing of S2, so that it stands in the same term.
+    do: [
+      { kind: 'cut', link: 'S2-S3', position: 0.99 },
+      { kind: 'crash', node: 'S1' },
+      { kind: 'restart', node: 'S1' },
+      { kind: 'request', node: 'S3', process: 'raft', request: { kind: 'campaign' } },
+    ],
+    answer: {
+      en: 'Yes. S1 votes for S2, and after its restart for S3 as well. Each has two of three votes, and both lead term 1.',
+      zh: '会。S1 先投给 S2，重启后又投给 S3。两者各得三票中的两票，都成了任期 1 的领导者。',
+    },
+    figures: [
+      {
+        name: 'leaders',
+        count: 'raft.leader',
+        slots: { term: 1 },
+        label: { en: 'Term 1 leaders', zh: '任期 1 的领导者' },
+      },
+      {
+        name: 'votes',
+        count: 'raft.vote',
+        node: 'S1',
+        slots: { term: 1 },
+        label: { en: 'Votes by S1', zh: 'S1 投出的票' },
+      },
+    ],
+    expect: [violates('raft.election-safety'), 'leaders = 2', 'votes = 2'],
+  },
   topology: { nodes: nodesOf(servers), links: meshOf(servers) },
   processes: [raftOn(servers)],
   allows: { crashes: 1 },

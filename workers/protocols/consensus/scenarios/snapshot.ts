@@ -37,20 +37,33 @@ export const snapshot = raftScenario({
       title: 'Raft: a follower catches up by snapshot',
       watch:
         'S3 is down from 0.5 to 4 s. By then the next entries it needs are in a snapshot (the teal range of a log), which the leader sends in chunks over a slow link.',
-      try: 'In the inspector of S1, watch the next index of S3 fall below the start of the log. Then cut S3 off during the transfer, and restore its links.',
+      try: 'S3 has missed most of the log. Would it catch up sooner without a snapshot?',
     },
     zh: {
       title: 'Raft：跟随者靠快照追上进度',
       watch:
         'S3 从 0.5 s 到 4 s 停机。它接下来需要的条目此时已压缩成快照（日志中青色的一段），领导者只能通过一条慢速链路分块发送快照。',
-      try: '在 S1 的详情里观察 S3 的“下一条”（nextIndex）落到日志起点之前。再在传输过程中隔离 S3，然后恢复它的链路。',
+      try: 'S3 错过了大半日志。不用快照，它会追得更快吗？',
     },
   },
   suggestion: {
-    label: { en: 'Cut S3 off', zh: '隔开 S3' },
-    at: 4200 * MILLISECOND,
-    do: [{ kind: 'partition', cuts: ['S1-S3', 'S2-S3'].map((link) => ({ link })) }],
-    expect: [noted('raft.snapshot-installed', {}, { to: 0 })],
+    label: { en: 'Take no snapshots', zh: '不做快照' },
+    set: { snapshotThreshold: 100_000 },
+    answer: {
+      en: 'No, {increase.caughtUpMs} later. It must fetch and apply every entry that it missed, where a snapshot brings only their result.',
+      zh: '不会，反而晚 {increase.caughtUpMs}。错过的条目它得逐条接收、逐条执行，而快照只需传来最终结果。',
+    },
+    figures: [
+      { name: 'caughtUpMs', last: 'raft.apply', node: 'S3', label: { en: 'Caught up at', zh: '追上的时刻' } },
+      { name: 'applied', count: 'raft.apply', node: 'S3', label: { en: 'Entries S3 applies', zh: 'S3 执行的条目' } },
+      { name: 'lastApplied', number: 'lastApplied', node: 'S3' },
+    ],
+    expect: [
+      'caughtUpMs > before',
+      'applied > before',
+      'lastApplied = before',
+      noted('raft.snapshot-installed', {}, { to: 0 }),
+    ],
   },
   topology: { nodes: nodesOf([...servers, ...clients]), links: thin },
   processes: [

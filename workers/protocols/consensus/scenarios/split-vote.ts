@@ -17,17 +17,29 @@ export const splitVote = raftScenario({
     en: {
       title: 'Raft: a split vote',
       watch:
-        'The election timeouts differ by at most 15 ms, but a message takes 20 ms: several servers become candidates, and for five terms none gets three votes.',
-      try: 'Play until a term ends without a leader. Then set the longest election timeout to 300 ms and compare.',
+        'The election timeouts differ by at most 15 ms, but a message takes 20 ms: several servers become candidates at once, and none gets three votes.',
+      try: 'The servers keep splitting the vote. Do more random timeouts help?',
     },
     zh: {
       title: 'Raft：选票被瓜分',
-      watch:
-        '各服务器的选举超时最多相差 15 ms，而一条消息要走 20 ms：几台服务器同时成为候选者，连续五个任期都没有一台得到三票。',
-      try: '继续播放，直到出现一个没有选出领导者的任期。再把“最长选举超时”改为 300 ms，比较结果。',
+      watch: '各服务器的选举超时最多相差 15 ms，而一条消息要走 20 ms：几台服务器同时成为候选者，谁也得不到三票。',
+      try: '选票总是被瓜分。让超时更随机一些，有用吗？',
     },
   },
-  suggestion: { set: { electionTimeoutMax: 300 * MILLISECOND }, expect: ['electionTimeMeanMs < 0.5 * before'] },
+  suggestion: {
+    label: { en: 'Spread timeouts over 150–300 ms', zh: '把超时分散到 150–300 ms' },
+    set: { electionTimeoutMax: 300 * MILLISECOND },
+    answer: {
+      en: 'Yes. One server now asks well before most others, and is elected at {electedMs} instead of {before.electedMs}.',
+      zh: '有用。这下有一台服务器抢在多数服务器之前拉票，{electedMs} 时就当选了，原来要到 {before.electedMs}。',
+    },
+    figures: [
+      { name: 'electedMs', first: 'raft.leader', label: { en: 'First leader at', zh: '首次当选时刻' } },
+      { name: 'terms', first: 'raft.leader', slot: 'term', label: { en: 'Terms needed', zh: '所用任期' } },
+      { name: 'candidacies', count: 'raft.election', label: { en: 'Candidacies', zh: '参选次数' } },
+    ],
+    expect: ['electedMs < 0.5 * before', 'terms = 1', 'before.terms > 1', 'candidacies <= 2'],
+  },
   topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 20 * MILLISECOND, jitter: 2 * MILLISECOND }) },
   processes: [raftOn(servers, timing)],
   parameters: timingParameters,

@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { campaignAt, proposals, raftOn } from '../public.ts';
 import { raftParameters, raftScenario, timingParameters } from './build.ts';
@@ -16,21 +17,29 @@ export const wrongSide = raftScenario({
   text: {
     en: {
       title: 'Raft: a leader on the wrong side of a partition',
-      watch:
-        'S1 leads and a client writes to it. From 6 s on, other clients write to S3, S4 and S5. If cut off with a minority, S1 still leads but commits nothing.',
-      try: 'Separate S1 and S2 from the rest. See who is elected on the other side, then press “Restore” at the cut.',
+      watch: 'S1 leads, and a client writes to it. From 6 s on, other clients write to S3, S4 and S5.',
+      try: 'The leader S1 is cut off with S2. Which side can still commit?',
     },
     zh: {
       title: 'Raft：领导者被分到少数派一边',
-      watch:
-        'S1 是领导者，有客户端向它写入；6 s 起，其他客户端向 S3、S4 和 S5 写入。若与少数派一起被隔离，S1 仍是领导者，但无法提交任何条目。',
-      try: '把 S1、S2 与其余服务器隔开。看另一边选出了谁，再在切口处点“恢复”。',
+      watch: 'S1 是领导者，有客户端向它写入；6 s 起，其他客户端向 S3、S4 和 S5 写入。',
+      try: '领导者 S1 和 S2 一起被隔开。哪一边还能提交？',
     },
   },
   suggestion: {
     label: { en: 'Cut S1 and S2 off', zh: '隔开 S1 和 S2' },
+    at: 2.4 * SECOND,
     do: [{ kind: 'partition', cuts: ['S1-S3', 'S1-S4', 'S1-S5', 'S2-S3', 'S2-S4', 'S2-S5'].map((link) => ({ link })) }],
-    expect: [{ kind: 'roles', role: 'leader', from: 2 }],
+    answer: {
+      en: 'The side with three servers: it elects {elected}. S1 still calls itself leader, but has no majority and commits nothing.',
+      zh: '有三台服务器的那一边，它们选出了 {elected}。S1 仍自认为是领导者，但凑不够多数派，什么也提交不了。',
+    },
+    figures: [
+      { name: 'leaders', role: 'leader', label: { en: 'Leaders', zh: '领导者数' } },
+      { name: 'oldCommits', count: 'raft.commit', node: 'S1', label: { en: 'Commits by S1', zh: 'S1 的提交' } },
+      { name: 'elected', last: 'raft.leader', slot: 'node' },
+    ],
+    expect: ['leaders = 2', { kind: 'role', node: 'S1', role: 'leader' }, 'oldCommits = 0', noted('raft.commit')],
   },
   topology: {
     nodes: nodesOf(servers),

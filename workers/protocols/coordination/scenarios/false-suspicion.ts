@@ -11,20 +11,45 @@ export const falseSuspicion = gossipScenario({
     en: {
       title: 'Gossip: a false suspicion is refuted',
       watch:
-        'From 2 s to 12 s m4 can send but receives nothing, so it suspects healthy members, which refute it, and is itself declared dead. With Lifeguard (A), m4 notices that the fault may be its own and probes less often.',
-      try: 'Set the length of a suspicion to 0: one failed probe now declares a member dead.',
+        'From 2 s to 12 s m4 can send but receives nothing. It suspects healthy members, which refute it, and is itself declared dead. One run uses Lifeguard.',
+      try: 'm4 hears nothing, and blames healthy members. Does Lifeguard reduce these false suspicions?',
     },
     zh: {
       title: 'Gossip：误判被本人驳回',
       watch:
-        '2 s 到 12 s 之间，m4 能发不能收，于是怀疑健康的成员，对方随即反驳，它自己却被判定失效。启用 Lifeguard（A）后，m4 会意识到问题可能在自己，并放慢探测。',
-      try: '把怀疑的时长设为 0：一次探测失败，成员就被判定失效。',
+        '2 s 到 12 s 之间，m4 能发不能收，于是怀疑健康的成员，对方随即反驳，它自己却被判定失效。其中一边启用了 Lifeguard。',
+      try: 'm4 收不到消息，却怀疑健康的成员。Lifeguard 能减少这种误判吗？',
     },
   },
   suggestion: {
-    label: { en: 'Skip the suspicion', zh: '跳过怀疑阶段' },
-    set: { suspicionMult: 0 },
-    expect: ['declaredDead > before'],
+    compares: true,
+    answer: {
+      en: 'Yes. With Lifeguard, m4 notices that the fault may be its own and probes less often. It raises {before.suspicions} suspicions instead of {suspicions}.',
+      zh: '能。启用 Lifeguard 后，m4 意识到问题可能在自己，于是放慢探测：它发起的怀疑从 {suspicions} 次减到 {before.suspicions} 次。',
+    },
+    figures: [
+      {
+        name: 'suspicions',
+        count: 'gossip.suspect',
+        node: 'm4',
+        slots: { form: 'own' },
+        label: { en: 'Suspicions by m4', zh: 'm4 发起的怀疑' },
+      },
+      {
+        name: 'failedProbes',
+        count: 'gossip.unanswered',
+        node: 'm4',
+        label: { en: 'm4’s failed probes', zh: 'm4 失败的探测' },
+      },
+      {
+        name: 'dead',
+        count: 'gossip.dead',
+        node: 'm4',
+        slots: { form: 'own' },
+        label: { en: 'm4 declares dead', zh: 'm4 判定失效' },
+      },
+    ],
+    expect: ['suspicions > before', 'failedProbes > before', 'before.suspicions > 1'],
   },
   members: MEMBERS,
   parameters: [

@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { gossipScenario } from './gossip-build.ts';
 
 /** Members in a hurry: soon after the last fault everybody must know again who is there. */
@@ -10,13 +9,13 @@ export const gossipChaos = gossipScenario({
       title: 'Gossip: try to break the membership',
       watch:
         'Each of six members sends five probes a second. Crash them, cut them off and bring them back: 35 s after the last repair all must agree on who is alive.',
-      try: 'Split the cluster in two, wait until each side has declared the other dead, and then restore the links.',
+      try: 'The cluster is cut in half. Can the members tell that from three crashes?',
     },
     zh: {
       title: 'Gossip：试着打乱成员视图',
       watch:
         '六个成员各自每秒探测五次。可以让它们崩溃或断网，再恢复：最后一次恢复的 35 s 后，所有成员对谁存活的判断必须一致。',
-      try: '画一条线把集群切成两半，等两边都判定对方失效，再恢复链路。',
+      try: '集群被切成两半。成员分得清这是分区还是三个成员崩溃了吗？',
     },
   },
   suggestion: {
@@ -30,7 +29,16 @@ export const gossipChaos = gossipScenario({
         })),
       },
     ],
-    expect: [noted('gossip.dead', {}, { from: 18 })],
+    answer: {
+      en: 'No. Probes go unanswered either way. After {deadMs}, each half has declared the other dead, although all six are running.',
+      zh: '分不清。两种情况下探测都没有回音。{deadMs} 后，两边都判定对方失效，其实六个成员都在运行。',
+    },
+    figures: [
+      { name: 'dead', count: 'gossip.dead', label: { en: 'Declarations of death', zh: '判定失效的次数' } },
+      { name: 'unanswered', count: 'gossip.unanswered', label: { en: 'Unanswered probes', zh: '无回音的探测' } },
+      { name: 'deadMs', last: 'gossip.dead' },
+    ],
+    expect: ['dead = 18', 'before.dead = 0'],
   },
   members: 6,
   config: {

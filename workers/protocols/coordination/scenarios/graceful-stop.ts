@@ -10,17 +10,33 @@ export const zookeeperStop = zookeeperScenario({
     en: {
       title: 'ZooKeeper closeSession: a stop frees the lock at once',
       watch:
-        'At 5 s the holder A is stopped. It closes its session, and B has the lock within milliseconds. At 8 s B is killed: its session stays open, so C waits for the session timeout.',
-      try: 'Raise the session timeout to 30 s. The stop is as quick as before, and the crash blocks the lock for 28 s instead of 8 s.',
+        'A, B and C queue for a lock. At 5 s the holder A is stopped in good order. At 8 s the next holder, B, is killed.',
+      try: 'A is stopped, and B is killed. Which handover does a longer session timeout delay?',
     },
     zh: {
       title: 'ZooKeeper closeSession：正常停止，锁立即释放',
-      watch:
-        '5 s 时，持锁的 A 正常停止并关闭会话，B 几毫秒后就拿到锁。8 s 时，B 被强行终止，会话没有关闭，C 只能等它超时。',
-      try: '把会话超时调到 30 s。正常停止照样快，崩溃后锁被占住的时间却从 8 s 变成 28 s。',
+      watch: 'A、B、C 排队等一把锁。5 s 时，持锁的 A 正常停止；8 s 时，接手的 B 被强行终止。',
+      try: 'A 正常停止，B 被强行终止。调长会话超时，会拖慢哪一次交接？',
     },
   },
-  suggestion: { set: { sessionTimeout: 30 * SECOND }, expect: [noted('zookeeper.expired', { timeout: 30 })] },
+  suggestion: {
+    label: { en: 'Raise the timeout to 30 s', zh: '把超时调到 30 s' },
+    set: { sessionTimeout: 30 * SECOND },
+    answer: {
+      en: 'Only the one after the kill, by {increase.afterKillMs}. A closes its session itself, but B’s session has to expire.',
+      zh: '只拖慢强行终止后的那次，晚了 {increase.afterKillMs}。A 会自己关闭会话，B 的会话却只能等着过期。',
+    },
+    figures: [
+      { name: 'afterStopMs', first: 'zookeeper.lock', node: 'B', label: { en: 'B locks at', zh: 'B 得锁时刻' } },
+      { name: 'afterKillMs', first: 'zookeeper.lock', node: 'C', label: { en: 'C locks at', zh: 'C 得锁时刻' } },
+    ],
+    expect: [
+      'afterStopMs < 1.01 * before',
+      'afterKillMs > before',
+      noted('zookeeper.close', { node: 'A' }),
+      noted('zookeeper.expired', { client: 'B' }),
+    ],
+  },
   clients: ['A', 'B', 'C'],
   config: { recipe: 'lock', begins: [1.2 * SECOND, 1.6 * SECOND, 2 * SECOND] },
   parameters: ['sessionTimeout', 'tickTime'],
@@ -39,17 +55,39 @@ export const consulStop = registryScenario({
     en: {
       title: 'Consul leave: a stop needs no failure detection',
       watch:
-        'At 4 s the holder db1 is stopped: it releases the lock and leaves, so db2 takes over at once. db1 returns at 8 s. At 12 s db2 is killed: lookups return it until gossip declares it dead, and db1 then waits for the lock-delay.',
-      try: 'Set the lock-delay to 0. The lock is still blocked after the crash, for as long as gossip needs to detect it.',
+        'At 4 s the holder db1 leaves in good order, and db2 takes over at once. db1 returns; at 12 s db2 is killed. The lock-delay blocks a dead holder’s lock.',
+      try: 'The holder db2 is killed. Without a lock-delay, does db1 take over at once?',
     },
     zh: {
       title: 'Consul leave：正常停止不必等故障检测',
       watch:
-        '4 s 时，持锁的 db1 正常停止，释放锁并退出集群，db2 立即接手。db1 在 8 s 时回来。12 s 时，db2 被强行终止：gossip 判定它失效之前，查询仍会返回它；之后 db1 还要等完 lock-delay。',
-      try: '把 lock-delay 设为 0。崩溃之后锁仍被占住，直到 gossip 发现故障。',
+        '4 s 时，持锁的 db1 正常退出，db2 立即接手。db1 随后回来；12 s 时，db2 被强行终止。持锁者失效后，lock-delay 会把锁再封锁一段时间。',
+      try: '持锁的 db2 被强行终止。没有 lock-delay，db1 能立即接手吗？',
     },
   },
-  suggestion: { set: { lockDelay: 0 }, expect: ['done < before'] },
+  suggestion: {
+    label: { en: 'Remove the lock-delay', zh: '取消 lock-delay' },
+    set: { lockDelay: 0 },
+    answer: {
+      en: 'No. It gets the lock {decrease.lockedMs} sooner, but must still wait until gossip has declared db2 dead.',
+      zh: '不能。它早了 {decrease.lockedMs} 拿到锁，但仍要等 gossip 判定 db2 失效。',
+    },
+    figures: [
+      {
+        name: 'deadMs',
+        first: 'gossip.dead',
+        slots: { member: 'db2' },
+        label: { en: 'db2 declared dead', zh: 'db2 被判定失效' },
+      },
+      { name: 'lockedMs', last: 'consul.lock', node: 'db1', label: { en: 'db1 locks at', zh: 'db1 得锁时刻' } },
+    ],
+    expect: [
+      'lockedMs < before',
+      'lockedMs > 13000',
+      { kind: 'role', node: 'db1', role: 'holder' },
+      noted('consul.delayed', {}, { to: 0 }),
+    ],
+  },
   readers: ['app'],
   instances: ['db1', 'db2'],
   config: { lock: 'primary', check: 'ttl' },

@@ -10,19 +10,32 @@ export const leaveOrDie = gossipScenario({
       title: 'Gossip: leaving vs failing',
       watch:
         'At 2 s m2 leaves and m6 loses power. m2 announces it, and all know within a second. m6 is declared dead only after a probe has failed and the suspicion has timed out.',
-      try: 'Restart m6 after it was declared dead: it rejoins with a higher incarnation number. It ignores news of m2, which it no longer knows, so it never counts as having heard every rumour.',
+      try: 'm6 has been declared dead. Do the others take it back when it restarts?',
     },
     zh: {
       title: 'Gossip：主动离开与故障',
       watch:
         '2 s 时，m2 离开，m6 断电。m2 主动通告，所有成员一秒内就知道。m6 则要等对它的探测失败、怀疑超时之后，才被判定失效。',
-      try: '等 m6 被判定失效后重启它：它用更高的 incarnation 编号重新加入。它已不认识 m2，会忽略有关 m2 的消息，所以始终不算“已收到全部消息”。',
+      try: 'm6 已被判定失效。它重启后，其他成员还会接纳它吗？',
     },
   },
   suggestion: {
     at: 15 * SECOND,
     do: [{ kind: 'restart', node: 'm6' }],
-    expect: [noted('gossip.alive', { member: 'm6' })],
+    answer: {
+      en: 'Yes. m6 hears that it counts as dead, and refutes that with a higher incarnation number. Within {knownMs} all know that it is alive.',
+      zh: '会。m6 得知自己被判定失效，就用更高的 incarnation 编号反驳。{knownMs} 之内，所有成员都知道它还活着。',
+    },
+    figures: [
+      {
+        name: 'welcomed',
+        count: 'gossip.alive',
+        slots: { member: 'm6' },
+        label: { en: 'Members readmitting m6', zh: '重新接纳 m6 的成员' },
+      },
+      { name: 'knownMs', last: 'gossip.alive', slots: { member: 'm6' } },
+    ],
+    expect: [noted('gossip.refute', { node: 'm6' }), 'welcomed = 6'],
   },
   members: 8,
   parameters: ['probeInterval', 'suspicionMult', 'lifeguard', 'reconnectInterval', 'pushPullInterval'],

@@ -10,13 +10,13 @@ export const lockDelay = registryScenario({
       title: 'Consul: lock-delay after the holder dies',
       watch:
         'db1 and db2 compete for a lock. At 8 s the holder db1 loses power. Its session ends once gossip declares it dead; the lock-delay then keeps db2 waiting for at least 5 s more.',
-      try: 'At 20 s, when db2 has the lock, restart db1 and cut db2 off. db2 lets go only when its connection has timed out, so from 30 s to 68 s both believe that they have the lock.',
+      try: 'db1 returns, and the new holder db2 is cut off. Does the lock-delay prevent two holders?',
     },
     zh: {
       title: 'Consul：持锁者宕机后的 lock-delay',
       watch:
         'db1 和 db2 争一把锁。8 s 时，持有者 db1 断电。gossip 判定它失效后，会话结束；由于 lock-delay，db2 至少还要再等 5 s。',
-      try: '20 s 时 db2 已拿到锁，这时重启 db1，再切断 db2 的所有链路。db2 要等连接超时才放手，所以从 30 s 到 68 s，两者都认为自己持有锁。',
+      try: 'db1 回来了，新的持锁者 db2 却被隔开。lock-delay 能避免出现两个持锁者吗？',
     },
   },
   suggestion: {
@@ -26,7 +26,15 @@ export const lockDelay = registryScenario({
       { kind: 'restart', node: 'db1' },
       { kind: 'partition', cuts: ['S1-db2', 'S2-db2', 'S3-db2', 'db1-db2'].map((link) => ({ link })) },
     ],
-    expect: [noted('consul.lock', { node: 'db1' })],
+    answer: {
+      en: 'No. It only makes db1 wait: {lockedMs} later db1 gets the lock, while db2 has heard nothing and believes that it still holds it.',
+      zh: '不能，它只是让 db1 多等一会儿：{lockedMs} 后 db1 拿到锁，而 db2 毫不知情，仍以为锁在自己手里。',
+    },
+    figures: [
+      { name: 'holders', role: 'holder', label: { en: 'Lock holders', zh: '自认持锁的节点' } },
+      { name: 'lockedMs', first: 'consul.lock', node: 'db1' },
+    ],
+    expect: ['holders = 2', noted('consul.delayed', { client: 'db1' })],
   },
   readers: [],
   instances: ['db1', 'db2'],

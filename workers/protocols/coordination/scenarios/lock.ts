@@ -9,19 +9,27 @@ export const lock = zookeeperScenario({
     en: {
       title: 'ZooKeeper: clients queue for a lock',
       watch:
-        'Each program creates an ephemeral sequential node, and the lowest number holds the lock. The others each watch the node just before their own, so a release wakes only one.',
-      try: 'Crash the program that has the lock. Its node stays until its session has ended; only then does the next one get the lock.',
+        'Each program creates a numbered node that lasts as long as its session. The lowest number holds the lock; each of the others watches the node before its own.',
+      try: 'A crashes while it holds the lock. Is the lock stuck for ever?',
     },
     zh: {
       title: 'ZooKeeper：客户端排队等锁',
-      watch: '每个程序创建一个临时顺序节点，序号最小的持有锁。其余的只监视自己前面那个节点，所以每次释放只唤醒一个。',
-      try: '让持有锁的程序崩溃。它的节点要等会话结束才消失，之后下一个才拿到锁。',
+      watch: '每个程序创建一个带序号的临时节点，它随会话结束而消失。序号最小的持有锁，其余的只监视自己前面那个节点。',
+      try: 'A 持锁时崩溃了。这把锁会永远被占着吗？',
     },
   },
   suggestion: {
     at: 5.5 * SECOND,
     do: [{ kind: 'crash', node: 'A' }],
-    expect: ['sessionsExpired >= 1', noted('zookeeper.lock', { node: 'B' })],
+    answer: {
+      en: 'No. When A’s session expires, ZooKeeper deletes its node, and B gets the lock {nextMs} after the crash.',
+      zh: '不会。A 的会话过期后，ZooKeeper 删除它的节点；崩溃 {nextMs} 后，B 拿到了锁。',
+    },
+    figures: [
+      { name: 'nextMs', first: 'zookeeper.lock', node: 'B', label: { en: 'B waits', zh: 'B 的等待' } },
+      { name: 'sessionsExpired', label: { en: 'Sessions expired', zh: '过期的会话' } },
+    ],
+    expect: [noted('zookeeper.expired', { client: 'A' }), 'nextMs > before'],
   },
   clients: ['A', 'B', 'C', 'D'],
   storage: 'storage',

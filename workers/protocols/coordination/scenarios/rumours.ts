@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { gossipScenario } from './gossip-build.ts';
 
 /** One member has news, and everybody tells three others in each round. */
@@ -10,16 +9,28 @@ export const rumours = gossipScenario({
       title: 'Gossip: a rumour reaches thirty members',
       watch:
         'At 1.1 s m1 starts a rumour. Every 200 ms, each member that knows it tells three others at random, until it has sent it eight times. The chart compares its spread with the formula.',
-      try: 'Let each member tell one other per round instead of three. How many more rounds does the rumour need? It outruns the formula, which is only an estimate and leaves out that pings carry it too.',
+      try: 'Each member tells one other per round instead of three. Does the rumour still reach everybody?',
     },
     zh: {
       title: 'Gossip：一条消息传遍三十个成员',
       watch:
         '1.1 s 时，m1 有一条消息要让所有成员知道。每轮 200 ms，知道的成员各自随机告诉三个成员，传满八次为止。图表把实际的传播比例与公式对照。',
-      try: '把每轮通知的成员数从三个改成一个。传遍集群要多用几轮？实际比公式预计的快：公式只是估算，也没有计入 Ping 捎带的消息。',
+      try: '每轮只告诉一个成员，而不是三个。消息还能传遍所有成员吗？',
     },
   },
-  suggestion: { set: { gossipNodes: 1 }, expect: ['done < before', noted('gossip.event', {}, { from: 20 })] },
+  suggestion: {
+    label: { en: 'Tell one member per round', zh: '每轮只告诉一个成员' },
+    set: { gossipNodes: 1 },
+    answer: {
+      en: 'Yes. All {reached} members hear it, the last one {increase.lastMs} later: everybody who knows it still passes it on.',
+      zh: '能。{reached} 个成员都收到了，最后一个晚了 {increase.lastMs}：知道消息的成员都会继续往下传。',
+    },
+    figures: [
+      { name: 'reached', count: 'gossip.event', label: { en: 'Members reached', zh: '收到的成员' } },
+      { name: 'lastMs', last: 'gossip.event', label: { en: 'All know at', zh: '传遍的时刻' } },
+    ],
+    expect: ['reached = 30', 'lastMs > before'],
+  },
   members: 30,
   config: { stagger: false },
   parameters: [

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens, noted } from '../../shared/scenarios/builder.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { registryScenario } from './consul-build.ts';
 
 /** One instance breaks, another one loses its machine: two ways out of the catalogue. */
@@ -9,17 +9,40 @@ export const serviceGone = registryScenario({
     en: {
       title: 'Consul: a service leaves the registry',
       watch:
-        'At 3 s the service on web1 fails, and the next health check detects it. At 12 s web2 loses power: only gossip can detect that, and the leader then updates the catalogue.',
-      try: 'Use a TTL check, or check every second. For how long do lookups by “app” still return a failed instance?',
+        '“app” looks up three instances in Consul’s catalogue. At 3 s the service on web1 fails; at 12 s web2 loses power. Health checks run every 5 s.',
+      try: 'web1’s service fails, and web2 loses power. Do more frequent health checks find both sooner?',
     },
     zh: {
       title: 'Consul：服务从注册中心消失',
       watch:
-        '3 s 时，web1 上的服务出故障，下一次健康检查就能发现。12 s 时，web2 断电：这只能靠 gossip 发现，再由领导者更新目录。',
-      try: '改用 TTL 检查，或者每秒检查一次：app 还会在多长时间里查到故障实例？',
+        'app 在 Consul 的目录里查询三个实例。3 s 时，web1 上的服务出故障；12 s 时，web2 断电。健康检查每 5 s 一次。',
+      try: 'web1 的服务出故障，web2 断电。健康检查更频繁，两者都能更早发现吗？',
     },
   },
-  suggestion: { set: { checkInterval: SECOND }, expect: [noted('consul.check', { interval: 1, form: 'critical' })] },
+  suggestion: {
+    label: { en: 'Check every second', zh: '每秒检查一次' },
+    set: { checkInterval: SECOND },
+    answer: {
+      en: 'Only web1, by {decrease.failedMs}. The check runs on the machine itself, so only gossip can notice that web2 is gone.',
+      zh: '只有 web1，早了 {decrease.failedMs}。检查是在本机上运行的，所以 web2 断电只能靠 gossip 发现。',
+    },
+    figures: [
+      {
+        name: 'failedMs',
+        first: 'consul.check',
+        node: 'web1',
+        slots: { form: 'critical' },
+        label: { en: 'web1 found at', zh: '发现 web1 故障' },
+      },
+      {
+        name: 'deadMs',
+        first: 'gossip.dead',
+        slots: { member: 'web2' },
+        label: { en: 'web2 found at', zh: '发现 web2 失效' },
+      },
+    ],
+    expect: ['failedMs < before', 'deadMs > 0.99 * before'],
+  },
   readers: ['app'],
   instances: ['web1', 'web2', 'web3'],
   config: { checkInterval: 5 * SECOND, checkStatus: 'passing' },

@@ -15,19 +15,39 @@ export const splitRegistry = registryScenario({
     en: {
       title: 'Consul: a partition gives stale reads',
       watch:
-        'From 4 s to 40 s the leader S1 is cut off together with app1 and web1. Once gossip declares web1 dead, app2 sees only web2. For app1 only stale reads succeed, and they return the old list.',
-      try: 'Turn CheckQuorum off: S1 stays leader, so it answers default reads too, with the old list. Consistent reads still fail.',
+        'From 4 s to 40 s S1 is cut off with app1 and web1. Any server answers a stale lookup, the leader a default one; a consistent one needs a majority.',
+      try: 'Cut off from the majority, S1 steps down. What if it stayed leader?',
     },
     zh: {
       title: 'Consul：网络分区导致读到旧数据',
       watch:
-        '4 s 到 40 s 之间，领导者 S1 连同 app1 和 web1 被隔离。gossip 判定 web1 失效后，app2 只能查到 web2。app1 只有 stale 读能成功，得到的是旧列表。',
-      try: '关掉 CheckQuorum：S1 不再退位，对 default 读也返回旧列表，consistent 读则仍然失败。',
+        '4 s 到 40 s 之间，S1 连同 app1 和 web1 被隔离。stale 查询任何服务器都能答复，default 查询由领导者答复，consistent 查询还需多数派确认。',
+      try: 'S1 联系不上多数派，于是退位。如果它不退位呢？',
     },
   },
   suggestion: {
+    label: { en: 'Let S1 stay leader', zh: '让 S1 不退位' },
     set: { checkQuorum: false },
-    expect: [noted('raft.quorum-lost', {}, { to: 0 }), 'refusedWithoutLeader < before'],
+    answer: {
+      en: 'It answers app1’s default lookups too, from its outdated list. Fewer lookups are refused, but app1 cannot tell that the answers are old.',
+      zh: '它连 app1 的 default 查询也会答复，用的却是过时的列表。被拒绝的查询少了，但 app1 看不出答复已经过时。',
+    },
+    figures: [
+      {
+        name: 'answered',
+        count: 'consul.read',
+        node: 'S1',
+        slots: { client: 'app1', form: 'default' },
+        label: { en: 'S1’s default answers', zh: 'S1 答复的 default 查询' },
+      },
+      { name: 'refusedWithoutLeader', label: { en: 'Lookups refused', zh: '被拒绝的查询' } },
+    ],
+    expect: [
+      noted('raft.quorum-lost', {}, { to: 0 }),
+      'answered > before',
+      'refusedWithoutLeader < before',
+      'leaderElections >= 2',
+    ],
   },
   readers,
   instances,

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens, noted } from '../../shared/scenarios/builder.ts';
+import { happens, noted, violates } from '../../shared/scenarios/builder.ts';
 import { lock } from './lock.ts';
 import { zookeeperScenario } from './zookeeper-build.ts';
 
@@ -12,19 +12,28 @@ const herd = zookeeperScenario({
     en: {
       title: 'ZooKeeper: one lock wakes the whole herd',
       watch:
-        'Every waiting program watches the whole queue. Each release notifies all of them, and all read the queue again, although only one can get the lock.',
-      try: 'Count the programs that a release wakes. Then let each watch only the one before it, and count again.',
+        'Six programs queue for a lock, and each watches the whole queue. Whenever it changes, all of them are notified and read it again.',
+      try: 'Every release wakes all waiting programs. What if each watches only the one before it?',
     },
     zh: {
       title: 'ZooKeeper：一把锁引发惊群',
-      watch: '排队的程序都监视整个队列。每次释放锁，所有程序都收到通知并重读队列，而能拿到锁的只有一个。',
-      try: '数一数一次释放唤醒了几个程序。再改成只监视前一个，重新数一遍。',
+      watch: '六个程序排队等一把锁，每个都监视整个队列。队列一有变化，所有程序都收到通知并重读队列。',
+      try: '每次释放锁都会唤醒所有等待者。如果各自只监视前一个呢？',
     },
   },
   suggestion: {
     label: { en: 'Watch only the one before', zh: '只监视前一个' },
     set: { watches: 'before' },
-    expect: ['done < before'],
+    answer: {
+      en: 'A release wakes only the next in line: {woken} wake-ups instead of {before.woken}, and the lock changes hands just as often.',
+      zh: '每次释放只唤醒下一个：唤醒从 {before.woken} 次减到 {woken} 次，锁的交接一次也没少。',
+    },
+    figures: [
+      { name: 'woken', count: 'zookeeper.told', label: { en: 'Wake-ups', zh: '唤醒次数' } },
+      { name: 'reads', count: 'zookeeper.read', label: { en: 'Reads', zh: '读取次数' } },
+      { name: 'locks', count: 'zookeeper.lock', label: { en: 'Locks granted', zh: '获得锁的次数' } },
+    ],
+    expect: ['woken < 0.5 * before', 'locks = before'],
   },
   clients: ['A', 'B', 'C', 'D', 'E', 'F'],
   config: { recipe: 'lock', begins: [...begins, 2.8 * SECOND, 3.2 * SECOND], keeps: [4 * SECOND], watches: 'all' },
@@ -41,18 +50,27 @@ const session = zookeeperScenario({
       title: 'ZooKeeper: a session expires',
       watch:
         'A crashes at 5 s while holding the lock. ZooKeeper cannot tell a crashed client from a slow one, so A’s node stays until its session expires. Then B is notified.',
-      try: 'Shorten the session timeout. The lock is free sooner, but a few seconds without contact would now end the session of a program that is alive.',
+      try: 'A crashes while it holds the lock. Does a shorter session timeout free the lock sooner?',
     },
     zh: {
       title: 'ZooKeeper：会话过期',
       watch: 'A 在 5 s 时持锁崩溃。ZooKeeper 无法区分崩溃和缓慢，所以 A 的节点要保留到会话过期，那时 B 才收到通知。',
-      try: '缩短会话超时。锁会更早空出来，但只要失联几秒，正常运行的程序也会失去会话。',
+      try: 'A 持锁时崩溃。缩短会话超时，锁会更早空出来吗？',
     },
   },
   suggestion: {
+    label: { en: 'Shorten the timeout to 4 s', zh: '把超时缩短到 4 s' },
     set: { sessionTimeout: 4 * SECOND },
     at: 5 * SECOND,
-    expect: [noted('zookeeper.expired', { ends: 8 })],
+    answer: {
+      en: 'Yes, {decrease.nextMs} sooner. ZooKeeper frees the lock only when A has been silent for the whole timeout.',
+      zh: '会，早 {decrease.nextMs}。A 沉默满一个超时时间，ZooKeeper 才会释放它的锁。',
+    },
+    figures: [
+      { name: 'timeout', first: 'zookeeper.expired', slot: 'timeout', label: { en: 'Timeout (s)', zh: '超时（秒）' } },
+      { name: 'nextMs', first: 'zookeeper.lock', node: 'B', label: { en: 'B locks at', zh: 'B 得锁时刻' } },
+    ],
+    expect: ['timeout < before', 'nextMs < before'],
   },
   clients: ['A', 'B', 'C'],
   config: { recipe: 'lock', begins },
@@ -70,18 +88,28 @@ const leader = zookeeperScenario({
       title: 'ZooKeeper: clients elect a leader',
       watch:
         'The program with the lowest sequence number leads. A loses power at 6 s; when its session expires, its node is deleted and the next in the queue takes over.',
-      try: 'Once B leads, crash the leader of the ZooKeeper servers. The programs keep their leader, because their sessions survive.',
+      try: 'B leads the programs. Does it lose that role if ZooKeeper’s own leader S3 crashes?',
     },
     zh: {
       title: 'ZooKeeper：客户端选主',
       watch: '序号最小的程序是领导者。A 在 6 s 时断电；会话过期后，它的节点被删除，由队列里的下一个接任。',
-      try: '等 B 接任后，让 ZooKeeper 服务器中的领导者崩溃。各程序选出的领导者不变，因为它们的会话仍然有效。',
+      try: 'B 是各程序的领导者。ZooKeeper 自己的领导者 S3 崩溃后，B 会失去这个身份吗？',
     },
   },
   suggestion: {
     at: 18 * SECOND,
     do: [{ kind: 'crash', node: 'S3' }],
-    expect: [noted('zookeeper.leads'), 'sessionsExpired = before'],
+    answer: {
+      en: 'No. The servers elect {server}, and B reconnects after {backMs}, before its session expires. So its node stays first in the queue.',
+      zh: '不会。服务器选出 {server}，B 在 {backMs} 后重新连上，会话还没过期，它的节点仍排在队首。',
+    },
+    figures: [
+      { name: 'reconnected', count: 'zookeeper.connected', label: { en: 'Reconnections', zh: '重连次数' } },
+      { name: 'expired', count: 'zookeeper.expired', label: { en: 'Sessions expired', zh: '过期的会话' } },
+      { name: 'server', last: 'zookeeper.leads', slot: 'node' },
+      { name: 'backMs', first: 'zookeeper.connected', node: 'B' },
+    ],
+    expect: [noted('zookeeper.leads'), 'expired = 0', { kind: 'role', node: 'B', role: 'elected' }],
   },
   clients: ['A', 'B', 'C'],
   config: { recipe: 'leader', path: '/election', begins },
@@ -98,18 +126,27 @@ const asleep = zookeeperScenario({
     en: {
       title: 'ZooKeeper: a fencing token stops a paused holder',
       watch:
-        'A pauses for 14 s while holding the lock. Its session expires and B gets the lock. When A resumes and writes, the storage rejects its outdated fencing token.',
-      try: 'Turn off “fencing”: at 19 s A now overwrites B’s data, and the lock cannot prevent it.',
+        'A pauses for 14 s while holding the lock, and B gets it. Each holder’s writes carry a rising number, the fencing token. The storage refuses an outdated one.',
+      try: 'A wakes up and still believes that it holds the lock. Is the lock alone enough to stop its write?',
     },
     zh: {
       title: 'ZooKeeper：fencing token 挡住停顿过的持锁者',
-      watch: 'A 持锁停顿了 14 s，会话过期，锁归了 B。A 恢复后继续写入，存储因它的隔离令牌（fencing token）过旧而拒绝。',
-      try: '关掉“fencing”：到 19 s，A 会覆盖 B 写的内容，单靠锁防不住。',
+      watch:
+        'A 持锁停顿了 14 s，锁归了 B。持锁者的写入都带着递增的编号，即隔离令牌（fencing token）；令牌过旧，存储就拒绝写入。',
+      try: 'A 醒来后仍以为自己持有锁。单靠锁能挡住它的写入吗？',
     },
   },
   suggestion: {
+    label: { en: 'Stop checking the token', zh: '不再检查令牌' },
     set: { fencing: false },
-    expect: [noted('zookeeper.fenced', {}, { to: 0 }), { kind: 'check', invariant: 'zookeeper.token', violated: true }],
+    answer: {
+      en: 'No. The lock has passed to B, but A does not know yet. Unless the storage checks the token, A overwrites B’s data.',
+      zh: '不能。锁已经归了 B，A 却还不知道。存储不检查令牌，A 就会覆盖 B 的数据。',
+    },
+    figures: [
+      { name: 'refused', count: 'zookeeper.fenced', label: { en: 'Late writes refused', zh: '被拒的过期写入' } },
+    ],
+    expect: ['refused = 0', 'before.refused >= 1', violates('zookeeper.token')],
   },
   clients: ['A', 'B', 'C'],
   storage: 'storage',
@@ -127,19 +164,28 @@ const oldRead = zookeeperScenario({
     en: {
       title: 'ZooKeeper: stale reads from an observer',
       watch:
-        'The writer increments a counter every second. The reader, 150 ms away, reads from the nearby observer O and gets stale values. From 6.5 s on it calls sync first and gets the latest one.',
-      try: 'Click “old values read” at the top left. Then let the reader call sync from the start: no value is old, but each read waits for the distant leader.',
+        'The writer increments a counter every second. The reader, 150 ms away, reads from the nearby observer O. From 6.5 s on it calls sync first.',
+      try: 'The nearby observer returns old values. What if the reader calls sync before every read?',
     },
     zh: {
       title: 'ZooKeeper：从观察者读到旧数据',
       watch:
-        'writer 每秒把计数器加一。reader 与它相隔 150 ms，从附近的观察者 O 读取，得到的是旧值。从 6.5 s 起，它先调用 sync，读到的就是最新值。',
-      try: '点击左上角的“读到旧值”。再让 reader 从一开始就先调用 sync：不再有旧值，但每次读都要等远处的领导者。',
+        'writer 每秒把计数器加一。reader 与它相隔 150 ms，从附近的观察者 O 读取；从 6.5 s 起，它先调用 sync 再读。',
+      try: '就近的观察者会返回旧值。如果 reader 每次读之前都先调用 sync 呢？',
     },
   },
   suggestion: {
+    label: { en: 'Sync before every read', zh: '每次读之前先 sync' },
     set: { sync: true },
-    expect: [{ kind: 'check', invariant: 'zookeeper.newest', violated: false }, 'delayMeanMs > before'],
+    answer: {
+      en: 'No value is old any more. But each read now waits for the distant leader: the first one is answered {increase.firstMs} later.',
+      zh: '不再读到旧值。但每次读都要等远处的领导者：第一次读就晚了 {increase.firstMs}。',
+    },
+    figures: [
+      { name: 'value', first: 'zookeeper.got', slot: 'value', label: { en: 'First value read', zh: '首次读到的值' } },
+      { name: 'firstMs', first: 'zookeeper.got', label: { en: 'First answer at', zh: '首次答复时刻' } },
+    ],
+    expect: [{ kind: 'check', invariant: 'zookeeper.newest', violated: false }, 'value > before', 'firstMs > before'],
   },
   clients: ['writer', 'reader'],
   observers: ['O'],
@@ -171,20 +217,28 @@ const oldLeader = zookeeperScenario({
     en: {
       title: 'ZooKeeper: a client is refused by a deposed leader',
       watch:
-        'At 3 s the leader S3 is cut off. Its clock is slow, so it stays leader long after S2 is elected. From 6 s to 12 s the reader can reach only S3, which refuses it: the reader has seen a later transaction.',
-      try: 'Let the clock of S3 run normally. How soon does it notice that it has no followers?',
+        'S3 was cut off at 3 s, and S2 leads now. Until 12 s the reader reaches only S3, which refuses it: the reader has seen a later transaction.',
+      try: 'S3 is cut off, but still leads. How soon does it give up once its slow clock runs normally?',
     },
     zh: {
       title: 'ZooKeeper：旧领导者拒绝客户端',
       watch:
-        '3 s 时，领导者 S3 被隔离。它的时钟走得慢，S2 当选很久之后它仍未退位。6 s 到 12 s 之间 reader 只能连到 S3，却被拒绝，因为 reader 已见过较新的事务。',
-      try: '让 S3 的时钟恢复正常。它多久才发现自己没有跟随者？',
+        'S3 在 3 s 时被隔离，现在由 S2 领导。12 s 之前 reader 只能连到 S3，却被拒绝，因为 reader 已见过较新的事务。',
+      try: 'S3 已被隔离，却还在当领导者。偏慢的时钟恢复正常后，它多久会退位？',
     },
   },
   suggestion: {
+    label: { en: 'Let S3’s clock run normally', zh: '让 S3 的时钟恢复正常' },
     at: 9 * SECOND,
     do: [{ kind: 'set-clock', node: 'S3', drift: 0 }],
-    expect: [noted('zookeeper.refuse', { node: 'S3', form: 'idle' })],
+    answer: {
+      en: 'After {gaveUpMs} instead of {before.gaveUpMs}. S3 measures the silence of its followers by its own clock.',
+      zh: '{gaveUpMs} 后，原来要 {before.gaveUpMs}。跟随者沉默了多久，S3 是按自己的时钟来算的。',
+    },
+    figures: [
+      { name: 'gaveUpMs', first: 'zookeeper.give-up', node: 'S3', label: { en: 'Steps down after', zh: '退位用时' } },
+    ],
+    expect: ['gaveUpMs < 0.5 * before'],
   },
   clients: ['writer', 'reader'],
   config: {

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { violates } from '../../shared/scenarios/builder.ts';
+import { noted, violates } from '../../shared/scenarios/builder.ts';
 import { clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { paxosOn, paxosScenario } from './build.ts';
 
@@ -17,16 +17,32 @@ export const count: Scenario = paxosScenario({
     en: {
       title: 'Paxos: model checking three servers',
       watch:
-        'Three servers propose, accept and learn; two clients each propose a different value. The system is small enough to check every state it can reach.',
-      try: 'Turn off the rule that an answer to Prepare is a promise, and try every order: the shortest way to a disagreement is found.',
+        'Three servers propose, accept and learn; one client wants tea, the other coffee. “Try every order” (⋯) checks every state that this system can reach.',
+      try: 'Does Paxos still choose only one value if acceptors do not keep their promises?',
     },
     zh: {
       title: 'Paxos：对三个节点做模型检测',
-      watch: '三台服务器都能提议、接受和学习；两个客户端各提议一个值。系统足够小，可以检查它能到达的每一个状态。',
-      try: '关掉“答复准备请求即作出承诺”这条规则，然后穷举所有顺序：会找到导致分歧的最短路径。',
+      watch:
+        '三台服务器都能提议、接受和学习；两个客户端分别提议 tea 和 coffee。“穷举所有顺序”（⋯）会检查系统能到达的每一个状态。',
+      try: '如果接受者不守承诺，Paxos 还能只选定一个值吗？',
     },
   },
-  suggestion: { bugs: ['no-promise'], open: 'explore', expect: [violates('paxos.agreement')] },
+  suggestion: {
+    label: { en: 'Let acceptors break promises', zh: '让接受者不守承诺' },
+    bugs: ['no-promise'],
+    answer: {
+      en: 'No. An acceptor takes a ballot that it had promised to refuse, so one majority accepts tea and another accepts coffee.',
+      zh: '不能。有接受者接受了本该拒绝的轮次，于是一个多数派接受了 tea，另一个多数派接受了 coffee。',
+    },
+    figures: [{ name: 'values', count: 'paxos.ask', label: { en: 'Competing values', zh: '提请接受的值' } }],
+    expect: [
+      violates('paxos.promises-kept'),
+      violates('paxos.chosen-stays'),
+      'values = 2',
+      noted('paxos.chosen', { value: 'coffee' }),
+      noted('paxos.accept', { value: 'tea' }),
+    ],
+  },
   topology: { nodes: nodesOf([...servers, ...clients]), links: meshOf([...servers, ...clients]) },
   processes: [paxosOn([...servers, ...clients], { acceptors: servers, clients, refusals: false, timeout: 0 })],
   parameters: [

@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { defaultDirection } from '../../../core/model/topology.ts';
-import { happens, noted } from '../../shared/scenarios/builder.ts';
+import { happens, noted, violates } from '../../shared/scenarios/builder.ts';
 import { paxosScenario, retryParameters, twoAboveThree, twoProposers, wants } from './build.ts';
 
 const far = { ...defaultDirection, latency: 60 * MILLISECOND };
@@ -14,21 +14,41 @@ export const forgetful = paxosScenario({
     en: {
       title: 'Paxos: what an acceptor must not forget',
       watch:
-        'S3 and S4 have accepted “tea”. S4 crashes and restarts with its disk intact. Only S4’s promise then tells S2 about tea, so S2 has to propose tea.',
-      try: 'Play it once. Then let S4 lose its disk in the crash: now coffee is chosen as well.',
+        'S3 and S4 have accepted “tea”. S4 crashes and restarts with its disk intact. Then S2, which wants “coffee”, can reach only S4 and S5.',
+      try: 'Tea is chosen. Can that change if the acceptor S4 loses its disk?',
     },
     zh: {
       title: 'Paxos：接受者不能忘记什么',
-      watch:
-        'S3 和 S4 接受了“tea”，所以 tea 已被选定。S4 崩溃后重启，磁盘完好。接着 S2 询问 S4 和 S5，只从 S4 得知 tea，于是必须提议它。',
-      try: '先播放一遍。再让 S4 崩溃时丢掉磁盘：这下 coffee 也被选定了。',
+      watch: 'S3 和 S4 接受了“tea”。S4 崩溃后重启，磁盘完好。随后 S2 想提议“coffee”，它只能联系到 S4 和 S5。',
+      try: 'tea 已被选定。如果接受者 S4 丢了磁盘，结果会变吗？',
     },
   },
   suggestion: {
+    label: { en: 'Crash S4 and wipe its disk', zh: '让 S4 崩溃并丢失磁盘' },
     at: 250 * MILLISECOND,
     without: ['crash'],
     do: [{ kind: 'crash', node: 'S4', disk: 'lost' }],
-    expect: [noted('paxos.chosen', { value: 'coffee' })],
+    answer: {
+      en: 'Yes. Only S4 could tell S2 about tea, and it has forgotten. So coffee is chosen as well, and the nodes disagree.',
+      zh: '会。只有 S4 能把 tea 告诉 S2，它却忘了。于是 coffee 也被选定，各节点的结果不再一致。',
+    },
+    figures: [
+      {
+        name: 'first',
+        last: 'paxos.chosen',
+        node: 'S1',
+        slot: 'value',
+        label: { en: 'Chosen for S1', zh: 'S1 选定的值' },
+      },
+      {
+        name: 'second',
+        last: 'paxos.chosen',
+        node: 'S2',
+        slot: 'value',
+        label: { en: 'Chosen for S2', zh: 'S2 选定的值' },
+      },
+    ],
+    expect: ['first = tea', 'second = coffee', 'before.second = tea', violates('paxos.agreement')],
   },
   topology: {
     ...twoAboveThree,
@@ -66,23 +86,31 @@ export const learner = paxosScenario({
     en: {
       title: 'Paxos: a learner missed the decision',
       watch:
-        'Every node is also a learner. S2 and S5 are cut off while tea is chosen, and the news is not sent again. When the links are back, S2 proposes “water”, and finds out that tea has been chosen.',
-      try: 'Before S2 proposes, select it and look at what it knows. Then let it propose another value: can any value other than tea be chosen?',
+        'S2 and S5 were cut off while tea was chosen, and the news is not sent again. The links are back at 0.6 s; at 0.7 s S2 proposes “water”.',
+      try: 'S2 has missed that tea was chosen. Can it get juice chosen instead?',
     },
     zh: {
       title: 'Paxos：学习者错过了决议',
-      watch:
-        '每个节点同时也是学习者。tea 被选定时，S2 和 S5 与其他节点断开，通知也不会重发。链路恢复后，S2 提议“water”，才发现 tea 早已被选定。',
-      try: '在 S2 提议之前选中它，看它知道些什么。再让它提议另一个值：除了 tea，还有别的值能被选定吗？',
+      watch: 'tea 被选定时，S2 和 S5 与其他节点断开，通知也不会重发。0.6 s 时链路恢复；0.7 s 时 S2 提议“water”。',
+      try: 'S2 不知道 tea 已被选定。它能让 juice 被选定吗？',
     },
   },
   suggestion: {
     label: { en: 'Propose “juice” at S2', zh: '让 S2 提议 juice' },
     at: 610 * MILLISECOND,
     do: [{ kind: 'request', node: 'S2', process: 'paxos', request: { kind: 'propose', value: 'juice' } }],
+    answer: {
+      en: 'No. The acceptors answer that tea is already chosen, and so S2 learns it {learnedMs} after proposing.',
+      zh: '不能。接受者答复说 tea 早已选定，S2 提议 {learnedMs} 后就得知了这个结果。',
+    },
+    figures: [
+      { name: 'outcome', label: { en: 'Chosen value', zh: '选定的值' } },
+      { name: 'learnedMs', first: 'paxos.learn', node: 'S2', label: { en: 'S2 learns after', zh: 'S2 得知用时' } },
+    ],
     expect: [
       noted('paxos.prepare', { value: 'juice' }),
-      { kind: 'check', invariant: 'paxos.agreement', violated: false },
+      noted('paxos.tell', { from: 'S2', value: 'tea' }),
+      'outcome = tea',
     ],
   },
   topology: twoAboveThree,

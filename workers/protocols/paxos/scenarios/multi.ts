@@ -25,19 +25,28 @@ export const multi = paxosScenario({
     en: {
       title: 'Multi-Paxos: prepare once, accept often',
       watch:
-        'S1 asks for promises once, for all slots of the log. After that each command takes one round trip: an Accept and its reply.',
-      try: 'Count the messages of the first command and of the second. Then crash S1: what does the next leader have to do first? The remaining commands are still addressed to S1, so they fail.',
+        'S1 asks for promises once, for all slots of the log. After that each command takes one round trip. The client sends its commands to S1 only.',
+      try: 'S1 asked for promises only once. If it crashes, can the next leader skip that step?',
     },
     zh: {
       title: 'Multi-Paxos：准备一次，接受多次',
-      watch: 'S1 只请求一次承诺，适用于日志的所有槽位。此后每条命令只需一次往返：发出 Accept，收到答复。',
-      try: '数一数第一条和第二条命令各用了多少消息。然后让 S1 崩溃：下一个领导者首先要做什么？剩下的命令仍然发给 S1，所以都会失败。',
+      watch: 'S1 只请求一次承诺，适用于日志的所有槽位。此后每条命令只需一次往返。客户端只向 S1 发送命令。',
+      try: 'S1 只请求过一次承诺。它崩溃后，下一个领导者能跳过这一步吗？',
     },
   },
   suggestion: {
     at: 300 * MILLISECOND,
     do: [{ kind: 'crash', node: 'S1' }],
-    expect: [noted('multi-paxos.campaign'), 'ballotsWon >= 2'],
+    answer: {
+      en: 'No. {outcome} first collects promises for a higher ballot, which tell it what S1 left unfinished. It leads {electedMs} after the crash.',
+      zh: '不能。{outcome} 要先为更高的轮次收集承诺，从中得知 S1 没做完的部分，在崩溃 {electedMs} 后才成为领导者。',
+    },
+    figures: [
+      { name: 'outcome', label: { en: 'Leader', zh: '领导者' } },
+      { name: 'promises', count: 'multi-paxos.promise', label: { en: 'New promises', zh: '新的承诺' } },
+      { name: 'electedMs', last: 'multi-paxos.leader' },
+    ],
+    expect: ['outcome != before', 'promises >= 2', 'before.promises = 0'],
   },
   topology: { nodes: nodesOf(servers), links: meshOf(servers) },
   processes: [multiPaxosOn(servers)],
@@ -57,24 +66,39 @@ export const gap = paxosScenario({
     en: {
       title: 'Multi-Paxos: a gap in the log',
       watch:
-        'Every Accept for the first command is lost; the second command arrives. Then S1 crashes. The next leader finds a value for slot 2 but none for slot 1, and fills the gap with a no-op.',
-      try: 'Restart S1 and watch its log. It alone has x ← 1 in slot 1: what becomes of that command?',
+        'Every Accept for the first command is lost; the second command arrives. Then S1 crashes. The next leader finds a value for slot 2, but none for slot 1.',
+      try: 'Only the crashed S1 has x ← 1 in slot 1. What becomes of that command when S1 returns?',
     },
     zh: {
       title: 'Multi-Paxos：日志里的空洞',
-      watch:
-        '第一条命令的 Accept 全部丢失，第二条正常到达，随后 S1 崩溃。新的领导者发现槽位 2 有值而槽位 1 没有，于是用空操作填补空缺。',
-      try: '重启 S1，看它的日志。只有它的槽位 1 里是 x ← 1：这条命令会怎样？',
+      watch: '第一条命令的 Accept 全部丢失，第二条正常到达，随后 S1 崩溃。新的领导者发现槽位 2 有值，槽位 1 却是空的。',
+      try: '只有已崩溃的 S1 在槽位 1 里存着 x ← 1。S1 回来后，这条命令会怎样？',
     },
   },
   suggestion: {
     at: 400 * MILLISECOND,
     do: [{ kind: 'restart', node: 'S1' }],
     select: 'S1',
-    expect: [
-      noted('multi-paxos.recover', { node: 'S1' }),
-      { kind: 'check', invariant: 'multi-paxos.slot-agreement', violated: false },
+    answer: {
+      en: 'It is dropped. It was never chosen, and the new leader has filled slot 1 with a no-op, which S1 now takes over.',
+      zh: '它被丢弃了。它从未被选定，新领导者已用空操作填补槽位 1，S1 也只能照此更新。',
+    },
+    figures: [
+      {
+        name: 'noOps',
+        count: 'multi-paxos.apply',
+        node: 'S1',
+        slots: { slot: 1, form: 'no-op' },
+        label: { en: 'S1 applies no-op', zh: 'S1 执行空操作' },
+      },
+      {
+        name: 'commands',
+        count: 'multi-paxos.apply',
+        slots: { command: 'x ← 1' },
+        label: { en: 'Servers applying x←1', zh: '执行 x←1 的服务器' },
+      },
     ],
+    expect: ['noOps = 1', 'commands = 0', { kind: 'check', invariant: 'multi-paxos.slot-agreement', violated: false }],
   },
   topology: { nodes: nodesOf(servers), links: meshOf(servers, { jitter: 0 }) },
   processes: [multiPaxosOn(servers)],
@@ -137,17 +161,26 @@ export const failover = paxosScenario({
     en: {
       title: 'Multi-Paxos: the leader is cut off',
       watch:
-        'C1 reads, C2 writes. At 1 s the leader S1 is cut off together with C1, and the others elect a new one. S1 still acts as leader, but no majority answers it, so C1 gets no answer.',
-      try: 'Turn off the rule that a leader asks whether it still leads: C1 now reads stale values.',
+        'C1 reads, C2 writes. At 1 s the leader S1 is cut off with C1, and the others elect a new one. No majority answers S1, so C1 gets no answer.',
+      try: 'The leader S1 is cut off. What if it answers reads without asking a majority?',
     },
     zh: {
       title: 'Multi-Paxos：领导者被隔离',
       watch:
-        'C1 读，C2 写。1 s 时，领导者 S1 连同 C1 被隔离，其余服务器选出新的领导者。S1 仍认为自己是领导者，却得不到多数派的答复，C1 的读请求也就没有结果。',
-      try: '关掉“领导者在答复读请求之前确认自己仍在领导”：C1 就会读到旧值。',
+        'C1 读，C2 写。1 s 时，领导者 S1 连同 C1 被隔离，其余服务器选出新的领导者。S1 得不到多数派的答复，C1 的读请求也就没有结果。',
+      try: '领导者 S1 被隔离了。如果它不问多数派就答复读请求呢？',
     },
   },
-  suggestion: { bugs: ['read-unconfirmed'], expect: [violates('linearizability')] },
+  suggestion: {
+    label: { en: 'Answer reads without asking', zh: '不经确认就答复读请求' },
+    bugs: ['read-unconfirmed'],
+    answer: {
+      en: 'C1 gets answers again, but with old values: S1 does not know that a new leader has accepted writes since.',
+      zh: 'C1 又能得到答复，读到的却是旧值：S1 不知道新领导者已经接受了新的写入。',
+    },
+    figures: [{ name: 'reads', count: 'kv.read', node: 'S1', label: { en: 'Reads S1 answers', zh: 'S1 答复的读取' } }],
+    expect: [violates('linearizability'), 'reads > before', 'ballotsWon >= 2'],
+  },
   topology: {
     nodes: [...failoverPlaces].map(([id, [x, y]]) => ({ id, label: id, drawn: { x, y } })),
     links: clientMesh(three, two, { jitter: 0 }),
@@ -176,21 +209,35 @@ export const chaos = paxosScenario({
     en: {
       title: 'Multi-Paxos: try to break a linearizable store',
       watch:
-        'Three clients read and write two keys, replicated on five servers by Multi-Paxos. Whichever servers and links fail, the clients must see one consistent store.',
-      try: 'Crash the leader, and see how long the clients wait. Then open the Raft scenario “Raft: try to break a linearizable store” and do the same.',
+        'Three clients read and write two keys, replicated on five servers by Multi-Paxos. “Find a bug…” (⋯) tests this store with hundreds of random faults.',
+      try: 'The leader crashes while clients read and write. Do they ever see a wrong value?',
     },
     zh: {
       title: 'Multi-Paxos：试着破坏线性一致的存储',
       watch:
-        '三个客户端读写两个键，数据由 Multi-Paxos 复制到五台服务器。无论哪些服务器或链路出故障，客户端看到的数据都必须一致。',
-      try: '让领导者崩溃，看客户端要等多久。然后打开 Raft 的“Raft：试着破坏线性一致的存储”，做同样的事。',
+        '三个客户端读写两个键，数据由 Multi-Paxos 复制到五台服务器。“找出错误…”（⋯）会用几百种随机故障测试这个存储。',
+      try: '客户端正在读写，领导者崩溃了。它们会读到错误的值吗？',
     },
   },
   suggestion: {
     label: { en: 'Crash the leader', zh: '让领导者崩溃' },
     at: SECOND,
     do: [{ kind: 'crash', node: 'S2' }],
-    expect: ['operationGapMaxMs > 2 * before', { kind: 'check', invariant: 'linearizability', violated: false }],
+    answer: {
+      en: 'No. They get no answer for {operationGapMaxMs}, retry, and go on with the new leader {elected}, which has every confirmed write.',
+      zh: '不会。它们有 {operationGapMaxMs} 得不到答复，重试后转向新领导者 {elected}，已确认的写入它都有。',
+    },
+    figures: [
+      { name: 'operationGapMaxMs', label: { en: 'Longest pause', zh: '最长停顿' } },
+      { name: 'operationRetries', label: { en: 'Retries', zh: '重试次数' } },
+      { name: 'elected', last: 'multi-paxos.leader', slot: 'node' },
+    ],
+    expect: [
+      'operationGapMaxMs > 2 * before',
+      'operationRetries >= 1',
+      { kind: 'check', invariant: 'linearizability', violated: false },
+      'linearizabilityUnknown = 0',
+    ],
   },
   topology: {
     nodes: nodesOf([...cluster, ...clients]),
@@ -221,21 +268,32 @@ export const besideRaft = paxosScenario({
     en: {
       title: 'Raft vs Multi-Paxos: the same crash',
       watch:
-        'Run A uses Raft and run B Multi-Paxos, with the same clients and the same faults. S1 leads in both and crashes at 2 s. Compare how long the clients get no answer, and what the next leader does first.',
-      try: 'Play on past the crash, then read the tab “Compare”: packets, data and the time without a leader.',
+        'Raft and Multi-Paxos serve the same clients. S1 leads in both, and crashes at 2 s. Watch what the next leader does first.',
+      try: 'The leader crashes. Which recovers sooner, Raft or Multi-Paxos?',
     },
     zh: {
       title: 'Raft 与 Multi-Paxos：同一次崩溃',
-      watch:
-        '运行 A 用 Raft，运行 B 用 Multi-Paxos，客户端和故障都相同。两边都由 S1 领导，它在 2 s 时崩溃。比较客户端多久得不到答复，以及下一个领导者首先做什么。',
-      try: '播放到崩溃之后，再看“比较”页：包数、数据量和没有领导者的时长。',
+      watch: 'Raft 和 Multi-Paxos 服务同样的客户端。两边都由 S1 领导，它在 2 s 时崩溃。注意下一个领导者首先做什么。',
+      try: '领导者崩溃后，Raft 和 Multi-Paxos 哪个恢复得更快？',
     },
   },
   suggestion: {
-    label: { en: 'Compare after the crash', zh: '比较崩溃之后的结果' },
-    at: 3 * SECOND,
-    open: 'charts',
-    expect: ['leaderElections = 2'],
+    compares: true,
+    answer: {
+      en: 'Neither. Both wait for a timeout and then elect a leader: the outage lasts {before.outageMs} with Raft, and {outageMs} with Multi-Paxos.',
+      zh: '不相上下。两者都是先等超时，再选出领导者：Raft 中断了 {before.outageMs}，Multi-Paxos 中断了 {outageMs}。',
+    },
+    figures: [
+      { name: 'outageMs', label: { en: 'Outage', zh: '服务中断' } },
+      { name: 'elected', last: 'kv.proposed', slot: 'node', label: { en: 'New leader', zh: '新领导者' } },
+    ],
+    expect: [
+      'outageMs < 1.1 * before',
+      'outageMs > 0.9 * before',
+      noted('multi-paxos.leader', {}, { from: 2 }),
+      'before.elected != S1',
+      'elected != S1',
+    ],
   },
   topology: {
     nodes: nodesOf([...cluster, ...clients]),

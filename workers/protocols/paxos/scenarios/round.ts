@@ -11,20 +11,28 @@ export const round = paxosScenario({
     en: {
       title: 'Paxos: one round chooses one value',
       watch:
-        'S1 wants “tea”: it collects promises, then asks the acceptors to accept the value. A majority does, so tea is chosen. Later S2 wants “coffee”, but the choice can no longer change.',
-      try: 'Step through the round. Then crash S1 before it has told anybody the outcome, and see which value S2 proposes.',
+        'S1 wants “tea”: it collects promises, then asks the acceptors to accept the value. Once a majority has, tea is chosen. Later S2 wants “coffee”.',
+      try: 'S1 crashes before it tells anybody that tea was accepted. Can S2 now get coffee chosen?',
     },
     zh: {
       title: 'Paxos：一轮选定一个值',
       watch:
-        'S1 想提议“tea”：它先收集承诺，再请求接受者接受这个值。多数派接受后，tea 就被选定。后来 S2 想提议“coffee”，但结果已无法改变。',
-      try: '单步看完这一轮。然后在 S1 通知其他节点之前让它崩溃，看看 S2 会提议哪个值。',
+        'S1 想提议“tea”：它先收集承诺，再请求接受者接受这个值。多数派接受后，tea 就被选定。后来 S2 想提议“coffee”。',
+      try: 'tea 已被接受，S1 还没通知任何节点就崩溃了。S2 能让 coffee 被选定吗？',
     },
   },
   suggestion: {
     at: 160 * MILLISECOND,
     do: [{ kind: 'crash', node: 'S1' }],
-    expect: [noted('paxos.adopt', { node: 'S2' })],
+    answer: {
+      en: 'No. The acceptors tell S2 that they have accepted tea, so S2 must propose tea instead of coffee.',
+      zh: '不能。接受者告诉 S2 它们已接受了 tea，S2 只好放弃 coffee，改为提议 tea。',
+    },
+    figures: [
+      { name: 'outcome', label: { en: 'Chosen value', zh: '选定的值' } },
+      { name: 'ballots', label: { en: 'Ballots', zh: '轮次' } },
+    ],
+    expect: [noted('paxos.adopt', { node: 'S2', value: 'tea', own: 'coffee' }), 'outcome = tea'],
   },
   topology: twoAboveThree,
   processes: twoProposers(),

@@ -50,17 +50,29 @@ export const backOff = paxosScenario({
     en: {
       title: 'Paxos: random back-off ends the livelock',
       watch:
-        'The proposers begin as in “Paxos: two proposers livelock”. But here a proposer that is refused waits a random time before its next ballot, so that the other one can finish.',
-      try: 'Run it with other seeds: how long does the decision take in A? B, without back-off, never decides.',
+        'S1 and S2 outbid each other at the acceptor S4. With back-off, a refused proposer waits a random time before its next ballot. Without, it retries at once.',
+      try: 'Two proposers compete. Does a random wait before each retry get a value chosen?',
     },
     zh: {
       title: 'Paxos：随机退避打破活锁',
       watch:
-        '开局与“Paxos：两个提议者陷入活锁”相同。但这里被拒绝的一方会随机等待一段时间再发起下一轮，让另一方有机会完成。',
-      try: '换几个种子运行：A 要多久才能作出决定？B 没有退避，永远定不下来。',
+        'S1 和 S2 在接受者 S4 那里互相抢占。有退避时，被拒绝的一方随机等待一段时间再发起下一轮；没有退避时则立即重试。',
+      try: '两个提议者互相竞争。每次重试前随机等一会儿，能选出值吗？',
     },
   },
-  suggestion: { seed: 2, expect: ['firstChosenMs != before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Yes. While one waits, the other finishes: {before.outcome} is chosen within {before.ballots} ballots. Without waiting, {ballots} ballots choose nothing.',
+      zh: '能。一方等待时，另一方就完成了：{before.ballots} 轮之内选定 {before.outcome}。不等待的话，{ballots} 轮也选不出值。',
+    },
+    figures: [
+      { name: 'outcome', label: { en: 'Chosen value', zh: '选定的值' } },
+      { name: 'ballots', label: { en: 'Ballots', zh: '轮次' } },
+      { name: 'paxosMessages', label: { en: 'Messages', zh: '消息数' } },
+    ],
+    expect: ['before.outcome != none', 'outcome = none', 'ballots > before'],
+  },
   topology: twoAboveThree,
   processes: twoProposers({ backoff: 100 * MILLISECOND }),
   workload,
@@ -76,19 +88,27 @@ export const distinguished = paxosScenario({
     en: {
       title: 'Paxos: one distinguished proposer',
       watch:
-        'S2 forwards its request to S1, the only proposer. There are no competing ballots, so one round is enough. That is why practical systems elect a leader.',
-      try: 'Crash S1 before it is done: now nobody proposes. Then restart it: does any node still remember “tea”?',
+        'S2 forwards its request to S1, the only proposer. There are no competing ballots, so one round is enough.',
+      try: 'Only S1 may propose. What if it crashes?',
     },
     zh: {
       title: 'Paxos：只留一个提议者',
-      watch: 'S2 把收到的请求转交给 S1，只有 S1 提议。没有竞争，一轮就够了。这就是实际系统要选举领导者的原因。',
-      try: '在 S1 完成之前让它崩溃：这时就没有节点提议了。再重启它：还有节点记得“tea”吗？',
+      watch: 'S2 把收到的请求转交给 S1，只有 S1 提议。没有竞争，一轮就够了。',
+      try: '只有 S1 可以提议。如果它崩溃了呢？',
     },
   },
   suggestion: {
     at: 1050 * MILLISECOND,
     do: [{ kind: 'crash', node: 'S1' }],
-    expect: [noted('paxos.chosen', {}, { to: 0 })],
+    answer: {
+      en: 'Nothing is chosen. All acceptors are up, but nobody else may propose. That is why real systems elect a new leader.',
+      zh: '什么也选不出来。接受者都正常，却没有别的节点可以提议。所以实际系统要能选出新的领导者。',
+    },
+    figures: [
+      { name: 'outcome', label: { en: 'Chosen value', zh: '选定的值' } },
+      { name: 'accepted', count: 'paxos.accept', label: { en: 'Acceptors that accept', zh: '接受提案的接受者' } },
+    ],
+    expect: ['outcome = none', 'before.outcome != none', 'accepted = 0', { kind: 'roles', role: 'acceptor', from: 3 }],
   },
   topology: twoAboveThree,
   processes: twoProposers({ distinguished: 'S1' }),

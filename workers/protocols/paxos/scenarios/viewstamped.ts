@@ -15,19 +15,28 @@ export const viewChange = paxosScenario({
       title: 'Viewstamped Replication: a view change',
       watch:
         'S1, the primary of view 1, crashes. The view number determines the primary, so S2 is next. A majority must agree to view 2 and send their logs to S2.',
-      try: 'Crash S2 as well, before it begins its view. Who comes next? Then restart S1: which log does it get?',
+      try: 'S2 is next in line, but it crashes too. Who becomes primary?',
     },
     zh: {
       title: 'Viewstamped Replication：视图变更',
       watch:
         '视图 1 的主副本 S1 崩溃了。主副本由视图编号决定，所以接下来是 S2：多数副本要同意进入视图 2，并把日志交给 S2。',
-      try: '在 S2 开始它的视图之前，让它也崩溃。接下来轮到谁？然后重启 S1：它得到的是哪份日志？',
+      try: '本该轮到 S2，可它也崩溃了。谁会成为主副本？',
     },
   },
   suggestion: {
     at: 1100 * MILLISECOND,
     do: [{ kind: 'crash', node: 'S2' }],
-    expect: [noted('viewstamped.leader', { node: 'S3' })],
+    answer: {
+      en: 'S3 does. View 2 times out without its primary, so the replicas move on to view 3, which belongs to S3.',
+      zh: 'S3。视图 2 等不到主副本而超时，各副本转入视图 3，它的主副本是 S3。',
+    },
+    figures: [
+      { name: 'primary', last: 'viewstamped.leader', slot: 'node', label: { en: 'New primary', zh: '新的主副本' } },
+      { name: 'view', last: 'viewstamped.leader', slot: 'view', label: { en: 'View', zh: '视图' } },
+      { name: 'operationGapMaxMs', label: { en: 'Longest pause', zh: '最长停顿' } },
+    ],
+    expect: ['primary = S3', 'view = 3', 'before.primary = S2'],
   },
   topology: { nodes: nodesOf([...group, ...clients]), links: clientMesh(group, clients) },
   processes: [
@@ -64,20 +73,32 @@ export const amnesia = paxosScenario({
     en: {
       title: 'Viewstamped Replication: recovery without a disk',
       watch:
-        'S3 crashes, loses its disk and restarts with no state. It may take part again only after a majority has told it the current view and the primary has sent it the log.',
-      try: 'Crash S2 just before S3 is back: S3 has to wait. Then restart S2 as well: why do both wait for ever?',
+        'S3 crashes, loses its disk and restarts with no state. It asks the others for the current view, and gets the log from the primary.',
+      try: 'S2 crashes just before S3 returns with an empty disk. Can S3 recover from S1 alone?',
     },
     zh: {
       title: 'Viewstamped Replication：没有磁盘也能恢复',
-      watch:
-        'S3 崩溃并丢失磁盘，重启后没有任何状态。它必须先从多数副本得知当前视图，并从主副本取得日志，才能重新参与协议。',
-      try: '在 S3 回来之前让 S2 崩溃：S3 只能等待。再重启 S2：为什么两个都会一直等下去？',
+      watch: 'S3 崩溃并丢失磁盘，重启后没有任何状态。它向其他副本询问当前视图，并从主副本取得日志。',
+      try: 'S3 即将带着空磁盘重启，S2 却崩溃了。S3 只靠 S1 能恢复吗？',
     },
   },
   suggestion: {
     at: 470 * MILLISECOND,
     do: [{ kind: 'crash', node: 'S2' }],
-    expect: [noted('viewstamped.recovered', {}, { to: 0 })],
+    answer: {
+      en: 'No. It needs answers from two replicas, and only S1 answers. Until then it may not vote, so nothing is committed.',
+      zh: '不能。它需要两个副本的答复，却只有 S1 答复。恢复之前它不能参与表决，所以什么也提交不了。',
+    },
+    figures: [
+      { name: 'recovered', count: 'viewstamped.recovered', label: { en: 'Replicas recovered', zh: '恢复的副本' } },
+      { name: 'commits', count: 'viewstamped.commit', label: { en: 'Commits', zh: '提交次数' } },
+    ],
+    expect: [
+      { kind: 'role', node: 'S3', role: 'recovering' },
+      'recovered = 0',
+      'commits = 0',
+      noted('viewstamped.respond', { node: 'S1' }),
+    ],
   },
   topology: { nodes: nodesOf(replicas), links: meshOf(replicas) },
   processes: [viewstampedOn(replicas)],
@@ -110,20 +131,30 @@ export const viewChaos = paxosScenario({
     en: {
       title: 'Viewstamped Replication: the longest log can lose',
       watch:
-        'All three replicas get requests, and only the primary accepts them. If it is cut off, it keeps appending to its own log while the others commit in a later view.',
-      try: 'Cut S1 off, wait for the next primary, crash that one, and restore S1’s links. Whose log does the new view take: the longer one, or the one from the later view?',
+        'All three replicas get requests. Only a primary accepts them, and appends them to its log. S1 is the primary of view 1.',
+      try: 'The primary S1 is cut off, and its log keeps growing. Does the longest log count?',
     },
     zh: {
       title: 'Viewstamped Replication：最长的日志未必最新',
-      watch:
-        '三个副本都不断收到请求，只有主副本会接受。主副本被隔离后，仍继续追加自己的日志；其他副本则在较新的视图里提交操作。',
-      try: '隔离 S1，等下一个主副本出现，让它崩溃，再恢复 S1 的链路。新视图采用谁的日志：较长的那份，还是视图较新的那份？',
+      watch: '三个副本都不断收到请求。只有主副本会接受请求，并追加到自己的日志里。S1 是视图 1 的主副本。',
+      try: '主副本 S1 被隔离，日志却还在变长。最长的日志说了算吗？',
     },
   },
   suggestion: {
     label: { en: 'Cut S1 off', zh: '隔开 S1' },
+    at: 400 * MILLISECOND,
     do: [{ kind: 'partition', cuts: ['S1-S2', 'S1-S3'].map((link) => ({ link })) }],
-    expect: [noted('viewstamped.leader', { node: 'S2' })],
+    answer: {
+      en: 'No. S1 has {oldLog} entries, but without a majority it commits no more. S2 leads a later view, and commits its {newLog}.',
+      zh: '不算。S1 有 {oldLog} 条，但没有多数派，再也提交不了。S2 在更新的视图里当上主副本，它的 {newLog} 条都已提交。',
+    },
+    figures: [
+      { name: 'oldCommits', count: 'viewstamped.commit', node: 'S1', label: { en: 'Commits by S1', zh: 'S1 的提交' } },
+      { name: 'newCommits', count: 'viewstamped.commit', node: 'S2', label: { en: 'Commits by S2', zh: 'S2 的提交' } },
+      { name: 'oldLog', number: 'op', node: 'S1' },
+      { name: 'newLog', number: 'commit', node: 'S2' },
+    ],
+    expect: ['oldCommits = 0', 'newCommits >= 1', 'outcome = S2', 'oldLog = before', 'newLog < before'],
   },
   topology: { nodes: nodesOf(replicas), links: meshOf(replicas) },
   processes: [viewstampedOn(replicas)],
