@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { say } from '../testing/terminal.ts';
+import { say, temporaryFile } from '../testing/terminal.ts';
 
 test('`try` prints each expected result with the suggestion and without', async () => {
   const { status, out } = await say(['try', 'message-hello']);
@@ -8,6 +8,8 @@ test('`try` prints each expected result with the suggestion and without', async 
 });
 
 test('`try` names the search that it does not run', async () => {
-  const { out } = await say(['try', 'paxos-count']);
-  expect(out).toContain('netsplit explore paxos-count --bug no-promise');
+  const suggestion = 'suggestion: { bugs: [vote-not-persisted], open: explore }';
+  const file = temporaryFile('votes.yaml', `run: raft\nuntil: 1s\n${suggestion}\n`);
+  const { out } = await say(['try', file]);
+  expect(out).toContain(`netsplit explore ${file} --bug vote-not-persisted`);
 });
