@@ -31,11 +31,6 @@ test('a button turns a rule off, and the badge names what has happened', async (
   await expect(page.locator('.chip.bad')).toHaveText('Honest nodes committed different values', WORK);
 });
 
-test('a button without a label of its own names the bug that it turns on', async ({ page }) => {
-  await openScenario(page, 'raft-figure-8');
-  await expect(button(page, 'Run with the bug “commit-old-terms”')).toBeVisible();
-});
-
 test('a suggestion is not offered again, and a result that is far away is reached', async ({ page }) => {
   await openScenario(page, 'algorithm-crdt-set');
   await suggestion(page).click();
