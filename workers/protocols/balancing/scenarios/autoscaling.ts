@@ -11,17 +11,29 @@ export const autoscaling = balanceScenario({
     en: {
       title: 'Autoscaling: new servers come late',
       watch:
-        'At 8 s the load quadruples. The autoscaler measures it every 5 s and adds servers in steps, and each takes 4 s to start. So the queues last until after 30 s. (Kubernetes is slower: it measures every 15 s and waits 5 min to scale down.)',
-      try: 'Measure the load every second: the autoscaler reacts sooner, but servers still take 4 s to start.',
+        'The load rises at 8 s. The autoscaler measures it every 5 s (Kubernetes: 15 s) and adds servers, each of which takes 4 s to start.',
+      try: 'The load quadruples. Do the queues stay away if the autoscaler measures every second?',
     },
     zh: {
       title: '自动扩容：新服务器来得太晚',
-      watch:
-        '8 s 时请求量变为原来的四倍。自动扩缩每 5 s 测量一次负载，分几批增加服务器，每台启动还要 4 s，所以积压到 30 s 之后才消除。（Kubernetes 更慢：每 15 s 测量一次，缩容前要等 5 分钟。）',
-      try: '改为每秒测量一次负载：扩容反应更快，但服务器启动仍然要 4 s。',
+      watch: '负载在 8 s 时上升。自动扩容每 5 s 测量一次（Kubernetes 是 15 s）并增加服务器，每台启动要 4 s。',
+      try: '负载变为四倍。自动扩容每秒测量一次，就不会积压了吗？',
     },
   },
-  suggestion: { set: { scaleInterval: SECOND }, expect: ['delayMeanMs < 0.7 * before'] },
+  suggestion: {
+    label: { en: 'Measure the load every second', zh: '每秒测量一次负载' },
+    set: { scaleInterval: SECOND },
+    answer: {
+      en: 'No, but they are shorter: the mean wait falls from {before.waitMeanMs} to {waitMeanMs}. New servers are ordered sooner, yet still need time to start.',
+      zh: '仍会积压，但轻得多：平均等待从 {before.waitMeanMs} 降到 {waitMeanMs}。扩容提早了，可新服务器启动仍要时间。',
+    },
+    figures: [
+      { name: 'waitMeanMs', label: { en: 'Mean wait', zh: '平均等待' } },
+      { name: 'delayP99Ms', label: { en: 'Delay (p99)', zh: '时延（p99）' } },
+      { name: 'readyMs', first: 'balance.ready' },
+    ],
+    expect: ['waitMeanMs < 0.7 * before', 'delayP99Ms > 1000', 'readyMs < before'],
+  },
   clients: 3,
   servers: 8,
   config: {

@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
 /** The basic scenario for stepping through the choices of any load-balancing policy. */
@@ -8,19 +7,43 @@ export const balance = balanceScenario({
   text: {
     en: {
       title: 'Load balancing: how each server is picked',
-      watch: 'LB chooses a server for each request; the caption shows the arithmetic of its choice.',
-      try: 'Give S1 a weight of 5, with smooth weighted round-robin: its five turns are spread over each cycle, as in nginx.',
+      watch: 'LB chooses a server for each request. Step forward to see the arithmetic of each choice.',
+      try: 'S1 gets a weight of 5, and the others keep 1. How are the requests shared out?',
     },
     zh: {
       title: '负载均衡：每一次怎样选服务器',
-      watch: 'LB 为每个请求选择一台服务器，说明文字会给出计算过程。',
-      try: '改用平滑加权轮询，把 S1 的权重设为 5：和 nginx 一样，它的五次机会分散在每个周期里。',
+      watch: 'LB 为每个请求选择一台服务器。单步前进，可以看到每次选择的计算过程。',
+      try: '把 S1 的权重设为 5，其余仍是 1。请求会怎样分配？',
     },
   },
   suggestion: {
     label: { en: 'Give S1 a weight of 5', zh: '把 S1 的权重设为 5' },
     set: { policy: 'smooth-wrr', weights: [5, 1, 1] },
-    expect: [noted('balance.pick', { target: 'S1' }, { from: 40 })],
+    answer: {
+      en: 'In proportion to the weights. S1 gets five of every seven requests: {toS1} instead of {before.toS1}.',
+      zh: '按权重的比例分配。每七个请求有五个给 S1，它分到的请求从 {before.toS1} 个增加到 {toS1} 个。',
+    },
+    figures: [
+      {
+        name: 'toS1',
+        count: 'balance.pick',
+        slots: { target: 'S1' },
+        label: { en: 'Requests to S1', zh: '发给 S1 的请求' },
+      },
+      {
+        name: 'toS2',
+        count: 'balance.pick',
+        slots: { target: 'S2' },
+        label: { en: 'Requests to S2', zh: '发给 S2 的请求' },
+      },
+      {
+        name: 'toS3',
+        count: 'balance.pick',
+        slots: { target: 'S3' },
+        label: { en: 'Requests to S3', zh: '发给 S3 的请求' },
+      },
+    ],
+    expect: ['toS1 > 2 * before', 'toS1 < 2.3 * before', 'toS2 < 0.5 * before', 'toS3 < 0.5 * before'],
   },
   servers: 3,
   config: { policy: 'round-robin', requests: 60, rate: 100, keys: 20, tableSize: 251, serviceMean: 20 * MILLISECOND },

@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
-import { balanceScenario } from './build.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
+import { balanceScenario, lastPolicy } from './build.ts';
 
 /** A server that fails every request instantly looks idle, so the least-connections policy sends it more traffic. */
 export const blackHole = balanceScenario({
@@ -9,17 +9,40 @@ export const blackHole = balanceScenario({
     en: {
       title: 'Outlier detection: a failing server attracts traffic',
       watch:
-        'From 1 s on S3 answers every request at once with an error. It looks idle, so least connections prefers it, until five errors in a row eject it. Here a quarter of the servers may be ejected; with Envoy’s default of 10%, none of the four could be.',
-      try: 'Switch off the rule that errors in a row eject a server: a third of all requests now fail at S3.',
+        'LB picks the server with the fewest open requests. S3 starts failing at 1 s, and five errors in a row eject it from the pool.',
+      try: 'S3 answers every request at once with an error. What if LB never ejects it?',
     },
     zh: {
       title: '异常检测：出错的服务器反而吸走流量',
-      watch:
-        '从 1 s 起，S3 对每个请求都立刻返回错误。它看起来很空闲，最少连接策略便优先选它，直到它连续五次出错而被驱逐。这里允许驱逐四分之一的服务器；按 Envoy 默认的 10%，四台中一台也不会被驱逐。',
-      try: '关掉“连续出错的服务器会被驱逐”这条规则：三分之一的请求会在 S3 上失败。',
+      watch: 'LB 选择未完成请求最少的服务器。S3 从 1 s 起出错，连续五次出错就会被驱逐。',
+      try: 'S3 对每个请求都立刻返回错误。如果 LB 从不驱逐它，会怎样？',
     },
   },
-  suggestion: { bugs: ['errors-ignored'], expect: ['reliability < 0.75', 'reliability > 0.55'] },
+  suggestion: {
+    label: { en: 'Never eject a failing server', zh: '不驱逐出错的服务器' },
+    bugs: ['errors-ignored'],
+    answer: {
+      en: '{failed} requests fail instead of {before.failed}. Failing fast makes S3 look idle, so it gets more than its share.',
+      zh: '失败的请求从 {before.failed} 个增加到 {failed} 个。S3 出错快，显得很空闲，反而分到更多请求。',
+    },
+    figures: [
+      { name: 'failed', label: { en: 'Failed requests', zh: '失败的请求' } },
+      {
+        name: 'toS3',
+        count: 'balance.pick',
+        slots: { target: 'S3' },
+        label: { en: 'Requests to S3', zh: '发给 S3 的请求' },
+      },
+      { name: 'reliability', label: { en: 'Reliability', zh: '可靠性' } },
+      lastPolicy,
+    ],
+    expect: [
+      'reliability < 0.75',
+      'failed > 2 * before',
+      'policy = least-connections',
+      noted('balance.eject', {}, { to: 0 }),
+    ],
+  },
   clients: 3,
   servers: 4,
   config: {

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { balanceScenario } from './build.ts';
+import { balanceScenario, lastPolicy } from './build.ts';
 
 /**
  * Closed-loop clients send nothing while they wait, so a slow server lowers the load, and the median latency looks
@@ -11,20 +11,40 @@ export const closedLoop = balanceScenario({
     en: {
       title: 'Load testing: a closed loop hides the slow server',
       watch:
-        'Each of eight clients sends its next request only after an answer. With round-robin (A), about half of them wait at the slow server S4 and send nothing meanwhile. Least connections (B) has nearly the same median latency, but answers far more requests.',
-      try: 'Open the loop: clients no longer wait for answers, and in A the queue of S4 grows.',
+        'In a closed loop, each of eight clients sends its next request only after an answer. S4 is the slowest server; least connections runs alongside for comparison.',
+      try: 'With round-robin, the slow S4 seems to cope. Does it still if clients stop waiting for answers?',
     },
     zh: {
       title: '压测：闭环掩盖了慢服务器',
-      watch:
-        '八个客户端都是收到应答后才发下一个请求。用轮询（A）时，约有一半在慢速服务器 S4 处排队，其间不发新请求。最少连接（B）的时延中位数与 A 相近，应答的请求却多得多。',
-      try: '改成开环：客户端不再等待应答，A 里 S4 的队列越排越长。',
+      watch: '闭环中，八个客户端都是收到应答后才发下一个请求。S4 是最慢的服务器；另一边用最少连接作对照。',
+      try: '用轮询时，慢服务器 S4 看似应付得来。如果客户端不再等应答呢？',
     },
   },
   suggestion: {
-    label: { en: 'Open the loop', zh: '改成开环' },
+    label: { en: 'Stop waiting for answers', zh: '不再等待应答' },
     set: { loop: 'open' },
-    expect: ['state = falling-behind', 'delayP99Ms > 3 * before'],
+    answer: {
+      en: 'No, its queue grows to {waiting}. Clients that wait send less when a server is slow, which hid the overload.',
+      zh: '应付不来，队列涨到 {waiting} 个。客户端等应答时，服务器一慢它们就少发，过载因此被掩盖了。',
+    },
+    figures: [
+      { name: 'waiting', number: 'waiting', node: 'S4', label: { en: 'Queue at S4', zh: 'S4 的队列' } },
+      {
+        name: 'toS4',
+        count: 'balance.pick',
+        slots: { target: 'S4' },
+        label: { en: 'Requests to S4', zh: '发给 S4 的请求' },
+      },
+      { name: 'delayP99Ms', label: { en: 'Delay (p99)', zh: '时延（p99）' } },
+      lastPolicy,
+    ],
+    expect: [
+      'state = falling-behind',
+      'waiting > 3 * before',
+      'toS4 > before',
+      'delayP99Ms > 3 * before',
+      'policy = round-robin',
+    ],
   },
   clients: 8,
   servers: 4,

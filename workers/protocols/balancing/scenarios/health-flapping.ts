@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
 /** Health checks queue behind requests, so a busy server answers them late and is wrongly marked as down. */
@@ -8,17 +9,28 @@ export const healthFlapping = balanceScenario({
     en: {
       title: 'Health checks: busy servers are marked down',
       watch:
-        'No server is broken, but health checks queue like requests. A busy server answers late and is marked as down; the others get its load and answer late too, until none is left. About one request in five is refused.',
-      try: 'Set a panic threshold of 50%: when fewer than half of the servers are up, all are treated as healthy, and no request is refused.',
+        'No server is broken, but health checks queue like requests. A busy server answers late and is marked as down, and the others get its load.',
+      try: 'Busy servers fail their health checks. Does it help to ignore the checks when most servers seem down?',
     },
     zh: {
       title: '健康检查：繁忙的服务器被误判下线',
-      watch:
-        '服务器都没有坏，但健康检查和请求排在同一个队列里。忙的服务器应答晚了，就被标记为故障；负载落到其他服务器上，它们的应答也变慢，直到全部被标记为故障。约五分之一的请求被拒绝。',
-      try: '把恐慌阈值设为 50%：可用的服务器不足一半时，全部按健康对待，不再拒绝任何请求。',
+      watch: '服务器都没有坏，但健康检查和请求一起排队。忙的服务器应答晚了就被标记为故障，负载随之落到其他服务器上。',
+      try: '繁忙的服务器通不过健康检查。多数服务器看似故障时就不理会检查结果，有用吗？',
     },
   },
-  suggestion: { set: { panicThreshold: 50 }, expect: ['failed = 0'] },
+  suggestion: {
+    label: { en: 'Ignore checks when most fail', zh: '多数失败时忽略检查' },
+    set: { panicThreshold: 50 },
+    answer: {
+      en: 'Yes. The servers were only busy, and LB now keeps using them: failed requests fall from {before.failed} to none.',
+      zh: '有用。服务器只是忙，并没有坏；LB 继续使用它们，失败的请求从 {before.failed} 个降到零。',
+    },
+    figures: [
+      { name: 'failed', label: { en: 'Failed requests', zh: '失败的请求' } },
+      { name: 'throughputPerS', label: { en: 'Throughput', zh: '吞吐量' } },
+    ],
+    expect: ['failed = 0', 'before.failed > 0', noted('balance.panic')],
+  },
   clients: 3,
   servers: 4,
   config: {

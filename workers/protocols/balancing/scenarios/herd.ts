@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { balanceScenario } from './build.ts';
+import { balanceScenario, lastPolicy } from './build.ts';
 
 /** Several balancers see the same stale queue lengths, and so all pick the same server. */
 export const herd = balanceScenario({
@@ -8,17 +8,28 @@ export const herd = balanceScenario({
     en: {
       title: 'Shortest queue: stale counts cause a herd',
       watch:
-        'Four balancers learn the queue lengths every half second. In run A they all pick among the queues that were shortest then. In run B each picks two servers at random and takes the one where it has fewer requests in flight.',
-      try: 'Let the balancers of A ask every 20 ms: with recent queue lengths the herd effect disappears.',
+        'With shortest queue, four balancers learn the queue lengths every half second. With two choices, each counts only its own requests in flight.',
+      try: 'Which waits less: picking the shortest queue from old counts, or the better of two random servers?',
     },
     zh: {
       title: '最短队列：过期的计数引发羊群效应',
-      watch:
-        '四台均衡器每半秒才获知一次队列长度。运行 A 里，它们全都选当时最短的队列。运行 B 里，它们各自随机抽两台，选自己在其上未完成请求较少的一台。',
-      try: '让 A 的均衡器每 20 ms 询问一次：队列长度够新，羊群效应就消失了。',
+      watch: '用最短队列时，四台均衡器每半秒才获知一次队列长度。用两次随机选择时，它们只看自己未完成的请求。',
+      try: '按过时的队列长度选最短的，和随机抽两台取较空闲的，哪种等待更短？',
     },
   },
-  suggestion: { in: 'A', set: { healthInterval: 20 * MILLISECOND }, expect: ['waitMeanMs < 0.3 * before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Two random choices: {waitMeanMs} instead of {before.waitMeanMs}. With old counts, all balancers rush to the same server and swamp it.',
+      zh: '两次随机选择：平均等待 {waitMeanMs}，最短队列要 {before.waitMeanMs}。计数过时，所有均衡器就一齐涌向同一台服务器。',
+    },
+    figures: [
+      { name: 'waitMeanMs', label: { en: 'Mean wait', zh: '平均等待' } },
+      { name: 'delayP99Ms', label: { en: 'Delay (p99)', zh: '时延（p99）' } },
+      lastPolicy,
+    ],
+    expect: ['waitMeanMs < 0.5 * before', 'policy = power-of-two', 'before.policy = shortest-queue'],
+  },
   clients: 4,
   balancers: 4,
   servers: 4,

@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
-import { balanceScenario } from './build.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
+import { balanceScenario, lastPolicy } from './build.ts';
 
 /** Compares how many keys move under different hashing policies when a server crashes. */
 export const losingAServer = balanceScenario({
@@ -9,17 +9,29 @@ export const losingAServer = balanceScenario({
     en: {
       title: 'Consistent hashing: few keys move when a server dies',
       watch:
-        'S3 crashes at 1 s, and health checks detect it. On the hash ring (A) only the keys of S3 move; with the hash modulo the number of servers (B) most keys move.',
-      try: 'Set the policy of B to Maglev before the crash: nearly as few keys move as on the ring.',
+        'Each request has one of 100 keys, and the key’s hash picks the server. S3 crashes at 1 s, and health checks detect it.',
+      try: 'S3 crashes. Which moves fewer keys to another server: a hash ring, or hash modulo the number of servers?',
     },
     zh: {
       title: '一致性哈希：服务器宕机，只有少数键迁移',
-      watch:
-        'S3 在 1 s 崩溃，健康检查随后发现。在哈希环上（A），只有 S3 的键需要迁移；若用哈希值对服务器数取模（B），大多数键都要迁移。',
-      try: '在崩溃之前把 B 的策略设为 Maglev：迁移的键几乎和哈希环一样少。',
+      watch: '每个请求带着 100 个键中的一个，由键的哈希值决定服务器。S3 在 1 s 崩溃，健康检查随后发现。',
+      try: 'S3 崩溃了。哈希环和哈希取模，哪种迁移的键更少？',
     },
   },
-  suggestion: { in: 'B', set: { policy: 'maglev' }, expect: ['keysMoved < 0.4 * before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'The ring: {before.keysMoved} keys instead of {keysMoved}. It moves only S3’s keys, while a new divisor reshuffles most of the others too.',
+      zh: '哈希环：只迁移 {before.keysMoved} 个键，取模要迁移 {keysMoved} 个。环上只有 S3 的键要动；取模的除数一变，其他键也大多换了位置。',
+    },
+    figures: [{ name: 'keysMoved', label: { en: 'Keys moved', zh: '迁移的键' } }, lastPolicy],
+    expect: [
+      'keysMoved > 2 * before',
+      'policy = source-hash',
+      'before.policy = ring-hash',
+      noted('balance.down', { target: 'S3' }),
+    ],
+  },
   clients: 3,
   servers: 5,
   config: {

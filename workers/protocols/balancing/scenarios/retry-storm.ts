@@ -9,17 +9,33 @@ export const retryStorm = balanceScenario({
     en: {
       title: 'Retry storm: a retry budget ends it',
       watch:
-        'S3 is down from 1 s to 4 s, and requests that time out are retried. Run A limits retries to a fifth of the requests in flight, so the queues clear once S3 is back. Run B allows fifty times as many, and its servers stay busy with requests that have already timed out.',
-      try: 'Give B a retry budget of 20% too: B recovers as A does.',
+        'S3 is down from 1 s to 4 s, and requests that time out are retried. The retry budget limits retries to 20% of the requests in flight, or to 1,000%.',
+      try: 'S3 is down for three seconds. Which recovers afterwards: limited retries, or nearly unlimited ones?',
     },
     zh: {
       title: '重试风暴：用重试预算止住',
-      watch:
-        'S3 从 1 s 到 4 s 停机，超时的请求会重发。运行 A 里重试至多占进行中请求的五分之一，所以 S3 一恢复，队列就逐渐消化。运行 B 的预算高达请求的十倍，形同虚设：超时的请求一再重发，S3 恢复很久之后，服务器仍在处理早已超时的请求。',
-      try: '给 B 也设 20% 的重试预算：B 会和 A 一样恢复。',
+      watch: 'S3 从 1 s 到 4 s 停机，超时的请求会重试。重试预算把重试限制在进行中请求的 20%，另一边则是 1,000%。',
+      try: 'S3 停机三秒。限制重试和几乎不限重试，哪种事后能恢复？',
     },
   },
-  suggestion: { in: 'B', set: { retryBudget: 20 }, expect: ['state = healthy'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Limited retries. Without a tight limit, retries overload the servers and cause new timeouts: {requestsWaiting} requests still queue at the end.',
+      zh: '限制重试的能恢复。不加限制，重试会压垮服务器，又引起新的超时：到最后仍有 {requestsWaiting} 个请求在排队。',
+    },
+    figures: [
+      { name: 'requestRetries', label: { en: 'Retries', zh: '重试次数' } },
+      { name: 'requestsWaiting', label: { en: 'Still queued', zh: '仍在排队' } },
+      { name: 'failed', label: { en: 'Failed requests', zh: '失败的请求' } },
+    ],
+    expect: [
+      'before.state = healthy',
+      'state != healthy',
+      'requestRetries > 2 * before',
+      'requestsWaiting > 5 * before',
+    ],
+  },
   clients: 3,
   servers: 3,
   config: {

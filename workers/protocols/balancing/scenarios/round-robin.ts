@@ -9,18 +9,32 @@ export const roundRobin = balanceScenario({
       title: 'Round-robin: servers take turns',
       watch:
         'The servers take turns, counted from 0: i = (i + 1) mod 3. Servers and requests are all alike, so no request waits long.',
-      try: 'Make S3 slower: it still gets a third of the requests, and its queue grows.',
+      try: 'S3 becomes half as fast. Does round-robin send it fewer requests?',
     },
     zh: {
       title: '轮询：服务器轮流接请求',
       watch: '每台服务器依次得到请求，从 0 数起：i = (i + 1) mod 3。服务器都一样，请求也一样，所以请求都不会久等。',
-      try: '把 S3 调慢：它仍然分到三分之一的请求，队列越排越长。',
+      try: 'S3 的速度减半，轮询会少给它一些请求吗？',
     },
   },
   suggestion: {
     label: { en: 'Halve the speed of S3', zh: '把 S3 的速度减半' },
     set: { speeds: [1, 1, 0.5] },
-    expect: ['fairnessOfRequests > 0.99', 'state = falling-behind'],
+    answer: {
+      en: 'No. S3 still gets every third request, more than it can serve, so its queue grows to {waiting}.',
+      zh: '不会。每三个请求仍有一个给 S3，它处理不过来，队列涨到 {waiting} 个。',
+    },
+    figures: [
+      {
+        name: 'toS3',
+        count: 'balance.pick',
+        slots: { target: 'S3' },
+        label: { en: 'Requests to S3', zh: '发给 S3 的请求' },
+      },
+      { name: 'waiting', number: 'waiting', node: 'S3', label: { en: 'Queue at S3', zh: 'S3 的队列' } },
+      { name: 'delayP99Ms', label: { en: 'Delay (p99)', zh: '时延（p99）' } },
+    ],
+    expect: ['toS3 = before', 'fairnessOfRequests > 0.99', 'waiting > before', 'state = falling-behind'],
   },
   clients: 1,
   servers: 3,

@@ -9,17 +9,33 @@ export const slowStart = balanceScenario({
     en: {
       title: 'Server warm-up: the weight rises slowly',
       watch:
-        'S2 crashes at 1 s and restarts at 2 s, eight times slower at first, and warms up. Its effective weight rises from 10% to 100% over 3 s, so it gets few requests while it is slowest. A queue still forms, but a shorter one. Requests lost in the crash time out around 4 s.',
-      try: 'Turn slow start off: S2 gets its full share at once, and its queue takes seconds to clear.',
+        'S2 crashes at 1 s and restarts at 2 s, eight times slower at first. Slow start raises its weight from 10% to 100% over 3 s.',
+      try: 'S2 restarts, and is slow until it has warmed up. What if it gets its full share at once?',
     },
     zh: {
       title: '服务器预热：权重逐渐升高',
-      watch:
-        'S2 在 1 s 崩溃，2 s 时重启，预热之初处理耗时是平时的八倍。它的实际权重在 3 s 内从 10% 升到 100%，所以它最慢的时候分到的请求很少。队列仍会出现，但要短一些。崩溃时丢失的请求到 4 s 前后才超时。',
-      try: '关掉慢启动：S2 立刻分到全部份额，队列要好几秒才能排空。',
+      watch: 'S2 在 1 s 崩溃，2 s 时重启，起初处理耗时是平时的八倍。慢启动让它的权重在 3 s 内从 10% 升到 100%。',
+      try: 'S2 重启后，预热完成之前都很慢。如果立刻给它全部份额呢？',
     },
   },
-  suggestion: { set: { slowStart: 0 }, expect: ['latencyP90Ms > 2 * before'] },
+  suggestion: {
+    label: { en: 'Turn slow start off', zh: '关闭慢启动' },
+    set: { slowStart: 0 },
+    answer: {
+      en: 'Requests pile up at S2 while it is still slow. The mean wait rises from {before.waitMeanMs} to {waitMeanMs}.',
+      zh: 'S2 还没热起来，请求就在它那里堆积，平均等待从 {before.waitMeanMs} 升到 {waitMeanMs}。',
+    },
+    figures: [
+      { name: 'waitMeanMs', label: { en: 'Mean wait', zh: '平均等待' } },
+      {
+        name: 'toS2',
+        count: 'balance.pick',
+        slots: { target: 'S2' },
+        label: { en: 'Requests to S2', zh: '发给 S2 的请求' },
+      },
+    ],
+    expect: ['waitMeanMs > 1.5 * before', 'toS2 > before'],
+  },
   clients: 3,
   servers: 3,
   config: {

@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
 /**
@@ -12,15 +11,28 @@ export const turns = balanceScenario({
       title: 'Load balancing: one request at a time',
       watch:
         'Five requests a second reach the load balancer LB, which gives them to S1, S2 and S3 in turn. It also checks the health of each server every 300 ms.',
-      try: 'Crash S2. How many requests does LB still send there before it notices?',
+      try: 'S2 crashes. Does LB stop sending it requests at once?',
     },
     zh: {
       title: '负载均衡：一次看一个请求',
       watch: '每秒有五个请求到达负载均衡器 LB，它依次交给 S1、S2、S3，并每隔 300 ms 对各服务器做一次健康检查。',
-      try: '让 S2 崩溃。LB 察觉之前，还会往那里发几个请求？',
+      try: 'S2 崩溃了，LB 会立刻停止向它发请求吗？',
     },
   },
-  suggestion: { do: [{ kind: 'crash', node: 'S2' }], expect: [noted('balance.down', { target: 'S2' }), 'failed >= 1'] },
+  suggestion: {
+    do: [{ kind: 'crash', node: 'S2' }],
+    answer: {
+      en: 'No. LB notices only after {noticedMs}, when S2 has missed its health checks. Until then, S2’s requests are lost.',
+      zh: '不会。S2 没有应答健康检查，LB 过了 {noticedMs} 才察觉；此前发给 S2 的请求都丢了。',
+    },
+    figures: [
+      { name: 'lost', since: 'failed', label: { en: 'Requests lost', zh: '丢失的请求' } },
+      { name: 'up', number: 'up', node: 'LB', label: { en: 'Servers in use', zh: '在用的服务器' } },
+      { name: 'noticedMs', first: 'balance.down', slots: { target: 'S2' } },
+      { name: 'toS2', count: 'balance.pick', slots: { target: 'S2' } },
+    ],
+    expect: ['lost >= 1', 'toS2 >= 1', 'up < before'],
+  },
   clients: 1,
   servers: 3,
   config: {

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { balanceScenario } from './build.ts';
+import { balanceScenario, lastPolicy } from './build.ts';
 
 /** The power of two choices (Mitzenmacher 2001): picking the less loaded of two random servers shortens the queues. */
 export const twoChoices = balanceScenario({
@@ -7,18 +7,28 @@ export const twoChoices = balanceScenario({
   text: {
     en: {
       title: 'Power of two choices: shorter queues',
-      watch:
-        'Ten equal servers at 90% load. Run A picks one at random: some queues grow long while others are empty. Run B picks two and takes the less loaded one: in the long run its requests wait less than a third as long.',
-      try: 'Let B draw three servers: a third choice helps far less than the second did.',
+      watch: 'Ten equal servers at 90% load. Compare the queues: are some long while others are empty?',
+      try: 'Pick one server at random, or the less loaded of two: does the second choice matter?',
     },
     zh: {
       title: '两次随机选择：队列短得多',
-      watch:
-        '十台同样的服务器，负载 90%。运行 A 随机抽一台：有的队列很长，有的却空着。运行 B 抽两台，取进行中请求较少的那台：长期来看，请求的等待不到 A 的三分之一。',
-      try: '让 B 每次抽三台服务器：第三个选择带来的好处远不如第二个。',
+      watch: '十台同样的服务器，负载 90%。比较两边的队列：是不是有的很长，有的却空着？',
+      try: '随机抽一台，或者抽两台取较空闲的：多抽这一台，差别大吗？',
     },
   },
-  suggestion: { in: 'B', set: { choices: 3 }, expect: ['waitMeanMs < before', 'waitMeanMs > 0.4 * before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Yes. Requests wait {waitMeanMs} instead of {before.waitMeanMs}, because a second choice steers them away from long queues.',
+      zh: '很大。多一个选择就能避开长队列，平均等待从 {before.waitMeanMs} 降到 {waitMeanMs}。',
+    },
+    figures: [
+      { name: 'waitMeanMs', label: { en: 'Mean wait', zh: '平均等待' } },
+      { name: 'delayP99Ms', label: { en: 'Delay (p99)', zh: '时延（p99）' } },
+      lastPolicy,
+    ],
+    expect: ['waitMeanMs < 0.7 * before', 'policy = power-of-two', 'before.policy = random'],
+  },
   clients: 4,
   servers: 10,
   config: {

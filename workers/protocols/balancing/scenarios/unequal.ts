@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { balanceScenario } from './build.ts';
+import { balanceScenario, lastPolicy } from './build.ts';
 
 /** With servers of different speeds, round-robin overloads the slowest; a policy that considers their load does not. */
 export const unequal = balanceScenario({
@@ -8,17 +8,40 @@ export const unequal = balanceScenario({
     en: {
       title: 'Round-robin vs two choices: four unequal servers',
       watch:
-        'S1 serves 72 requests a second, S2 and S3 serve 40, S4 serves 24. Round-robin (A) gives each 35: S4 is overloaded while S1 is half idle. Run B picks two at random and takes the less loaded one.',
-      try: 'Set the policy of B to Least connections: it looks at all four instead of two. Compare the 99th percentile of latency.',
+        '140 requests arrive each second. S1 can serve 72 of them, S2 and S3 40 each, and S4 only 24. Watch the queue at S4.',
+      try: 'The servers differ in speed. Which answers sooner: round-robin, or the less loaded of two random servers?',
     },
     zh: {
       title: '轮询与两次选择：四台快慢不一的服务器',
-      watch:
-        'S1 每秒能处理 72 个请求，S2 和 S3 各 40 个，S4 只有 24 个。轮询（A）给每台 35 个：S4 过载，S1 却有一半时间空闲。运行 B 随机抽两台，取进行中请求较少的那台。',
-      try: '把 B 的策略设为最少连接：它比较全部四台，而不只是两台。对比时延的第 99 百分位。',
+      watch: '每秒到达 140 个请求。S1 每秒能处理 72 个，S2 和 S3 各 40 个，S4 只有 24 个。留意 S4 的队列。',
+      try: '服务器快慢不一。轮询，和随机抽两台取较空闲的一台，哪种应答更快？',
     },
   },
-  suggestion: { in: 'B', set: { policy: 'least-connections' }, expect: ['delayP99Ms < before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Two choices: {delayMeanMs} on average instead of {before.delayMeanMs}. It avoids the slow S4 when busy, while round-robin keeps overloading it.',
+      zh: '两次随机选择：平均 {delayMeanMs}，轮询要 {before.delayMeanMs}。前者会避开忙碌的慢服务器 S4，轮询却让它一直过载。',
+    },
+    figures: [
+      { name: 'delayMeanMs', label: { en: 'Mean delay', zh: '平均时延' } },
+      {
+        name: 'toS4',
+        count: 'balance.pick',
+        slots: { target: 'S4' },
+        label: { en: 'Requests to S4', zh: '发给 S4 的请求' },
+      },
+      { name: 'waiting', number: 'waiting', node: 'S4', label: { en: 'Queue at S4', zh: 'S4 的队列' } },
+      lastPolicy,
+    ],
+    expect: [
+      'delayMeanMs < 0.5 * before',
+      'toS4 < before',
+      'waiting < 0.5 * before',
+      'policy = power-of-two',
+      'before.policy = round-robin',
+    ],
+  },
   seed: 10,
   clients: 3,
   servers: 4,

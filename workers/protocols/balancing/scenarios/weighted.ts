@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { balanceScenario } from './build.ts';
+import { balanceScenario, lastPolicy } from './build.ts';
 
 /** One server has weight 6. It gets its requests in a burst under one policy, and interleaved under the other. */
 export const weighted = balanceScenario({
@@ -8,17 +8,39 @@ export const weighted = balanceScenario({
     en: {
       title: 'Weighted round-robin: in bursts, or smoothly',
       watch:
-        'S1 has weight 6, six others have 1. IPVS (A) gives S1 six requests in a row: they queue up, and then S1 idles. nginx (B) spreads them over the cycle: the share is the same, and requests wait far less.',
-      try: 'Set the policy of B to Earliest deadline first, Envoy’s rule: with integer weights it sends bursts just like IPVS.',
+        'S1 has weight 6, and six others have 1. Plain weighted round-robin is the rule of IPVS, smooth that of nginx. Watch the queue at S1.',
+      try: 'Both policies give S1 half of the requests. Where do requests wait less: with plain or smooth weighted round-robin?',
     },
     zh: {
       title: '加权轮询：成串还是平滑',
-      watch:
-        'S1 的权重是 6，另外六台各是 1。IPVS（A）把六个请求连续发给 S1：请求先排队，随后 S1 又空闲。nginx（B）把这六个请求分散在整个周期里：份额相同，等待却少得多。',
-      try: '把 B 的策略设为最早截止期优先，也就是 Envoy 的规则：权重是整数时，它和 IPVS 一样把请求连续发给同一台。',
+      watch: 'S1 的权重是 6，另外六台各是 1。普通加权轮询是 IPVS 的规则，平滑加权轮询是 nginx 的。留意 S1 的队列。',
+      try: '两种策略都把一半请求给 S1。普通加权轮询和平滑加权轮询，哪种等待更短？',
     },
   },
-  suggestion: { in: 'B', set: { policy: 'edf' }, expect: ['waitMeanMs > 3 * before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'With smooth: {waitMeanMs} instead of {before.waitMeanMs}. It spreads S1’s turns over the cycle, while plain sends them in one burst.',
+      zh: '平滑加权轮询：平均等待 {waitMeanMs}，普通的要 {before.waitMeanMs}。前者把 S1 的请求分散在整个周期里，后者却成串发出。',
+    },
+    figures: [
+      { name: 'waitMeanMs', label: { en: 'Mean wait', zh: '平均等待' } },
+      {
+        name: 'toS1',
+        count: 'balance.pick',
+        slots: { target: 'S1' },
+        label: { en: 'Requests to S1', zh: '发给 S1 的请求' },
+      },
+      lastPolicy,
+    ],
+    expect: [
+      'waitMeanMs < 0.5 * before',
+      'toS1 < 1.05 * before',
+      'toS1 > 0.95 * before',
+      'policy = smooth-wrr',
+      'before.policy = wrr',
+    ],
+  },
   clients: 1,
   servers: 7,
   config: {

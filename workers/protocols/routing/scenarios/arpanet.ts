@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { city, fibreLinks } from '../../shared/scenarios/topology.ts';
 import { linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
@@ -14,18 +13,31 @@ export const arpanet = routingScenario({
     en: {
       title: 'Transmission delay: the ARPANET at 50 kb/s',
       watch:
-        'The ARPANET of December 1969. On its slow lines, a packet’s transmission takes longer than its propagation. The routing protocol is a modern one.',
-      try: 'Cut Menlo Park–Salt Lake City (SRI–UTAH), the only line to UTAH: the other routers learn that UTAH is unreachable.',
+        'The ARPANET of December 1969, with a modern routing protocol. Probes of 500 bytes travel from Los Angeles to Salt Lake City.',
+      try: 'What makes the trip to Salt Lake City slow: the distance, or the lines of 50 kb/s?',
     },
     zh: {
       title: '发送时延：50 kb/s 的 ARPANET',
-      watch: '1969 年 12 月的 ARPANET：线路很慢，数据包的发送时延大于传播时延。路由协议是现代的。',
-      try: '切断 Menlo Park–Salt Lake City（SRI–UTAH），这是通往 UTAH 的唯一线路：其他路由器随后都会得知 UTAH 不可达。',
+      watch: '1969 年 12 月的 ARPANET，路由协议是现代的。500 字节的探测包从 Los Angeles 发往 Salt Lake City。',
+      try: '到 Salt Lake City 为什么这么慢：是距离远，还是线路只有 50 kb/s？',
     },
   },
   suggestion: {
-    do: [{ kind: 'cut', link: 'SRI-UTAH' }],
-    expect: [noted('link-state.spf-lost', { to: 'UTAH' }, { from: 3 }), 'state = stalled'],
+    label: { en: 'Make the lines 100 times faster', zh: '把线路提速 100 倍' },
+    do: ['UCLA-SRI', 'UCLA-UCSB', 'SRI-UCSB', 'SRI-UTAH'].map((link) => ({
+      kind: 'set-link',
+      link,
+      set: { bandwidth: 100 * BANDWIDTH },
+    })),
+    answer: {
+      en: 'The lines. Most of the time goes into sending the bits: over the same distance, faster lines take {tripMs} instead of {before.tripMs}.',
+      zh: '是线路。时间大多花在逐位发送上：距离不变，线路提速后单程从 {before.tripMs} 降到 {tripMs}。',
+    },
+    figures: [
+      { name: 'tripMs', since: 'delayP50Ms', label: { en: 'Delay', zh: '时延' } },
+      { name: 'route', route: ['UCLA', 'UTAH'] },
+    ],
+    expect: ['tripMs < 0.25 * before', 'route = before'],
   },
   nodes: [
     city('UCLA', 'Los Angeles', 34.069, -118.445),

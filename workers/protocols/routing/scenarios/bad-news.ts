@@ -17,22 +17,31 @@ export const badNews = routingScenario({
     en: {
       title: 'Distance vector: bad news travels slowly',
       watch:
-        'At 165 s the cost of x–y rises from 4 to 60. In run A, y and z add 1 to each other’s distance to x, round after round: after 44 rounds z is at 49, after 47 the routes have converged. In run B, with poisoned reverse, it takes 3 rounds.',
-      try: 'Let the cost of x–y fall to 1 instead: how many rounds does good news take?',
+        'The numbers are distances to x, exchanged every 30 s. With poisoned reverse, a router tells its next hop that its own distance is ∞.',
+      try: 'The cost of x–y rises from 4 to 60. Do routes settle sooner with poisoned reverse?',
     },
     zh: {
       title: '距离向量：坏消息传得慢',
-      watch:
-        '165 s 时，链路 x–y 的代价由 4 变成 60。运行 A 里，y 和 z 每轮都在对方到 x 的距离上加 1：44 轮后 z 的距离增至 49，47 轮后才收敛。运行 B 启用了毒性逆转，只要 3 轮。',
-      try: '改为让 x–y 的代价降到 1：好消息要传几轮？',
+      watch: '数字是到 x 的距离，每 30 s 交换一次。启用毒性逆转后，路由器向自己的下一跳通告的距离是 ∞。',
+      try: 'x–y 的代价从 4 升到 60。启用毒性逆转，路由会更快收敛吗？',
     },
   },
   suggestion: {
-    label: { en: 'Lower the cost to 1', zh: '把代价降到 1' },
-    at: 165 * SECOND,
-    without: ['rise'],
-    do: [{ kind: 'set-link', link: 'x-y', set: { cost: 1 } }],
-    expect: ['convergenceTimeMs < 0.1 * before'],
+    compares: true,
+    answer: {
+      en: 'Yes, after {convergenceTimeMs} instead of {before.convergenceTimeMs}. Without it, y and z route through each other and raise their distances in tiny steps.',
+      zh: '会，用时从 {before.convergenceTimeMs} 缩短到 {convergenceTimeMs}。不启用时，y 和 z 互为下一跳，距离只能一点点往上加。',
+    },
+    figures: [
+      { name: 'convergenceTimeMs', label: { en: 'Time to settle', zh: '收敛时间' } },
+      {
+        name: 'steps',
+        count: 'distance-vector.longer',
+        slots: { to: 'x' },
+        label: { en: 'Counting steps', zh: '距离递增次数' },
+      },
+    ],
+    expect: ['convergenceTimeMs < 0.5 * before', 'steps < 0.2 * before'],
   },
   nodes: (
     [

@@ -12,21 +12,28 @@ export const besideRip = routingScenario({
     en: {
       title: 'OSPF vs RIP: convergence after the same cut',
       watch:
-        'A sends to B via C until C–B is cut at 60 s. With OSPF (link-state) every router learns of the cut and recomputes its routes. With RIP (distance-vector), A knows only what its neighbours advertise, and D, whose routes do not change, advertises them only every 30 s.',
-      try: 'Compare for how long probes are lost. Then cut A–C instead, in both runs.',
+        'A sends to B via C until the cut at 60 s. OSPF routers know the whole map; RIP routers know only the distances that their neighbours advertise.',
+      try: 'The link C–B is cut. Which finds the other path sooner: OSPF or RIP?',
     },
     zh: {
       title: 'OSPF 与 RIP：同一处断线，谁先收敛',
-      watch:
-        'A 经过 C 给 B 发数据，直到 C–B 在 60 s 时被切断。用 OSPF（链路状态）时，每台路由器都会得知链路故障并重新计算。用 RIP（距离向量）时，A 只知道邻居通告的距离，而 D 的路由没有变化，每 30 s 才通告一次。',
-      try: '比较丢包持续了多久。再改为在两次运行里切断 A–C。',
+      watch: 'A 经过 C 给 B 发数据，直到 60 s 时断线。OSPF 路由器掌握整张拓扑图，RIP 路由器只知道邻居通告的距离。',
+      try: '链路 C–B 断了。OSPF 和 RIP，谁先找到另一条路？',
     },
   },
   suggestion: {
-    at: 40 * SECOND,
-    without: ['cut-C-B'],
-    do: [{ kind: 'cut', link: 'A-C' }],
-    expect: [noted('link-state.carrier-lost', { node: 'A' }), 'state = healthy'],
+    compares: true,
+    at: cutAt,
+    answer: {
+      en: 'OSPF, after {before.backMs}: A computes the path from its own map. RIP takes {backMs}, because A must wait for D’s next update.',
+      zh: 'OSPF，只用 {before.backMs}：A 凭自己的拓扑图就能算出新路径。RIP 要 {backMs}，因为 A 得等 D 的下一次通告。',
+    },
+    figures: [
+      { name: 'backMs', first: 'probe.gap', label: { en: 'Probes resume after', zh: '恢复用时' } },
+      { name: 'lost', since: 'failed', label: { en: 'Probes lost', zh: '丢失的探测包' } },
+      { name: 'route', route: ['A', 'B'] },
+    ],
+    expect: ['backMs > 2 * before', 'route = A → D → E → B', noted('distance-vector.update', { node: 'D' })],
   },
   nodes: (
     [

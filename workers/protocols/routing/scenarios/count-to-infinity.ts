@@ -16,17 +16,28 @@ export const countToInfinity = routingScenario({
     en: {
       title: 'RIP: counting to infinity',
       watch:
-        'C is cut off, but A advertises its old route to C before B can report the failure. B accepts it, although it leads through B itself, so both count up to 16. In run B, poisoned reverse prevents this.',
-      try: 'Step forward after the cut and read the distances beside the routers: the count ends at 16, which means infinity (∞). What if infinity is 8?',
+        'The numbers are distances to C; 16 means unreachable (∞). With poisoned reverse, a router tells its next hop that its own distance is ∞.',
+      try: 'C is cut off. Do the others find out sooner with poisoned reverse?',
     },
     zh: {
       title: 'RIP：无穷计数',
-      watch:
-        'C 被切断后，B 还没来得及通告故障，A 就通告了自己到 C 的旧路由。这条路由其实经过 B，B 却采用了，于是两者的距离交替增加到 16。运行 B 启用了毒性逆转，不会出现这种情况。',
-      try: '断线之后单步前进，看路由器旁边的距离：数到 16 就停，因为 16 代表无穷大（∞）。如果无穷大是 8 呢？',
+      watch: '数字是到 C 的距离，16 表示不可达（∞）。启用毒性逆转后，路由器向自己的下一跳通告的距离是 ∞。',
+      try: 'C 被切断了。启用毒性逆转，其余路由器会更早发现吗？',
     },
   },
-  suggestion: { set: { infinity: 8 }, expect: ['convergenceTimeMs < 0.7 * before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Yes, after {convergenceTimeMs} instead of {before.convergenceTimeMs}. Without it, A and B believe each other’s old routes and count up to infinity.',
+      zh: '会，用时从 {before.convergenceTimeMs} 缩短到 {convergenceTimeMs}。不启用时，A 和 B 轻信对方的旧路由，一直数到无穷大。',
+    },
+    figures: [
+      { name: 'convergenceTimeMs', label: { en: 'Time to settle', zh: '收敛时间' } },
+      { name: 'steps', count: 'distance-vector.longer', label: { en: 'Counting steps', zh: '距离递增次数' } },
+      { name: 'distance', number: 'distance' },
+    ],
+    expect: ['convergenceTimeMs < before', 'steps = 0', 'before.steps > 2', 'distance = 0', 'before.distance = 0'],
+  },
   nodes: ['A', 'B', 'C'].map((id, at) => ({ ...plainNode(id), drawn: { x: at * 320, y: 0 } })),
   links: [link('A', 'B', { latency: 20 * MILLISECOND }), link('B', 'C', { latency: 20 * MILLISECOND })],
   processes: distanceVector({ splitHorizon: 'off', triggeredUpdates: false, destination: 'C' }),

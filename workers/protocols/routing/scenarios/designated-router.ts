@@ -36,17 +36,34 @@ export const designatedRouter = routingScenario({
     en: {
       title: 'OSPF: electing a designated router',
       watch:
-        'Five routers share one Ethernet segment. They elect a designated router (DR) and a backup (BDR), and exchange databases only with those two. At 20 s the DR is switched off, and the backup takes its place. “10 / 0” is the cost onto the segment and off it.',
-      try: 'R1 is neither DR nor BDR: how many of its neighbours are “Full”, and how many stay at “2-Way”?',
+        'Five routers on one Ethernet elect a designated router (DR) and a backup (BDR). “10 / 0” is the cost onto the segment and off it.',
+      try: 'The designated router R5 goes off, and R4 takes over. Does R5 get its role back when it returns?',
     },
     zh: {
       title: 'OSPF：选举指定路由器',
-      watch:
-        '五台路由器接在同一个以太网段上。它们选出指定路由器（DR）和备份（BDR），只和这两台交换数据库。20 s 时 DR 关机，由备份接替。“10 / 0”是进入和离开网段的代价。',
-      try: 'R1 既不是 DR 也不是 BDR：它有几个邻居处于“Full”，几个停在“2-Way”？',
+      watch: '同一以太网段上的五台路由器选出指定路由器（DR）和备份（BDR）。“10 / 0”是进入和离开网段的代价。',
+      try: '指定路由器 R5 关机后由 R4 接替。R5 回来后，能拿回这个角色吗？',
     },
   },
-  suggestion: { at: 10 * SECOND, select: 'R1', expect: [noted('link-state.elected-self', { node: 'R4' })] },
+  suggestion: {
+    at: 30 * SECOND,
+    do: [{ kind: 'restart', node: 'R5' }],
+    answer: {
+      en: 'No. R5 accepts R4 as the designated router: OSPF does not replace one that is working.',
+      zh: '不能。R5 承认 R4 是指定路由器：只要现任还在工作，OSPF 就不换人。',
+    },
+    figures: [
+      {
+        name: 'designated',
+        last: 'link-state.elected',
+        node: 'R5',
+        slot: 'designated',
+        label: { en: 'DR for R5', zh: 'R5 认定的 DR' },
+      },
+      { name: 'full', number: 'full', node: 'R4', label: { en: 'R4’s neighbours', zh: 'R4 的邻居' } },
+    ],
+    expect: ['designated = R4', 'full > before', noted('link-state.elected-self', { node: 'R5' }, { to: 0 })],
+  },
   nodes: [...ROUTERS, SWITCH].map((id) => ({ ...plainNode(id), drawn: { x: places[id]![0], y: places[id]![1] } })),
   links: ROUTERS.map(onto),
   processes: [

@@ -5,6 +5,8 @@ import { linkStateWithStreams, plainNode, routingScenario, streamParameters } fr
 const STREAMS = [1, 2, 3, 4, 5, 6];
 const WAYS = [1, 2, 3];
 
+const pathOf = (stream: number, via: string): string => `S${stream} → L → ${via} → R → D${stream}`;
+
 /** Six streams, and three ways of equal cost between the two routers that they pass. */
 export const equalPaths = routingScenario({
   id: 'routing-equal-paths',
@@ -13,16 +15,32 @@ export const equalPaths = routingScenario({
       title: 'ECMP: six flows hashed onto three paths',
       watch:
         'L has three equal-cost paths to R. A hash of sender and receiver assigns each stream to one of them, so that its packets stay in order.',
-      try: 'Cut L–M1 and see where its streams go. Do streams that never used M1 change their path too?',
+      try: 'The link L–M1 breaks. Are the six streams then shared evenly between M2 and M3?',
     },
     zh: {
       title: '等价多路径：六条流散列到三条路上',
       watch:
         '从 L 到 R 有三条等价路径。每个数据流固定走其中一条，这样数据包不会乱序；走哪条，由发送方和接收方的哈希值决定。',
-      try: '切断 L–M1，看原来经过它的数据流改走哪条路径。原本不经过 M1 的数据流，路径会不会也改变？',
+      try: '链路 L–M1 断了，六条数据流会平均分到 M2 和 M3 上吗？',
     },
   },
-  suggestion: { do: [{ kind: 'cut', link: 'L-M1' }], expect: ['failed >= 1', 'state = healthy'] },
+  suggestion: {
+    do: [{ kind: 'cut', link: 'L-M1' }],
+    answer: {
+      en: 'No. All three streams of M1 move to M2, which now has four. The hash picks a path without looking at its load.',
+      zh: '不会。原来走 M1 的三条流全都改走 M2，M2 上有了四条。哈希选路时并不看负载。',
+    },
+    figures: [
+      { name: 'lost', since: 'failed', label: { en: 'Packets lost', zh: '丢失的数据包' } },
+      { name: 's3', route: ['S3', 'D3'], label: { en: 'Path of S3', zh: 'S3 的路径' } },
+      ...[1, 2, 4, 5, 6].map((at) => ({ name: `s${at}`, route: [`S${at}`, `D${at}`] as const })),
+    ],
+    expect: [
+      ...[3, 5, 6].map((at) => `before.s${at} = ${pathOf(at, 'M1')}`),
+      ...[3, 4, 5, 6].map((at) => `s${at} = ${pathOf(at, 'M2')}`),
+      ...[1, 2].map((at) => `s${at} = ${pathOf(at, 'M3')}`),
+    ],
+  },
   nodes: [
     ...STREAMS.map((at) => ({ ...plainNode(`S${at}`), drawn: { x: 0, y: 70 * at } })),
     { ...plainNode('L'), drawn: { x: 180, y: 245 } },

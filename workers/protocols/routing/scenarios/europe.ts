@@ -13,15 +13,27 @@ export const europe = routingScenario({
       title: 'OSPF: link load in Europe’s research network',
       watch:
         'Five streams of data cross a simplified GÉANT network. The thicker a link is drawn, the more data it carries.',
-      try: 'Cut Frankfurt–Geneva (FRA–GVA), and see which links grow thicker as they take over its traffic.',
+      try: 'Frankfurt–Geneva breaks. Which links take over the stream from Madrid to Poznań?',
     },
     zh: {
       title: 'OSPF：欧洲科研网的链路负载',
       watch: '五路数据流穿过一个按 GÉANT 简化的网络。链路画得越粗，承载的数据越多。',
-      try: '切断 Frankfurt–Geneva（FRA–GVA），看哪些链路变粗：它们分担了这条链路原有的流量。',
+      try: 'Frankfurt–Geneva 断了，从 Madrid 到 Poznań 的数据流改由哪些链路承载？',
     },
   },
-  suggestion: { do: [{ kind: 'cut', link: 'FRA-GVA' }], expect: ['delayMeanMs > before', 'state = healthy'] },
+  suggestion: {
+    do: [{ kind: 'cut', link: 'FRA-GVA' }],
+    answer: {
+      en: 'The links through Milan, Vienna and Prague. They form the cheapest route that is left, and OSPF picks by cost, not by load.',
+      zh: '经过 Milan、Vienna 和 Prague 的链路。这是剩下的路径中代价最低的；OSPF 只看代价，不看负载。',
+    },
+    figures: [
+      { name: 'meanMs', since: 'delayMeanMs', label: { en: 'Mean delay', zh: '平均时延' } },
+      { name: 'lost', since: 'failed', label: { en: 'Packets lost', zh: '丢失的数据包' } },
+      { name: 'route', route: ['MAD', 'POZ'] },
+    ],
+    expect: ['route = Madrid → Geneva → Milan → Vienna → Prague → Poznań', 'route != before'],
+  },
   nodes: [
     city('LON', 'London', 51.507, -0.128),
     city('DUB', 'Dublin', 53.349, -6.26),

@@ -22,15 +22,26 @@ export const fatTree = routingScenario({
       title: 'Fat tree: ECMP in a data centre',
       watch:
         'Between two pods (a11, a12, e11 and e12 form one) there are four paths of equal cost. A hash of sender and receiver chooses one for each stream.',
-      try: 'Do all four core switches carry traffic? Crash c1, and see which of the others takes over.',
+      try: 'The core switch c1 crashes. Do the streams between pods get slower?',
     },
     zh: {
       title: '胖树：数据中心里的等价多路径',
       watch: '两个 Pod（如 a11、a12、e11、e12）之间有四条等价路径。每一路数据流走哪条，由发送方和接收方的哈希值决定。',
-      try: '四台核心交换机都有流量吗？让 c1 崩溃，看其余哪一台接手。',
+      try: '核心交换机 c1 崩溃了，Pod 之间的数据流会变慢吗？',
     },
   },
-  suggestion: { do: [{ kind: 'crash', node: 'c1' }], expect: ['failed >= 1', 'state = healthy'] },
+  suggestion: {
+    do: [{ kind: 'crash', node: 'c1' }],
+    answer: {
+      en: 'No. After a brief loss, its traffic moves to other core switches, whose paths are just as short: still {tripMs}.',
+      zh: '不会。短暂丢包之后，流量转到其他核心交换机，路径一样短，单程仍是 {tripMs}。',
+    },
+    figures: [
+      { name: 'tripMs', since: 'delayP50Ms', label: { en: 'Delay', zh: '时延' } },
+      { name: 'lost', since: 'failed', label: { en: 'Packets lost', zh: '丢失的数据包' } },
+    ],
+    expect: ['tripMs = before', 'lost > before', 'reliability > 0.98', 'state = healthy'],
+  },
   nodes: [
     ...PODS.map((core) => placed(`c${core}`, 2 * core - 1.5, 0)),
     ...PODS.flatMap((pod) => HALF.map((one) => placed(`a${pod}${one}`, 2 * pod + one - 3, 190))),

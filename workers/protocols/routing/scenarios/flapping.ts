@@ -13,21 +13,28 @@ export const flapping = routingScenario({
     en: {
       title: 'OSPF: a flapping link is throttled',
       watch:
-        'From 11 s to 26 s, the link between A and C fails every two seconds for one second. A router may announce a change only every 5 s, and from the second change on it waits 5 s before it recomputes. So the routes lag behind, and probes are lost although the path via D works.',
-      try: 'Give the link A–C a cost of 50 before it begins to flap: traffic then keeps away from it, and nothing is lost.',
+        'From 11 s to 26 s, A–C fails every other second. Routers announce changes and recompute at most every 5 s, so their routes lag behind.',
+      try: 'The link A–C keeps failing and coming back. Does it help to give it a high cost?',
     },
     zh: {
       title: 'OSPF：抑制抖动的链路',
-      watch:
-        '从 11 s 到 26 s，A 和 C 之间的链路每两秒断开一秒。路由器每 5 s 才能通告一次变化，而且从第二次变化起，要等 5 s 才重新计算。路由更新因此滞后，经过 D 的路径虽然可用，探测包仍会丢失。',
-      try: '在链路 A–C 开始抖动之前，把它的代价设为 50：流量会避开它，一个包也不丢。',
+      watch: '从 11 s 到 26 s，A–C 每两秒断开一秒。路由器至多每 5 s 通告和重算一次，所以路由跟不上变化。',
+      try: '链路 A–C 时断时通。把它的代价调高，有用吗？',
     },
   },
   suggestion: {
     label: { en: 'Give A–C a cost of 50', zh: '把 A–C 的代价设为 50' },
     at: 10.5 * SECOND,
     do: [{ kind: 'set-link', link: 'A-C', set: { cost: 50 } }],
-    expect: ['failed = 0'],
+    answer: {
+      en: 'Yes. Traffic stays on the steady path via D, so lost probes fall from {before.lost} to none.',
+      zh: '有用。流量一直走经过 D 的稳定路径，原本要丢 {before.lost} 个探测包，现在一个不丢。',
+    },
+    figures: [
+      { name: 'lost', since: 'failed', label: { en: 'Probes lost', zh: '丢失的探测包' } },
+      { name: 'route', route: ['A', 'B'] },
+    ],
+    expect: ['lost = 0', 'before.lost > 0', 'route = A → D → B'],
   },
   ...diamond(),
   processes: linkStateWithProbe('A', 'B', fullExchange, { interval: 50 * MILLISECOND }),

@@ -1,7 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { Suggestion } from '../../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { plainNode, routingScenario } from './build.ts';
 
@@ -56,18 +55,31 @@ export const goodGadget = gadget(
     en: {
       title: 'BGP: three policies converge',
       watch:
-        'Networks 1 and 2 prefer to reach 0 through a neighbour; 3 accepts only its direct link. After a few updates, each has the best route that the others’ choices allow.',
-      try: 'Cut the link 0–3 once the routes have converged: which networks choose a new route, and which is left without one?',
+        'Network 1 prefers to reach 0 through 3, and 2 through 1. Network 3 accepts only its direct link. Arrows show each network’s choice.',
+      try: 'Network 3 loses its link to 0. Can it still reach 0 through a neighbour?',
     },
     zh: {
       title: 'BGP：三条策略最终收敛',
-      watch: '网络 1 和 2 优先经邻居到达 0，3 只接受直连。几轮更新之后，每个网络都选定了现有条件下最优的路由。',
-      try: '等路由收敛后，切断链路 0–3：哪些网络改选了路由？哪个网络无路可走？',
+      watch: '去往 0 时，网络 1 优先经过 3，网络 2 优先经过 1，网络 3 只接受直连。箭头表示各网络的选择。',
+      try: '网络 3 到 0 的链路断了，它还能经邻居到达 0 吗？',
     },
   },
   triangle,
   ['1 3 0', '1 0', '2 1 0', '2 0', '3 0'],
-  { at: 30 * SECOND, do: [{ kind: 'cut', link: '0-3' }], expect: [noted('path-vector.choose-only', { node: '1' })] },
+  {
+    at: 30 * SECOND,
+    do: [{ kind: 'cut', link: '0-3' }],
+    answer: {
+      en: 'No. Both neighbours still reach 0, but the policy of 3 rejects their routes. In BGP, policy comes before reachability.',
+      zh: '不能。两个邻居仍能到达 0，但网络 3 的策略不接受它们的路由。在 BGP 里，策略优先于连通性。',
+    },
+    figures: [
+      { name: 'from3', route: ['3', '0'], label: { en: 'Route of 3', zh: '网络 3 的路由' } },
+      { name: 'from1', route: ['1', '0'], label: { en: 'Route of 1', zh: '网络 1 的路由' } },
+      { name: 'from2', route: ['2', '0'], label: { en: 'Route of 2', zh: '网络 2 的路由' } },
+    ],
+    expect: ['from3 = none', 'from1 = 1 → 0', 'from2 = 2 → 1 → 0'],
+  },
 );
 
 export const undecidedGadget = gadget(
@@ -76,14 +88,13 @@ export const undecidedGadget = gadget(
     en: {
       title: 'BGP: two policies, two stable outcomes',
       watch:
-        'To reach 0, network 1 prefers the route through 2, and 2 the route through 1. At first both take it, which is a forwarding loop. Only one keeps it, depending on whose next update arrives first.',
-      try: 'Network 2 keeps its preferred route. Run it with another seed: which one keeps it now?',
+        'To reach 0, network 1 prefers the route through 2, and 2 the route through 1. Both at once would be a loop, so only one gets its way.',
+      try: 'The routes have settled. If network 1 restarts, do the same routes come back?',
     },
     zh: {
       title: 'BGP：两条策略，两种稳定结果',
-      watch:
-        '去往 0 时，网络 1 优先选经过 2 的路由，网络 2 优先选经过 1 的路由。起初双方都选了它，形成转发环路。最终只有一方能保住，取决于谁的下一次更新先到达。',
-      try: '这一次是网络 2 保住了自己偏好的路由。换一个种子再运行：这回是谁？',
+      watch: '去往 0 时，网络 1 优先经过 2，网络 2 优先经过 1。两者同时如愿就成了环路，所以只有一方能如愿。',
+      try: '路由已经稳定。网络 1 重启之后，还会回到原来的路由吗？',
     },
   },
   [
@@ -92,7 +103,23 @@ export const undecidedGadget = gadget(
     ['1', '2'],
   ],
   ['1 2 0', '1 0', '2 1 0', '2 0'],
-  { seed: 3, expect: [noted('path-vector.choose-only', { node: '2', was: '2 1 0' })] },
+  {
+    label: { en: 'Restart network 1', zh: '重启网络 1' },
+    at: 30 * SECOND,
+    do: [
+      { kind: 'crash', node: '1' },
+      { kind: 'restart', node: '1' },
+    ],
+    answer: {
+      en: 'No. Network 2 falls back on its direct link, so now 1 gets its way. Both outcomes are stable, and timing decides.',
+      zh: '不会。网络 2 退回直连，这次轮到网络 1 如愿。两种结果都是稳定的，出现哪一种取决于时序。',
+    },
+    figures: [
+      { name: 'from1', route: ['1', '0'], label: { en: 'Route of 1', zh: '网络 1 的路由' } },
+      { name: 'from2', route: ['2', '0'], label: { en: 'Route of 2', zh: '网络 2 的路由' } },
+    ],
+    expect: ['from1 = 1 → 2 → 0', 'from2 = 2 → 0', 'before.from2 = 2 → 1 → 0'],
+  },
 );
 
 export const badGadget = gadget(
@@ -101,13 +128,13 @@ export const badGadget = gadget(
     en: {
       title: 'BGP: routes that oscillate for ever',
       watch:
-        'Networks 1, 2 and 3 each prefer to reach 0 through a neighbour. Whenever one switches to that route, another loses its own, so the routes oscillate for ever.',
-      try: 'These policies have no stable state. Cut the link 1–3: do the routes settle now?',
+        'Networks 1, 2 and 3 each prefer to reach 0 through a neighbour. Whenever one switches to that route, another loses its own.',
+      try: 'The routes keep changing. Do they settle if the link 1–3 is cut?',
     },
     zh: {
       title: 'BGP：永不收敛的路由振荡',
-      watch: '三个网络都优先经邻居到达 0。每当一个改用这样的路由，另一个就失去自己的路由，因此路由永远振荡。',
-      try: '这组策略没有稳定状态。切断链路 1–3：路由能稳定下来吗？',
+      watch: '三个网络都优先经邻居到达 0。每当一个改用这样的路由，另一个就失去自己的路由。',
+      try: '路由一直变个不停。切断链路 1–3，能稳定下来吗？',
     },
   },
   triangle,
@@ -115,6 +142,18 @@ export const badGadget = gadget(
   {
     at: 10 * SECOND,
     do: [{ kind: 'cut', link: '1-3' }],
-    expect: [{ kind: 'check', invariant: 'path-vector.settles', violated: false }],
+    answer: {
+      en: 'Yes. Network 1 can only use its direct link now, which breaks the circle of preferences.',
+      zh: '能。网络 1 现在只能走直连，互相牵制的偏好循环就此打破。',
+    },
+    figures: [
+      { name: 'updates', sent: 'Update', label: { en: 'Updates sent', zh: '发出的更新' } },
+      { name: 'from1', route: ['1', '0'] },
+    ],
+    expect: [
+      { kind: 'check', invariant: 'path-vector.settles', violated: false },
+      'from1 = 1 → 0',
+      'updates < 0.5 * before',
+    ],
   },
 );

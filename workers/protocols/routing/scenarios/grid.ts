@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
 
@@ -18,17 +17,26 @@ export const grid = routingScenario({
       title: 'ECMP: many paths of equal cost in a grid',
       watch:
         'In a grid of equal links, most destinations can be reached over two next hops at the same cost. The forwarding table holds both.',
-      try: 'Cut one of the two links of r11: its forwarding table then has a single next hop for every destination.',
+      try: 'r11 loses one of its two links. Do its probes to r44 take longer?',
     },
     zh: {
       title: '等价多路径：网格里有许多一样短的路',
       watch: '网格中所有链路的代价相同，到多数目的节点都有两个等价的下一跳，转发表里两个都会保留。',
-      try: '切断 r11 两条链路中的一条：它的转发表里，每个目的节点就只剩一个下一跳。',
+      try: 'r11 的两条链路断了一条，发往 r44 的探测包会变慢吗？',
     },
   },
   suggestion: {
     do: [{ kind: 'cut', link: 'r11-r12' }],
-    expect: [noted('link-state.carrier-lost', { node: 'r11' }), 'state = healthy'],
+    answer: {
+      en: 'No. The path over its other link is just as short, so after the switch the trip still takes {tripMs}.',
+      zh: '不会。走另一条链路的路径一样短，切换之后单程仍是 {tripMs}。',
+    },
+    figures: [
+      { name: 'tripMs', since: 'delayP50Ms', label: { en: 'Delay', zh: '时延' } },
+      { name: 'lost', since: 'failed', label: { en: 'Probes lost', zh: '丢失的探测包' } },
+      { name: 'route', route: ['r11', 'r44'] },
+    ],
+    expect: ['route != before', 'route != none', 'tripMs = before'],
   },
   nodes: rows.flatMap((row) =>
     rows.map((column) => ({ ...plainNode(at(row, column)), drawn: { x: 160 * column, y: 100 * row } })),

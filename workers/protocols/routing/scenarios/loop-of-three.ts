@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { distanceVector, distanceVectorParameters, plainNode, routingScenario } from './build.ts';
 
@@ -12,20 +12,33 @@ export const loopOfThree = routingScenario({
     en: {
       title: 'RIP: a loop that split horizon cannot stop',
       watch:
-        'D is cut off from C at 40 s. C tells A and B that D is unreachable, but its message to B is lost. B still has its old route to D and advertises it to A, and A to C. A routing loop forms and the three count up to 16, although poisoned reverse is on.',
-      try: 'Step forward, and look at each router’s next hop towards D: where does the loop close? Then let C’s message to B arrive: no count begins.',
+        'D is cut off at 40 s. The numbers are distances to D; 16 means unreachable (∞). Poisoned reverse is on, but stops only loops of two routers.',
+      try: 'C’s warning to B is lost, and three routers count to infinity. Would they if it arrived?',
     },
     zh: {
       title: 'RIP：水平分割防不住的环路',
       watch:
-        '40 s 时 D 与 C 断开。C 告诉 A 和 B：D 已不可达，但发给 B 的消息丢了。B 仍保留旧路由并通告给 A，A 又通告给 C。尽管启用了毒性逆转，三台路由器仍形成路由环路，距离一直增加到 16。',
-      try: '单步前进，看各路由器去往 D 的下一跳：环路在哪里闭合？再让 C 发给 B 的消息送达：不会再往上数。',
+        '40 s 时 D 被切断。数字是到 D 的距离，16 表示不可达（∞）。毒性逆转已启用，但它只能防住两台路由器之间的环路。',
+      try: 'C 发给 B 的坏消息丢了，三台路由器开始无穷计数。如果消息送达，还会这样吗？',
     },
   },
   suggestion: {
     label: { en: 'Let the message arrive', zh: '让这条消息送达' },
     without: ['cut-B-C', 'mend-B-C'],
-    expect: ['convergenceTimeMs < 0.5 * before'],
+    answer: {
+      en: 'No. B drops its old route to D at once, so no false route is left to pass around.',
+      zh: '不会。B 立刻删掉去往 D 的旧路由，也就没有错误的路由可以传来传去。',
+    },
+    figures: [
+      { name: 'steps', count: 'distance-vector.longer', label: { en: 'Counting steps', zh: '距离递增次数' } },
+      { name: 'convergenceTimeMs', label: { en: 'Time to settle', zh: '收敛时间' } },
+    ],
+    expect: [
+      'steps = 0',
+      'before.steps > 2',
+      'convergenceTimeMs < 1000',
+      noted('distance-vector.lost', { node: 'B', from: 'C', to: 'D' }),
+    ],
   },
   nodes: (
     [

@@ -11,17 +11,29 @@ export const lostHello = routingScenario({
     en: {
       title: 'OSPF: missing Hellos reveal a failure',
       watch:
-        'These routers detect a failed link only by missing Hellos. One Hello is lost at 20 s: nothing happens. At 32 s C–B is cut, and C gives up on its neighbour only after 40 s without a Hello. In run B, Hellos come every second, and C waits 4 s.',
-      try: 'Compare for how long probes are lost in both runs. Then let the routers of run A wait only 20 s for a Hello: what do they gain, and what do they risk?',
+        'A router gives up on a neighbour after four missing Hellos. One Hello is lost at 20 s, and C–B is cut at 32 s.',
+      try: 'A link fails silently. Which loses fewer probes: a Hello every 10 s, or every second?',
     },
     zh: {
       title: 'OSPF：靠 Hello 超时发现故障',
-      watch:
-        '这些路由器只能靠 Hello 超时发现链路故障。20 s 时丢了一个 Hello，什么也没发生。32 s 时 C–B 被切断，C 要等 40 s 收不到 Hello，才判定这个邻居失效。运行 B 中，Hello 每秒发一次，C 只等 4 s。',
-      try: '比较两次运行里丢包持续了多久。再让运行 A 的路由器等 Hello 最多只等 20 s：好处是什么，风险又是什么？',
+      watch: '连续四个 Hello 没收到，路由器才判定邻居失效。20 s 时丢了一个 Hello，32 s 时 C–B 被切断。',
+      try: '链路悄悄断了。Hello 每 10 s 发一次和每秒发一次，哪种丢包少？',
     },
   },
-  suggestion: { in: 'A', set: { deadInterval: 20 * SECOND }, expect: ['failed < 0.7 * before'] },
+  suggestion: {
+    compares: true,
+    at: 32 * SECOND,
+    answer: {
+      en: 'A Hello every second. C misses them sooner, and notices the cut after {noticedMs} instead of {before.noticedMs}.',
+      zh: '每秒一次。C 更早发现 Hello 中断，察觉断线的时间从 {before.noticedMs} 缩短到 {noticedMs}。',
+    },
+    figures: [
+      { name: 'lost', since: 'failed', label: { en: 'Probes lost', zh: '丢失的探测包' } },
+      { name: 'noticedMs', first: 'link-state.dead', node: 'C', label: { en: 'Noticed after', zh: '察觉用时' } },
+      { name: 'hellos', label: { en: 'Hellos sent', zh: '发出的 Hello' } },
+    ],
+    expect: ['lost < before', 'noticedMs < before', 'hellos > 5 * before'],
+  },
   nodes,
   // Over a media converter no end sees that the light is gone: only missing Hellos tell.
   links: links.map((link) => ({ ...link, detection: null })),

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens, noted } from '../../shared/scenarios/builder.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { diamond, fullExchange, linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
 /**
@@ -12,21 +12,29 @@ export const maintenance = routingScenario({
     en: {
       title: 'OSPF: draining a router without loss',
       watch:
-        'C is switched off twice. At 12 s it gives no warning, and packets are lost, as they are for a moment when it is back at 22 s. At 40 s it advertises the maximum cost for its links, so all paths avoid it when it shuts down at 42 s, and nothing is lost.',
-      try: 'Let C announce its first shutdown too, at 11.5 s. Are packets still lost at 12 s?',
+        'A sends probes to B via C. C goes off without warning at 12 s and returns at 22 s. Before its second shutdown, at 42 s, it advertises the maximum cost.',
+      try: 'C is switched off at 12 s. Does it help if C warns the others first?',
     },
     zh: {
       title: 'OSPF：不丢包地下线路由器',
-      watch:
-        'C 被关掉两次。12 s 那次关机前没有通告，于是有数据包丢失；22 s 它重新上线时也丢了几个。40 s 时它先把自己链路的代价通告为最大值，到 42 s 关机时，流量早已绕开，一个包都没丢。',
-      try: '让 C 在第一次关机之前（11.5 s）也先发出通告。12 s 时还会丢包吗？',
+      watch: 'A 经过 C 向 B 发送探测包。C 在 12 s 时不加通告就关机，22 s 时恢复；42 s 再次关机之前，它先通告最大代价。',
+      try: 'C 在 12 s 时关机。先通知其他路由器，有用吗？',
     },
   },
   suggestion: {
-    label: { en: 'Route around C', zh: '绕开 C' },
+    label: { en: 'Let C warn the others', zh: '让 C 先发出通告' },
     at: 11.5 * SECOND,
     do: [{ kind: 'request', node: 'C', process: 'link-state', request: { kind: 'withdraw' } }],
-    expect: [noted('probe.gap', {}, { to: 1 }), 'failed < before'],
+    answer: {
+      en: 'Yes. Traffic moves to D beforehand, so the shutdown loses no probe. The remaining {lost} are lost when C returns.',
+      zh: '有用。流量提前改走 D，关机时一个探测包也不丢；剩下的 {lost} 个是 C 重新上线时丢的。',
+    },
+    figures: [
+      { name: 'lost', since: 'failed', label: { en: 'Probes lost', zh: '丢失的探测包' } },
+      { name: 'gaps', count: 'probe.gap', label: { en: 'Interruptions', zh: '中断次数' } },
+      { name: 'firstGapMs', first: 'probe.gap' },
+    ],
+    expect: ['lost < before', 'gaps = 1', 'firstGapMs > 10500', 'firstGapMs < 25000'],
   },
   ...diamond({ latency: 5 * MILLISECOND }),
   processes: linkStateWithProbe('A', 'B', fullExchange, { interval: 20 * MILLISECOND }),

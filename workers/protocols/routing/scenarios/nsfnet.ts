@@ -16,17 +16,31 @@ export const nsfnet = routingScenario({
     en: {
       title: 'OSPF: NSFNET survives any single failure',
       watch:
-        'NSFNET around 1991, as commonly drawn: 14 routers and 21 T1 lines. If any one router or line fails, all others still reach each other.',
-      try: 'Crash Houston (TX). See which routers detect it, which learn of it from others, and how San Diego (CA2) then reaches Atlanta (GA).',
+        'NSFNET around 1991, as commonly drawn: 14 routers and 21 T1 lines. Probes travel from San Diego to Atlanta.',
+      try: 'Houston crashes. Do probes from San Diego still reach Atlanta?',
     },
     zh: {
       title: 'OSPF：NSFNET 经得起任何单点故障',
-      watch:
-        '按常见画法重现的 1991 年前后的 NSFNET：14 台路由器、21 条 T1 线路。任意一台路由器或一条线路故障，其余路由器仍然互通。',
-      try: '让 Houston（TX）崩溃，看哪些路由器直接检测到故障，哪些从别处得知，之后 San Diego（CA2）又怎样到达 Atlanta（GA）。',
+      watch: '按常见画法重现的 1991 年前后的 NSFNET：14 台路由器、21 条 T1 线路。探测包从 San Diego 发往 Atlanta。',
+      try: 'Houston 崩溃了，San Diego 发出的探测包还能到达 Atlanta 吗？',
     },
   },
-  suggestion: { do: [{ kind: 'crash', node: 'TX' }], expect: ['delayMeanMs > before', 'state = healthy'] },
+  suggestion: {
+    do: [{ kind: 'crash', node: 'TX' }],
+    answer: {
+      en: 'Yes. The routers find a detour through Salt Lake City, and the trip takes {tripMs} instead of {before.tripMs}.',
+      zh: '能。路由器找到了绕经 Salt Lake City 的路径，单程时间从 {before.tripMs} 变为 {tripMs}。',
+    },
+    figures: [
+      { name: 'tripMs', since: 'delayP50Ms', label: { en: 'Delay', zh: '时延' } },
+      { name: 'lost', since: 'failed', label: { en: 'Probes lost', zh: '丢失的探测包' } },
+      { name: 'route', route: ['CA2', 'GA'] },
+    ],
+    expect: [
+      'tripMs > before',
+      'route = San Diego → Palo Alto → Salt Lake City → Boulder → Lincoln → Champaign → Pittsburgh → Atlanta',
+    ],
+  },
   nodes: [
     city('WA', 'Seattle', 47.606, -122.332),
     city('CA1', 'Palo Alto', 37.442, -122.143),

@@ -13,16 +13,28 @@ export const ring = routingScenario({
     en: {
       title: 'OSPF: a routing loop that ends by itself',
       watch:
-        'R1–R2 is cut at 11 s. R5 recomputes its routes half a second late. Until then, R1 and R5 send packets for R2 back and forth.',
-      try: 'Step to the cut and follow one probe until its TTL is used up. Then take R5’s extra delay away: no probe circles any more.',
+        'R1 sends probes to R2 until their link is cut at 11 s. R5 recomputes its routes half a second later than the others.',
+      try: 'After the cut, probes circle between R1 and R5. Does it help if R5 recomputes on time?',
     },
     zh: {
       title: 'OSPF：会自行消失的路由环路',
-      watch: '11 s 时 R1–R2 被切断。R5 晚半秒才重新算出路由，在此之前，R1 和 R5 会把发往 R2 的数据包来回转发。',
-      try: '单步走到断线处，跟踪一个探测包，直到它的 TTL 耗尽。再去掉 R5 的额外延迟：探测包不再绕圈。',
+      watch: 'R1 向 R2 发送探测包，11 s 时两者之间的链路被切断。R5 比其他路由器晚半秒才重新计算路由。',
+      try: '断线后，探测包在 R1 和 R5 之间打转。R5 按时重算路由，会好些吗？',
     },
   },
-  suggestion: { set: { lateBy: 0 }, expect: ['failed < 0.2 * before', 'delayP99Ms < 10'] },
+  suggestion: {
+    label: { en: 'Let R5 recompute on time', zh: '让 R5 按时重算' },
+    set: { lateBy: 0 },
+    answer: {
+      en: 'Yes. The loop lasts only while R5 keeps its old route, so lost probes fall from {before.lost} to {lost}.',
+      zh: '会。R5 一换掉旧路由，环路就消失，丢失的探测包从 {before.lost} 个减到 {lost} 个。',
+    },
+    figures: [
+      { name: 'lost', since: 'failed', label: { en: 'Probes lost', zh: '丢失的探测包' } },
+      { name: 'convergenceTimeMs', label: { en: 'Time to settle', zh: '收敛时间' } },
+    ],
+    expect: ['lost < 0.2 * before', 'convergenceTimeMs < 0.2 * before', 'state = healthy'],
+  },
   nodes: ['R1', 'R2', 'R3', 'R4', 'R5'].map(plainNode),
   links: [
     ['R1', 'R2'],

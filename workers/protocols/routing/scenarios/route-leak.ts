@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { plainNode, routingScenario } from './build.ts';
 
@@ -9,17 +10,28 @@ export const routeLeak = routingScenario({
     en: {
       title: 'BGP: a route leak diverts traffic',
       watch:
-        'Shop is a customer of West and East, which peer over their own link. In run B, Shop leaks each provider’s routes to the other. Routes from a customer are preferred, so all traffic between the two now goes through Shop. The numbers are the lengths of the AS paths to Museum.',
-      try: 'Once the routes have settled, compare West’s routes to Museum in both runs.',
+        'Shop is a customer of both West and East, which peer over their own link. The numbers are the lengths of the AS paths to Museum.',
+      try: 'Shop leaks each provider’s routes to the other. Which way does West then send traffic for Museum?',
     },
     zh: {
       title: 'BGP：路由泄露带偏了流量',
-      watch:
-        'Shop 同时是 West 和 East 的客户，两家提供商之间本来有对等互联的线路。运行 B 中，Shop 把一家的路由泄露给另一家。提供商优先选用客户的路由，于是两家之间的流量全部经过 Shop。数字是到 Museum 的 AS 路径长度。',
-      try: '等路由稳定之后，比较两次运行里 West 去往 Museum 的路由。',
+      watch: 'Shop 同时是 West 和 East 的客户，两家提供商之间有对等互联的线路。数字是到 Museum 的 AS 路径长度。',
+      try: 'Shop 把一家提供商的路由泄露给另一家。West 去往 Museum 的流量会怎么走？',
     },
   },
-  suggestion: { at: 30 * SECOND, select: 'West', expect: ['convergenceTimeMs < 30000'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Through Shop. That path is longer, but a provider prefers a route from a paying customer to one from a peer.',
+      zh: '经过 Shop。这条路更长，但提供商优先选用付费客户的路由，其次才是对等方的。',
+    },
+    figures: [{ name: 'route', route: ['West', 'Museum'], label: { en: 'Route', zh: '路径' } }],
+    expect: [
+      'route = West → Shop → East → Museum',
+      'before.route = West → East → Museum',
+      noted('path-vector.choose-preferred', { node: 'West', to: 'Museum', from: 'Shop' }),
+    ],
+  },
   nodes: (
     [
       ['West', 0, 0],

@@ -11,15 +11,28 @@ export const textbook = routingScenario({
       title: 'Dijkstra: shortest paths, step by step',
       watch:
         'The nearest node in the queue is settled. Then each of its links is relaxed: does it give a shorter path to the node at its other end?',
-      try: 'Step forward, and guess before each step which node is settled next. Then start from z: is the order just the reverse?',
+      try: 'Starting from u, node z is settled last. Starting from z, is u settled last?',
     },
     zh: {
       title: 'Dijkstra：一步步求最短路径',
       watch: '先确定队列中距离最小的节点，再逐一松弛它的链路：经过这条链路，到另一端的路径会不会更短？',
-      try: '单步前进，每一步之前先猜下一个确定的是哪个节点。再从 z 出发：顺序正好反过来吗？',
+      try: '从 u 出发，最后确定的是 z。从 z 出发，最后确定的会是 u 吗？',
     },
   },
-  suggestion: { set: { source: 'z' }, expect: [noted('dijkstra.done', { source: 'z' })] },
+  suggestion: {
+    label: { en: 'Start from z', zh: '从 z 出发' },
+    set: { source: 'z' },
+    answer: {
+      en: 'No, v is. Dijkstra settles nodes from near to far: u is {toU} away from z, but v is {farthest} away.',
+      zh: '不是，是 v。Dijkstra 算法由近及远确定节点：u 到 z 的距离是 {toU}，v 却是 {farthest}。',
+    },
+    figures: [
+      { name: 'last', last: 'dijkstra.settle', slot: 'node', label: { en: 'Settled last', zh: '最后确定的节点' } },
+      { name: 'farthest', last: 'dijkstra.settle', slot: 'distance', label: { en: 'Its distance', zh: '它的距离' } },
+      { name: 'toU', last: 'dijkstra.settle', slots: { node: 'u' }, slot: 'distance' },
+    ],
+    expect: ['last = v', noted('dijkstra.done', { source: 'z' })],
+  },
   // Where no links cross.
   nodes: (
     [

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens, noted } from '../../shared/scenarios/builder.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { fullExchange, linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
 
@@ -15,20 +15,39 @@ export const twoAreas = routingScenario({
     en: {
       title: 'OSPF: two areas and a border router',
       watch:
-        'D belongs to both areas. Into each, it advertises distances to the routers of the other, but no links. At 12 s E–F is cut in area 1: Dijkstra runs again for area 1, but not for area 0.',
-      try: 'Select A: its database has no link of area 1. Then cut A–B: which routers run Dijkstra now?',
+        'D belongs to both areas. Into each, it advertises only its distances to the routers of the other. At 12 s, E–F is cut in area 1.',
+      try: 'A–B breaks in area 0. Do the routers inside area 1 have to run Dijkstra again?',
     },
     zh: {
       title: 'OSPF：两个区域和一台边界路由器',
-      watch:
-        'D 同时属于两个区域。它向每个区域通告到另一区域各路由器的距离，但不通告具体链路。12 s 时区域 1 的 E–F 被切断：区域 1 要重新运行 Dijkstra 算法，区域 0 不需要。',
-      try: '选中 A：它的数据库里没有区域 1 的链路。再切断 A–B：这次哪些路由器要运行 Dijkstra 算法？',
+      watch: 'D 同时属于两个区域，它向每个区域只通告自己到另一区域各路由器的距离。12 s 时区域 1 的 E–F 被切断。',
+      try: '区域 0 的 A–B 断了，区域 1 内部的路由器要重新运行 Dijkstra 算法吗？',
     },
   },
   suggestion: {
     at: 20 * SECOND,
     do: [{ kind: 'cut', link: 'A-B' }],
-    expect: [noted('link-state.carrier-lost', { node: 'A' }), 'spfRuns > before'],
+    answer: {
+      en: 'No. News of a link stays inside its area, so only the routers of area 0 recompute.',
+      zh: '不用。链路状态只在本区域内泛洪，所以只有区域 0 的路由器重新计算。',
+    },
+    figures: [
+      {
+        name: 'atC',
+        count: 'link-state.spf-scheduled',
+        node: 'C',
+        label: { en: 'Recomputations at C', zh: 'C 的重算次数' },
+      },
+      {
+        name: 'atE',
+        count: 'link-state.spf-scheduled',
+        node: 'E',
+        label: { en: 'Recomputations at E', zh: 'E 的重算次数' },
+      },
+      { name: 'atF', count: 'link-state.spf-scheduled', node: 'F' },
+      { name: 'atG', count: 'link-state.spf-scheduled', node: 'G' },
+    ],
+    expect: ['atC > before', 'atE = 0', 'atF = 0', 'atG = 0'],
   },
   nodes: (
     [

@@ -12,17 +12,34 @@ export const twoCuts = routingScenario({
     en: {
       title: 'OSPF: a network partition heals',
       watch:
-        'Both links between west and east are cut at 11 s. At 25 s one is restored, and its ends exchange the LSAs that each side missed. The other routers use the link 10 s later: they wait 5 s for a retransmitted LSA and 5 s for the SPF back-off.',
-      try: 'Step to the moment at which Denver (DNVR) and Kansas City (KSCY) become neighbours again: who asks whom for which LSAs?',
+        'Probes travel from Seattle to New York. Both links between west and east are cut at 11 s, and Denver–Kansas City is restored at 25 s.',
+      try: 'West and east are cut apart. If one link is restored at 15 s, do probes get through at once?',
     },
     zh: {
       title: 'OSPF：网络分区后重新合并',
       watch:
-        'Abilene 只有两条线路连接东西两边，11 s 时同时断开。25 s 时其中一条修复，两端的路由器互相补上缺少的 LSA。其他路由器要再过 10 s 才用上它：等待 LSA 重传用 5 s，SPF 退避再用 5 s。',
-      try: '单步走到 Denver（DNVR）和 Kansas City（KSCY）重新建立邻接关系的时刻：谁向谁请求了哪些 LSA？',
+        '探测包从 Seattle 发往 New York。连接东西两边的两条链路在 11 s 时同时断开，Denver–Kansas City 在 25 s 时修复。',
+      try: '东西两边断开了。如果 15 s 时修好一条链路，探测包马上就能通过吗？',
     },
   },
-  suggestion: { at: 25 * SECOND, expect: [noted('link-state.carrier-back'), 'state = healthy'] },
+  suggestion: {
+    at: 15 * SECOND,
+    do: [{ kind: 'restore', link: 'DNVR-KSCY' }],
+    answer: {
+      en: 'No, only {backMs} later. The routers must first exchange what each side missed, and their timers hold back the new routes.',
+      zh: '不能，要再过 {backMs}。路由器得先互相补上错过的链路状态，再等计时器到期才重算路由。',
+    },
+    figures: [
+      { name: 'backMs', first: 'probe.gap', label: { en: 'First probe after', zh: '恢复用时' } },
+      { name: 'lost', since: 'failed', label: { en: 'Probes lost', zh: '丢失的探测包' } },
+    ],
+    expect: [
+      'backMs > 1000',
+      'backMs < before',
+      noted('link-state.requested'),
+      noted('link-state.spf-gained', { node: 'STTL' }),
+    ],
+  },
   nodes: abilene.topology.nodes,
   links: abilene.topology.links,
   processes: linkStateWithProbe('STTL', 'NYCM', fullExchange, { interval: 50 * MILLISECOND }),
