@@ -17,15 +17,8 @@ import type { TwoRuns } from './two-runs.ts';
 /** A figure is worth a sentence, and is listed first, if it has changed by more than this factor. */
 const NOTABLE = 1.1;
 
-/** The checks that have failed, or that a lasting fault keeps from holding. */
-function failedChecks({ kernel }: RunWatch): string[] {
-  const { world, settled } = kernel;
-  const blocked = settled ? kernel.undecided.filter(({ why }) => why === 'unrepaired') : [];
-  return [...world.violations, ...world.losses, ...blocked].map(({ invariant }) => invariant);
-}
-
 function tellChecks(runs: TwoRuns): AnswerSentence | null {
-  const [before, after] = [failedChecks(runs.without), failedChecks(runs.with)];
+  const [before, after] = [runs.without.failedChecks(), runs.with.failedChecks()];
   const broken = after.find((check) => !before.includes(check));
   if (broken !== undefined) return { key: 'answer.check.fails', args: { violation: broken } };
   const mended = before.find((check) => !after.includes(check));

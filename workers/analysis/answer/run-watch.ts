@@ -18,8 +18,8 @@ import { pathBetween } from '../paths.ts';
 /** What must be counted while the run goes on. */
 export type Wanted = { readonly facts: readonly Fact[]; readonly figures: readonly AnswerFigure[] };
 
-/** The figures that an answer has beyond those of `expect`: what the nodes agree on, and the time in outages. */
-export const ANSWER_FIGURES = ['outcome', 'outageMs'] as const;
+/** The figures that an answer has beyond those of `expect`. */
+export const ANSWER_FIGURES = ['outcome', 'outageMs', 'failedChecks'] as const;
 
 type Sighting = { readonly time: Nanoseconds; readonly args: NoteArgs };
 type Sightings = { count: number; first?: Sighting; last?: Sighting };
@@ -90,10 +90,18 @@ export class RunWatch {
     const usual = {
       outcome: value === null ? null : this.nameOf(value),
       outageMs: lengths.reduce((sum, length) => sum + length, 0) / MILLISECOND,
+      failedChecks: this.failedChecks().length,
       ...readFigures(this.kernel, this.kernel.readingTime(until)),
     };
     const wanted = this.#figures.map((figure) => [figure.name, this.#read(figure, usual, until)]);
     return { ...usual, ...Object.fromEntries(wanted) };
+  }
+
+  /** The checks that have failed, or that a lasting fault keeps from holding. */
+  failedChecks(): string[] {
+    const { world, settled, undecided } = this.kernel;
+    const blocked = settled ? undecided.filter(({ why }) => why === 'unrepaired') : [];
+    return [...new Set([...world.violations, ...world.losses, ...blocked].map(({ invariant }) => invariant))];
   }
 
   /** What the running processes of each node show on the stage. */

@@ -61,14 +61,23 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Bellman–Ford: bad news travels slowly', zh: 'Bellman–Ford：坏消息传得慢' },
     watch: {
-      en: 'At 200 ms the link x–y rises from 4 to 60. y believes z’s old distance of 5, z believes y’s new one, and they count up 44 times, from 6 to 50, until z prefers its own link of 50.',
-      zh: '200 ms 时链路 x–y 的开销从 4 涨到 60。y 相信 z 的旧距离 5，z 又相信 y 的新距离，两者来回加了 44 次，z 才改走自己那条开销为 50 的链路。',
+      en: 'At 200 ms the cost of the link x–y rises from 4 to 60. Watch the distances of y and z to x.',
+      zh: '200 ms 时，链路 x–y 的开销从 4 升到 60。注意 y 和 z 到 x 的距离。',
     },
     try: {
-      en: 'Turn on poisoned reverse. How many exchanges are left?',
-      zh: '打开毒性逆转。还要交换几次？',
+      en: 'A link’s cost rises, and two routers count up slowly. Does poisoned reverse help?',
+      zh: '一条链路的开销变大后，两台路由器要互相加很久。毒性逆转有用吗？',
     },
-    suggestion: { set: { 'bellman-ford.poisonedReverse': true }, expect: ['algorithmMessages < 0.5 * before'] },
+    suggestion: {
+      label: { en: 'Turn on poisoned reverse', zh: '启用毒性逆转' },
+      set: { 'bellman-ford.poisonedReverse': true },
+      answer: {
+        en: 'Yes. z no longer offers y a route that leads back through y, so {messages} messages are enough instead of {before.messages}.',
+        zh: '有用。z 不再把绕回 y 的路由告诉 y，所需的消息从 {before.messages} 条减少到 {messages} 条。',
+      },
+      figures: [{ name: 'messages', metric: 'algorithmMessages', label: { en: 'Messages', zh: '消息数' } }],
+      expect: ['messages < 0.5 * before', { kind: 'check', violated: false }],
+    },
     nodes: ['x', 'y', 'z'],
     links: {
       latency: '20ms',

@@ -84,13 +84,21 @@ export default defineProtocol<State, Message>({
       zh: '写入沿着链逐台传递，所以链尾有的数据，链上每台服务器都有。s2 在 500 ms 时崩溃，此后 s1 改发给 s3。',
     },
     try: {
-      en: 'Restart s2. Why must a real chain copy its data to a server before that joins?',
-      zh: '重启 s2。真实系统为什么要先给它补齐数据，才让它回到链上？',
+      en: 's2 has been down for a while. Can it simply rejoin the chain?',
+      zh: 's2 停机了一段时间。它能直接回到链上吗？',
     },
     suggestion: {
       at: '800ms',
       do: [{ restart: 's2' }],
-      expect: [{ kind: 'check', invariant: 'a confirmed write is on every server', violated: true }],
+      answer: {
+        en: 'No. s2 lacks writes that the client has been told are safe. It must copy them before it joins.',
+        zh: '不能。有些写入已经向客户端确认，s2 却没有。它必须先补齐数据再加入。',
+      },
+      figures: [{ name: 'failedChecks', label: { en: 'Rules broken', zh: '被违反的规则' } }],
+      expect: [
+        { kind: 'check', invariant: 'a confirmed write is on every server', violated: true },
+        'before.failedChecks = 0',
+      ],
     },
     nodes: ['client', 's1', 's2', 's3', 's4'],
     links: { latency: '20ms' },

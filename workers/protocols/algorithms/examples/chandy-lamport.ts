@@ -64,6 +64,13 @@ export default defineProtocol<State, Message>({
       );
     },
   },
+  metrics: {
+    total: (states) =>
+      Object.values(states).reduce(
+        (sum, { snapshot }) => sum + (snapshot ? snapshot.balance + snapshot.inTransit : 0),
+        0,
+      ),
+  },
   bugs: {
     'ignores-channels': {
       en: 'What arrives between the own snapshot and a channel’s marker is recorded',
@@ -71,6 +78,7 @@ export default defineProtocol<State, Message>({
     },
   },
   texts: {
+    total: { en: 'Money in snapshot', zh: '快照中的总额' },
     balance: { en: 'balance', zh: '余额' },
     recorded: { en: 'recorded', zh: '已记录' },
     'in flight': { en: 'recorded in flight', zh: '记下的在途' },
@@ -90,17 +98,19 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Chandy–Lamport: a snapshot while money moves', zh: 'Chandy–Lamport：转账不停，照样拍快照' },
     watch: {
-      en: 'Three banks with 100 each keep transferring. A marker on each channel divides before from after; the recorded balances and what was in flight add up to 300.',
-      zh: '三家银行各有 100，不停地互相转账。每条通道上的标记把消息分成快照之前和之后；记录下的各家余额加上在途的金额，正好是 300。',
+      en: 'Three banks with 100 each keep transferring money. A marker on each channel divides before the snapshot from after it.',
+      zh: '三家银行各有 100，不停地互相转账。每条通道上的标记把快照之前和之后分开。',
     },
-    try: {
-      en: 'Leave what is in flight out of the snapshot: how much money is missing?',
-      zh: '快照不记录途中的转账：会少多少钱？',
-    },
+    try: { en: 'Is it enough for a snapshot to record the three balances?', zh: '快照只记下三家银行的余额，够吗？' },
     suggestion: {
-      label: { en: 'Ignore what is in flight', zh: '不记录在途转账' },
+      label: { en: 'Ignore transfers in flight', zh: '不记录在途转账' },
       bugs: ['ignores-channels'],
-      expect: [{ kind: 'check', invariant: 'the snapshot has all the money', violated: true }],
+      answer: {
+        en: 'No. The snapshot holds {total} instead of {before.total}: the {decrease.total} that were on their way between banks are missing.',
+        zh: '不够。快照里只有 {total}，而不是 {before.total}：银行之间在途的 {decrease.total} 被漏掉了。',
+      },
+      figures: [{ name: 'total', label: { en: 'Money in snapshot', zh: '快照中的总额' } }],
+      expect: ['total < before', { kind: 'check', invariant: 'the snapshot has all the money', violated: true }],
     },
     nodes: 3,
     links: { latency: '40ms' },

@@ -33,6 +33,9 @@ function route(self: Self<Message>, { place, fingers, names }: State, lookup: Me
   self.send(names[fingers.indexOf(before)]!, { ...lookup, hops: hops + 1 });
 }
 
+const answersIn = (states: { readonly [node: string]: State }) =>
+  Object.values(states).flatMap(({ answers }) => answers);
+
 export default defineProtocol<State, Message>({
   name: 'chord',
   settings: { keys: [54, 10, 24, 38, 5] },
@@ -69,10 +72,25 @@ export default defineProtocol<State, Message>({
         ),
       ),
   },
+  metrics: {
+    found: (states) => answersIn(states).length,
+    hops: (states) => answersIn(states).reduce((sum, { hops }) => sum + hops, 0),
+    wrong: (states) =>
+      answersIn(states).filter(
+        ({ key, owner }) =>
+          owner !==
+          successorOf(
+            key,
+            Object.values(states).map(({ place }) => place),
+          ),
+      ).length,
+  },
   bugs: {
     'one-hop': { en: 'A lookup goes on until it reaches the key’s predecessor', zh: '查找要一直转发到该键的前驱节点' },
   },
   texts: {
+    hops: { en: 'Hops', zh: '总跳数' },
+    wrong: { en: 'Wrong owners', zh: '找错的次数' },
     fingers: { en: 'fingers', zh: '指针' },
     forwards: {
       en: '{node} forwards the lookup of {key} to its last finger before that key, {finger}.',
@@ -99,13 +117,22 @@ export default defineProtocol<State, Message>({
       zh: '每个节点都知道与自己相距 1、2、4……32 处的后继节点。和论文里一样，N8 查找键 54：经过 N42 和 N51，找到 N56。',
     },
     try: {
-      en: 'Select N8 and read its fingers. Which way does key 24 take?',
-      zh: '选中 N8，看看它的指针表。查找键 24 会走哪条路？',
+      en: 'Could a node answer a lookup from its own fingers, without asking on?',
+      zh: '节点能不能只看自己的指针表就回答查找，不再往下问？',
     },
     suggestion: {
-      at: '1s',
-      select: 'N8',
-      expect: [{ kind: 'check', invariant: 'no node lies between a key and its owner', violated: false }],
+      label: { en: 'Stop forwarding lookups', zh: '不再转发查找' },
+      bugs: ['one-hop'],
+      answer: {
+        en: 'No. A node knows only a few others, so {wrong} of {found} lookups name the wrong owner.',
+        zh: '不能。每个节点只认识少数几个节点，{found} 次查找里有 {wrong} 次找错了节点。',
+      },
+      figures: [
+        { name: 'wrong', label: { en: 'Wrong owners', zh: '找错的次数' } },
+        { name: 'hops', label: { en: 'Hops', zh: '总跳数' } },
+        { name: 'found' },
+      ],
+      expect: ['wrong > 1', 'before.wrong = 0'],
     },
     nodes: ['N1', 'N8', 'N14', 'N21', 'N32', 'N38', 'N42', 'N48', 'N51', 'N56'],
     links: { shape: 'ring', latency: '10ms' },

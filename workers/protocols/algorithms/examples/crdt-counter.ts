@@ -56,8 +56,15 @@ export default defineProtocol<State, Message>({
       ),
   },
   within: '3s',
+  metrics: {
+    upToDate: (states) =>
+      Object.values(states).filter(({ plus, minus }) =>
+        Object.entries(states).every(([id, { own }]) => own === plus[id]! - minus[id]!),
+      ).length,
+  },
   bugs: { overwrites: { en: 'A merge takes the maximum of each entry', zh: '合并时每一项都取最大值' } },
   texts: {
+    upToDate: { en: 'Correct replicas', zh: '正确的副本' },
     plus: {
       en: '{node} adds one without asking anybody, and reads {value}.',
       zh: '{node} 不问任何人就加一，读到 {value}。',
@@ -80,13 +87,18 @@ export default defineProtocol<State, Message>({
       zh: '每个节点只记录自己的增减，合并时逐项取最大值。n1 在 100 ms 到 1 s 之间与其他节点断开，但没有一次修改丢失或重复。',
     },
     try: {
-      en: 'Let a replica overwrite its entries instead of taking the maximum: which changes are lost?',
-      zh: '让副本直接覆盖各项，而不是取最大值：哪些修改丢了？',
+      en: 'Replicas merge by the maximum of each entry. What if they overwrite instead?',
+      zh: '副本合并时每一项取最大值。如果改成直接覆盖呢？',
     },
     suggestion: {
       label: { en: 'Overwrite the entries', zh: '直接覆盖各项' },
       bugs: ['overwrites'],
-      expect: [{ kind: 'check', invariant: 'all replicas count every change', violated: true }],
+      answer: {
+        en: 'Changes are lost: an old entry replaces a newer one, and the replicas do not all end with the right count.',
+        zh: '修改会丢失：旧的计数覆盖了新的，各副本最终不能都得到正确的值。',
+      },
+      figures: [{ name: 'upToDate', label: { en: 'Correct replicas', zh: '正确的副本' } }],
+      expect: ['upToDate < before', { kind: 'check', invariant: 'all replicas count every change', violated: true }],
     },
     nodes: 3,
     links: { latency: '20ms' },

@@ -49,8 +49,10 @@ export default defineProtocol<State, Message>({
     Object.fromEntries(ITEMS.map((item) => [item, tagsOf(state, item).map((tag) => tag.slice(item.length + 1))])),
   eventually: { 'all replicas have the same items': (states) => new Set(Object.values(states).map(itemsOf)).size <= 1 },
   within: '3s',
+  metrics: { lists: (states) => new Set(Object.values(states).map(itemsOf)).size },
   bugs: { 'no-tombstones': { en: 'Removals are passed on like additions', zh: '删除和添加一样要传给其他副本' } },
   texts: {
+    lists: { en: 'Different lists', zh: '不同的清单' },
     adds: { en: '{node} adds {item}, with a new tag.', zh: '{node} 添加 {item}，并给它一个新标签。' },
     removes: {
       en: '{node} removes {item}, but only the additions that it has seen.',
@@ -70,13 +72,18 @@ export default defineProtocol<State, Message>({
       zh: '删除只抵消它见过的添加。n1 在断开期间添加 milk，随后 n3 删除 milk。结果 milk 保留下来，而且所有副本的结论一致。',
     },
     try: {
-      en: 'Stop passing removals on: which replica keeps an item that was removed?',
-      zh: '不再把删除传给其他副本：哪个副本还留着已经删掉的元素？',
+      en: 'Do the replicas still agree if they pass on only additions?',
+      zh: '如果副本之间只传递添加、不传递删除，它们还能一致吗？',
     },
     suggestion: {
       label: { en: 'Do not pass removals on', zh: '不传递删除' },
       bugs: ['no-tombstones'],
-      expect: [{ kind: 'check', invariant: 'all replicas have the same items', violated: true }],
+      answer: {
+        en: 'No. An item that one replica removed stays on the others, so there are {lists} different lists at the end.',
+        zh: '不能。一个副本删掉的东西在别的副本上还在，最后留下 {lists} 份不同的清单。',
+      },
+      figures: [{ name: 'lists', label: { en: 'Different lists', zh: '不同的清单' } }],
+      expect: ['lists > 1', 'before.lists = 1'],
     },
     seed: 53,
     nodes: 3,

@@ -36,10 +36,14 @@ export default defineProtocol<State, Message>({
         ([id, { parent, done }]) => parent !== id || !done || Object.values(states).every((other) => other.done),
       ),
   },
+  metrics: {
+    rootCount: (states) => Object.entries(states).find(([id, { parent }]) => parent === id)?.[1].size ?? null,
+  },
   bugs: {
     impatient: { en: 'A node echoes only when it has heard from all neighbours', zh: '节点要等所有邻居都有回音才返回' },
   },
   texts: {
+    rootCount: { en: 'Nodes counted', zh: '数到的节点' },
     heard: { en: 'heard', zh: '已收到' },
     subtree: { en: 'subtree', zh: '子树' },
     parent: { en: 'parent', zh: '父节点' },
@@ -60,13 +64,18 @@ export default defineProtocol<State, Message>({
       zh: '探测消息从 n1 向外扩散，每个节点把第一个发送者当作父节点。收齐所有邻居的消息后，它把自己子树的大小回报给父节点。',
     },
     try: {
-      en: 'Let a node echo before it has heard from all its neighbours: what does n1 count?',
-      zh: '让节点不等所有邻居答复就回声：n1 会数出几个？',
+      en: 'What does n1 count if nodes echo before they have heard from all neighbours?',
+      zh: '如果节点不等所有邻居回应就返回，n1 会数出几个节点？',
     },
     suggestion: {
       label: { en: 'Echo at once', zh: '立即回声' },
       bugs: ['impatient'],
-      expect: [{ kind: 'check', invariant: 'the root finishes last', violated: true }],
+      answer: {
+        en: 'Only {counted} of {before.counted} nodes: the echoes come back before the wave has reached the others.',
+        zh: '{before.counted} 个节点只数到 {counted} 个：波还没传到其余节点，回声就已经返回了。',
+      },
+      figures: [{ name: 'counted', metric: 'rootCount', label: { en: 'Nodes counted', zh: '数到的节点' } }],
+      expect: ['counted < before', { kind: 'check', invariant: 'the root finishes last', violated: true }],
     },
     nodes: 9,
     links: { shape: 'grid', latency: '20ms', jitter: '30ms' },

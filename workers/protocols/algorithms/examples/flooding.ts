@@ -45,13 +45,21 @@ export default defineProtocol<State, 'Flood'>({
       zh: '每个节点第一次收到消息时转发给其余所有邻居，之后的副本直接丢弃。最先到达的那些副本连成一棵生成树。',
     },
     try: {
-      en: 'Cut a link while the message spreads. Does every node still get it?',
-      zh: '在消息扩散时切断一条链路。每个节点还收得到吗？',
+      en: 'A link breaks while the message spreads. Does every node still get it?',
+      zh: '消息扩散时断了一条链路。每个节点还收得到吗？',
     },
     suggestion: {
       at: '30ms',
       do: [{ cut: 'n2-n5' }],
-      expect: [{ kind: 'check', invariant: 'all have the message', violated: false }, 'failed >= 1'],
+      answer: {
+        en: 'Yes. {lost} copies are lost, but all {informed} nodes get the message over other links.',
+        zh: '收得到。虽然丢了 {lost} 份副本，{informed} 个节点仍然都从别的链路收到了消息。',
+      },
+      figures: [
+        { name: 'informed', label: { en: 'Nodes informed', zh: '收到的节点' } },
+        { name: 'lost', label: { en: 'Copies lost', zh: '丢失的副本' } },
+      ],
+      expect: ['informed = before', 'lost > 1', { kind: 'check', invariant: 'all have the message', violated: false }],
     },
     nodes: 9,
     links: { shape: 'grid', latency: '20ms', jitter: '30ms' },

@@ -77,10 +77,27 @@ export default defineProtocol<State, Message>({
       zh: '出现缺口之后，接收方把后续分组全部丢弃。所以一旦超时，发送方就要重发所有未确认的分组。',
     },
     try: {
-      en: 'Set the window to 8. Compare the messages sent with those of selective repeat.',
-      zh: '把窗口设为 8，再和选择重传比较发送的消息数。',
+      en: 'The link loses packets. What does a window of 8 instead of 4 cost?',
+      zh: '链路会丢包。把窗口从 4 加大到 8，代价是什么？',
     },
-    suggestion: { set: { 'go-back-n.window': 8 }, expect: ['algorithmMessages > before'] },
+    suggestion: {
+      label: { en: 'Set the window to 8', zh: '把窗口设为 8' },
+      set: { 'go-back-n.window': 8 },
+      answer: {
+        en: 'More repeats. The receiver discards all that follows a gap, so A sends {packets} packets instead of {before.packets} for the same data.',
+        zh: '重传更多。缺口之后的分组都被接收方丢弃，同样的数据 A 要发 {packets} 个分组，原来只要 {before.packets} 个。',
+      },
+      figures: [
+        { name: 'packets', sent: 'Data', label: { en: 'Packets sent', zh: '发出的分组' } },
+        {
+          name: 'discarded',
+          count: 'own.note',
+          slots: { key: 'discards' },
+          label: { en: 'Discarded', zh: '被丢弃的分组' },
+        },
+      ],
+      expect: ['packets > before', 'discarded > before'],
+    },
     nodes: [
       { id: 'A', drawn: { x: 0, y: 0 } },
       { id: 'B', drawn: { x: 500, y: 0 } },

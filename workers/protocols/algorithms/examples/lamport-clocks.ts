@@ -43,10 +43,12 @@ export default defineProtocol<State, Message>({
         .flatMap(([node, { early }]) => (early ? `${node}: ${early}` : []))
         .join(', ') || true,
   },
+  metrics: { misordered: (states) => Object.values(states).filter(({ early }) => early !== '').length },
   bugs: {
     'no-maximum': { en: 'A receiver moves its clock past the message’s', zh: '接收方要把时钟拨到消息的时间戳之后' },
   },
   texts: {
+    misordered: { en: 'Nodes out of order', zh: '顺序出错的节点' },
     clock: { en: 'clock', zh: '时钟' },
     ignored: {
       en: '{node} ignores the clock {theirs} of {from}, and sets its own to {own} + 1 = {clock}.',
@@ -72,14 +74,16 @@ export default defineProtocol<State, Message>({
       en: 'Each event adds one to a node’s clock, and a message pulls the receiver’s clock past its own. A smaller number does not prove a cause, though: unrelated events are numbered too.',
       zh: '每发生一个事件，节点的时钟加一；收到消息时，时钟要拨到消息的时间戳之后。不过时间戳更小并不代表有因果关系：互不相干的事件也有先后编号。',
     },
-    try: {
-      en: 'Let a receiver ignore the sender’s clock: find a message that seems to arrive before it was sent.',
-      zh: '让接收方不理会发送方的时钟：找出一条看上去还没发出就已到达的消息。',
-    },
+    try: { en: 'Why must a receiver move its clock past the sender’s?', zh: '接收方为什么要把时钟拨到发送方之后？' },
     suggestion: {
       label: { en: 'Ignore the sender’s clock', zh: '不理会发送方的时钟' },
       bugs: ['no-maximum'],
-      expect: [{ kind: 'check', invariant: 'a message is received after it was sent', violated: true }],
+      answer: {
+        en: 'Otherwise a message can arrive with no higher number than it was sent with, so the numbers no longer put causes first.',
+        zh: '否则消息到达时的时间戳可能不比发送时大，时间戳就不能保证原因排在结果之前。',
+      },
+      figures: [{ name: 'misordered', label: { en: 'Nodes out of order', zh: '顺序出错的节点' } }],
+      expect: ['misordered > 0', 'before.misordered = 0'],
     },
     nodes: 3,
     links: { latency: '10ms' },

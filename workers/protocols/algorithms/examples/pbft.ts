@@ -70,8 +70,13 @@ export default defineProtocol<State, Message>({
           .map(({ value }) => value),
       ).size <= 1,
   },
+  metrics: {
+    values: (states) =>
+      new Set(Object.values(states).flatMap(({ committed, value }) => (committed ? [value] : []))).size,
+  },
   bugs: { 'small-quorum': { en: 'A quorum has 2f + 1 of 3f + 1 nodes', zh: '法定人数是 3f + 1 个节点中的 2f + 1 个' } },
   texts: {
+    values: { en: 'Values committed', zh: '提交的不同值' },
     value: { en: 'value', zh: '值' },
     lies: { en: 'Lies', zh: '说谎' },
     prepared: { en: 'Prepared', zh: '已准备' },
@@ -94,13 +99,18 @@ export default defineProtocol<State, Message>({
       zh: '主节点 n1 向 n2 提议 A，向 n3 和 n4 提议 B。一个值要两轮都拿到四票中的三票，所以只有 B 能提交，n2 什么也不提交。',
     },
     try: {
-      en: 'Make do with a smaller quorum: what do n2 and n3 commit?',
-      zh: '改用更小的法定人数：n2 和 n3 各提交了什么？',
+      en: 'One of four nodes lies. Would two votes be enough instead of three?',
+      zh: '四个节点里有一个在说谎。两票够不够，还是必须三票？',
     },
     suggestion: {
       label: { en: 'Use a quorum of two', zh: '法定人数改为 2' },
       bugs: ['small-quorum'],
-      expect: [{ kind: 'check', invariant: 'honest nodes commit the same value', violated: true }],
+      answer: {
+        en: 'No. The liar’s vote completes a quorum on both sides, so honest nodes commit {values} different values.',
+        zh: '两票不够。说谎者的一票让两边都凑够了票数，诚实节点提交了 {values} 个不同的值。',
+      },
+      figures: [{ name: 'values', label: { en: 'Values committed', zh: '提交的不同值' } }],
+      expect: ['values > 1', 'before.values <= 1'],
     },
     nodes: 4,
     links: { latency: '20ms', jitter: '30ms' },

@@ -69,6 +69,7 @@ export default defineProtocol<State, Message>({
     'R and W are at most N': (states) => Object.values(states).every(({ isPossible }) => isPossible),
     'a read sees the last write': (states) => Object.values(states).every(({ stale }) => stale === 0),
   },
+  metrics: { staleReads: (states) => Object.values(states).reduce((sum, { stale }) => sum + stale, 0) },
   bugs: {
     'first-answer': {
       en: 'A read takes the newest version among its R answers',
@@ -76,6 +77,7 @@ export default defineProtocol<State, Message>({
     },
   },
   texts: {
+    staleReads: { en: 'Old values read', zh: '读到旧值' },
     version: { en: 'version', zh: '版本' },
     'has a reply from': { en: 'has a reply from', zh: '已收到回复' },
     reads: {
@@ -100,14 +102,22 @@ export default defineProtocol<State, Message>({
       zh: 'Quorum（N、R、W）：每次读都能碰到最近的写',
     },
     watch: {
-      en: 'A write waits for two of three replicas, and so does a read. Since R + W > N, one of them has the newest version, although messages are lost. If the other is behind, the read repairs it.',
-      zh: '写操作等三个副本中的两个确认，读操作也等两个。因为 R + W > N，即使有消息丢失，其中也必有一个存着最新版本；另一个若落后，读操作顺便修复它。',
+      en: 'A write waits for W = 2 of the three replicas, and a read for R = 2. Some messages are lost. A read repairs a replica that is behind.',
+      zh: '写要等三个副本中的 W = 2 个，读要等 R = 2 个。有些消息会丢失。读发现副本落后时会顺便修复它。',
     },
-    try: { en: 'Set R and W to 1. When does a read miss a write?', zh: '把 R 和 W 都设为 1。什么时候会读到旧值？' },
+    try: {
+      en: 'Does a read still see the last write if both wait for only one replica?',
+      zh: '如果读和写都只等一个副本，读还能看到最新的写入吗？',
+    },
     suggestion: {
       label: { en: 'Set R and W to 1', zh: '把 R 和 W 设为 1' },
       set: { 'quorums.R': 1, 'quorums.W': 1 },
-      expect: [{ kind: 'check', invariant: 'a read sees the last write', violated: true }],
+      answer: {
+        en: 'Not always. A read may hear from a replica that the write has not reached, and then returns an old value.',
+        zh: '不一定。读到的副本可能还没收到那次写入，于是返回了旧值。',
+      },
+      figures: [{ name: 'staleReads', label: { en: 'Old values read', zh: '读到旧值' } }],
+      expect: ['staleReads > 0', 'before.staleReads = 0'],
     },
     nodes: ['client', 'r1', 'r2', 'r3'],
     links: { shape: 'star', latency: '20ms', jitter: '30ms', loss: '20%' },

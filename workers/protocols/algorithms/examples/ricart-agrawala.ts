@@ -99,11 +99,27 @@ export default defineProtocol<State, Message>({
       en: 'A node enters the critical section when all others have replied. A node with an older request holds its reply back until it has been inside itself.',
       zh: '节点收齐其他所有节点的回复后才进入临界区。手上有更早请求的节点会扣下回复，等自己用完再发。',
     },
-    try: { en: 'Crash any node. Can anybody still enter?', zh: '让任意一个节点崩溃。还有谁能进入临界区？' },
+    try: {
+      en: 'One node crashes. Can the others still enter the critical section?',
+      zh: '一个节点崩溃了。其他节点还能进入临界区吗？',
+    },
     suggestion: {
       at: '10ms',
       do: [{ crash: 'n3' }],
-      expect: [{ kind: 'check', invariant: 'nobody waits for ever', violated: true }],
+      answer: {
+        en: 'No. Entering takes a reply from every node, so the other {waiting} wait for n3 for ever.',
+        zh: '不能。进入临界区需要每个节点的应答，其余 {waiting} 个节点只能一直等 n3。',
+      },
+      figures: [
+        {
+          name: 'entries',
+          count: 'own.note',
+          slots: { key: 'enters' },
+          label: { en: 'Times entered', zh: '进入次数' },
+        },
+        { name: 'waiting', role: 'own-waiting', label: { en: 'Nodes left waiting', zh: '仍在等待的节点' } },
+      ],
+      expect: ['entries = 0', 'waiting > 1', { kind: 'check', invariant: 'nobody waits for ever', violated: true }],
     },
     nodes: 3,
     links: { latency: '20ms' },

@@ -35,8 +35,10 @@ export default defineProtocol<State, Message>({
   role: ({ id, leader }) => (leader === id ? 'leader' : null),
   invariants: { 'one leader': (states) => Object.values(states).filter(({ id, leader }) => leader === id).length <= 1 },
   eventually: { 'all know the leader': (states) => Object.values(states).every(({ leader }) => leader !== null) },
+  metrics: { informed: (states) => Object.values(states).filter(({ leader }) => leader !== null).length },
   bugs: { 'forwards-all': { en: 'A node drops ids that are lower than its own', zh: '节点要丢弃比自己小的编号' } },
   texts: {
+    informed: { en: 'Know the leader', zh: '知道领导者的节点' },
     leader: { en: 'leader', zh: '领导者' },
     successor: { en: 'successor', zh: '后继' },
     won: {
@@ -63,13 +65,22 @@ export default defineProtocol<State, Message>({
       zh: '每个节点把自己的编号发给下一个节点，并且只转发更大的编号。谁收回了自己的编号，谁就是领导者，再绕一圈通知大家。',
     },
     try: {
-      en: 'Crash a node before the second round. Who learns the result?',
-      zh: '在第二圈之前让一个节点崩溃。谁还能知道结果？',
+      en: 'A node crashes during the election. Do all the others learn who leads?',
+      zh: '选举途中有一个节点崩溃。其余节点都能知道谁当选吗？',
     },
     suggestion: {
       at: '110ms',
       do: [{ crash: 'n3' }],
-      expect: [{ kind: 'check', invariant: 'all know the leader', violated: true }],
+      answer: {
+        en: 'No. The result travels round the ring and stops at the dead node, so only {informed} nodes learn it.',
+        zh: '不能。结果沿着环传递，到崩溃的节点就断了，只有 {informed} 个节点知道。',
+      },
+      figures: [{ name: 'informed', label: { en: 'Know the leader', zh: '知道领导者的节点' } }],
+      expect: [
+        'informed > 1',
+        'informed < before',
+        { kind: 'check', invariant: 'all know the leader', violated: true },
+      ],
     },
     nodes: 6,
     links: { shape: 'ring', latency: '20ms' },

@@ -64,10 +64,21 @@ export default defineProtocol<State, Message>({
     'packets are delivered in order, each once': (states) =>
       Object.values(states).every(({ delivered }) => delivered.every((number, at) => number === at)),
   },
+  metrics: {
+    inOrder: (states) =>
+      Object.values(states).reduce(
+        (sum, { delivered }) => sum + delivered.filter((number, at) => number === at).length,
+        0,
+      ),
+    misplaced: (states) =>
+      Object.values(states).flatMap(({ delivered }) => delivered.filter((number, at) => number !== at)).length,
+  },
   bugs: {
     'no-buffer': { en: 'A packet beyond a gap waits until the gap is closed', zh: '缺口之后的分组要等缺口补上才交付' },
   },
   texts: {
+    inOrder: { en: 'Delivered in order', zh: '按序交付' },
+    misplaced: { en: 'Out of order', zh: '乱序的分组' },
     acknowledged: { en: 'acknowledged below', zh: '此前均已确认' },
     unacknowledged: { en: 'unacknowledged', zh: '未确认' },
     expects: { en: 'expects', zh: '期待' },
@@ -96,13 +107,26 @@ export default defineProtocol<State, Message>({
       zh: '每个分组有自己的定时器和确认。接收方缓存缺口之后的分组，等缺口补上再一并交付。',
     },
     try: {
-      en: 'Drop the first packet of a window. What waits at the receiver?',
-      zh: '丢掉窗口里的第一个分组。接收方缓存了哪些分组？',
+      en: 'Only the lost packet is sent again. Why must the receiver buffer the later ones?',
+      zh: '只有丢失的分组会重传。接收方为什么要缓存后面的分组？',
     },
     suggestion: {
-      at: '1ms',
-      do: [{ 'drop-message': 'Data' }],
-      expect: ['failed > before', { kind: 'check', violated: false }],
+      label: { en: 'Deliver packets at once', zh: '收到就立即交付' },
+      bugs: ['no-buffer'],
+      answer: {
+        en: 'To keep them in order. Without the buffer, {misplaced} packets reach the application in the wrong place.',
+        zh: '为了保持顺序。没有缓存，交给应用的分组里有 {misplaced} 个位置不对。',
+      },
+      figures: [
+        { name: 'misplaced', label: { en: 'Out of order', zh: '乱序的分组' } },
+        {
+          name: 'buffered',
+          count: 'own.note',
+          slots: { key: 'buffers' },
+          label: { en: 'Buffered', zh: '缓存过的分组' },
+        },
+      ],
+      expect: ['misplaced > 1', 'before.misplaced = 0'],
     },
     nodes: [
       { id: 'A', drawn: { x: 0, y: 0 } },

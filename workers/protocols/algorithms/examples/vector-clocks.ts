@@ -81,13 +81,21 @@ export default defineProtocol<State, Message>({
       zh: '节点给自己的事件计数，收到消息时逐项取较大值。一个事件先于（happened-before）另一个事件，当且仅当它的向量没有哪一项更大。',
     },
     try: {
-      en: 'Let a receiver take only the sender’s own entry: which knowledge is lost?',
-      zh: '让接收方只取发送方自己的那一项：哪些信息丢了？',
+      en: 'Is it enough for a receiver to take only the sender’s own entry?',
+      zh: '接收方只取发送方自己的那一项，够吗？',
     },
     suggestion: {
       label: { en: 'Take only the sender’s entry', zh: '只取发送方那一项' },
       bugs: ['only-the-sender'],
-      expect: [{ kind: 'check', invariant: 'a receiver knows all that the sender knew', violated: true }],
+      answer: {
+        en: 'No. The receiver misses what the sender had heard from others, so a send and its receipt can look concurrent.',
+        zh: '不够。发送方从别处得知的事件传不过来，同一条消息的发送和接收就可能被看成并发。',
+      },
+      figures: [{ name: 'failedChecks', label: { en: 'Rules broken', zh: '被违反的规则' } }],
+      expect: [
+        { kind: 'check', invariant: 'a receiver knows all that the sender knew', violated: true },
+        'before.failedChecks = 0',
+      ],
     },
     nodes: 3,
     links: { latency: '10ms' },
