@@ -4,18 +4,21 @@ title:
   en: 'Microservices: a checkout from the balancer to Kafka'
   zh: 微服务：一次下单，从负载均衡器到 Kafka
 watch:
-  en: >-
-    A request goes through the balancer to api, which asks the cache; a miss goes on to the database. Each order is
-    then published to Kafka (orders), where billing consumes it. Metrics shows how busy each part is and, further down,
-    follows one request through all of them.
-  zh: 请求经负载均衡器到达 api，api 查缓存，未命中再查数据库。随后订单发布到 Kafka（orders），由 billing 消费。“指标”里有各组件的利用率，往下还能看到一个请求走完全程的瀑布图。
+  en: 'A request goes through the balancer to api, which asks the cache; a miss goes on to the database. Each order is published to Kafka, where billing consumes it.'
+  zh: '请求经负载均衡器到达 api，api 先查缓存，未命中再查数据库。每个订单都发布到 Kafka，由 billing 消费。'
 try:
-  en: >-
-    Double the rate of the users. Which part fills up first?
-  zh: 把用户的请求速率加倍。哪个部件最先占满？
+  en: 'Users come twice as fast. Where do their requests queue?'
+  zh: '用户来得快了一倍。请求会在哪里排队？'
 suggestion:
+  label: { en: 'Double the requests per second', zh: '把每秒请求数加倍' }
   set: { users.rate: 100 }
-  expect: [delayP99Ms > 1.5 * before]
+  answer:
+    en: 'At the database: {queued} queries find all its connections busy, and the slowest requests take {delayP99Ms} instead of {before.delayP99Ms}.'
+    zh: '在数据库：{queued} 次查询遇到连接全被占用，最慢的请求从 {before.delayP99Ms} 增加到 {delayP99Ms}。'
+  figures:
+    - { name: queued, count: service.queue, node: db, label: { en: 'Queued at db', zh: '在 db 排队' } }
+    - { name: delayP99Ms, label: { en: 'Delay p99', zh: '时延 p99' } }
+  expect: [queued > 1.5 * before, delayP99Ms > 1.5 * before]
 parts:
   users: { is: clients, rate: 50/s, requests: 500, calls: lb }
   lb: { is: balancer, policy: least-connections, calls: api }

@@ -4,18 +4,21 @@ title:
   en: 'Connection pool: exhausted by round trips, not by work'
   zh: 连接池耗尽：占住连接的是网络往返，不是查询
 watch:
-  en: >-
-    A query takes the database only 10 ms. But the database is in another region, and each query also holds its
-    connection for the round trip of 80 ms. So four connections can serve 44 queries per second instead of 400, and a
-    queue forms. A held connection counts as busy.
-  zh: 数据库执行一次查询只要 10 ms。可它在另一个地域，每次查询还要占着连接走完 80 ms 的往返。于是四个连接每秒只能处理 44 次查询，而不是 400 次，请求排起了队。连接只要被占着，就算忙碌。
+  en: 'A query takes the database only 10 ms. But the database is in another region, so each query holds one of its four connections for a round trip of 80 ms too.'
+  zh: '数据库处理一次查询只要 10 ms。但它在另一个区域，每次查询还要在 80 ms 的往返期间占着四个连接中的一个。'
 try:
-  en: >-
-    Set db.connections to 8. How does p99 change?
-  zh: 把 db.connections 改成 8。p99 怎么变？
+  en: 'The database has little work, yet requests wait. Do more connections help?'
+  zh: '数据库没多少活，请求却在排队。增加连接有用吗？'
 suggestion:
+  label: { en: 'Allow 8 connections', zh: '允许 8 个连接' }
   set: { db.connections: 8 }
-  expect: [delayP99Ms < 0.5 * before]
+  answer:
+    en: 'Yes. Requests were waiting for a free connection: the slowest now take {delayP99Ms} instead of {before.delayP99Ms}.'
+    zh: '有用。请求等的是空闲连接：最慢的请求从 {before.delayP99Ms} 缩短到 {delayP99Ms}。'
+  figures:
+    - { name: queued, count: service.queue, node: db, label: { en: 'Had to wait', zh: '排过队的请求' } }
+    - { name: delayP99Ms, label: { en: 'Delay p99', zh: '时延 p99' } }
+  expect: [queued < 0.5 * before, delayP99Ms < 0.5 * before]
 parts:
   users: { is: clients, rate: 42/s, requests: 600, calls: api }
   api: { is: service, count: 2, work: 5ms, calls: db }

@@ -4,16 +4,20 @@ title:
   en: 'Tail latency: a fan-out waits for its slowest call'
   zh: 长尾延迟：扇出要等最慢的那个调用
 watch:
-  en: >-
-    search asks all eight shards and needs every answer. A shard is rarely slow, but one of eight often is: the slow
-    10% of a shard’s answers reach more than half of the requests, since 1 − 0.9⁸ = 57%.
-  zh: search 同时查询八个分片，每个响应都要等到。单个分片很少变慢，八个里有一个慢却很常见：每个分片最慢的 10% 会拖累一半以上的请求，因为 1 − 0.9⁸ = 57%。
+  en: 'search asks all eight shards, and needs every answer. One shard is rarely slow, but one of eight often is.'
+  zh: 'search 要问全部八个分片，并等齐所有应答。单个分片很少慢，但八个里常有一个慢。'
 try:
-  en: >-
-    Set search.fanOut to 1, and compare the median delay.
-  zh: 把 search.fanOut 改成 1，再比较延迟的中位数。
+  en: 'The eight shards work in parallel. Is asking all of them as quick as asking one?'
+  zh: '八个分片并行工作。问八个和只问一个一样快吗？'
 suggestion:
+  label: { en: 'Ask only one shard', zh: '只问一个分片' }
   set: { search.fanOut: 1 }
+  answer:
+    en: 'No. A request waits for the slowest of its shards: typically {before.delayP50Ms} with eight, and {delayP50Ms} with one.'
+    zh: '不一样。请求要等最慢的那个分片：问八个通常要 {before.delayP50Ms}，只问一个是 {delayP50Ms}。'
+  figures:
+    - { name: delayP50Ms, label: { en: 'Median delay', zh: '时延中位数' } }
+    - { name: delayP99Ms, label: { en: 'Delay p99', zh: '时延 p99' } }
   expect: [delayP50Ms < 0.7 * before]
 parts:
   users: { is: clients, rate: 20/s, requests: 200, calls: search }

@@ -4,18 +4,21 @@ title:
   en: 'Autoscaling: too late for a spike'
   zh: 自动扩容：赶不上突发流量
 watch:
-  en: >-
-    At 5 s the load triples. The autoscaler first looks at 15 s, and new instances need 10 s to start. Until 25 s the
-    two running instances are overloaded. They then work off requests that have timed out long ago, so the new ones are
-    overloaded in turn, until 40 s.
-  zh: 5 s 时请求量变为原来的三倍。自动扩缩器到 15 s 才第一次测量，新实例启动还要 10 s。25 s 之前，仅有的两个实例一直过载；之后它们还在处理早已超时的积压请求，新实例又被压垮，直到 40 s 才恢复。
+  en: 'At 5 s the load triples. The autoscaler first looks at 15 s, and new instances need 10 s more to start.'
+  zh: '5 s 时负载增加到三倍。自动扩缩容到 15 s 才第一次检查，新实例还要 10 s 才能启动。'
 try:
-  en: >-
-    Keep four instances running. Does the spike still cause an outage?
-  zh: 让四个实例一直运行。突发流量还会造成故障吗？
+  en: 'The autoscaler comes too late for a spike. Does keeping four instances running help?'
+  zh: '自动扩容赶不上流量高峰。一直保持四个实例有用吗？'
 suggestion:
+  label: { en: 'Keep four instances running', zh: '一直保持四个实例' }
   set: { api.count.min: 4 }
-  expect: [reliability > before, outages == 0]
+  answer:
+    en: 'Yes. Spare capacity is there when the spike comes, so {failed} requests fail instead of {before.failed}.'
+    zh: '有用。高峰到来时已有富余的容量，失败的请求从 {before.failed} 个降到 {failed} 个。'
+  figures:
+    - { name: failed, label: { en: 'Failed requests', zh: '失败的请求' } }
+    - { name: delayP99Ms, label: { en: 'Delay p99', zh: '时延 p99' } }
+  expect: [failed < 0.1 * before, outages = 0]
 parts:
   users:
     is: clients

@@ -4,18 +4,20 @@ title:
   en: 'Multi-region Raft: every commit waits for a second region'
   zh: 跨地域 Raft：每次提交都要等第二个地域
 watch:
-  en: >-
-    Seven servers stand in three regions, 80 ms apart. No region has a majority of four, so each write waits for a
-    round trip to another region. In return the cluster goes on when all of eu fails at 5 s.
-  zh: 七台服务器分布在三个地域，地域之间单程 80 ms。没有哪个地域凑得出四票的多数，所以每次写入都要等一次跨地域往返。换来的是：5 s 时整个 eu 宕机，集群照样工作。
+  en: 'Seven servers stand in three regions, 80 ms apart. No region has a majority, so each write waits for a second region. At 5 s all of eu fails.'
+  zh: '七台服务器分布在三个区域，相距 80 ms。没有哪个区域单独构成多数派，每次写入都要等另一个区域。5 s 时整个 eu 故障。'
 try:
-  en: >-
-    Crash one more server after eu has failed. Is there still a majority?
-  zh: eu 宕机之后再让一台服务器崩溃。还有多数派吗？
+  en: 'The cluster survives the loss of eu. Does it survive one more crash?'
+  zh: '失去整个 eu，集群还能工作。再崩溃一台呢？'
 suggestion:
   at: 7s
   do: [{ crash: store-2 }]
-  expect: [done < 0.8 * before]
+  answer:
+    en: 'No. Three of seven servers are no majority, so new writes cannot be committed.'
+    zh: '不行。七台只剩三台，构不成多数派，新的写入无法提交。'
+  figures:
+    - { name: writes, since: done, label: { en: 'Writes since then', zh: '此后成功的写入' } }
+  expect: [writes < 0.2 * before]
 parts:
   users: { is: clients, rate: 5/s, requests: 60, writes: 100%, region: us, calls: store }
   store:

@@ -4,18 +4,21 @@ title:
   en: 'Scale-out: more instances exhaust the database'
   zh: 扩容反噬：实例越多，数据库连接越不够
 watch:
-  en: >-
-    Each instance keeps a pool of 10 connections open, and the database allows 30. As the load grows, the autoscaler
-    goes from two instances to four. One of them gets no connection and fails all its requests, while the database is
-    nearly idle.
-  zh: 每个实例常驻 10 个连接，而数据库最多允许 30 个。负载上升后，自动扩缩器把实例从两个加到四个，其中一个拿不到连接，请求全部失败，可数据库几乎是空闲的。
+  en: 'Each instance keeps 10 connections open, and the database allows 30. As the load grows, the autoscaler goes from two instances to four.'
+  zh: '每个实例保持 10 个连接，数据库最多允许 30 个。负载增长时，自动扩缩容把实例从两个加到四个。'
 try:
-  en: >-
-    Give each instance a pool of 5. Do requests still fail?
-  zh: 把每个实例的连接池改成 5。请求还会失败吗？
+  en: 'After scaling out, requests fail although the database is nearly idle. Do smaller pools help?'
+  zh: '扩容之后，数据库几乎空闲，请求却失败了。缩小连接池有用吗？'
 suggestion:
+  label: { en: 'Give each instance 5 connections', zh: '每个实例只用 5 个连接' }
   set: { api.pool: 5 }
-  expect: [reliability > before, failed == 0]
+  answer:
+    en: 'Yes. The pools of all instances now fit the database’s limit, so {failed} requests fail instead of {before.failed}.'
+    zh: '有用。所有实例的连接池加起来不再超过数据库的上限，失败的请求从 {before.failed} 个降到 {failed} 个。'
+  figures:
+    - { name: refused, count: service.no-connection, label: { en: 'Connections refused', zh: '被拒绝的连接' } }
+    - { name: failed, label: { en: 'Failed requests', zh: '失败的请求' } }
+  expect: [refused = 0, before.refused > 0, failed < 0.1 * before]
 parts:
   users:
     is: clients
