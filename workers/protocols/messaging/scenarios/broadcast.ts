@@ -9,17 +9,27 @@ export const broadcast = patternsScenario({
     en: {
       title: 'Broadcast: by flooding, or along a tree',
       watch:
-        'Node a broadcasts messages to all others. In A each node forwards a message to all its other neighbours, so some get it twice. B begins in the same way, but prunes each link that brought a duplicate: from the second message on, each of the seven other nodes gets exactly one copy.',
-      try: 'Cut the link a–b in both runs. Flooding already has a second path. The tree has to graft a pruned link back in: watch for the Graft.',
+        'Node a broadcasts to all others. In A every node forwards to all its neighbours. B prunes each link that brought a duplicate, which leaves a tree.',
+      try: 'Flooding or a tree: which reaches everybody with fewer copies?',
     },
     zh: {
       title: '广播：泛洪还是沿树转发',
-      watch:
-        '节点 a 向所有节点广播消息。A 里每个节点都转发给其他所有邻居，所以有的会收到两次。B 开头也一样，但会剪掉带来重复消息的链路：从第二条起，其余七个节点各只收到一份。',
-      try: '在两边都切断链路 a–b。泛洪本来就有第二条路；生成树得把剪掉的链路重新接上，留意那条 Graft 消息。',
+      watch: '节点 a 向所有节点广播。A 里每个节点都转发给所有邻居；B 剪掉带来重复消息的链路，只留下一棵树。',
+      try: '洪泛和生成树，哪个用更少的副本就能送达所有节点？',
     },
   },
-  suggestion: { do: [{ kind: 'cut', link: 'a-b' }], expect: ['messageCopies < before', 'reliability > 0.98'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'The tree. It delivers as much with {messageCopies} copies instead of {before.messageCopies}, because no copy takes a second path.',
+      zh: '生成树。副本不再走多余的路径，同样的消息只需 {messageCopies} 份副本，洪泛要 {before.messageCopies} 份。',
+    },
+    figures: [
+      { name: 'messageCopies', label: { en: 'Copies sent', zh: '发出的副本' } },
+      { name: 'messagesDelivered', label: { en: 'Delivered', zh: '已送达' } },
+    ],
+    expect: ['messageCopies < 0.8 * before', 'messagesDelivered >= before'],
+  },
   ...rings({ bandwidth: 10_000_000 }),
   config: {
     pattern: 'broadcast',

@@ -1,5 +1,4 @@
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { link, placed } from '../../shared/scenarios/topology.ts';
 import { patternsScenario } from './build.ts';
 
@@ -10,17 +9,27 @@ export const causalOrder = patternsScenario({
     en: {
       title: 'Causal order: the answer before the question',
       watch:
-        'Ann asks, Ben answers, and each sends a copy to Cid. The link from Ann to Cid is slow, so Cid gets the answer first. In A he reads it at once. In B the answer carries a vector clock that shows it depends on the question: Cid holds the answer back until the question has arrived.',
-      try: 'Look at Cid in B when the answer reaches him: which message is he missing?',
+        'Ann asks, Ben answers, and each sends a copy to Cid. The link from Ann to Cid is slow, so the answer gets there first. In B it carries a vector clock.',
+      try: 'The answer reaches Cid before the question. What does causal order do about it?',
     },
     zh: {
       title: '因果顺序：回答比问题先到',
-      watch:
-        'Ann 提问，Ben 回答，两人都给 Cid 抄送一份。从 Ann 到 Cid 的链路很慢，所以 Cid 先收到答案。A 里他马上读了它。B 里答案带着向量时钟，表明它依赖那个问题：Cid 先暂存答案，等问题到了再读。',
-      try: '在回答到达时看看 B 里的 Cid：他还缺哪条消息？',
+      watch: 'Ann 提问，Ben 回答，两人都给 Cid 抄送一份。Ann 到 Cid 的链路很慢，所以答案先到。B 里答案带着向量时钟。',
+      try: '答案比问题先到 Cid。因果顺序怎样处理？',
     },
   },
-  suggestion: { in: 'B', at: 26 * MILLISECOND, select: 'Cid', expect: [noted('patterns.hold', { node: 'Cid' })] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Cid holds each of {held} early answers back until its question has arrived, so he reads them in the right order.',
+      zh: '{held} 条先到的答案都被 Cid 暂存起来，等对应的问题到了再读，顺序就对了。',
+    },
+    figures: [
+      { name: 'held', count: 'patterns.hold', node: 'Cid', label: { en: 'Answers held back', zh: '暂存的答案' } },
+      { name: 'messageDelayMeanMs', label: { en: 'Mean delay', zh: '平均时延' } },
+    ],
+    expect: ['held > 1', 'before.held = 0', { kind: 'check', violated: false }],
+  },
   nodes: placed(['Ann', 0, 0], ['Ben', 500, 0], ['Cid', 250, 36]),
   links: [
     link('Ann', 'Ben', { latency: 10 * MILLISECOND }),

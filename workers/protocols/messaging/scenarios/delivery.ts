@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { link, placed } from '../../shared/scenarios/topology.ts';
 import { patternsScenario } from './build.ts';
 
@@ -10,20 +9,26 @@ export const delivery = patternsScenario({
     en: {
       title: 'Delivery guarantees: lost, duplicated, late',
       watch:
-        'The link loses a fifth of all packets and duplicates a tenth. The shop sends each payment again until the bank has acknowledged it. If only the acknowledgement was lost, the bank gets the payment twice. In A it books it again (at least once). In B it recognises the message number and discards the duplicate (exactly once).',
-      try: 'Let the shop in A send each payment only once: some are now missing, and only the link’s own duplicates are booked twice.',
+        'The link loses and duplicates packets. The shop sends each payment again until the bank acknowledges it. Only in B does the bank remember message numbers.',
+      try: 'The shop repeats a payment until it is acknowledged. Is any payment booked twice?',
     },
     zh: {
       title: '投递语义：丢失、重复和迟到',
-      watch:
-        '链路上五分之一的数据包会丢失，十分之一会重复。shop 重发每笔付款，直到 bank 确认。如果丢的只是确认，bank 其实已经收到：A 里它又记一次账（至少一次）；B 里它根据消息编号丢弃重复的一份（恰好一次）。',
-      try: '让 A 里的 shop 每笔付款只发一次：有些付款就此丢失，只有链路自己复制的那些还会重复入账。',
+      watch: '链路会丢包，也会产生重复的包。shop 重发每笔付款，直到 bank 确认。只有 B 里的 bank 会记住消息编号。',
+      try: 'shop 会重发付款，直到收到确认。有付款被记两次账吗？',
     },
   },
   suggestion: {
-    in: 'A',
-    set: { delivery: 'at-most-once' },
-    expect: [noted('patterns.again', {}, { to: 0 }), 'messagesAgain < before', 'messageReliability < 0.9'],
+    compares: true,
+    answer: {
+      en: 'With at-least-once, yes: {before.messagesAgain} bookings are duplicates. With exactly-once the bank recognises a repeat by its number, and drops it.',
+      zh: '“至少一次”会：有 {before.messagesAgain} 次是重复记账。“恰好一次”里，bank 根据编号认出重发的付款并丢弃。',
+    },
+    figures: [
+      { name: 'messagesAgain', label: { en: 'Duplicate bookings', zh: '重复记账' } },
+      { name: 'messagesDelivered', label: { en: 'Payments booked', zh: '入账的付款' } },
+    ],
+    expect: ['messagesAgain = 0', 'before.messagesAgain > 1'],
   },
   nodes: placed(['shop', 0, 0], ['bank', 240, 0]),
   links: [

@@ -9,17 +9,24 @@ export const encodings = patternsScenario({
     en: {
       title: 'Serialisation: four encodings of one reading',
       watch:
-        'A sensor sends a hundred temperatures at a time, over a radio link of 125 kb/s. A writes them as JSON, B as CBOR. The data is the same, but B needs fewer bytes, so it is transmitted sooner.',
-      try: 'Click a message to see its fields beside its bytes. Then let B use MessagePack: why is it even longer than JSON for these numbers?',
+        'A sensor sends a hundred temperatures at a time over a radio link of 125 kb/s. A writes them as JSON, B as CBOR. Click a message to see its bytes.',
+      try: 'The same readings, as JSON or as CBOR: which arrive sooner?',
     },
     zh: {
       title: '序列化：同一份数据的四种编码',
-      watch:
-        '传感器每次发一百个温度值，走的是 125 kb/s 的无线链路。A 写成 JSON，B 写成 CBOR。内容完全一样，但 B 的字节更少，所以更早发完。',
-      try: '点击一条消息，对照看它的字段和字节。再让 B 改用 MessagePack：为什么对这些数字它比 JSON 还长？',
+      watch: '传感器每次经 125 kb/s 的无线链路发一百个温度值。A 写成 JSON，B 写成 CBOR。点开消息可以看到它的字节。',
+      try: '同样的读数，写成 JSON 还是 CBOR 到得更早？',
     },
   },
-  suggestion: { in: 'B', set: { encoding: 'messagepack' }, expect: ['messageDelayMeanMs > 35'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'CBOR. It needs fewer bytes on the slow link, so a message takes {messageDelayMeanMs} instead of {before.messageDelayMeanMs}.',
+      zh: 'CBOR。它在慢速链路上占的字节更少，一条消息只要 {messageDelayMeanMs}，JSON 要 {before.messageDelayMeanMs}。',
+    },
+    figures: [{ name: 'messageDelayMeanMs', label: { en: 'Delay', zh: '时延' } }],
+    expect: ['messageDelayMeanMs < 0.95 * before'],
+  },
   nodes: placed(['sensor', 0, 0], ['base', 240, 0]),
   links: [link('sensor', 'base', { latency: 5 * MILLISECOND, bandwidth: 125_000 })],
   config: {

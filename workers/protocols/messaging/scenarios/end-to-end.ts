@@ -9,20 +9,24 @@ export const endToEnd = patternsScenario({
     en: {
       title: 'Delay: transmission, propagation and queueing',
       watch:
-        'The truck sends its readings to the depot, 1,200 km away. The first bit needs 6 ms to get there, but the last bit leaves only after 6.55 ms: the transmission delay exceeds the propagation delay. Then the depot handles the message, and the answer travels back.',
-      try: 'Click the message while it travels: you see the three parts of its delay. Then set the link to 100 Mb/s, and predict how long the message takes.',
+        'The truck sends its readings to the depot, 1,200 km away. A bit travels for 6 ms, and putting a whole message on the link takes 6.55 ms.',
+      try: 'Does a link with ten times the bandwidth deliver a message ten times sooner?',
     },
     zh: {
       title: '时延：发送、传播和排队',
-      watch:
-        '卡车把读数发给 1,200 km 外的仓库。第一个比特走完全程要 6 ms，而最后一个比特要到 6.55 ms 才发出：发送时延大于传播时延。随后仓库处理这条消息，应答再传回来。',
-      try: '消息在途时点它一下，旁边会列出时延的三个部分。再把链路改成 100 Mb/s，预测这条消息要多久。',
+      watch: '卡车把读数发给 1,200 km 外的仓库。一个比特走完全程要 6 ms，把整条消息发到链路上要 6.55 ms。',
+      try: '带宽变成十倍，消息也会快十倍吗？',
     },
   },
   suggestion: {
     label: { en: 'Set the link to 100 Mb/s', zh: '把链路设为 100 Mb/s' },
     set: { bandwidth: 100_000_000 },
-    expect: ['messageDelayMeanMs < 7'],
+    answer: {
+      en: 'No: {messageDelayMeanMs} instead of {before.messageDelayMeanMs}. Bandwidth shortens only the transmission, not the time that a bit travels.',
+      zh: '不会：只是从 {before.messageDelayMeanMs} 降到 {messageDelayMeanMs}。带宽只缩短发送时延，传播时延不变。',
+    },
+    figures: [{ name: 'messageDelayMeanMs', label: { en: 'Delay', zh: '时延' } }],
+    expect: ['messageDelayMeanMs < before', 'messageDelayMeanMs > 0.2 * before'],
   },
   nodes: placed(['truck', 0, 0], ['depot', 240, 0]),
   links: [link('truck', 'depot', { latency: 6 * MILLISECOND, bandwidth: 10_000_000 })],

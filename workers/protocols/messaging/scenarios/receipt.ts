@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { link, placed } from '../../shared/scenarios/topology.ts';
 import { patternsScenario } from './build.ts';
 
@@ -11,19 +10,27 @@ export const receipt = patternsScenario({
       title: 'Acknowledgements: a message and its receipt',
       watch:
         'Ann sends Ben a message twice a second, and Ben confirms each one. Without a receipt within 200 ms, Ann sends the message again.',
-      try: 'Drop a receipt: what does Ben do with the message when it comes again? You can also click any message on its way and press Drop.',
+      try: 'A receipt is lost. Does Ben handle the message twice?',
     },
     zh: {
       title: '消息确认：消息和它的回执',
       watch: 'Ann 每秒给 Ben 发两条消息，Ben 每收到一条就回一张回执。200 ms 内没有回执，Ann 就把消息再发一次。',
-      try: '丢弃一个回执：同一条消息再来时，Ben 会怎么办？你也可以点击途中的任何消息，再按“丢弃”。',
+      try: '一张回执丢了。Ben 会把那条消息处理两次吗？',
     },
   },
   suggestion: {
     label: { en: 'Drop a receipt', zh: '丢弃一个回执' },
     at: { time: 0.5 * SECOND, note: 'patterns.handle' },
     do: [{ kind: 'drop-message', message: 'Ack' }],
-    expect: [noted('patterns.again'), 'messagesAgain = 0'],
+    answer: {
+      en: 'No. Ann sends the message again, but Ben knows its number already, and only repeats the receipt.',
+      zh: '不会。Ann 重发了消息，但 Ben 认得它的编号，只是再回一张回执。',
+    },
+    figures: [
+      { name: 'resent', count: 'patterns.again', label: { en: 'Sent again', zh: '重发' } },
+      { name: 'messagesAgain', label: { en: 'Handled twice', zh: '重复处理' } },
+    ],
+    expect: ['resent > before', 'messagesAgain = 0'],
   },
   nodes: placed(['Ann', 0, 0], ['Ben', 240, 0]),
   links: [link('Ann', 'Ben', { latency: 40 * MILLISECOND })],

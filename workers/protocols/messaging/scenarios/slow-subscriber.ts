@@ -11,17 +11,27 @@ export const slowSubscriber = patternsScenario({
     en: {
       title: 'Publish/subscribe: a slow subscriber falls behind',
       watch:
-        'A shop publishes an order every 20 ms. The subscribers “stock” and “mail” are quick, but “print” needs 78 ms for each. In A the shop waits until all three are done, so it sends only as fast as “print” works, and the orders pile up at the shop. In B it does not wait: they queue up at “print”, until its queue is full and the next ones are lost.',
-      try: 'Crash “print” in both runs. In which one does that slow the shop down?',
+        'A shop publishes an order every 20 ms, but the subscriber “print” needs 78 ms for each. In A the shop waits for all subscribers. In B it does not.',
+      try: 'One subscriber is slow. Who pays: the shop, or that subscriber?',
     },
     zh: {
       title: '发布订阅：慢订阅者越落越远',
-      watch:
-        '商店每 20 ms 发布一份订单。stock 和 mail 很快，print 处理一份却要 78 ms。A 里商店等三方都完成，于是只能按 print 的速度发送，订单积压在商店。B 里它不等待：订单在 print 处排队，直到队列满了，后面的订单就丢了。',
-      try: '让两次运行里的 print 都崩溃。哪一边的 shop 会因此慢下来？',
+      watch: '商店每 20 ms 发布一份订单，订阅者 print 处理一份却要 78 ms。A 里商店等所有订阅者完成，B 里不等。',
+      try: '有一个订阅者很慢。吃亏的是商店，还是它自己？',
     },
   },
-  suggestion: { do: [{ kind: 'crash', node: 'print' }], expect: ['messagesSent < 0.7 * before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'A shop that waits is slowed to {before.messagesSent} orders. One that does not wait publishes {messagesSent}, and the slow subscriber loses {dropped} of them.',
+      zh: '商店如果等待，就只能发布 {before.messagesSent} 份订单；如果不等，能发布 {messagesSent} 份，但慢的订阅者会丢掉其中 {dropped} 份。',
+    },
+    figures: [
+      { name: 'messagesSent', label: { en: 'Orders published', zh: '发布的订单' } },
+      { name: 'dropped', count: 'patterns.full', node: 'print', label: { en: 'Lost at print', zh: 'print 丢掉的' } },
+    ],
+    expect: ['messagesSent > 2 * before', 'dropped > 0', 'before.dropped = 0'],
+  },
   nodes: nodesOf(['shop', 'orders', 'stock', 'mail', 'print']),
   links: [
     link('shop', 'orders', { latency: LATENCY, bandwidth: 10_000_000 }),

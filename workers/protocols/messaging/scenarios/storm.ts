@@ -9,22 +9,27 @@ export const storm = patternsScenario({
     en: {
       title: 'Broadcast storm: copies circle in a loop',
       watch:
-        'Node a broadcasts 50 messages a second, and each node forwards every copy to all its other neighbours. Around a loop the copies come back and are copied again, until the links are full, and new messages wait or are lost. This happens to Ethernet switches in a ring without a spanning tree. In B the nodes keep a spanning tree, and all messages arrive.',
-      try: 'Cut c–g and e–f in A: without a loop the storm dies out.',
+        'Node a broadcasts 50 messages a second. In A each node forwards every copy to all its other neighbours, as switches do without a spanning tree. B keeps a tree.',
+      try: 'The network has loops. Does a spanning tree stop the broadcast storm?',
     },
     zh: {
       title: '广播风暴：副本在环路里打转',
       watch:
-        'a 每秒广播 50 条消息，每个节点都把收到的每份副本转发给其他所有邻居。副本沿环路绕回来，又被复制，直到链路塞满，新消息只能排队或被丢弃。以太网交换机接成环而没有生成树协议时，就会这样。B 里节点维护一棵生成树，所有消息都能送达。',
-      try: '在 A 里切断 c–g 和 e–f：没有了环，风暴就会平息。',
+        'a 每秒广播 50 条消息。A 里每个节点把每份副本都转发给其他所有邻居，就像没有生成树的交换机；B 维护一棵生成树。',
+      try: '网络里有环路。生成树能阻止广播风暴吗？',
     },
   },
   suggestion: {
-    label: { en: 'Cut both loops', zh: '切断两个环' },
-    in: 'A',
-    at: 250 * MILLISECOND,
-    do: [{ kind: 'partition', cuts: ['c-g', 'e-f'].map((link) => ({ link })) }],
-    expect: ['messageCopies < 0.5 * before', 'state == healthy'],
+    compares: true,
+    answer: {
+      en: 'Yes. Without it copies circle until the links are full: {before.messageCopies} are sent, against {messageCopies} along the tree.',
+      zh: '能。没有生成树，副本绕着环路转，直到塞满链路：一共发出 {before.messageCopies} 份，沿生成树只需 {messageCopies} 份。',
+    },
+    figures: [
+      { name: 'messageCopies', label: { en: 'Copies sent', zh: '发出的副本' } },
+      { name: 'messageReliability', label: { en: 'Delivered', zh: '送达率' } },
+    ],
+    expect: ['messageCopies < 0.3 * before', 'messageReliability > before'],
   },
   ...rings({ bandwidth: 2_000_000, queue: 20_000 }),
   config: {

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { noted, scenarioOf } from '../../shared/scenarios/builder.ts';
+import { scenarioOf } from '../../shared/scenarios/builder.ts';
 import { link, placed } from '../../shared/scenarios/topology.ts';
 import { grpcSettings } from '../grpc/settings.ts';
 import { tcpSettings } from '../tcp/settings.ts';
@@ -15,17 +15,28 @@ export const stream = scenarioOf(
       en: {
         title: 'gRPC streaming: a slow reader pushes back',
         watch:
-          'The client C calls once, and the server S streams 40 orders: one every 5 ms, but C needs 20 ms for each. In A, C has room for 8 of them, so S has to wait until C has read some, and the deadline of 600 ms ends the call. In B there is room for all: S finishes in time, and the orders wait in C’s buffer.',
-        try: 'Set the deadline to 0 (none) and see how the call ends in A. Or let C in A cancel after 10 messages: how many has S sent needlessly by then?',
+          'The server S streams 40 orders, faster than the client C reads them. In A, C has room for 8; in B, for all. The call has a deadline of 600 ms.',
+        try: 'The client reads slowly. Does that slow the server down?',
       },
       zh: {
         title: 'gRPC 流：读得慢就产生背压',
         watch:
-          '客户端 C 只调用一次，服务端 S 就源源不断发来 40 份订单：每 5 ms 一份，而 C 处理一份要 20 ms。A 里 C 只放得下 8 份，S 要等 C 读走才能再发，600 ms 的截止时间一到，调用就失败了。B 里全都放得下，S 及时发完，订单积压在 C 的缓冲区里。',
-        try: '把截止时间设为 0（不限时），看看 A 里的调用怎样结束。或者让 A 里的 C 处理 10 条后取消：这时 S 已经白发了多少条？',
+          '服务端 S 连续发来 40 份订单，比客户端 C 读得快。A 里 C 只放得下 8 份，B 里全都放得下。调用的截止时间是 600 ms。',
+        try: '客户端读得慢。服务端会被拖慢吗？',
       },
     },
-    suggestion: { set: { deadline: 0 }, expect: [noted('grpc.end', { status: 'OK' })] },
+    suggestion: {
+      compares: true,
+      answer: {
+        en: 'Only with the small window: the server must wait for room, and sends {before.streamedMessages} orders before the deadline. With the large one it sends all {streamedMessages}.',
+        zh: '只有窗口小时才会：服务端要等空位，截止前只发出 {before.streamedMessages} 份订单。窗口大时，{streamedMessages} 份全部发完。',
+      },
+      figures: [
+        { name: 'streamedMessages', label: { en: 'Orders sent', zh: '发出的订单' } },
+        { name: 'waits', count: 'grpc.blocked', label: { en: 'Server’s waits', zh: '服务端等待次数' } },
+      ],
+      expect: ['streamedMessages > before', 'waits = 0', 'before.waits > 0'],
+    },
     topology: {
       nodes: placed(['C', 0, 0], ['S', 1, 0]),
       links: [link('C', 'S', { latency: 10 * MILLISECOND, bandwidth: 10_000_000 })],

@@ -8,18 +8,27 @@ export const waitOrSend = patternsScenario({
   text: {
     en: {
       title: 'Sync vs async: wait, or keep sending?',
-      watch:
-        'Five messages over the same link. In A the truck waits for the answer to each: while the answer travels back, it sends nothing. In B it keeps sending, with up to five messages in flight, and the last one arrives in less than half the time.',
-      try: 'Predict when the truck in A will send its third message. Then set the latency to 20 ms: how much time does A now lose waiting for answers, and how much does B?',
+      watch: 'Five messages over the same link. In A the truck waits for the answer to each. In B it keeps sending.',
+      try: 'Five messages: is it quicker to wait for each answer, or to keep sending?',
     },
     zh: {
       title: '同步与异步：等应答，还是继续发？',
-      watch:
-        '卡车经同一条链路发送五条消息。A 里它每发一条都等应答：应答在路上时，它什么也不发。B 里它继续发，最多五条同时在途，最后一条用不到一半的时间就到了。',
-      try: '先猜一猜 A 里的 truck 何时发出第三条消息。再把时延设为 20 ms：A 等待答复要损失多少时间，B 呢？',
+      watch: '卡车经同一条链路发送五条消息。A 里它每发一条都等应答，B 里它接着发。',
+      try: '发五条消息：每条都等应答快，还是接着发快？',
     },
   },
-  suggestion: { set: { latency: 20 * MILLISECOND }, expect: ['messageThroughputKbps < 0.6 * before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'To keep sending. Its last message arrives after {doneMs}; waiting leaves the link idle, and takes {before.doneMs}.',
+      zh: '接着发快。最后一条 {doneMs} 就到了；等应答时链路闲着，要 {before.doneMs}。',
+    },
+    figures: [
+      { name: 'doneMs', last: 'patterns.handle', label: { en: 'All arrived after', zh: '全部到达用时' } },
+      { name: 'messagesDelivered', label: { en: 'Messages', zh: '消息数' } },
+    ],
+    expect: ['doneMs < before', 'messagesDelivered = before'],
+  },
   nodes: placed(['truck', 0, 0], ['depot', 240, 0]),
   links: [link('truck', 'depot', { latency: 6 * MILLISECOND, bandwidth: 10_000_000 })],
   config: {

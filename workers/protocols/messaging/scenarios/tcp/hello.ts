@@ -8,17 +8,25 @@ export const hello = socketScenario({
     en: {
       title: 'TCP: hello over a socket, byte by byte',
       watch:
-        'The program on C writes the word “hello” one byte at a time. The first byte leaves at once. The next ones wait until it is acknowledged, and then travel together. The last one does not wait, because the program closes the connection: five writes have become three segments.',
-      try: 'Run it again with Nagle’s algorithm off. Now each byte has a segment of its own: how many bytes of headers does each one cost?',
+        'The program on C writes the word “hello” one byte at a time. With Nagle’s algorithm, small writes wait until earlier data is acknowledged.',
+      try: 'Five bytes are written one by one. How many segments is that without Nagle’s algorithm?',
     },
     zh: {
       title: 'TCP：逐字节发送 hello',
-      watch:
-        'C 上的程序把 hello 一个字节一个字节地写出去。第一个字节立刻发出；后面的要等它得到确认，再一起发出。最后一个不用等，因为程序接着就关闭了连接：五次写入变成了三个报文段。',
-      try: '关掉 Nagle 算法重新运行。现在每个字节各占一个报文段：每个字节的头部开销是多少？',
+      watch: 'C 上的程序把 hello 一个字节一个字节地写出去。按照 Nagle 算法，小块数据要等前面的数据得到确认才发。',
+      try: '五个字节一个一个地写。关闭 Nagle 算法后要发几个报文段？',
     },
   },
-  suggestion: { set: { nagle: false }, expect: ['dataSegmentsSent = 5'] },
+  suggestion: {
+    label: { en: 'Turn Nagle’s algorithm off', zh: '关闭 Nagle 算法' },
+    set: { nagle: false },
+    answer: {
+      en: '{dataSegmentsSent} instead of {before.dataSegmentsSent}. No byte waits for the next, so each gets a segment with headers of its own.',
+      zh: '{dataSegmentsSent} 个，原来只要 {before.dataSegmentsSent} 个。字节不再互相等待，每个字节都独占一个带首部的报文段。',
+    },
+    figures: [{ name: 'dataSegmentsSent', label: { en: 'Data segments', zh: '数据报文段' } }],
+    expect: ['dataSegmentsSent = 5', 'dataSegmentsSent > before'],
+  },
   config: { text: 'hello', writeBytes: 1, writeInterval: 15 * MILLISECOND },
   parameters: ['text', 'writeBytes', 'writeInterval', 'nagle', 'delayedAck'],
   horizon: 2 * SECOND,

@@ -31,17 +31,28 @@ export const raftOverTcp = scenarioOf(
       en: {
         title: 'Raft over TCP: heartbeats on a lossy link',
         watch:
-          'Each message between the servers travels over TCP, and 3% of all packets are lost. One reply from S2 was just lost. The next ones arrive, but S1 cannot read them until 330 ms: TCP delivers bytes in order, even though Raft does not need that.',
-        try: 'Run it again with Nagle’s algorithm on. Small messages now wait for acknowledgements, and followers that get their heartbeats too late elect a new leader.',
+          'Raft’s messages travel over TCP, and 3% of all packets are lost. TCP delivers in order, so one loss holds up the messages behind it.',
+        try: 'Nagle’s algorithm holds small messages back. Does the leader stay in office?',
       },
       zh: {
         title: 'TCP 上的 Raft：丢包链路上的心跳',
-        watch:
-          '服务器之间的每条消息都经 TCP 传送，3% 的数据包会丢失。S2 的一个应答刚刚丢了，之后的应答陆续到达，S1 却要到 330 ms 才能读取：TCP 必须按序交付，尽管 Raft 并不需要。',
-        try: '打开 Nagle 算法重新运行。小消息要等确认才能发出，迟迟收不到心跳的跟随者就会选出新的领导者。',
+        watch: 'Raft 的消息经 TCP 传送，3% 的数据包会丢失。TCP 必须按序交付，丢一个包，后面的消息都得等。',
+        try: 'Nagle 算法会推迟小消息。领导者还保得住吗？',
       },
     },
-    suggestion: { set: { nagle: true }, expect: ['leaderElections >= 2'] },
+    suggestion: {
+      label: { en: 'Turn Nagle’s algorithm on', zh: '打开 Nagle 算法' },
+      set: { nagle: true },
+      answer: {
+        en: 'No. Heartbeats wait for acknowledgements and come too late, so a leader is elected {leaderElections} times instead of once.',
+        zh: '保不住。心跳要等确认，到得太晚，于是领导者被选出了 {leaderElections} 次，而不是一次。',
+      },
+      figures: [
+        { name: 'leaderElections', label: { en: 'Leaders elected', zh: '选出领导者的次数' } },
+        { name: 'entriesCommitted', label: { en: 'Writes committed', zh: '已提交的写入' } },
+      ],
+      expect: ['leaderElections >= 2', 'before.leaderElections = 1'],
+    },
     topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 20 * MILLISECOND, jitter: 0, loss: 0.03 }) },
     processes,
     parameters,

@@ -9,17 +9,28 @@ const balancing = balanceScenario({
     en: {
       title: 'Load balancing over TCP: connection refused',
       watch:
-        'Requests travel over TCP here, and S2 accepts no connections. The balancer does not see the refusal: it only gets no response. What it sends to S2 is lost, until three health checks in a row have failed.',
-      try: 'Crash S3: its machine answers the next segment with a reset. With two of three servers unhealthy, the balancer panics and uses all three again. Then step back and cut its link instead. No reset comes: watch how long the connection is kept, and how often TCP retransmits.',
+        'Requests travel over TCP, and S2 accepts no connections. The balancer only gets no response, until three health checks in a row have failed.',
+      try: 'S2 is out already. If S3 crashes too, does S1 get all requests?',
     },
     zh: {
       title: 'TCP 上的负载均衡：连接被拒绝',
-      watch:
-        '这里的请求经 TCP 传送，而 S2 不接受连接。均衡器看不到连接被拒绝，只是等不到响应。它发给 S2 的请求都丢了，直到健康检查连续三次失败。',
-      try: '让 S3 崩溃：它所在的机器收到下一个报文段就回 RST。三台服务器有两台不健康，负载均衡器进入恐慌模式，重新向三台都发请求。再退回去，改为切断它的链路。这次没有 RST：看看连接会保留多久，TCP 会重传几次。',
+      watch: '请求经 TCP 传送，而 S2 不接受连接。均衡器只是等不到响应，直到健康检查连续三次失败。',
+      try: 'S2 已经不可用。如果 S3 也崩溃，请求会全部交给 S1 吗？',
     },
   },
-  suggestion: { at: SECOND, do: [{ kind: 'crash', node: 'S3' }], expect: [noted('tcp.reset', { peer: 'S3' })] },
+  suggestion: {
+    at: SECOND,
+    do: [{ kind: 'crash', node: 'S3' }],
+    answer: {
+      en: 'No. With most servers unhealthy, the balancer stops trusting its checks and uses all three again, so {lost} requests fail.',
+      zh: '不会。多数服务器都不健康时，均衡器不再相信健康检查，重新使用全部三台，于是 {lost} 个请求失败。',
+    },
+    figures: [
+      { name: 'lost', since: 'failed', label: { en: 'Failed requests', zh: '失败的请求' } },
+      { name: 'served', since: 'done', label: { en: 'Requests served', zh: '成功的请求' } },
+    ],
+    expect: ['lost > 40', 'served < 0.7 * before', noted('tcp.reset', { peer: 'S3' })],
+  },
   clients: 2,
   servers: 3,
   config: {

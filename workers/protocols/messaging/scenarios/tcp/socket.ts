@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { noted } from '../../../shared/scenarios/builder.ts';
 import { socketScenario } from './build.ts';
 
 /** Sizes and delays are those of the usual home connection to another country: 25 ms each way. */
@@ -10,19 +9,27 @@ export const socket = socketScenario({
       title: 'TCP: a lost segment is retransmitted',
       watch:
         'C sends 150,000 bytes to S in segments of 1,448. One of them is lost. S buffers the later segments but cannot read them, and answers each with a duplicate ACK. At the third, C retransmits the missing segment and halves its window.',
-      try: 'Set “data segments to lose” to 104 and run it again. That is the last one, so nothing comes after it: how does C detect the loss now?',
+      try: 'Duplicate ACKs reveal a lost segment. What if the last segment is the one that is lost?',
     },
     zh: {
       title: 'TCP：丢失的报文段被重传',
       watch:
         'C 把 150,000 字节分成每段 1,448 字节发给 S，其中一段丢了。S 缓存了后面的数据，却还不能读；每到一段，它就发一个重复确认。收到第三个重复确认时，C 重传缺的那段，并把窗口减半。',
-      try: '把“要丢失的数据段”改成 104，重新运行。它是最后一段，后面不再有数据：这回 C 靠什么知道它丢了？',
+      try: '重复确认能暴露丢失的报文段。如果丢的是最后一段呢？',
     },
   },
   suggestion: {
-    label: { en: 'Lose segment 104', zh: '丢掉第 104 段' },
+    label: { en: 'Lose the last segment', zh: '丢掉最后一段' },
     set: { lose: [104] },
-    expect: [noted('tcp.fast-retransmit', {}, { to: 0 }), 'bytesReceivedInOrder = 150000'],
+    answer: {
+      en: 'Nothing follows it, so no duplicate ACK comes. C waits for a timer, and then sends the segment again as a probe.',
+      zh: '它后面没有数据，也就不会有重复确认。C 只能等定时器到期，再把这一段作为探测重发。',
+    },
+    figures: [
+      { name: 'fast', count: 'tcp.fast-retransmit', label: { en: 'Fast retransmits', zh: '快速重传' } },
+      { name: 'probes', count: 'tcp.tail-probe', label: { en: 'Resent by timer', zh: '定时器触发的重传' } },
+    ],
+    expect: ['fast = 0', 'probes > 0', 'before.fast > 0', 'bytesReceivedInOrder = before'],
   },
   config: { bytes: 150_000, lose: [25], sack: false },
   parameters: [

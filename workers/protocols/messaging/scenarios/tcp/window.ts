@@ -8,17 +8,25 @@ export const fittingWindow = socketScenario({
     en: {
       title: 'TCP flow control: a window too small for the link',
       watch:
-        'The link carries 20 Mb/s, and the round trip takes 50 ms, so 125,000 bytes can be in flight. The receive buffer of S holds only 32,000. In every round trip, C sends that much in 13 ms and then has to wait.',
-      try: 'Work out the receive buffer that fills the link: bandwidth × round trip. Set it, and look at C’s “window ÷ round trip”. Does doubling that buffer help?',
+        'The link carries 20 Mb/s with a round trip of 50 ms, so 125,000 bytes fit on it. The receive buffer of S holds only 32,000.',
+      try: 'The link is idle most of the time. Does a larger receive buffer help?',
     },
     zh: {
       title: 'TCP 流量控制：窗口太小，跑不满链路',
-      watch:
-        '链路带宽为 20 Mb/s，往返时间为 50 ms，因此可以有 125,000 字节同时在途。可是 S 的接收缓冲区只有 32,000 字节。每个往返里，C 用 13 ms 发完这么多数据，其余时间只能等待。',
-      try: '先算出多大的接收缓冲区能填满链路：带宽 × 往返时间。设好后重新运行，再看 C 的“窗口 ÷ 往返时间”。缓冲区再大一倍，还有好处吗？',
+      watch: '链路带宽 20 Mb/s，往返 50 ms，可以有 125,000 字节同时在途。可是 S 的接收缓冲区只有 32,000 字节。',
+      try: '链路大部分时间都空着。加大接收缓冲区有用吗？',
     },
   },
-  suggestion: { set: { receiveBuffer: 125_000 }, expect: ['throughputMbps > 2.5 * before'] },
+  suggestion: {
+    label: { en: 'Raise the buffer to 125,000 bytes', zh: '把缓冲区加到 125,000 字节' },
+    set: { receiveBuffer: 125_000 },
+    answer: {
+      en: 'Yes. C can now send for a whole round trip without waiting, and reaches {throughputMbps} Mb/s instead of {before.throughputMbps}.',
+      zh: '有用。C 在整个往返里都能不停地发送，吞吐量从 {before.throughputMbps} Mb/s 提高到 {throughputMbps} Mb/s。',
+    },
+    figures: [{ name: 'throughputMbps', label: { en: 'Throughput (Mb/s)', zh: '吞吐量（Mb/s）' } }],
+    expect: ['throughputMbps > 2.5 * before'],
+  },
   direction: { bandwidth: 20_000_000, queue: 1_000_000 },
   config: { bytes: 2_000_000, receiveBuffer: 32_000 },
   parameters: ['receiveBuffer', 'bytes', 'initialWindow', 'congestionControl'],

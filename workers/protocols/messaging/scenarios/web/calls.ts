@@ -55,18 +55,29 @@ export const deadline = callsScenario(
   {
     title: 'gRPC: the deadline follows the call',
     watch:
-      'The phone waits 100 ms at most. Each call carries the time that is left: 100, then 80, then 50 ms, but the service “stock” needs 60 ms. In A the handlers stop when the time is up. In B they do not check, and finish work that nobody waits for.',
-    try: 'Set the deadline to 150 ms: the answer comes in time, and no work is wasted in either run.',
+      'The phone waits 100 ms at most. Each call carries the time that is left: 100, 80, then 50 ms, but “stock” needs 60 ms. Only in A do the handlers check it.',
+    try: 'The deadline passes, and the call fails anyway. Why should handlers check it?',
   },
   {
     title: 'gRPC：截止时间随调用传递',
     watch:
-      'phone 最多等 100 ms。每次调用都带上剩余时间，依次是 100、80、50 ms，而服务 stock 需要 60 ms。A 里时间一到，处理程序就停止；B 里它们不检查，继续处理，尽管已经没有人等待结果。',
-    try: '把截止时间设为 150 ms：答复及时到达，两次运行里都没有白费的工作。',
+      'phone 最多等 100 ms。每次调用都带上剩余时间：100、80、50 ms，而 stock 需要 60 ms。只有 A 里的处理程序会检查它。',
+    try: '截止时间一过，调用反正要失败。处理程序为什么还要检查它？',
   },
   { deadline: 100 * MILLISECOND },
   ['deadline', 'propagates', 'heeds', 'handling', 'shutDownAt'],
-  { set: { deadline: 150 * MILLISECOND }, expect: ['callsFailed = 0', 'handlersInVain = 0'] },
+  {
+    compares: true,
+    answer: {
+      en: 'To save work. Handlers that check stop at once; those that do not finish {handlersInVain} jobs that nobody waits for.',
+      zh: '为了不白干活。检查的处理程序会立即停下；不检查的做完了 {handlersInVain} 件没人等的工作。',
+    },
+    figures: [
+      { name: 'handlersInVain', label: { en: 'Wasted jobs', zh: '白费的工作' } },
+      { name: 'callsFailed', label: { en: 'Failed calls', zh: '失败的调用' } },
+    ],
+    expect: ['handlersInVain > 1', 'before.handlersInVain = 0'],
+  },
 );
 
 export const cancellation = callsScenario(
@@ -74,21 +85,26 @@ export const cancellation = callsScenario(
   {
     title: 'gRPC: cancelled, and still at work',
     watch:
-      'After 80 ms the phone no longer wants the answer. Its cancellation follows the call from service to service. In A each one stops and tells the next; in B the service “cart” does not check for it, so “orders” and “stock” are never told, and the work of all three is wasted.',
-    try: 'In A, cut the link between “cart” and “orders” just before the cancellation. Can “stock” still learn of it?',
+      'After 80 ms the phone no longer wants the answer, and its cancellation follows the call from service to service. In B, “cart” does not check for it.',
+    try: 'One service ignores a cancellation. Does only its own work go to waste?',
   },
   {
     title: 'gRPC：已经取消，却还在干活',
-    watch:
-      '80 ms 后 phone 不再需要答复。取消沿着调用的路径逐个服务传下去。A 里每个服务都停下并通知下一个；B 里 cart 不检查，orders 和 stock 也就无从得知，三个服务的工作都白费了。',
-    try: '在 A 里，赶在取消之前切断 cart 和 orders 之间的链路：stock 还能得知调用已取消吗？',
+    watch: '80 ms 后 phone 不再需要答复，取消沿着调用路径逐个服务传下去。B 里 cart 不检查取消。',
+    try: '一个服务不理会取消。白费的只是它自己的工作吗？',
   },
   { cancelAfter: 80 * MILLISECOND },
   ['cancelAfter', 'heeds', 'handling'],
   {
-    in: 'A',
-    at: 75 * MILLISECOND,
-    do: [{ kind: 'cut', link: 'cart-orders' }],
-    expect: [noted('calls.answer', { node: 'stock' })],
+    compares: true,
+    answer: {
+      en: 'No. The services behind it are never told either, so {handlersInVain} jobs are finished for nobody.',
+      zh: '不是。它后面的服务也无从得知，一共白做了 {handlersInVain} 件工作。',
+    },
+    figures: [
+      { name: 'handlersInVain', label: { en: 'Wasted jobs', zh: '白费的工作' } },
+      { name: 'stopped', count: 'calls.stop', label: { en: 'Jobs stopped', zh: '及时停下的工作' } },
+    ],
+    expect: ['before.handlersInVain = 0', noted('calls.vain', { node: 'stock' })],
   },
 );

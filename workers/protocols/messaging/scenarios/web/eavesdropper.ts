@@ -17,16 +17,28 @@ export const eavesdropper = scenarioOf(
         title: 'TLS: what an eavesdropper sees',
         watch:
           'The browser C loads a page from S over TLS 1.3. Click a packet: after ClientHello and ServerHello, its bytes reveal nothing of the content but its length.',
-        try: 'Hold a packet with data and change its contents: S or C notices, and ends the session. Then run it again without encryption, and read the packets.',
+        try: 'TLS hides the page from eavesdroppers. What does that cost?',
       },
       zh: {
         title: 'TLS：窃听者能看到什么',
         watch:
           '浏览器 C 通过 TLS 1.3 从 S 加载网页。点开一个数据包：ClientHello 和 ServerHello 之后，从字节里只能看出它有多长。',
-        try: '按住一个带数据的包，修改它的内容：接收方会发现，并结束会话。然后关闭加密重新运行，就能直接读到内容。',
+        try: 'TLS 让窃听者看不到网页内容。代价是什么？',
       },
     },
-    suggestion: { set: { encrypted: false }, expect: [noted('tls.hello', {}, { to: 0 }), 'done = before'] },
+    suggestion: {
+      label: { en: 'Turn encryption off', zh: '关闭加密' },
+      set: { encrypted: false },
+      answer: {
+        en: '{decrease.pageCompleteMs}, mostly for agreeing on keys. Without TLS the page comes that much sooner, and anybody on the link can read it.',
+        zh: '多花 {decrease.pageCompleteMs}，主要用于协商密钥。不用 TLS，网页能早到这么久，但链路上的任何人都能读到内容。',
+      },
+      figures: [
+        { name: 'pageCompleteMs', label: { en: 'Page complete', zh: '网页加载完成' } },
+        { name: 'bytesReceivedInOrder', label: { en: 'Bytes received', zh: '收到的字节' } },
+      ],
+      expect: [noted('tls.hello', {}, { to: 0 }), 'done = before', 'pageCompleteMs < before'],
+    },
     topology: { nodes: placed(['C', 0, 0], ['S', 1, 0]), links: [link('C', 'S', way)] },
     processes: [
       { protocol: 'tcp', nodes: 'all', config: { carries: ['tls', 'http'], nagle: false } },

@@ -8,17 +8,32 @@ export const flowControl = webScenario({
     en: {
       title: 'HTTP/2 flow control: one stream stalls the rest',
       watch:
-        'The browser C asks for a film (file-1), which it does not read for 600 ms, and for two pictures. Each stream has a window of 65,535 bytes. In A the window of the whole connection is no larger, so the film uses it up, and the pictures wait. In B the connection has a larger window.',
-      try: 'Make the window of each stream smaller than that of the connection in A, say 30,000 bytes: do the pictures come now?',
+        'The browser C asks for a film, which it does not read for 600 ms, and two pictures. In A the whole connection’s window is as small as one stream’s; in B it is larger.',
+      try: 'Nobody reads the film yet. Must the pictures on the same connection wait?',
     },
     zh: {
       title: 'HTTP/2 流量控制：一条流拖住其余的流',
       watch:
-        '浏览器 C 请求一部影片（file-1）和两张图片，影片要过 600 ms 才开始读取。每个流的窗口是 65,535 字节。A 里整条连接的窗口也只有这么大，影片把它占满，图片只好等；B 里连接的窗口更大。',
-      try: '在 A 里把每个流的窗口设得比连接的小，例如 30,000 字节：这次图片还要等吗？',
+        '浏览器 C 请求一部影片和两张图片，影片要过 600 ms 才开始读取。A 里整条连接的窗口和单个流的一样小，B 里更大。',
+      try: '影片还没人读。同一条连接上的图片也得等吗？',
     },
   },
-  suggestion: { in: 'A', set: { streamWindow: 30_000 }, expect: ['delayP50Ms < 0.5 * before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Only if the film can fill the connection’s window. With a larger one, the pictures are there after {picturesMs} instead of {before.picturesMs}.',
+      zh: '只有影片能占满连接窗口时才要等。窗口更大时，图片 {picturesMs} 就到了，否则要 {before.picturesMs}。',
+    },
+    figures: [
+      {
+        name: 'picturesMs',
+        last: 'http.done',
+        slots: { path: '/file-3' },
+        label: { en: 'Pictures complete', zh: '图片加载完成' },
+      },
+    ],
+    expect: ['picturesMs < 0.5 * before'],
+  },
   config: {
     version: '2',
     pageBytes: 1000,

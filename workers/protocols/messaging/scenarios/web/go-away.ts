@@ -1,5 +1,4 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { violates } from '../../../shared/scenarios/builder.ts';
 import { webScenario } from './build.ts';
 
 /** A server is replaced while a page loads: which requests can be sent again without doing anything twice? */
@@ -9,17 +8,28 @@ export const goAway = webScenario({
     en: {
       title: 'HTTP/2 GOAWAY: which requests can be retried?',
       watch:
-        'The server S shuts down while the browser C is still requesting files. Its GOAWAY names the last stream that it will process. Requests on higher streams were certainly not processed, so C sends them again, to T. In B, S gives 60 ms of notice, and no request is sent twice.',
-      try: 'Turn off the rule about requests that are sent again: C repeats every unanswered request. Which check fails, and what if one of them were a payment?',
+        'The server S shuts down while the browser C is still asking for files. Its GOAWAY names the last request that it will serve. In B it gives 60 ms of notice.',
+      try: 'A server shuts down. Does it help if it gives notice first?',
     },
     zh: {
       title: 'HTTP/2 GOAWAY：哪些请求可以重试？',
       watch:
-        '浏览器 C 还在请求文件，服务器 S 就要关闭了。它的 GOAWAY 注明它会处理的最后一个流：流编号更大的请求肯定没有处理过，C 就把它们重新发给 T。B 里 S 提前 60 ms 预告，没有一个请求要发两次。',
-      try: '关掉关于重发请求的规则：C 会重发所有未完成的请求。哪项检查会失败？如果其中有付款请求，又会怎样？',
+        '浏览器 C 还在请求文件，服务器 S 就要关闭了。它的 GOAWAY 注明它会处理的最后一个请求。B 里它提前 60 ms 预告。',
+      try: '服务器要关闭。提前预告有用吗？',
     },
   },
-  suggestion: { bugs: ['all-asked-again'], expect: [violates('http.answered-once')] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'Yes. Without notice, {decrease.requests} requests cross the GOAWAY, and must be sent again to the other server. With notice, none does.',
+      zh: '有用。不预告时，{decrease.requests} 个请求与 GOAWAY 擦肩而过，只能重新发给另一台服务器；预告之后就没有了。',
+    },
+    figures: [
+      { name: 'requests', count: 'http.get', label: { en: 'Requests sent', zh: '发出的请求' } },
+      { name: 'ignored', count: 'http.ignore', label: { en: 'Sent in vain', zh: '白发的请求' } },
+    ],
+    expect: ['requests < before', 'ignored = 0', 'done = before'],
+  },
   spare: 'T',
   config: {
     version: '2',

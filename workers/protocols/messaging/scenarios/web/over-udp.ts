@@ -15,17 +15,28 @@ export const overUdp = scenarioOf(
       en: {
         title: 'HTTP/2 vs HTTP/3: one loss over TCP and QUIC',
         watch:
-          'The browser C loads a page with all files on one connection: in A with HTTP/2 over TCP, in B with HTTP/3 over QUIC, which runs on UDP. One packet is lost in each. TCP has a single byte stream, so a loss holds up all that follows it, of whichever file. QUIC has a stream per file, so a loss holds up only its own file.',
-        try: 'Compare the outlined bars of A and B: they show bytes that have arrived but cannot be read yet. Then set A to HTTP/1.1, which has a connection for each file. What do its files wait for at first? Its server happens to send nothing during the moment of loss, so no packet is lost.',
+          'The browser C loads a page on one connection: in A over TCP, in B over QUIC. One packet is lost in each. An outlined bar has arrived, but cannot be read yet.',
+        try: 'One packet is lost during a page load. Do the files come sooner over TCP or QUIC?',
       },
       zh: {
         title: 'HTTP/2 与 HTTP/3：TCP 和 QUIC 上的一次丢包',
         watch:
-          '浏览器 C 在一条连接上加载网页的所有文件：A 用基于 TCP 的 HTTP/2；B 用基于 QUIC 的 HTTP/3，QUIC 运行在 UDP 之上。两边各丢了一个包。TCP 只有一条字节流，一次丢包会阻塞其后的所有数据，不论属于哪个文件；QUIC 每个文件各用一个流，只阻塞丢包的那个文件。',
-        try: '比较 A 和 B 的空心条：它们表示已经到达、却还不能读取的字节。再把 A 设为 HTTP/1.1，每个文件一条连接：这些文件一开始在等什么？丢包的那一刻它的服务器恰好没有发送，所以一个包也不丢。',
+          '浏览器 C 在一条连接上加载网页：A 用 TCP，B 用 QUIC。两边各丢一个包。空心条表示已经到达、却还不能读取的数据。',
+        try: '加载网页时丢了一个包。用 TCP 还是 QUIC，文件到得更早？',
       },
     },
-    suggestion: { in: 'A', set: { version: '1.1' }, expect: [noted('tcp.connect', {}, { from: 2 })] },
+    suggestion: {
+      compares: true,
+      answer: {
+        en: 'QUIC. A loss holds up only its own file there, but all files on TCP: a file takes {delayMeanMs} on average instead of {before.delayMeanMs}.',
+        zh: 'QUIC。它丢包时只阻塞一个文件，TCP 却阻塞所有文件：每个文件平均要 {delayMeanMs}，TCP 要 {before.delayMeanMs}。',
+      },
+      figures: [
+        { name: 'delayMeanMs', label: { en: 'Time per file', zh: '每个文件用时' } },
+        { name: 'pageCompleteMs', label: { en: 'Page complete', zh: '网页加载完成' } },
+      ],
+      expect: ['delayMeanMs < before', noted('quic.lost')],
+    },
     topology,
     processes: [
       { protocol: 'tcp', nodes: 'all', config: { carries: ['http'], nagle: false } },

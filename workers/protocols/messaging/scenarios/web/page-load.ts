@@ -15,17 +15,28 @@ export const pageLoad = scenarioOf(
       en: {
         title: 'HTTP/1.1 vs HTTP/2: one loss during a page load',
         watch:
-          'The browser C loads a page from S: in A over HTTP/1.1 with a connection for each file, in B over HTTP/2 with all files on one. One segment is lost in each. An outlined bar is data that has arrived but waits for the lost segment (head-of-line blocking). This affects one file in A, and nearly all files in B.',
-        try: 'Compare how long the page takes to load. Six connections also have six congestion windows: set HTTP/1.1 to one connection, and compare again. A then loses no segment, and is still slower.',
+          'The browser C loads a page: in A with a connection for each file, in B with all files on one. One segment is lost in each. An outlined bar waits for it.',
+        try: 'One segment is lost. Does it hold up more data in HTTP/1.1 or in HTTP/2?',
       },
       zh: {
         title: 'HTTP/1.1 与 HTTP/2：加载页面时丢了一个包',
         watch:
-          '浏览器 C 从 S 加载网页：A 用 HTTP/1.1，每个文件一条连接；B 用 HTTP/2，所有文件共用一条。两边各丢了一个报文段。空心条是已经到达、却要等丢失的报文段补上的数据（队头阻塞）：A 里只有一个文件受影响，B 里几乎所有文件都受影响。',
-        try: '比较网页何时加载完成。六条连接还意味着六个拥塞窗口：把 HTTP/1.1 的连接数设为 1，再比较一次。这时 A 不丢包，却仍然更慢。',
+          '浏览器 C 加载网页：A 每个文件一条连接，B 所有文件共用一条。两边各丢一个报文段，空心条是正在等它的数据。',
+        try: '丢了一个报文段。HTTP/1.1 和 HTTP/2 哪个被堵住的数据更多？',
       },
     },
-    suggestion: { in: 'A', set: { connections: 1 }, expect: ['pageCompleteMs > 1.3 * before'] },
+    suggestion: {
+      compares: true,
+      answer: {
+        en: 'In HTTP/2. All files share one connection, so {held} segments wait behind the gap, against {before.held} with a connection for each file.',
+        zh: 'HTTP/2。所有文件共用一条连接，{held} 个报文段堵在缺口后面；每个文件一条连接时只有 {before.held} 个。',
+      },
+      figures: [
+        { name: 'held', count: 'tcp.gap', node: 'C', label: { en: 'Segments held up', zh: '被堵住的报文段' } },
+        { name: 'pageCompleteMs', label: { en: 'Page complete', zh: '网页加载完成' } },
+      ],
+      expect: ['held > before'],
+    },
     topology: {
       nodes: [
         { id: 'C', label: 'C', drawn: { x: 0, y: 0 } },

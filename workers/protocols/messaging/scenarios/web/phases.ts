@@ -18,17 +18,25 @@ export const phases = scenarioOf(
       en: {
         title: 'HTTP: where a request’s time goes',
         watch:
-          'Before the browser C gets the first byte of a page, it looks up the server’s name, opens a TCP connection, agrees on keys with TLS, and waits for the response. Each takes at least a round trip. The next two files reuse the connection in turn, and skip the first three steps.',
-        try: 'Predict how much earlier the page arrives without encryption, then turn it off. Restart and drop the DNS query: what does one lost datagram cost?',
+          'Before the first byte of a page, the browser C looks up the name, opens a TCP connection, agrees on keys with TLS, and waits for the response.',
+        try: 'How much of the wait for a page is due to encryption?',
       },
       zh: {
         title: 'HTTP：一次请求的时间花在哪里',
-        watch:
-          '浏览器 C 收到网页的第一个字节之前，要解析域名、建立 TCP 连接、用 TLS 协商密钥，再等待响应，每一步至少要一次往返。之后的两个文件依次复用这条连接，省去了前三步。',
-        try: '先估计不加密时网页能早到多少，再关闭加密。然后从头开始，丢弃 DNS 查询：丢一个数据报的代价有多大？',
+        watch: '收到网页的第一个字节之前，浏览器 C 要解析域名、建立 TCP 连接、用 TLS 协商密钥，再等待响应。',
+        try: '等网页的时间里，有多少花在加密上？',
       },
     },
-    suggestion: { set: { encrypted: false }, expect: ['pageCompleteMs < before'] },
+    suggestion: {
+      label: { en: 'Turn encryption off', zh: '关闭加密' },
+      set: { encrypted: false },
+      answer: {
+        en: '{decrease.pageCompleteMs} of {before.pageCompleteMs}: agreeing on keys takes a round trip before the first request can be sent.',
+        zh: '{before.pageCompleteMs} 里有 {decrease.pageCompleteMs}：发出第一个请求之前，协商密钥要多一个往返。',
+      },
+      figures: [{ name: 'pageCompleteMs', label: { en: 'Page complete', zh: '网页加载完成' } }],
+      expect: ['pageCompleteMs < before'],
+    },
     topology: {
       nodes: placed(['DNS', -0.6, 0], ['C', 0, 0], ['S', 1, 0]),
       links: [

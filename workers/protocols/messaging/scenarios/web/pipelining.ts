@@ -8,17 +8,32 @@ export const pipelining = webScenario({
     en: {
       title: 'HTTP pipelining: head-of-line blocking',
       watch:
-        'The browser C asks for four files at once on one connection. The server S needs 200 ms for file-1; the others are ready at once. In A, over HTTP/1.1, responses go in the order of the requests, so all wait for file-1. In B, over HTTP/2, each goes when it is ready.',
-      try: 'Turn pipelining off for A: now each request waits for the response before it. Which page is complete later?',
+        'The browser C asks for four files at once on one connection. The server S needs 200 ms for file-1; the others are ready at once.',
+      try: 'The first file is slow. Must the others wait for it?',
     },
     zh: {
       title: 'HTTP 管线化：队头阻塞',
-      watch:
-        '浏览器 C 在一条连接上一次请求四个文件。服务器 S 准备 file-1 要 200 ms，其余的马上就好。A 用 HTTP/1.1，响应按请求的顺序发送，所以都要等 file-1；B 用 HTTP/2，谁准备好谁先发。',
-      try: '关掉 A 的管线化：每个请求都要等前一个的响应。哪个网页更晚加载完？',
+      watch: '浏览器 C 在一条连接上一次请求四个文件。服务器 S 准备 file-1 要 200 ms，其余的马上就好。',
+      try: '第一个文件很慢。其余的文件必须等它吗？',
     },
   },
-  suggestion: { in: 'A', set: { pipelined: false }, expect: ['pageCompleteMs > before'] },
+  suggestion: {
+    compares: true,
+    answer: {
+      en: 'In HTTP/1.1 they must, since responses keep the order of requests. In HTTP/2 file-2 overtakes it, and arrives {decrease.secondMs} sooner.',
+      zh: 'HTTP/1.1 必须等，因为响应要按请求的顺序发送。HTTP/2 里 file-2 可以超过它，早到 {decrease.secondMs}。',
+    },
+    figures: [
+      {
+        name: 'secondMs',
+        last: 'http.done',
+        slots: { path: '/file-2' },
+        label: { en: 'file-2 complete', zh: 'file-2 加载完成' },
+      },
+      { name: 'pageCompleteMs', label: { en: 'Page complete', zh: '网页加载完成' } },
+    ],
+    expect: ['secondMs < 0.8 * before'],
+  },
   config: {
     pipelined: true,
     connections: 1,
