@@ -132,7 +132,7 @@ export function tellDifferences(runs: TwoRuns): Pick<RunDifference, 'sentences' 
   const sentences = [event, cost].filter((sentence) => sentence !== null);
   if (sentences.length > 0) return { sentences, figures };
   const hasWork = work.some(({ name, with: now }) => name === 'done' && now !== 0);
-  if (hasWork && figures.length > 0) return { sentences: [{ key: 'answer.little', args: {} }], figures };
-  const rest = tellNodes(runs) ?? { key: figures.length > 0 ? 'answer.figures' : 'answer.nothing', args: {} };
-  return { sentences: [rest], figures };
+  if (figures.length > 0)
+    return { sentences: [{ key: hasWork ? 'answer.little' : 'answer.figures', args: {} }], figures };
+  return { sentences: [tellNodes(runs) ?? { key: 'answer.nothing', args: {} }], figures };
 }

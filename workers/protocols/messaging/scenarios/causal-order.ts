@@ -26,7 +26,6 @@ export const causalOrder = patternsScenario({
     },
     figures: [
       { name: 'held', count: 'patterns.hold', node: 'Cid', label: { en: 'Answers held back', zh: '暂存的答案' } },
-      { name: 'messageDelayMeanMs', label: { en: 'Mean delay', zh: '平均时延' } },
     ],
     expect: ['held > 1', 'before.held = 0', { kind: 'check', violated: false }],
   },

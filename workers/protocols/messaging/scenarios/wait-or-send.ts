@@ -24,7 +24,7 @@ export const waitOrSend = patternsScenario({
       zh: '接着发快。最后一条 {doneMs} 就到了；等应答时链路闲着，要 {before.doneMs}。',
     },
     figures: [
-      { name: 'doneMs', last: 'patterns.handle', label: { en: 'All arrived after', zh: '全部到达用时' } },
+      { name: 'doneMs', last: 'patterns.handled', label: { en: 'All arrived after', zh: '全部到达用时' } },
       { name: 'messagesDelivered', label: { en: 'Messages', zh: '消息数' } },
     ],
     expect: ['doneMs < before', 'messagesDelivered = before'],

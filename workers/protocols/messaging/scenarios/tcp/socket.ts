@@ -22,14 +22,14 @@ export const socket = socketScenario({
     label: { en: 'Lose the last segment', zh: '丢掉最后一段' },
     set: { lose: [104] },
     answer: {
-      en: 'Nothing follows it, so no duplicate ACK comes. C waits for a timer, and then sends the segment again as a probe.',
-      zh: '它后面没有数据，也就不会有重复确认。C 只能等定时器到期，再把这一段作为探测重发。',
+      en: 'Nothing follows it, so no duplicate ACK comes. C must wait for a timeout before it sends the segment again.',
+      zh: '它后面没有数据，也就不会有重复确认。C 只能等到超时，再重传这一段。',
     },
     figures: [
       { name: 'fast', count: 'tcp.fast-retransmit', label: { en: 'Fast retransmits', zh: '快速重传' } },
-      { name: 'probes', count: 'tcp.tail-probe', label: { en: 'Resent by timer', zh: '定时器触发的重传' } },
+      { name: 'timeouts', label: { en: 'Timeouts', zh: '超时' } },
     ],
-    expect: ['fast = 0', 'probes > 0', 'before.fast > 0', 'bytesReceivedInOrder = before'],
+    expect: ['fast = 0', 'timeouts > 0', 'before.fast > 0', 'bytesReceivedInOrder = before'],
   },
   config: { bytes: 150_000, lose: [25], sack: false },
   parameters: [

@@ -2,7 +2,7 @@ import type { JsonObject } from '../../../../core/util/json.ts';
 import type { Suggestion } from '../../../../core/model/presentation/suggestion.ts';
 import type { Scenario, ScenarioText } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { noted, parametersFor, scenarioOf } from '../../../shared/scenarios/builder.ts';
+import { parametersFor, scenarioOf } from '../../../shared/scenarios/builder.ts';
 import { link, placed } from '../../../shared/scenarios/topology.ts';
 import { callsSettings } from '../../calls/settings.ts';
 
@@ -98,13 +98,18 @@ export const cancellation = callsScenario(
   {
     compares: true,
     answer: {
-      en: 'No. The services behind it are never told either, so {handlersInVain} jobs are finished for nobody.',
-      zh: '不是。它后面的服务也无从得知，一共白做了 {handlersInVain} 件工作。',
+      en: 'No. The services behind it are never told either, and finish their work for nobody.',
+      zh: '不是。它后面的服务也无从得知，把没人要的工作全做完了。',
     },
     figures: [
-      { name: 'handlersInVain', label: { en: 'Wasted jobs', zh: '白费的工作' } },
+      {
+        name: 'finished',
+        count: 'calls.answer',
+        node: 'stock',
+        label: { en: 'Finished by stock', zh: 'stock 做完的工作' },
+      },
       { name: 'stopped', count: 'calls.stop', label: { en: 'Jobs stopped', zh: '及时停下的工作' } },
     ],
-    expect: ['before.handlersInVain = 0', noted('calls.vain', { node: 'stock' })],
+    expect: ['before.finished = 0', 'finished > 0', 'stopped < before'],
   },
 );

@@ -24,7 +24,7 @@ export const chunks = webScenario({
       zh: '能。第一部分 {before.firstMs} 就到了。如果服务器要等算出总长度，浏览器在 {firstMs} 之前什么也看不到。',
     },
     figures: [
-      { name: 'firstMs', first: 'http.read', label: { en: 'First part', zh: '第一部分到达' } },
+      { name: 'firstMs', first: 'tcp.received', node: 'C', label: { en: 'First part', zh: '第一部分到达' } },
       { name: 'pageCompleteMs', label: { en: 'Page complete', zh: '网页加载完成' } },
     ],
     expect: ['firstMs > 1.5 * before'],

@@ -16,26 +16,30 @@ export const overUdp = scenarioOf(
         title: 'HTTP/2 vs HTTP/3: one loss over TCP and QUIC',
         watch:
           'The browser C loads a page on one connection: in A over TCP, in B over QUIC. One packet is lost in each. An outlined bar has arrived, but cannot be read yet.',
-        try: 'One packet is lost during a page load. Do the files come sooner over TCP or QUIC?',
+        try: 'One packet is lost during a page load. Must the other files wait for it?',
       },
       zh: {
         title: 'HTTP/2 与 HTTP/3：TCP 和 QUIC 上的一次丢包',
         watch:
           '浏览器 C 在一条连接上加载网页：A 用 TCP，B 用 QUIC。两边各丢一个包。空心条表示已经到达、却还不能读取的数据。',
-        try: '加载网页时丢了一个包。用 TCP 还是 QUIC，文件到得更早？',
+        try: '加载网页时丢了一个包。别的文件也得等它吗？',
       },
     },
     suggestion: {
       compares: true,
       answer: {
-        en: 'QUIC. A loss holds up only its own file there, but all files on TCP: a file takes {delayMeanMs} on average instead of {before.delayMeanMs}.',
-        zh: 'QUIC。它丢包时只阻塞一个文件，TCP 却阻塞所有文件：每个文件平均要 {delayMeanMs}，TCP 要 {before.delayMeanMs}。',
+        en: 'On TCP they must, because all files share one byte stream. On QUIC they need not: file-6 is complete {decrease.fileMs} sooner.',
+        zh: '用 TCP 就得等，因为所有文件共用一条字节流。用 QUIC 不必等：file-6 早 {decrease.fileMs} 加载完成。',
       },
       figures: [
-        { name: 'delayMeanMs', label: { en: 'Time per file', zh: '每个文件用时' } },
-        { name: 'pageCompleteMs', label: { en: 'Page complete', zh: '网页加载完成' } },
+        {
+          name: 'fileMs',
+          last: 'http.done',
+          slots: { path: '/file-6' },
+          label: { en: 'file-6 complete', zh: 'file-6 加载完成' },
+        },
       ],
-      expect: ['delayMeanMs < before', noted('quic.lost')],
+      expect: ['fileMs < 0.95 * before', noted('quic.lost')],
     },
     topology,
     processes: [
