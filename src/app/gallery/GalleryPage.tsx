@@ -155,12 +155,13 @@ type ResultsProps = {
   readonly recent: readonly RecentRun[];
 };
 
-function Results({ found: { topic, scenarios }, query, ...cards }: ResultsProps): ReactNode {
+function Results({ found: { topic, scenarios, isPartial }, query, ...cards }: ResultsProps): ReactNode {
   const text = useText();
   const language = useLanguage();
   const name = topic?.name[language] ?? query.trim();
   const isAlias = name.toLowerCase() !== query.trim().toLowerCase();
-  const found = text(isAlias ? 'gallery.results.alias' : 'gallery.results', { count: scenarios.length, name, query });
+  const whole = isAlias ? 'gallery.results.alias' : 'gallery.results';
+  const found = text(isPartial ? 'gallery.results.partial' : whole, { count: scenarios.length, name, query });
   const said = useMedia(TOUCH) ? found : found + text('gallery.results.enter');
   return (
     <>

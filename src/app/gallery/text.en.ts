@@ -49,8 +49,9 @@ export const texts = {
   'gallery.search.examples': '{name}: weighted round-robin, pub/sub, leader election…',
   'gallery.results': '{count} {count:scenario|scenarios} for “{name}”.',
   'gallery.results.alias': '{count} {count:scenario|scenarios} for “{name}”, found by “{query}”.',
+  'gallery.results.partial': '{count} {count:scenario|scenarios} for a part of “{query}”.',
   'gallery.results.enter': ' Enter opens the first.',
-  'gallery.nothing': 'No scenario matches all of these words.',
+  'gallery.nothing': 'No scenario has any of these words.',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

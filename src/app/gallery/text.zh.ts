@@ -49,6 +49,7 @@ export const texts = {
   'gallery.search.examples': '{name}：加权轮询、发布订阅、领导者选举…',
   'gallery.results': '“{name}”共有 {count} 个场景。',
   'gallery.results.alias': '“{query}”归在“{name}”下，共 {count} 个场景。',
+  'gallery.results.partial': '有 {count} 个场景与“{query}”部分相符。',
   'gallery.results.enter': '按回车打开第一个。',
-  'gallery.nothing': '没有同时包含这些词的场景。',
+  'gallery.nothing': '没有找到相关的场景。',
 } as const;

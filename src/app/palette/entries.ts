@@ -13,6 +13,7 @@ import { matching } from '../../base/util/matching.ts';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
 import { linkJoinsEnds } from '../../run/frames/connection.ts';
 import type { Frame, LinkAt, Selection, Session } from '../../run/state/types.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { findScenarios } from '../../base/protocols/search.ts';
 import { synonyms } from './synonyms.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
@@ -55,12 +56,11 @@ export function entriesFor(sought: string, room: Room): readonly PaletteEntry[] 
   const best = (entries: readonly PaletteEntry[]): readonly PaletteEntry[] =>
     matching(sought, entries, ({ name, words = '', aside = '' }) => [name, words, aside]);
   if (isEmpty) return best(all).slice(0, LISTED);
-  // Scenarios come before the run's events, of which many may have a word such as a protocol's name.
-  return [
-    ...best(all).slice(0, LISTED),
-    ...scenariosFor(sought, room).slice(0, LISTED),
-    ...best(momentsOf(room)).slice(0, LISTED),
-  ];
+  const { scenarios, isPartial } = findScenarios(room.families, sought);
+  const toOpen = scenarioEntries(scenarios.slice(0, LISTED), room);
+  const moments = best(momentsOf(room)).slice(0, LISTED);
+  // Scenarios with all words come before the run's events, of which many may have a word such as a protocol's name.
+  return [...best(all).slice(0, LISTED), ...(isPartial ? [...moments, ...toOpen] : [...toOpen, ...moments])];
 }
 
 /** The drawer's pages that every run has. */
@@ -200,9 +200,9 @@ function momentsOf({ actions: { session }, text }: Room): readonly PaletteEntry[
   }));
 }
 
-function scenariosFor(sought: string, { families }: Room): readonly PaletteEntry[] {
+function scenarioEntries(scenarios: readonly Scenario[], { families }: Room): readonly PaletteEntry[] {
   const language = currentLanguage();
-  return findScenarios(families, sought).scenarios.map(({ id, family, text: words }) => ({
+  return scenarios.map(({ id, family, text: words }) => ({
     id: `scenario ${id}`,
     name: words[language].title,
     icon: 'network',

@@ -30,6 +30,13 @@ test.each([
   ['kafka lag', 'broker-lag'],
   ['unclean.leader.election.enable', 'broker-unclean-election'],
   ['how does paxos', 'paxos-round'],
+  ['message passing', 'message-receipt'],
+  ['异步通信', 'message-wait-or-send'],
+  ['路由选择', 'routing-abilene'],
+  ['后退N帧', 'algorithm-go-back-n'],
+  ['云计算', 'system-late-autoscaler'],
+  ['大数据', 'broker-partitions'],
+  ['Charles', 'message-post'],
 ])('"%s" finds %s first', (query, id) => {
   expect(idsFor(query)[0]).toBe(id);
 });
@@ -52,6 +59,22 @@ test.each(['zookeeper', 'kafka', 'rabbitmq', 'mqtt', 'consul'])(
     expect(idsFor(protocol)).toEqual(expect.arrayContaining(running.map(({ id }) => id)));
   },
 );
+
+test.each([
+  ['拥塞控制的一般方法', 'message-slow-start'],
+  ['基于向量时钟的排序', 'algorithm-vector-clocks'],
+  ['TCP的流量控制', 'message-window'],
+  ['Partitioning', 'broker-partitions'],
+  ['Snapshots of a running computation', 'algorithm-chandy-lamport'],
+])('the compound "%s" finds %s by its parts, among the first three', (query, id) => {
+  expect(idsFor(query).slice(0, 3)).toContain(id);
+});
+
+test('a known word beside an unknown one finds scenarios, and the result says that it is partial', () => {
+  const names = families.flatMap(({ topics = [] }) => topics.slice(0, 1).flatMap(({ name }) => [name.en, name.zh]));
+  expect(names.filter((name) => idsFor(`${name} qqqqxz`).length === 0)).toEqual([]);
+  expect(['kafka qqqqxz', 'kafka lag'].map((query) => search(query).isPartial)).toEqual([true, false]);
+});
 
 test('nonsense, and no word at all, find nothing', () => {
   expect(['qqqqxz', '', ' ? '].flatMap(idsFor)).toEqual([]);

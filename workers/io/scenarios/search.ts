@@ -1,5 +1,5 @@
 /** The one index of the built-in scenarios, for the gallery, the palette and `netsplit list --search`. */
-import MiniSearch from 'minisearch';
+import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch';
 import type { Family } from '../../core/model/presentation/family.ts';
 import type { Topic } from '../../core/model/presentation/topic.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -9,6 +9,8 @@ export type Found = {
   readonly topic: Topic | null;
   /** The best first. */
   readonly scenarios: readonly Scenario[];
+  /** No scenario has all words of the query; these have some. */
+  readonly isPartial: boolean;
 };
 
 /** The scenarios of a topic, the introductory one first. */
@@ -31,9 +33,10 @@ function squeezed(text: string): string {
   return folded(text).replaceAll(/[^\p{L}\p{N}]/gu, '');
 }
 
-/** Words; of Chinese, which has no spaces, each pair of characters. */
+/** Words; of Chinese, which has no spaces, each pair of characters between the particles “of” and “and”. */
 function tokensOf(text: string): string[] {
-  const runs = folded(text).match(/\p{Script=Han}+|[^\P{L}\p{Script=Han}]+\d*|\d+[a-z]*/gu) ?? [];
+  const spaced = folded(text).replaceAll(/[的与和]/g, ' ');
+  const runs = spaced.match(/\p{Script=Han}+|[^\P{L}\p{Script=Han}]+\d*|\d+[a-z]*/gu) ?? [];
   return runs.flatMap((run) =>
     /\p{Script=Han}/u.test(run) && run.length > 2
       ? Array.from({ length: run.length - 1 }, (_pair, at) => run.slice(at, at + 2))
@@ -43,10 +46,17 @@ function tokensOf(text: string): string[] {
 
 /** Words of a question that name no subject. */
 const fillers = new Set(
-  'a an the of in on to for and or vs is are does do how what why my with algorithm protocol 算法 协议 什么 原理'.split(
-    ' ',
-  ),
+  [
+    'a an the of in on to for and or vs is are does do how what why my with',
+    'algorithm algorithms protocol protocols principles introduction overview',
+    '算法 协议 什么 原理 概述 基本 概念',
+  ].flatMap((words) => words.split(' ')),
 );
+
+/** `clocks` finds `clock`. Short words are left alone, since most are abbreviations such as DNS. */
+function singular(word: string): string {
+  return word.replace(/(?<=[a-z]{3}[^s])s$/, '');
+}
 
 type Placed = { readonly topic: Topic; readonly scenarios: readonly Scenario[] };
 
@@ -59,7 +69,9 @@ function documentOf(scenario: Scenario, family: Family, topics: readonly Placed[
     title: `${text.en.title} ${text.zh.title}`,
     topics: [...names, ...names.map(squeezed), family.name.en, family.name.zh, id].join(' '),
     settings: [...settings, ...settings.map((name) => name.replaceAll(/[A-Z]/g, ' $&'))].join(' '),
-    text: [text.en.watch, text.zh.watch, ...processes.map(({ protocol }) => protocol)].join(' '),
+    text: [text.en.watch, text.zh.watch, text.en.try, text.zh.try, ...processes.map(({ protocol }) => protocol)].join(
+      ' ',
+    ),
   };
 }
 
@@ -75,10 +87,33 @@ function withSwaps(word: string): readonly string[] {
   return [word, ...Array.from({ length: word.length - 1 }, (_swap, at) => swapAt(at))];
 }
 
+/** The words as they are typed, the last one perhaps unfinished; or else with typos. */
+function withAllWords(index: MiniSearch, query: string, options: SearchOptions): readonly SearchResult[] {
+  const exact = index.search(query, { ...options, prefix: (_word, at, all) => at === all.length - 1 });
+  if (exact.length > 0) return exact;
+  const queries = tokensOf(query)
+    .filter((word) => !fillers.has(word))
+    .map((word) => ({
+      combineWith: 'OR' as const,
+      queries: [word, { queries: withSwaps(word).slice(1), combineWith: 'OR' as const, fuzzy: 0 }],
+    }));
+  return index.search({ combineWith: 'AND', queries }, { ...options, fuzzy: typosAllowed });
+}
+
+/** A scenario with less than this share of the best score has only a common word of the query. */
+const SCORE_SHARE_MIN = 0.25;
+
+/** The parts of a compound or of a sentence: rare words, and several words, count most. */
+function withSomeWords(index: MiniSearch, query: string, options: SearchOptions): readonly SearchResult[] {
+  const stems = folded(query).replaceAll(/(ing|ed)\b/g, '');
+  const results = index.search(`${query} ${stems}`, { ...options, combineWith: 'OR' });
+  return results.filter(({ score }) => score >= SCORE_SHARE_MIN * results[0]!.score);
+}
+
 /** Longer queries are cut. */
 const QUERY_MAX = 200;
 
-/** @returns a search that lists the scenarios of the topic of that name, and then those that have all words */
+/** @returns a search that lists the scenarios of the topic of that name, and then those that have all words, or else some */
 export function searchOf(families: readonly Family[]): (query: string) => Found {
   const topics = families.flatMap((family) =>
     (family.topics ?? []).map((topic): Placed => ({ topic, scenarios: scenariosOf(topic, family) })),
@@ -87,25 +122,15 @@ export function searchOf(families: readonly Family[]): (query: string) => Found 
   const index = new MiniSearch({
     fields: ['title', 'topics', 'settings', 'text'],
     tokenize: tokensOf,
-    processTerm: (term) => (fillers.has(term) ? null : term),
+    processTerm: (term) => (fillers.has(term) ? null : singular(term)),
     searchOptions: { boost: { title: 4, topics: 3, settings: 2 }, combineWith: 'AND' },
   });
   index.addAll(families.flatMap((family) => family.scenarios.map((scenario) => documentOf(scenario, family, topics))));
   // The introductory scenario of a topic wins among equals.
   const introductions = new Set(topics.filter(({ topic }) => topic.listed).map(({ scenarios }) => scenarios[0]?.id));
   const boostDocument = (id: string): number => (introductions.has(id) ? 2 : 1);
-  const withWords = (query: string): readonly Scenario[] => {
-    const exact = index.search(query, { boostDocument, prefix: (_word, at, all) => at === all.length - 1 });
-    const queries = tokensOf(query)
-      .filter((word) => !fillers.has(word))
-      .map((word) => ({
-        combineWith: 'OR' as const,
-        queries: [word, { queries: withSwaps(word).slice(1), combineWith: 'OR' as const, fuzzy: 0 }],
-      }));
-    const found =
-      exact.length > 0 ? exact : index.search({ combineWith: 'AND', queries }, { boostDocument, fuzzy: typosAllowed });
-    return found.map(({ id }) => byId.get(String(id))!);
-  };
+  const scenariosIn = (results: readonly SearchResult[]): readonly Scenario[] =>
+    results.map(({ id }) => byId.get(String(id))!);
   return (typed) => {
     const query = typed.slice(0, QUERY_MAX);
     const words = query.replace(/(算法|协议)\s*$/, '').split(/\s+/);
@@ -114,8 +139,10 @@ export function searchOf(families: readonly Family[]): (query: string) => Found 
       .filter(({ topic }) => namesOf(topic).some((other) => [name, squeezed(query)].includes(squeezed(other))))
       // A topic's own name counts more than another one's alias.
       .toSorted((a, b) => Number(isCalled(b.topic, name)) - Number(isCalled(a.topic, name)));
-    const scenarios = new Set([...named.flatMap((placed) => placed.scenarios), ...withWords(query)]);
-    return { topic: named[0]?.topic ?? null, scenarios: [...scenarios] };
+    const withAll = scenariosIn(withAllWords(index, query, { boostDocument }));
+    const scenarios = new Set([...named.flatMap((placed) => placed.scenarios), ...withAll]);
+    if (scenarios.size > 0) return { topic: named[0]?.topic ?? null, scenarios: [...scenarios], isPartial: false };
+    return { topic: null, scenarios: scenariosIn(withSomeWords(index, query, { boostDocument })), isPartial: true };
   };
 }
 

@@ -8,12 +8,13 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Ring and bully election', zh: '环形选举与 Bully 选举' },
-    aliases: 'Chang-Roberts, LCR, Garcia-Molina, 霸道选举, 欺负算法, 环选举',
+    aliases: 'Chang-Roberts, LCR, Garcia-Molina, 霸道选举, 欺负算法, 环选举, election algorithm, 选举算法',
     scenarios: ['algorithm-ring-election', 'algorithm-bully'],
   },
   {
     name: { en: 'Logical clocks', zh: '逻辑时钟' },
-    aliases: 'Lamport timestamp, vector clock, happened-before, causality, 向量时钟, 兰伯特时钟, 因果关系',
+    aliases:
+      'Lamport timestamp, vector clock, happened-before, causality, 向量时钟, 兰伯特时钟, 因果关系, logical time, event ordering, 逻辑时间, 事件排序',
     scenarios: ['algorithm-lamport-clocks', 'algorithm-vector-clocks'],
     listed: true,
   },
@@ -24,7 +25,7 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Distributed snapshot', zh: '分布式快照' },
-    aliases: 'Chandy-Lamport, consistent cut, global state, checkpoint, 全局快照',
+    aliases: 'Chandy-Lamport, consistent cut, global state, checkpoint, 全局快照, checkpointing, 全局状态, 检查点',
     scenarios: ['algorithm-chandy-lamport'],
   },
   {
@@ -34,7 +35,8 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Go-Back-N and selective repeat', zh: '回退 N 步与选择重传' },
-    aliases: 'GBN, SR, ARQ, reliable data transfer, 自动重传',
+    aliases:
+      'GBN, SR, ARQ, reliable data transfer, 自动重传, data link layer, error control, sliding window protocol, 后退 N 帧, 回退 N 帧, 数据链路层, 差错控制, 可靠数据传输',
     scenarios: ['algorithm-go-back-n', 'algorithm-selective-repeat'],
   },
   {
@@ -49,7 +51,7 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Chord', zh: 'Chord' },
-    aliases: 'DHT, distributed hash table, finger table, 分布式哈希表',
+    aliases: 'DHT, distributed hash table, finger table, 分布式哈希表, overlay network, 覆盖网络',
     scenarios: ['algorithm-chord'],
   },
   {
@@ -60,7 +62,7 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Byzantine fault tolerance', zh: '拜占庭容错' },
-    aliases: 'PBFT, BFT, Byzantine generals, 拜占庭将军',
+    aliases: 'PBFT, BFT, Byzantine generals, 拜占庭将军, blockchain, 区块链',
     scenarios: ['algorithm-pbft'],
     listed: true,
   },

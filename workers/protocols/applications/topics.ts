@@ -4,7 +4,7 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'Database replication', zh: '数据库复制' },
     aliases:
-      'primary-replica, master-slave, leader-follower, MySQL, PostgreSQL, Redis, failover, 主从复制, 主备, 故障转移, 主从切换',
+      'primary-replica, master-slave, leader-follower, MySQL, PostgreSQL, Redis, failover, 主从复制, 主备, 故障转移, 主从切换, replication, distributed database, 复制, 副本, 分布式数据库',
     scenarios: ['application-lost-write'],
     protocol: 'replication',
     listed: true,
@@ -12,7 +12,7 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'Multi-primary', zh: '多主复制' },
     aliases:
-      'multi-master, multi-leader, eventual consistency, conflict resolution, last write wins, LWW, Dynamo, CRDT, version vector, 最终一致性, 写冲突',
+      'multi-master, multi-leader, eventual consistency, conflict resolution, last write wins, LWW, Dynamo, CRDT, version vector, 最终一致性, 写冲突, weak consistency, 弱一致性',
     scenarios: ['application-two-primaries'],
     protocol: 'multi-primary',
     listed: true,
@@ -26,7 +26,8 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Replication lag', zh: '复制延迟' },
-    aliases: 'read your writes, stale read, read replica, 主从延迟, 读写分离',
+    aliases:
+      'read your writes, stale read, read replica, 主从延迟, 读写分离, client-centric consistency, session guarantees, monotonic reads, 单调读, 以客户为中心的一致性',
     scenarios: ['application-own-writes'],
   },
   {
@@ -36,17 +37,18 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Clock skew', zh: '时钟偏差' },
-    aliases: 'NTP, clock drift, timestamp, 时钟漂移',
+    aliases: 'NTP, clock drift, timestamp, 时钟漂移, physical clock, clock synchronization, 物理时钟, 时钟同步',
     scenarios: ['application-fast-clock'],
   },
   {
     name: { en: 'IoT', zh: '物联网' },
-    aliases: 'sensors, telemetry, batching, 传感器, 批处理',
+    aliases: 'sensors, telemetry, batching, 传感器, 批处理, Internet of Things, edge computing, 边缘计算',
     scenarios: ['application-sensor-fleet', 'application-fleet-broker'],
   },
   {
     name: { en: 'Network layers', zh: '网络分层' },
-    aliases: 'OSI model, protocol stack, 协议栈',
+    aliases:
+      'OSI model, protocol stack, 协议栈, layering, network architecture, encapsulation, reference model, 体系结构, 参考模型, 封装',
     scenarios: ['application-layers'],
   },
 ];

@@ -11,7 +11,8 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'RabbitMQ', zh: 'RabbitMQ' },
-    aliases: 'AMQP, message queue, MQ, work queue, task queue, message broker, 消息队列, 消息中间件',
+    aliases:
+      'AMQP, message queue, MQ, work queue, task queue, message broker, 消息队列, 消息中间件, middleware, message-oriented middleware, indirect communication, 间接通信',
     scenarios: ['broker-work-queue', 'broker-same-job'],
     protocol: 'rabbitmq',
     listed: true,
@@ -75,6 +76,11 @@ export const topics: readonly Topic[] = [
     name: { en: 'Backpressure', zh: '背压' },
     aliases: 'prefetch, high-water mark, queue full',
     scenarios: ['broker-prefetch', 'broker-full-queue', 'broker-slow-subscriber'],
+  },
+  {
+    name: { en: 'Big data', zh: '大数据' },
+    aliases: 'stream processing, data pipeline, Flink, Spark, 流处理, 流计算, 数据管道',
+    scenarios: ['broker-partitions', 'broker-pipeline', 'broker-lag', 'broker-replay', 'broker-exactly-once'],
   },
 ];
 

@@ -3,7 +3,8 @@ import type { Topic } from '../../core/model/presentation/topic.ts';
 export const topics: readonly Topic[] = [
   {
     name: { en: 'Two-phase commit', zh: '两阶段提交' },
-    aliases: '2PC, XA, distributed transaction, atomic commit, coordinator, 二阶段提交, 分布式事务, 原子提交',
+    aliases:
+      '2PC, XA, distributed transaction, atomic commit, coordinator, 二阶段提交, 分布式事务, 原子提交, transaction, ACID, atomicity, distributed commit, 事务, 原子性, 分布式提交',
     scenarios: ['commit-two-phase', 'commit-refused', 'commit-blocked', 'commit-count'],
     listed: true,
   },

@@ -4,7 +4,7 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'Raft', zh: 'Raft' },
     aliases:
-      'consensus, etcd, replicated log, log replication, state machine replication, quorum, majority, 共识, 一致性算法, 日志复制, 多数派, 法定人数',
+      'consensus, etcd, replicated log, log replication, state machine replication, quorum, majority, 共识, 一致性算法, 日志复制, 多数派, 法定人数, agreement, atomic broadcast, 状态机复制, 原子广播',
     scenarios: ['raft-election', 'raft-wrong-side', 'raft-leader-crash'],
     protocol: 'raft',
     listed: true,
@@ -52,6 +52,16 @@ export const topics: readonly Topic[] = [
     name: { en: 'Model checking', zh: '模型检测' },
     aliases: 'TLA+, state space, formal verification, 形式化验证',
     scenarios: ['raft-small'],
+  },
+  {
+    name: { en: 'Consistency', zh: '一致性' },
+    aliases: 'data consistency, consistency model, 数据一致性, 一致性模型',
+    scenarios: ['raft-wrong-side', 'raft-chaos', 'raft-lease'],
+  },
+  {
+    name: { en: 'Fault tolerance', zh: '容错' },
+    aliases: 'high availability, availability, resilience, redundancy, crash recovery, 高可用, 可用性, 冗余, 故障恢复',
+    scenarios: ['raft-leader-crash', 'raft-wrong-side', 'raft-snapshot'],
   },
 ];
 

@@ -10,7 +10,8 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Consul', zh: 'Consul' },
-    aliases: 'service discovery, service registry, 服务发现, 服务注册, 注册中心',
+    aliases:
+      'service discovery, service registry, 服务发现, 服务注册, 注册中心, naming, name service, directory service, 命名, 名字服务, 目录服务',
     scenarios: ['coordination-service-gone'],
     protocol: 'consul',
     listed: true,
@@ -25,7 +26,7 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Distributed lock', zh: '分布式锁' },
-    aliases: 'lock, mutex, mutual exclusion, fencing token, GC pause, 互斥',
+    aliases: 'lock, mutex, mutual exclusion, fencing token, GC pause, 互斥, concurrency control, 锁, 并发控制',
     scenarios: [
       'coordination-lock',
       'coordination-fencing',

@@ -4,7 +4,7 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'Sync vs async', zh: '同步与异步' },
     aliases:
-      'synchronous, asynchronous, sync, async, blocking, non-blocking, request-response, stop and wait, 同步, 异步, 阻塞, 非阻塞',
+      'synchronous, asynchronous, sync, async, blocking, non-blocking, request-response, stop and wait, 同步, 异步, 阻塞, 非阻塞, asynchronous communication, synchronous communication, 异步通信, 同步通信, 停止等待',
     scenarios: ['message-wait-or-send', 'message-slow-subscriber'],
     listed: true,
     step: { number: 4, gist: { en: 'Wait, or keep sending', zh: '等应答，还是继续发' } },
@@ -18,48 +18,54 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Broadcast', zh: '广播' },
-    aliases: 'multicast, flooding, spanning tree, STP, broadcast storm, 组播, 多播, 生成树, 广播风暴',
+    aliases:
+      'multicast, flooding, spanning tree, STP, broadcast storm, 组播, 多播, 生成树, 广播风暴, group communication, 组通信',
     scenarios: ['message-broadcast', 'message-storm'],
     listed: true,
   },
   {
     name: { en: 'TCP', zh: 'TCP' },
-    aliases: 'socket, transmission control protocol, three-way handshake, 套接字, 三次握手, 四次挥手, 传输控制协议',
+    aliases:
+      'socket, transmission control protocol, three-way handshake, 套接字, 三次握手, 四次挥手, 传输控制协议, transport layer, connection management, connection-oriented, 传输层, 运输层, 连接管理, 面向连接',
     scenarios: ['message-hello', 'message-slow-start', 'message-socket', 'message-window'],
     listed: true,
   },
   {
     name: { en: 'HTTP', zh: 'HTTP' },
-    aliases: 'HTTP/1.1, HTTP/2, h2, REST, web, browser, page load, 网页, 浏览器',
+    aliases:
+      'HTTP/1.1, HTTP/2, h2, REST, web, browser, page load, 网页, 浏览器, application layer, World Wide Web, WWW, client-server, 应用层, 万维网, 超文本传输协议',
     scenarios: ['message-phases', 'message-page-load'],
     protocol: 'http',
     listed: true,
   },
   {
     name: { en: 'gRPC', zh: 'gRPC' },
-    aliases: 'RPC, remote procedure call, microservices, 远程过程调用, 微服务',
+    aliases:
+      'RPC, remote procedure call, microservices, 远程过程调用, 微服务, remote invocation, RMI, 远程调用, 远程方法调用',
     scenarios: ['message-deadline', 'message-cancellation', 'message-stream'],
     listed: true,
   },
   {
     name: { en: 'TLS', zh: 'TLS' },
-    aliases: 'SSL, HTTPS, encryption, certificate, 加密, 证书',
+    aliases:
+      'SSL, HTTPS, encryption, certificate, 加密, 证书, security, cryptography, confidentiality, authentication, secure channel, 数据加密, 运输层安全, 传输层安全, 网络安全, 密码学, 机密性, 认证',
     scenarios: ['message-eavesdropper', 'message-phases'],
     listed: true,
   },
   {
     name: { en: 'DNS', zh: 'DNS' },
-    aliases: 'name resolution, 域名解析',
+    aliases: 'name resolution, 域名解析, domain name system, 域名系统',
     scenarios: ['message-phases'],
   },
   {
     name: { en: 'QUIC', zh: 'QUIC' },
-    aliases: 'HTTP/3, h3, UDP',
+    aliases: 'HTTP/3, h3, UDP, connectionless, user datagram protocol, 无连接, 用户数据报协议',
     scenarios: ['message-over-udp'],
   },
   {
     name: { en: 'Congestion control', zh: '拥塞控制' },
-    aliases: 'slow start, congestion window, cwnd, AIMD, Reno, CUBIC, 慢启动, 拥塞窗口, 拥塞避免',
+    aliases:
+      'slow start, congestion window, cwnd, AIMD, Reno, CUBIC, 慢启动, 拥塞窗口, 拥塞避免, fast recovery, 慢开始, 快恢复, 快速恢复',
     scenarios: ['message-slow-start', 'message-socket'],
   },
   {
@@ -69,7 +75,7 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Packet loss', zh: '丢包' },
-    aliases: 'retransmission, fast retransmit, SACK, RTO, 重传, 快速重传',
+    aliases: 'retransmission, fast retransmit, SACK, RTO, 重传, 快速重传, 快重传, 超时重传',
     scenarios: ['message-socket', 'message-delivery', 'message-raft-over-tcp', 'message-page-load'],
   },
   {
@@ -105,12 +111,14 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Delay', zh: '延迟' },
-    aliases: 'latency, RTT, bandwidth, throughput, propagation delay, transmission delay, 时延, 带宽, 吞吐量',
+    aliases:
+      'latency, RTT, bandwidth, throughput, propagation delay, transmission delay, 时延, 带宽, 吞吐量, performance, packet switching, store and forward, 通信延迟, 性能指标, 分组交换, 存储转发',
     scenarios: ['message-end-to-end', 'message-phases', 'message-window'],
   },
   {
     name: { en: 'Serialisation', zh: '序列化' },
-    aliases: 'serialization, encoding, JSON, Protobuf, Protocol Buffers, CBOR, MessagePack, 编码',
+    aliases:
+      'serialization, encoding, JSON, Protobuf, Protocol Buffers, CBOR, MessagePack, 编码, marshalling, data representation, 编组, 数据表示',
     scenarios: ['message-encodings'],
   },
   {
@@ -122,6 +130,21 @@ export const topics: readonly Topic[] = [
     name: { en: 'Graceful shutdown', zh: '优雅停机' },
     aliases: 'GOAWAY, connection draining',
     scenarios: ['message-go-away'],
+  },
+  {
+    name: { en: 'Message passing', zh: '消息传递' },
+    aliases: 'interprocess communication, IPC, communication, 进程间通信, 消息传输, 通信',
+    scenarios: ['message-receipt', 'message-wait-or-send', 'message-slow-subscriber', 'message-delivery'],
+  },
+  {
+    name: { en: 'Reliability', zh: '可靠性' },
+    aliases: 'reliable delivery, reliable communication, 可靠传输, 可靠通信',
+    scenarios: ['message-delivery', 'message-receipt', 'message-socket'],
+  },
+  {
+    name: { en: 'Packet capture', zh: '抓包' },
+    aliases: 'Wireshark, tcpdump, Charles, Fiddler, sniffer, protocol analysis, 协议分析',
+    scenarios: ['message-post', 'message-eavesdropper', 'message-phases', 'message-hello'],
   },
 ];
 

@@ -11,7 +11,7 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'Link-State (OSPF)', zh: '链路状态（OSPF）' },
     aliases:
-      'OSPF, link state, IS-IS, LSA, flooding, IGP, dynamic routing, routing protocol, 链路状态, 泛洪, 洪泛, 动态路由, 路由协议',
+      'OSPF, link state, IS-IS, LSA, flooding, IGP, dynamic routing, routing protocol, 链路状态, 泛洪, 洪泛, 动态路由, 路由协议, intra-AS routing, intradomain routing, interior gateway protocol, 内部网关协议, 开放最短路径优先',
     scenarios: ['routing-abilene', 'routing-two-ways'],
     protocol: 'link-state',
     listed: true,
@@ -28,7 +28,7 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'BGP', zh: 'BGP' },
     aliases:
-      'path vector, border gateway protocol, autonomous system, AS path, routing policy, peering, interdomain routing, 路径向量, 边界网关协议, 自治系统, 路由策略',
+      'path vector, border gateway protocol, autonomous system, AS path, routing policy, peering, interdomain routing, 路径向量, 边界网关协议, 自治系统, 路由策略, inter-AS routing, exterior gateway protocol, 外部网关协议, 域间路由',
     scenarios: ['routing-policies-agree'],
     protocol: 'path-vector',
     listed: true,
@@ -78,6 +78,23 @@ export const topics: readonly Topic[] = [
     name: { en: 'Network partition', zh: '网络分区' },
     aliases: 'netsplit, 网络分裂',
     scenarios: ['routing-two-cuts'],
+  },
+  {
+    name: { en: 'Routing', zh: '路由' },
+    aliases:
+      'network layer, forwarding, router, routing table, control plane, IP, 路由选择, 选路, 网络层, 转发, 路由器, 路由表, 控制平面',
+    scenarios: [
+      'routing-abilene',
+      'routing-two-ways',
+      'routing-textbook',
+      'routing-count-to-infinity',
+      'routing-policies-agree',
+    ],
+  },
+  {
+    name: { en: 'Hierarchical routing', zh: '层次路由' },
+    aliases: 'OSPF area, 分层路由, 区域划分',
+    scenarios: ['routing-two-areas'],
   },
 ];
 

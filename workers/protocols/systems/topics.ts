@@ -27,7 +27,8 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Scaling out', zh: '水平扩容' },
-    aliases: 'HorizontalPodAutoscaler, HPA, traffic spike, 弹性伸缩, 突发流量',
+    aliases:
+      'HorizontalPodAutoscaler, HPA, traffic spike, 弹性伸缩, 突发流量, scalability, elasticity, 可扩展性, 可伸缩性',
     scenarios: ['system-late-autoscaler', 'system-scale-out'],
   },
   {
@@ -39,6 +40,11 @@ export const topics: readonly Topic[] = [
     name: { en: 'Multi-region', zh: '跨地域' },
     aliases: 'geo-replication, data center, availability zone, 异地多活, 多机房',
     scenarios: ['system-raft-regions', 'system-connection-pool'],
+  },
+  {
+    name: { en: 'Cloud computing', zh: '云计算' },
+    aliases: 'cloud, cloud native, 云原生, 云服务',
+    scenarios: ['system-late-autoscaler', 'system-checkout', 'system-scale-out', 'system-raft-regions'],
   },
 ];
 
