@@ -49,10 +49,7 @@ for (const { name, scenarios } of kinds) {
 
 test('a topic shows its scenarios when it is chosen, with their pictures; so do words', async ({ page }) => {
   await visit(page, '#/');
-  await page
-    .getByRole('navigation', { name: 'Topics' })
-    .getByRole('button', { name: /^Raft \d/ })
-    .click();
+  await page.getByRole('navigation', { name: 'Topics' }).getByRole('button', { name: 'Raft' }).click();
   const cards = page.locator('.cards').getByRole('link');
   await expect(cards).toHaveCount(builtinScenarios.filter(({ family }) => family === 'raft').length);
   // Where a run has leaders and candidates, its card shows them, as soon as the run was asked.
@@ -64,9 +61,16 @@ test('a topic shows its scenarios when it is chosen, with their pictures; so do 
   await expect(page.getByRole('navigation', { name: 'Topics' })).toBeHidden();
 });
 
+test('the topics are in view at once, and a card asks its scenario’s question', async ({ page }) => {
+  await visit(page, '#/');
+  await expect(page.getByRole('navigation', { name: 'Topics' })).toBeInViewport({ ratio: 1 });
+  const { title, try: question } = builtinScenarios.find(({ id }) => id === 'routing-abilene')!.text.en;
+  await expect(page.getByRole('link', { name: title, exact: true })).toContainText(question);
+});
+
 test('a card gets its picture when it is scrolled into view', async ({ page }) => {
   await visit(page, '#/');
-  await expect(page.locator('.path .thumb svg')).toHaveCount(await page.locator('.path .thumb').count(), WORK);
+  await expect(page.locator('.course .thumb svg').first()).toBeVisible(WORK);
   const last = page.locator('.cards .thumb').last();
   await expect(last.locator('svg')).toHaveCount(0);
   await last.scrollIntoViewIfNeeded();
@@ -77,7 +81,7 @@ test('the gallery offers to go on where the last run was left', async ({ page })
   await openScenario(page, 'routing-ring');
   await node(page, 'R1').click();
   await page.getByRole('link', { name: /^Netsplit/ }).click();
-  await page.getByRole('link', { name: /^Continue at step/ }).click();
+  await page.getByRole('region', { name: 'Recent' }).getByRole('link').click();
   await expect(page).toHaveURL(/#\/routing-ring$/);
   await settle(page);
 });

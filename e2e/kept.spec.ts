@@ -272,7 +272,7 @@ test('a drawing that has not run yet names no step in the gallery', async ({ pag
   await page.keyboard.press('Enter');
   await settle(page);
   await page.goto('#/');
-  await expect(page.getByRole('link', { name: 'Continue the last run' })).toBeVisible(WORK);
+  await expect(keptRuns(page)).toHaveCount(1, WORK);
   await expect(page.locator('main')).not.toContainText('step -1');
 });
 

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import type { Family } from '../../../workers/core/model/presentation/family.ts';
 import type { CourseLesson } from '../../../workers/core/model/presentation/lesson.ts';
 import type { Found } from '../../../workers/io/scenarios/search.ts';
@@ -10,7 +10,6 @@ import { loadFamilies } from '../../base/protocols/scenarios.ts';
 import { findScenarios } from '../../base/protocols/search.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
-import type { RecentRun } from '../../run/persistence/types.ts';
 import { Brand, LanguageButton, ThemeButton } from '../shell/Choices.tsx';
 import { guideAddress } from '../routing/help.ts';
 import { NewerPage } from '../shell/NewerPage.tsx';
@@ -19,12 +18,9 @@ import { MakeYourOwn } from './MakeYourOwn.tsx';
 import { KeptNotice, Recent } from './Recent.tsx';
 import { FamilyCards, ScenarioCards } from './ScenarioCards.tsx';
 import { SearchField } from './SearchField.tsx';
-import { pathOf, StartHere } from './StartHere.tsx';
 import { Topics, type Chosen } from './Topics.tsx';
 import { useKeptRuns } from './useKeptRuns.ts';
 import './gallery.css';
-
-const noRuns: readonly RecentRun[] = [];
 
 type Contents = { readonly families: readonly Family[]; readonly course: readonly CourseLesson[] };
 
@@ -46,19 +42,16 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
   const [chosen, setChosen] = useState<Chosen | null>(null);
   const [query, setQuery] = useState('');
   const kept = useKeptRuns(simulator);
-  const recent = kept.runs ?? noRuns;
-  const { scenarios, path } = useMemo(
-    () => ({
-      scenarios: families.flatMap((family) => family.scenarios),
-      path: pathOf(families),
-    }),
-    [families],
-  );
+  const scenarios = useMemo(() => families.flatMap((family) => family.scenarios), [families]);
   const isLoaded = scenarios.length > 0;
   const found = useMemo(
     () => (isLoaded && query.trim() !== '' ? findScenarios(families, query) : null),
     [families, isLoaded, query],
   );
+  const choose = (choice: Chosen | null): void => {
+    setQuery('');
+    setChosen(choice);
+  };
   const openBest = (): void => {
     if (found?.scenarios[0]) location.hash = scenarioHash(found.scenarios[0].id);
   };
@@ -68,43 +61,23 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
         <SearchField count={scenarios.length} query={query} setQuery={setQuery} submit={openBest} />
       </GalleryBar>
       <main data-idle={isLoaded && kept.runs !== null}>
+        {found?.scenarios.length ? null : <Topics families={families} chosen={chosen} choose={choose} />}
         {found ? (
-          <>
-            <Results found={found} query={query} simulator={simulator} recent={recent} />
-            {found.scenarios.length > 0 ? null : (
-              <Topics
-                families={families}
-                chosen={null}
-                choose={(topic) => {
-                  setQuery('');
-                  setChosen(topic);
-                }}
-              />
-            )}
-          </>
+          <Results found={found} query={query} simulator={simulator} />
+        ) : chosen ? (
+          <ChosenCards chosen={chosen} simulator={simulator} />
         ) : (
           <>
             <KeptNotice kept={kept} />
-            <LessonCards course={course} scenarios={scenarios} simulator={simulator} recent={recent} />
-            <StartHere path={path} simulator={simulator} recent={recent} />
-            <MakeYourOwn />
+            <LessonCards course={course} scenarios={scenarios} simulator={simulator} recent={kept.runs ?? []} />
             <Recent kept={kept} simulator={simulator} />
+            <MakeYourOwn />
             {isLoaded ? (
-              <div className="browse">
-                <Topics families={families} chosen={chosen} choose={setChosen} />
-                <section aria-label={text('gallery.all')}>
-                  {chosen ? (
-                    <>
-                      <ChosenHeading chosen={chosen} />
-                      <ScenarioCards scenarios={chosen.scenarios} simulator={simulator} recent={recent} />
-                    </>
-                  ) : (
-                    families.map((family) => (
-                      <FamilyCards key={family.id} family={family} simulator={simulator} recent={recent} />
-                    ))
-                  )}
-                </section>
-              </div>
+              <section className="browse" aria-label={text('gallery.all')}>
+                {families.map((family) => (
+                  <FamilyCards key={family.id} family={family} simulator={simulator} />
+                ))}
+              </section>
             ) : (
               <output className="nothing">{text('gallery.loading')}</output>
             )}
@@ -135,16 +108,15 @@ function GalleryBar({ children }: { readonly children: ReactNode }): ReactNode {
   );
 }
 
-function ChosenHeading({ chosen }: { readonly chosen: Chosen }): ReactNode {
+function ChosenCards({ chosen, simulator }: { readonly chosen: Chosen; readonly simulator: Simulator }): ReactNode {
   const language = useLanguage();
-  const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => {
-    if (chosen) heading.current?.nextElementSibling?.firstElementChild?.scrollIntoView({ block: 'nearest' });
-  }, [chosen]);
   return (
-    <h2 ref={heading}>
-      {chosen.name[language]} <span>{chosen.lead?.[language]}</span>
-    </h2>
+    <>
+      <h2>
+        {chosen.name[language]} <span>{chosen.lead?.[language]}</span>
+      </h2>
+      <ScenarioCards scenarios={chosen.scenarios} simulator={simulator} />
+    </>
   );
 }
 
@@ -152,10 +124,9 @@ type ResultsProps = {
   readonly found: Found;
   readonly query: string;
   readonly simulator: Simulator;
-  readonly recent: readonly RecentRun[];
 };
 
-function Results({ found: { topic, scenarios, isPartial }, query, ...cards }: ResultsProps): ReactNode {
+function Results({ found: { topic, scenarios, isPartial }, query, simulator }: ResultsProps): ReactNode {
   const text = useText();
   const language = useLanguage();
   const name = topic?.name[language] ?? query.trim();
@@ -166,7 +137,7 @@ function Results({ found: { topic, scenarios, isPartial }, query, ...cards }: Re
   return (
     <>
       <output className="nothing">{scenarios.length === 0 ? text('gallery.nothing') : said}</output>
-      <ScenarioCards scenarios={scenarios} {...cards} />
+      <ScenarioCards scenarios={scenarios} simulator={simulator} />
     </>
   );
 }

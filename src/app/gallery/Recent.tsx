@@ -11,7 +11,6 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { classes } from '../../stage/scene/classes.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import { RenameDialog } from './RenameDialog.tsx';
-import { stepText } from './step-text.ts';
 import { CardPicture } from './CardPicture.tsx';
 import type { KeptRuns } from './useKeptRuns.ts';
 
@@ -127,7 +126,7 @@ export function KeptNotice({
 }
 
 /** For a link that does more than its address says. Opened in another tab, it is its address. */
-export function followed(follow: () => void): (event: MouseEvent) => void {
+function followed(follow: () => void): (event: MouseEvent) => void {
   return (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
@@ -145,7 +144,8 @@ function doneIn(
     if (at.edit.kind !== 'remove') actions.push(at.edit.do);
   }
   const [last, ...others] = actions;
-  if (!last) return stepText(playhead, text);
+  // Before the first step the playhead is -1, which is no step.
+  if (!last) return playhead < 0 ? text('gallery.at-start') : text('gallery.at-step', { step: formatCount(playhead) });
   const node = (id: string): string => topology.nodes.find((each) => each.id === id)?.label ?? id;
   const names: DisplayNames = {
     node,

@@ -2,14 +2,12 @@ import type { ReactNode } from 'react';
 import type { Family } from '../../../workers/core/model/presentation/family.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Simulator } from '../../../workers/service/contract.ts';
-import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { useLanguage } from '../../base/i18n/text.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
-import type { RecentRun } from '../../run/persistence/types.ts';
-import { stepText } from './step-text.ts';
 import { groupVariants } from './variants.ts';
 import { CardPicture } from './CardPicture.tsx';
 
-type Props = { readonly simulator: Simulator; readonly recent: readonly RecentRun[] };
+type Props = { readonly simulator: Simulator };
 
 export function ScenarioCards({ scenarios, ...props }: Props & { readonly scenarios: readonly Scenario[] }): ReactNode {
   return (
@@ -40,23 +38,16 @@ export function FamilyCards({ family, ...props }: Props & { readonly family: Fam
 
 type CardProps = Props & { readonly scenario: Scenario; readonly variants?: readonly Scenario[] };
 
-/** A scenario with its picture, what to watch in it, where it was left, and its variants. */
-function ScenarioCard({ scenario, variants = [], simulator, recent }: CardProps): ReactNode {
-  const text = useText();
+/** A scenario with its picture, its question and its variants. */
+function ScenarioCard({ scenario, variants = [], simulator }: CardProps): ReactNode {
   const language = useLanguage();
-  const { title, watch } = scenario.text[language];
-  const left = recent.find(({ hash }) => hash === scenarioHash(scenario.id));
-  const subject = /^[^:：]*[:：]/.exec(title)?.[0] ?? '';
+  const { title, try: question } = scenario.text[language];
   return (
     <li>
       <a className="card" href={scenarioHash(scenario.id)} aria-label={title}>
         <CardPicture simulator={simulator} of={scenario} />
-        <h3>
-          <b>{subject}</b>
-          {title.slice(subject.length)}
-        </h3>
-        <p className="watch">{watch}</p>
-        {left ? <p>{stepText(left.recording.playhead, text)}</p> : null}
+        <h3>{title}</h3>
+        <p>{question}</p>
       </a>
       {variants.map(({ id, text: words }) => (
         <a key={id} className="variant" href={scenarioHash(id)}>

@@ -7,6 +7,7 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 
 /** A family or a topic whose scenarios are shown. */
 export type Chosen = {
+  readonly family: Family;
   readonly name: InEachLanguage;
   readonly lead?: InEachLanguage;
   readonly scenarios: readonly Scenario[];
@@ -18,34 +19,37 @@ type Props = {
   readonly choose: (chosen: Chosen | null) => void;
 };
 
+/** A row of the families, and under it the topics of the chosen one. */
 export function Topics({ families, chosen, choose }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
-  const pressable = (choice: Chosen) => ({
-    'aria-pressed': choice.name === chosen?.name,
-    onClick: () => choose(choice.name === chosen?.name ? null : choice),
-  });
+  const buttonFor = (choice: Chosen): ReactNode => (
+    <button
+      key={choice.name.en}
+      type="button"
+      aria-pressed={choice.name === chosen?.name}
+      onClick={() => choose(choice)}
+    >
+      {choice.name[language]}
+    </button>
+  );
   return (
-    <nav className="topics" aria-labelledby="topics">
-      <h2 id="topics">{text('gallery.topics')}</h2>
-      {families.map((family) => (
-        <div key={family.id}>
-          <button type="button" className="family" {...pressable({ ...family, lead: family.question })}>
-            {family.name[language]} <span>{family.scenarios.length}</span>
-          </button>
-          {(family.topics ?? [])
-            .filter(({ listed }) => listed)
-            .map((topic) => (
-              <button
-                key={topic.name.en}
-                type="button"
-                {...pressable({ name: topic.name, scenarios: scenariosOf(topic, family) })}
-              >
-                {topic.name[language]}
-              </button>
-            ))}
-        </div>
-      ))}
+    <nav className="topics" aria-label={text('gallery.topics')}>
+      <div>
+        <button type="button" aria-pressed={chosen === null} onClick={() => choose(null)}>
+          {text('gallery.topics.all')}
+        </button>
+        {families.map((family) =>
+          buttonFor({ family, name: family.name, lead: family.question, scenarios: family.scenarios }),
+        )}
+      </div>
+      {chosen ? <div className="within">{topicsOf(chosen.family).map(buttonFor)}</div> : null}
     </nav>
   );
+}
+
+function topicsOf(family: Family): readonly Chosen[] {
+  return (family.topics ?? [])
+    .filter(({ listed, name }) => listed && name.en !== family.name.en)
+    .map((topic) => ({ family, name: topic.name, scenarios: scenariosOf(topic, family) }));
 }

@@ -6,7 +6,6 @@ export const topics: readonly Topic[] = [
     aliases: 'RR, load balancer, load balancing, LB, nginx, HAProxy, reverse proxy, 负载均衡, 反向代理',
     scenarios: ['balance-round-robin', 'balance-turns', 'balance'],
     listed: true,
-    step: { number: 3, gist: { en: 'Servers take turns', zh: '服务器轮流接请求' } },
   },
   {
     name: { en: 'Weighted round-robin', zh: '加权轮询' },

@@ -7,7 +7,6 @@ export const topics: readonly Topic[] = [
     scenarios: ['broker-partitions'],
     protocol: 'kafka',
     listed: true,
-    step: { number: 8, gist: { en: 'Keys pick partitions', zh: '键决定分区' } },
   },
   {
     name: { en: 'RabbitMQ', zh: 'RabbitMQ' },

@@ -8,7 +8,6 @@ export const topics: readonly Topic[] = [
     scenarios: ['raft-election', 'raft-wrong-side', 'raft-leader-crash'],
     protocol: 'raft',
     listed: true,
-    step: { number: 6, gist: { en: 'A leader replicates its log', zh: '领导者复制日志' } },
   },
   {
     name: { en: 'Leader election', zh: '领导者选举' },

@@ -7,14 +7,12 @@ export const topics: readonly Topic[] = [
       'synchronous, asynchronous, sync, async, blocking, non-blocking, request-response, stop and wait, 同步, 异步, 阻塞, 非阻塞, asynchronous communication, synchronous communication, 异步通信, 同步通信, 停止等待',
     scenarios: ['message-wait-or-send', 'message-slow-subscriber'],
     listed: true,
-    step: { number: 4, gist: { en: 'Wait, or keep sending', zh: '等应答，还是继续发' } },
   },
   {
     name: { en: 'Publish/subscribe', zh: '发布订阅' },
     aliases: 'pub/sub, fan-out, topic, subscriber, publisher, 发布者, 订阅者, 主题',
     scenarios: ['message-slow-subscriber'],
     listed: true,
-    step: { number: 5, gist: { en: 'One sends, many receive', zh: '一处发送，多处接收' } },
   },
   {
     name: { en: 'Broadcast', zh: '广播' },

@@ -8,7 +8,6 @@ export const topics: readonly Topic[] = [
     scenarios: ['paxos-round', 'paxos-multi'],
     protocol: 'paxos',
     listed: true,
-    step: { number: 7, gist: { en: 'Majorities overlap', zh: '多数派必有交集' } },
   },
   {
     name: { en: 'Multi-Paxos', zh: 'Multi-Paxos' },

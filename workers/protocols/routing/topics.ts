@@ -6,7 +6,6 @@ export const topics: readonly Topic[] = [
     aliases: 'shortest path, SPF, shortest path first, relaxation, graph algorithm, 最短路径, 迪杰斯特拉, 松弛',
     scenarios: ['routing-textbook', 'routing-two-ways', 'routing-grid'],
     listed: true,
-    step: { number: 1, gist: { en: 'Finds shortest paths', zh: '求最短路径' } },
   },
   {
     name: { en: 'Link-State (OSPF)', zh: '链路状态（OSPF）' },
@@ -15,7 +14,6 @@ export const topics: readonly Topic[] = [
     scenarios: ['routing-abilene', 'routing-two-ways'],
     protocol: 'link-state',
     listed: true,
-    step: { number: 2, gist: { en: 'Floods every change', zh: '泛洪每一个变化' } },
   },
   {
     name: { en: 'RIP', zh: 'RIP' },

@@ -12,8 +12,6 @@ export type Topic = {
   readonly scenarios: readonly string[];
   /** The topic also lists, after `scenarios`, the family's other scenarios that run this protocol. */
   readonly protocol?: string;
-  /** The gallery shows the topic's name in the section of its protocol family. */
+  /** The gallery shows the topic's name once its protocol family is chosen. */
   readonly listed?: true;
-  /** If the topic is on the gallery's learning path for beginners: its position there, and a one-line summary. */
-  readonly step?: { readonly number: number; readonly gist: InEachLanguage };
 };
