@@ -167,6 +167,27 @@ test('a run is compared by the menu, and one of the two goes on alone', async ({
   await settle(page);
 });
 
+test('a weighted policy on unequal servers is offered weights by speed, and a second run starts with them', async ({
+  page,
+}) => {
+  await openScenario(page, 'balance-plain-or-weighted');
+  await expect(run(page, 'B').locator('[data-weight]')).toHaveText(['2', '2', '1']);
+  await policy(page, 'A').click();
+  await page.getByRole('menuitemradio', { name: /^Weighted random/ }).click();
+  await button(page, 'Set weights by speed').click();
+  await expect(caption(page)).toContainText('You set the weights to 2, 2, 1.', WORK);
+  await goTo(page, '2.1 s');
+  await expect(run(page, 'A').locator('[data-weight]')).toHaveText(['2', '2', '1']);
+  await expect(button(page, 'Set weights by speed')).toBeHidden();
+
+  await openScenario(page, 'balance-unequal');
+  await fromMenu(page, /^Keep only run A/);
+  await expect(run(page, 'B')).toBeHidden();
+  await fromMenu(page, /^Compare with another policy/);
+  await page.getByRole('menuitemradio', { name: /^Smooth weighted.*with weights by speed/ }).click();
+  await expect(run(page, 'B').locator('[data-weight]')).toHaveText(['9', '5', '5', '3'], WORK);
+});
+
 test('by keyboard: the run in which the focus is is the one that is looked at, and its policy is set and stepped back over', async ({
   page,
 }) => {

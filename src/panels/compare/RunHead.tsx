@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { Figures } from '../charts/Figures.tsx';
 import { PolicyButton } from '../controls/PolicyButton.tsx';
+import { ProportionalButton } from '../controls/ProportionalButton.tsx';
 import { useText } from '../../base/i18n/text.ts';
 import { kindsIn, appearanceOf } from '../../base/protocols/appearance.ts';
 import { useRuns } from '../../run/state/runs.ts';
@@ -28,6 +29,7 @@ export function RunHead({ session }: { readonly session: Session }): ReactNode {
         ) : null}
         {other && !hasPolicy ? <Name session={session} /> : null}
         <PolicyButton session={session} />
+        <ProportionalButton session={session} />
         {other ? <Differences session={session} other={other} /> : null}
       </div>
       {figures ? (

@@ -15,6 +15,7 @@ const failing: { readonly [id: string]: readonly string[] } = {
 /** The scenarios with an outage that no intervention just precedes: from a load, a setting or a program's own act. */
 const failsByItself = new Set([
   'balance-health-flapping',
+  'balance-plain-or-weighted',
   'balance-unequal',
   'broker-dead-consumer',
   'broker-expiry',
@@ -42,6 +43,7 @@ const failsByItself = new Set([
 /** The scenarios whose outage lasts to the horizon. Every other one recovers, and has to say so. */
 const neverRecovers = new Set([
   'balance-health-flapping',
+  'balance-plain-or-weighted',
   'balance-unequal',
   'broker-consumer-protocol',
   'broker-lag',

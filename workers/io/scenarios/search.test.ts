@@ -7,9 +7,9 @@ const search = searchOf(families);
 const idsFor = (query: string): readonly string[] => search(query).scenarios.map(({ id }) => id);
 
 test.each([
-  ['weighted round-robin', 'balance-weighted'],
-  ['WRR', 'balance-weighted'],
-  ['加权轮询', 'balance-weighted'],
+  ['weighted round-robin', 'balance-plain-or-weighted'],
+  ['WRR', 'balance-plain-or-weighted'],
+  ['加权轮询', 'balance-plain-or-weighted'],
   ['round robin', 'balance-round-robin'],
   ['async', 'message-wait-or-send'],
   ['异步', 'message-wait-or-send'],

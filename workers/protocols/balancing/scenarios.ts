@@ -8,6 +8,7 @@ import { closedLoop } from './scenarios/closed-loop.ts';
 import { healthFlapping } from './scenarios/health-flapping.ts';
 import { herd } from './scenarios/herd.ts';
 import { losingAServer } from './scenarios/losing-a-server.ts';
+import { plainOrWeighted } from './scenarios/plain-or-weighted.ts';
 import { retryStorm } from './scenarios/retry-storm.ts';
 import { roundRobin } from './scenarios/round-robin.ts';
 import { slowStart } from './scenarios/slow-start.ts';
@@ -20,6 +21,7 @@ export const balancingScenarios: readonly Scenario[] = [
   turns,
   balance,
   roundRobin,
+  plainOrWeighted,
   weighted,
   unequal,
   twoChoices,

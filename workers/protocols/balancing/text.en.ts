@@ -63,6 +63,8 @@ export const texts = {
   'setting.tableSize': 'entries in the lookup table',
   'setting.weights': 'weights',
   'setting.weights.one': 'weight',
+  'setting.weights.proportional': 'Set weights by speed',
+  'setting.weights.proportional.how': '{how}; with weights by speed',
   'setting.attempts': 'maximum attempts',
   'setting.attemptTimeout': 'timeout per attempt',
   'setting.backOff': 'back-off',

@@ -62,6 +62,8 @@ export const texts = {
   'setting.tableSize': '表的条目数',
   'setting.weights': '权重',
   'setting.weights.one': '它的权重',
+  'setting.weights.proportional': '按速度设置权重',
+  'setting.weights.proportional.how': '{how}；权重按速度设置',
   'setting.attempts': '最多尝试次数',
   'setting.attemptTimeout': '每次尝试的超时',
   'setting.backOff': '退避时间',

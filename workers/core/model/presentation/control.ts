@@ -26,6 +26,12 @@ export type Live = {
   /** For a list with one value per node: if the list is too short, its last value applies to the remaining nodes. */
   readonly repeats?: true;
   /**
+   * For a list with one value per node: while its values are all equal and the run's policy is one of `under`, the page
+   * offers values in proportion to the list `to`. Translation keys: `setting.NAME.proportional` labels the button, and
+   * `setting.NAME.proportional.how` extends a policy's line (`{how}`) in the menu that starts a second run.
+   */
+  readonly proportional?: { readonly to: string; readonly under: readonly string[] };
+  /**
    * The setting is a list of nodes, and each node's inspector shows whether the node is in the list. Unlike other
    * controls, this needs no scenario parameter.
    */

@@ -3,7 +3,7 @@ import type { Live } from '../../../core/model/presentation/control.ts';
 import { pickSettings, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { distributions } from '../../shared/variates.ts';
-import { policyIds } from '../policies/policy.ts';
+import { madeForWeights, policyIds } from '../policies/policy.ts';
 import { failures, programDefaults, programs } from './programs.ts';
 
 const HOUR = 3600 * SECOND;
@@ -115,7 +115,7 @@ export const balanceSettings = {
     minimum: 0,
     maximum: MANY,
     group: 'first',
-    live: { at: 'balancers', each: 'servers', step: 'one' },
+    live: { at: 'balancers', each: 'servers', step: 'one', proportional: { to: 'speeds', under: madeForWeights } },
   },
   /** The requests per second of all clients together (0: none). With bursty arrivals, `burst` requests come at once. */
   rate: {

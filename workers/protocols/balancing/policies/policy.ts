@@ -38,6 +38,18 @@ export type PolicyId = (typeof policyIds)[number];
 /** The policies that treat all weights above 0 alike. */
 export const unweighted: readonly PolicyId[] = ['round-robin', 'random', 'peak-ewma', 'shortest-queue', 'first'];
 
+/** The policies that are chosen for their weights: with equal ones, each acts like a simpler policy. */
+export const madeForWeights: readonly PolicyId[] = [
+  'wrr',
+  'interleaved-wrr',
+  'smooth-wrr',
+  'edf',
+  'fast-wrr',
+  'static-rr',
+  'weighted-random',
+  'weighted-least-connections',
+];
+
 /**
  * The policies that ignore slow start, as they do in Envoy and HAProxy: a weight that changes continuously would need a
  * new hash ring or table at every instant.
