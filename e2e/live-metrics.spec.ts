@@ -29,12 +29,13 @@ test(
     const strip = page.getByRole('region', { name: 'Live metrics' });
     const [state, reliability] = [/^State/, /^Reliability/].map((name) => strip.getByRole('button', { name }));
     await expect(state!).toContainText(/Stalled\s*outage since 11.01 s/);
-    await expect(reliability!).toContainText(/last ~1 s\s*0%/);
+    await expect(reliability!).toContainText(/Reliability\s*0%/);
+    await expect(reliability!).toHaveAttribute('title', /last ~1\ss/);
     await goTo(page, '50 s');
-    await expect(state!).toContainText(/Healthy\s*outage from 11.01 s to 35.2 s/);
-    await expect(reliability!).toContainText(/100%\s*so far 5\d(\.\d)?%/);
+    await expect(state!).toContainText(/Healthy\s*recovered at 35.2 s/);
+    await expect(reliability!).toContainText('100%');
     await goTo(page, '3 s');
-    await expect(state!).toContainText(/Healthy\s*no outage so far/);
+    await expect(state!).toHaveText(/^State\s*Healthy\s*$/);
   },
 );
 
@@ -56,9 +57,9 @@ test('the end of an outage is a mark, and a line of what happened', async ({ pag
 });
 
 for (const [scenario, at, says] of [
-  ['system-metastable', '12s', /none done for.*of \d.*\/s offered.*Stalled\s*outage since 3/s],
+  ['system-metastable', '12s', /none done for.*Stalled\s*outage since 3/s],
   ['paxos-two-proposers', '5s', /Stalled\s*outcome awaited since/],
-  ['raft-election', '2s', /Healthy\s*S\d leads a majority since/],
+  ['raft-election', '2s', /State\s*Healthy/],
   ['routing-textbook', '1s', /Nodes settled\s*\d/],
 ] as const) {
   test(`the strip of ${scenario} says what its users get`, async ({ page }) => {

@@ -61,13 +61,13 @@ export const texts = {
   'experiment.caution.deterministic':
     '各种子的结果完全相同，说明没有随机因素。可以在“设置”里改用随机的到达或处理时间。',
   'experiment.name': '在 netsplit sweep 中写作',
-  'experiment.setting.links.latency': '所有链路的延迟',
+  'experiment.setting.links.latency': '所有链路的时延',
   'experiment.setting.links.jitter': '所有链路的抖动',
   'experiment.setting.links.loss': '所有链路的丢包率',
   'experiment.setting.links.bandwidth': '所有链路的带宽',
-  'experiment.metric.delayP99Ms': 'p99 延迟（ms）',
-  'experiment.metric.delayP50Ms': 'p50 延迟（ms）',
-  'experiment.metric.delayMeanMs': '平均延迟（ms）',
+  'experiment.metric.delayP99Ms': 'p99 时延（ms）',
+  'experiment.metric.delayP50Ms': 'p50 时延（ms）',
+  'experiment.metric.delayMeanMs': '平均时延（ms）',
   'experiment.metric.throughputPerS': '吞吐量（1/s）',
   'experiment.metric.reliability': '可靠性',
 } as const;

@@ -59,7 +59,7 @@ function FigureChart({ figure, runs, end, isAsked }: ChartProps): ReactNode {
         <span className="until">{formatTick(end, end)}</span>
       </div>
       {runs.map(({ letter, now }) =>
-        now && (figure.soFar(now) !== '' || figure.shown(now).length > 0) ? (
+        now ? (
           <p key={letter} className="formula" data-run={letter}>
             {figure.formula(now)}
           </p>

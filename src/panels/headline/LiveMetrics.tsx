@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { HeadlineSubject } from '../../../workers/core/model/headline.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { Curves } from './Curves.tsx';
+import type { Figure } from './figures.ts';
 import { resultFigures } from './result-figures.ts';
 import { stateDetail, stateIcons } from './state.ts';
 import { useHeadlines, type RunHeadline } from './useHeadlines.ts';
@@ -23,29 +23,28 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
   return (
     <section className="livemetrics" aria-label={text('headline.title')} data-runs={runs.length}>
       {(ofResult ?? figures).map((figure) => (
-        <Cell key={figure.id} session={session} id={figure.id} title={text('headline.open')}>
-          <span className="figurename">
-            {figure.name} <small>{figure.period} </small>
-          </span>
+        <Cell key={figure.id} session={session} id={figure.id} title={tooltipOf(figure)}>
+          <span className="figurename">{figure.name} </span>
           {runs.map((run) => (
             <Values key={run.letter} figure={figure} run={run} />
           ))}
-          {only?.now ? <small className="sofar">{figure.soFar(only.now)}</small> : null}
           <Curves series={figure.series.slice(-1)} runs={runs} end={end} />
         </Cell>
       ))}
       {subject && !ofResult && subject.unit !== 'packets' ? (
         <Cell session={session} id="state" state={only?.now?.state} title={text('headline.open-story')}>
-          <span className="figurename">
-            {text('headline.state')} <small>{text('headline.now')} </small>
-          </span>
+          <span className="figurename">{text('headline.state')} </span>
           {runs.map((run) => (
-            <State key={run.letter} run={run} subject={subject} />
+            <State key={run.letter} run={run} />
           ))}
         </Cell>
       ) : null}
     </section>
   );
+}
+
+function tooltipOf({ name, period, definition }: Figure): string {
+  return [name, period, definition].filter(Boolean).join('\n');
 }
 
 type CellProps = {
@@ -59,29 +58,25 @@ type CellProps = {
 /** On the calm first screen, a figure is only there to be read. */
 function Cell({ session: { store }, id, state, title, children }: CellProps): ReactNode {
   const calm = useStore(store, (now) => now.calm);
-  const shown = { 'data-figure': id, 'data-state': state, children };
+  const shown = { 'data-figure': id, 'data-state': state, title, children };
   const open = (): void => store.setState({ drawer: 'metrics', figure: { id } });
-  return calm ? <div {...shown} /> : <button type="button" title={title} onClick={open} {...shown} />;
+  return calm ? <div {...shown} /> : <button type="button" onClick={open} {...shown} />;
 }
 
-function State({ run, subject }: { readonly run: RunHeadline; readonly subject: HeadlineSubject }): ReactNode {
+function State({ run }: { readonly run: RunHeadline }): ReactNode {
   const text = useText();
   const { report, letter, session } = run;
   if (!report) return null;
   const { state } = report.headline;
   const title = text(`headline.state.${state}`);
-  const detail = stateDetail(report, run.hasErrors, subject, text);
+  const detail = stateDetail(report, run.hasErrors, text);
   return (
     <>
-      <span className="figurevalues" data-run={letter} data-state={state} title={`${title}: ${detail}`}>
+      <span className="figurevalues" data-run={letter} data-state={state} title={detail}>
         <RunLabel session={session} />
         <Icon name={stateIcons[state]} /> <b>{title}</b>{' '}
       </span>
-      {letter ? null : (
-        <small className="sofar" title={detail}>
-          {detail}
-        </small>
-      )}
+      {letter ? null : <small className="statedetail">{detail}</small>}
     </>
   );
 }

@@ -4,20 +4,20 @@ import type { Figure } from './figures.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 
-/** A figure's numbers at the playhead, for one run. */
+/** A figure's number at the playhead, for one run. */
 export function Values({ figure, run }: { readonly figure: Figure; readonly run: RunHeadline }): ReactNode {
   const text = useText();
-  const shown = run.now ? figure.shown(run.now) : [];
+  const shown = run.now && figure.shown(run.now);
   return (
     <span className="figurevalues" data-run={run.letter} data-alarm={run.now !== null && figure.isAlarming(run.now)}>
       <RunLabel session={run.session} />
-      {shown.length === 0 ? <small className="none">{run.now?.offered ? '–' : text('headline.none')}</small> : null}
-      {shown.map(({ label, number, unit }, at) => (
-        <span key={label ?? ''}>
-          {label ? <small className="before">{label} </small> : null}
-          <b>{number}</b> {unit === shown[at + 1]?.unit ? null : <small className="after">{unit}</small>}{' '}
+      {shown ? (
+        <span>
+          <b>{shown.number}</b> <small className="after">{shown.unit}</small>{' '}
         </span>
-      ))}
+      ) : (
+        <small className="none">{run.now?.offered ? '–' : text('headline.none')}</small>
+      )}
     </span>
   );
 }

@@ -6,24 +6,21 @@ import { formatCount, formatDuration, formatNumber } from '../../base/i18n/forma
 import { translateOr, type Translate } from '../../base/i18n/text.ts';
 import { formatAmount, latency, type Amount } from '../charts/amounts.ts';
 
-/** A number with what stands before it, such as `p99`. */
-export type Shown = Amount & { readonly label?: string };
-
 export type Figure = {
   /** `delay`, `throughput`, `reliability`, `key`, or the name of a metric. */
   readonly id: string;
   readonly name: string;
   /** The period that is measured. */
   readonly period: string;
+  /** What is measured, for the tooltip. */
+  readonly definition: string;
   /** The lines of its chart. The last one is the sparkline. */
   readonly series: readonly { readonly name: string; readonly value: (reading: HeadlineReading) => number | null }[];
   readonly format: (value: number) => string;
-  /** Empty while there is nothing to measure. */
-  readonly shown: (reading: HeadlineReading) => readonly Shown[];
-  /** The same figure of the whole run so far. */
-  readonly soFar: (reading: HeadlineReading) => string;
+  /** Null while there is nothing to measure. */
+  readonly shown: (reading: HeadlineReading) => Amount | null;
   readonly isAlarming: (reading: HeadlineReading) => boolean;
-  /** The calculation, with the reading's numbers. */
+  /** The calculation, with the reading's numbers. Empty while there are none. */
   readonly formula: (reading: HeadlineReading) => string;
 };
 
@@ -41,41 +38,36 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
     id: 'delay',
     name: text('headline.delay'),
     period,
+    definition: text('headline.delay.definition', { span: text(`headline.${unit}.delay`) }),
     series: [
       { name: 'p50', value: ({ recent }) => recent.delayP50Ms },
       { name: 'p99', value: ({ recent }) => recent.delayP99Ms },
     ],
     format: inMilliseconds,
     shown(reading) {
-      const { delayP50Ms, delayP99Ms } = reading.recent;
-      if (isSilent(reading) && reading.offered > 0) {
-        const { time, lastDoneAt } = reading;
+      const { time, lastDoneAt, offered, recent } = reading;
+      if (isSilent(reading) && offered > 0) {
         const silence = formatAmount(time - (lastDoneAt ?? 0), 'time');
-        return [
-          { number: text(lastDoneAt === null ? 'headline.never-done' : 'headline.none-done', { silence }), unit: '' },
-        ];
+        return {
+          number: text(lastDoneAt === null ? 'headline.never-done' : 'headline.none-done', { silence }),
+          unit: '',
+        };
       }
-      if (delayP50Ms === null || delayP99Ms === null) return [];
-      return [
-        { label: 'p50', ...latency(delayP50Ms * MILLISECOND) },
-        { label: 'p99', ...latency(delayP99Ms * MILLISECOND) },
-      ];
+      return recent.delayP99Ms === null ? null : latency(recent.delayP99Ms * MILLISECOND);
     },
-    soFar: ({ delayP50Ms, delayP99Ms }) =>
-      delayP50Ms === null || delayP99Ms === null
-        ? ''
-        : text('headline.delay.so-far', { p50: inMilliseconds(delayP50Ms), p99: inMilliseconds(delayP99Ms) }),
     isAlarming: isSilent,
     formula: ({ delayMeanMs, overdueAfter }) =>
-      text(unit === 'packets' || overdueAfter === null ? 'headline.delay.plain' : 'headline.delay.formula', {
-        span: text(`headline.${unit}.delay`),
-        mean: inMilliseconds(delayMeanMs ?? 0),
-        limit: formatAmount(overdueAfter ?? 0, 'time'),
-      }),
+      delayMeanMs === null
+        ? ''
+        : text(unit === 'packets' || overdueAfter === null ? 'headline.delay.plain' : 'headline.delay.formula', {
+            span: text(`headline.${unit}.delay`),
+            mean: inMilliseconds(delayMeanMs),
+            limit: formatAmount(overdueAfter ?? 0, 'time'),
+          }),
   };
 }
 
-function throughput({ unit, window }: HeadlineSubject, period: string, text: Translate): Figure {
+function throughput({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
   const perSecond = text(`headline.${unit}.rate`);
   const rate = (value: number): string => formatNumber(value, 3);
   // A reading's own throughput ends at the last event whenever no work is open, which would leave out the pause since.
@@ -84,24 +76,20 @@ function throughput({ unit, window }: HeadlineSubject, period: string, text: Tra
     id: 'throughput',
     name: text('headline.throughput'),
     period,
+    definition: text('headline.throughput.definition'),
     series: [{ name: '', value: ({ recent, offered }) => recent.throughputPerS ?? (offered > 0 ? 0 : null) }],
     format: (value) => formatAmount(value, 'rate'),
-    shown({ recent, offered, state, time }) {
-      if (offered === 0) return [];
-      // In the first instants, a single message would make an enormous rate.
-      const isShort = !isWell(state) && recent.offered > recent.done && time >= window / 10;
-      const after = isShort ? text('headline.of-offered', { rate: rate(recent.offeredPerS) }) : perSecond;
-      return [{ number: rate(recent.throughputPerS ?? 0), unit: after }];
-    },
-    soFar: (reading) =>
-      reading.throughputPerS === null ? '' : text('headline.throughput.so-far', { rate: rateSoFar(reading) }),
+    shown: ({ recent, offered }) =>
+      offered === 0 ? null : { number: rate(recent.throughputPerS ?? 0), unit: perSecond },
     isAlarming: (reading) => isSilent(reading) && reading.offered > 0,
     formula: (reading) =>
-      text('headline.throughput.formula', {
-        done: formatCount(reading.done),
-        seconds: formatNumber(reading.time / SECOND, 4),
-        rate: `${rateSoFar(reading)} ${perSecond}`,
-      }),
+      reading.offered === 0
+        ? ''
+        : text('headline.throughput.formula', {
+            done: formatCount(reading.done),
+            seconds: formatNumber(reading.time / SECOND, 4),
+            rate: `${rateSoFar(reading)} ${perSecond}`,
+          }),
   };
 }
 
@@ -121,21 +109,14 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
     id: 'reliability',
     name: text(unit === 'packets' ? 'headline.packets-delivered' : 'headline.reliability'),
     period,
+    definition: text('headline.reliability.definition'),
     series: [{ name: '', value: ({ recent }) => recent.reliability }],
     format: (value) => `${percentOf(value)}%`,
     shown: ({ recent }) =>
-      recent.reliability === null ? [] : [{ number: `${percentOf(recent.reliability)}%`, unit: '' }],
-    soFar(reading) {
-      if (reading.reliability === null) return '';
-      if (unit === 'transactions' && reading.agreement?.value === 'abort') {
-        return text(`headline.reliability.abort.${reading.done > 0 ? 'done' : 'failed'}`);
-      }
-      const form = reading.overdue > 0 ? 'overdue' : reading.failed > 0 ? 'failed' : 'done';
-      return text(`headline.reliability.so-far.${form}`, slots(reading));
-    },
+      recent.reliability === null ? null : { number: `${percentOf(recent.reliability)}%`, unit: '' },
     isAlarming: ({ state, recent }) => !isWell(state) && (recent.reliability ?? 1) < 1,
     formula(reading) {
-      if (reading.reliability === null) return text('headline.none');
+      if (reading.reliability === null) return '';
       const formula = text('headline.reliability.formula', slots(reading));
       return unit === 'entries' ? text('headline.entries.left-out', { formula }) : formula;
     },
@@ -148,6 +129,7 @@ const UNIT_AT_END = /^(.*?)\s*[(（]([^()（）]{1,8})[)）]$/u;
 export function metricFigure(id: string, metric: string, text: Translate): Figure {
   const whole = translateOr(`metric.${metric}`, metric);
   const [, name = whole, unit = ''] = UNIT_AT_END.exec(whole) ?? [];
+  const definition = translateOr(`metric.${metric}.how`, '');
   const amountOf = (value: number): Amount =>
     metric.endsWith('Ms') && value > 0 ? latency(value * MILLISECOND) : { number: formatNumber(value, 3), unit };
   const valueIn = ({ metrics }: HeadlineReading): number | null => metrics[metric] ?? null;
@@ -155,17 +137,12 @@ export function metricFigure(id: string, metric: string, text: Translate): Figur
     id,
     name,
     period: '',
+    definition,
     series: [{ name: '', value: valueIn }],
     format: (value) => Object.values(amountOf(value)).join(' ').trim(),
-    shown: (reading) => (valueIn(reading) === null ? [] : [amountOf(valueIn(reading)!)]),
-    soFar({ metrics: { countedFromMs: from } }) {
-      if (id !== 'key' || typeof from !== 'number') return '';
-      return from === 0
-        ? text('headline.key.from-start')
-        : text('headline.key.from', { seconds: formatNumber(from / 1000, 6) });
-    },
+    shown: (reading) => (valueIn(reading) === null ? null : amountOf(valueIn(reading)!)),
     isAlarming: () => false,
-    formula: () => translateOr(`metric.${metric}.how`, '') + text('headline.key.formula', { metric }),
+    formula: () => definition + text('headline.key.formula', { metric }),
   };
 }
 
@@ -175,27 +152,13 @@ export function figuresOf(
   readings: readonly HeadlineReading[],
   text: Translate,
 ): readonly Figure[] {
-  const { unit, keyMetric, idleMetrics, window } = subject;
+  const { keyMetric, idleMetrics, window } = subject;
   const isEarly = readings.every(({ time }) => time < window);
   // The window's start moves in steps of a tenth, so its length varies.
   const period = isEarly ? text('headline.from-start') : text('headline.last', { window: formatDuration(window) });
-  const hasWaits = unit !== 'packets' && readings.some(({ failed, overdue }) => failed + overdue > 0);
-  const delayPeriod = hasWaits ? text('headline.with-waits', { period }) : period;
-  // A follower's refusal is only a redirection.
-  const counted = readings.some(({ recent }) => recent.overdue > 0)
-    ? text('headline.with-overdue', { period })
-    : period;
-  const reliabilityPeriod = unit === 'entries' ? text('headline.without-redirects', { period }) : counted;
-  // A consumer may be busy with messages that were handled before.
-  const isRepeating = unit === 'messages' && readings.some(isSilent);
-  const throughputPeriod = isRepeating ? text('headline.without-repeats', { period }) : period;
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
-      ? [
-          delay(subject, delayPeriod, text),
-          throughput(subject, throughputPeriod, text),
-          reliability(subject, reliabilityPeriod, text),
-        ]
+      ? [delay, throughput, reliability].map((figure) => figure(subject, period, text))
       : idleMetrics.map((metric) => metricFigure(metric, metric, text));
   return keyMetric === null ? main : [...main, metricFigure('key', keyMetric, text)];
 }

@@ -11,11 +11,11 @@ const FIGURES_MAX = 3;
 type Drawn = Pick<Figure, 'series' | 'format'>;
 
 function figure(id: string, name: string, shown: Figure['shown'], drawn?: Drawn): Figure {
-  const plain = { period: '', series: [], format: formatCount, soFar: () => '', isAlarming: () => false };
+  const plain = { period: '', definition: '', series: [], format: formatCount, isAlarming: () => false };
   return { ...plain, id, name, shown, formula: () => '', ...drawn };
 }
 
-const word = (number: string) => [{ number, unit: '' }];
+const word = (number: string) => ({ number, unit: '' });
 
 /** @param readings of all runs, over all that is computed of them: a tile must not appear in the middle of a run */
 function result({ unit }: HeadlineSubject, readings: readonly HeadlineReading[], text: Translate, names: DisplayNames) {
@@ -38,7 +38,7 @@ function result({ unit }: HeadlineSubject, readings: readonly HeadlineReading[],
 }
 
 function lastArrival(text: Translate): Figure {
-  const shown = ({ lastDoneAt }: HeadlineReading) => (lastDoneAt === null ? [] : [latency(lastDoneAt)]);
+  const shown = ({ lastDoneAt }: HeadlineReading) => (lastDoneAt === null ? null : latency(lastDoneAt));
   const format = (time: number): string => formatAmount(time, 'time');
   return figure('time', text('headline.result.time'), shown, { series: [], format });
 }

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { judgedBy } from '../../../workers/core/model/headline.ts';
-import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
@@ -8,7 +7,7 @@ import { continueRun, run } from '../../../workers/protocols/routing/testing/run
 import { happens } from '../../../workers/protocols/shared/scenarios/builder.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { figuresOf } from './figures.ts';
-import { spanOf, stateDetail } from './state.ts';
+import { stateDetail } from './state.ts';
 
 /** The strip's state at a time, while the run is computed until a later one. */
 function verdictAt(id: string, seconds: number, computed = seconds): string {
@@ -21,28 +20,24 @@ function verdictAt(id: string, seconds: number, computed = seconds): string {
   const hasErrors = world.violations.length + world.losses.length > 0;
   continueRun(kernel, computed * SECOND);
   const judged = judgedBy(report, folds.report(world, computed * SECOND)!);
-  return `${judged.headline.state}: ${stateDetail(judged, hasErrors, folds.subject, translate)}`.replaceAll(
-    /\s/gu,
-    ' ',
-  );
+  return `${judged.headline.state}: ${stateDetail(judged, hasErrors, translate)}`.replaceAll(/\s/gu, ' ');
 }
 
-test('routers without probes are idle, and those with probes have a state', () => {
-  expect(verdictAt('routing-count-to-infinity', 1)).toBe('idle: the figures count packets, not requests');
-  expect(verdictAt('routing-abilene', 20)).toBe('healthy: no outage so far');
+test('a run in which all is well has no line below its state', () => {
+  expect(verdictAt('routing-abilene', 20)).toBe('healthy: ');
 });
 
 test('an outage shows from its start, before any of its work has failed or is overdue', () => {
-  expect(verdictAt('broker-dead-leader', 4.5)).toBe('healthy: no outage so far');
+  expect(verdictAt('broker-dead-leader', 4.5)).toBe('healthy: ');
   expect(verdictAt('broker-dead-leader', 4.5, 20)).toBe('stalled: outage since 4.02 s');
 });
 
 test('a moment before the crash is not in trouble, although the only transaction will hang', () => {
-  expect(verdictAt('commit-blocked', 0.048, 2)).toMatch(/^idle: outcome awaited/);
+  expect(verdictAt('commit-blocked', 0.048, 2)).toMatch(/^idle: no outcome yet/);
 });
 
 test('servers in their first election say that they have no leader', () => {
-  expect(verdictAt('raft-split-vote', 0.5)).toBe('idle: no leader backed by a majority since 0 s');
+  expect(verdictAt('raft-split-vote', 0.5)).toBe('idle: no leader with a majority');
 });
 
 test('a replica that is recovering gives the primary no majority', () => {
@@ -57,8 +52,8 @@ test('a replica that is recovering gives the primary no majority', () => {
 });
 
 test('programs that queue for a held lock have not finished their work', () => {
-  expect(verdictAt('coordination-lock', 5.5)).toBe('healthy: no outage so far');
-  expect(verdictAt('coordination-zookeeper-stop', 4.5)).toBe('healthy: no outage so far');
+  expect(verdictAt('coordination-lock', 5.5)).toBe('healthy: ');
+  expect(verdictAt('coordination-zookeeper-stop', 4.5)).toBe('healthy: ');
 });
 
 test('nodes that have decided differently await no outcome', () => {
@@ -67,9 +62,9 @@ test('nodes that have decided differently await no outcome', () => {
   const interventions = [happens('cut', 0.057 * SECOND, { kind: 'partition', cuts })];
   const detailAt = (time: number): string => {
     const { folds, world } = run({ ...split, interventions }, time).kernel;
-    return stateDetail(folds.report(world, time)!, false, folds.subject, translate);
+    return stateDetail(folds.report(world, time)!, false, translate);
   };
-  expect(detailAt(0.1 * SECOND)).toMatch(/^outcome awaited/);
+  expect(detailAt(0.1 * SECOND)).toMatch(/^no outcome yet/);
   expect(detailAt(SECOND)).toBe('no outcome that all know');
 });
 
@@ -83,22 +78,14 @@ test('while nothing is done, the waits of overdue work are not shown as delays',
   const reading = folds.headline(world, 18 * SECOND)!;
   expect(reading).toMatchObject({ state: 'failing', recent: { done: 0 } });
   const [delay] = figuresOf(folds.subject, [], translate);
-  expect(delay!.shown(reading)).toEqual([{ number: expect.stringMatching(/^none done for 1\.\d+\ss$/u), unit: '' }]);
+  expect(delay!.shown(reading)).toEqual({ number: expect.stringMatching(/^none done for 1\.\d+\ss$/u), unit: '' });
 });
 
 test('the throughput so far counts the pause since the last message', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'message-receipt')!;
   const { folds, world } = run(scenario, 0.4 * SECOND).kernel;
   const [, throughput] = figuresOf(folds.subject, [], translate);
-  expect(throughput!.soFar(folds.headline(world, 0.4 * SECOND)!)).toBe('so far 2.5/s');
-});
-
-test('the throughput so far keeps falling after the last event', () => {
-  const scenario = builtinScenarios.find(({ id }) => id === 'paxos-round')!;
-  const { folds, world } = run(scenario, 4 * SECOND).kernel;
-  const [, throughput] = figuresOf(folds.subject, [], translate);
-  const soFar = [2, 4].map((seconds) => throughput!.soFar(folds.headline(world, seconds * SECOND)!));
-  expect(soFar).toEqual(['so far 0.5/s', 'so far 0.25/s']);
+  expect(throughput!.formula(folds.headline(world, 0.4 * SECOND)!)).toMatch(/=\s2\.5\s/u);
 });
 
 test('a long backlog at one server of four does not become the median of the last second', () => {
@@ -110,56 +97,26 @@ test('a long backlog at one server of four does not become the median of the las
 });
 
 test.each([
-  ['message-cancellation', 0.085, /^idle: nothing done or failed so far$/],
-  ['broker-poison', 6, /^idle: 1 failed, no outage$/],
-  ['broker-topic-exchange', 7, /^idle: 36 waiting, no outage$/],
-  ['routing-flapping-link', 30, /^healthy: 2 outages, the last from 21.2 s to 26 s$/],
-  ['application-layers', 5, /^healthy: no outage so far$/],
-  ['commit-three-phase', 2, /^healthy: 1 failed, no outage · outcome known at .*abort/],
-  ['application-sensor-fleet', 16, /^failing: .*outage since 10\.2 s · port: 1 overdue$/],
-  ['system-metastable', 6, /^stalled: outage since 3.2 s · .*\d+ overdue$/],
+  ['message-cancellation', 0.085, /^idle: $/],
+  ['broker-poison', 6, /^idle: 1 failed$/],
+  ['broker-topic-exchange', 7, /^idle: 36 waiting$/],
+  ['routing-flapping-link', 30, /^healthy: recovered at 26 s$/],
+  ['application-layers', 5, /^healthy: $/],
+  ['commit-three-phase', 2, /^healthy: 1 failed$/],
+  ['application-sensor-fleet', 16, /^failing: outage since 10\.2 s$/],
+  ['system-metastable', 6, /^stalled: outage since 3.2 s$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {
   expect(verdictAt(id, seconds)).toMatch(verdict);
 });
 
-test('the delay names its period, and says when it holds the waits of unfinished work', () => {
+test('the delay names its period', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
   const periodAt = (time: number): string => {
     const { folds, world } = run(scenario, time).kernel;
     return figuresOf(folds.subject, [folds.headline(world, time)!], translate)[0]!.period.replaceAll(/\s/gu, ' ');
   };
   expect(periodAt(0.2 * SECOND)).toBe('since the start');
-  expect(periodAt(20 * SECOND)).toBe('last ~1 s, incl. overdue and timeouts');
-});
-
-test('the time to the last route change says from when it counts', () => {
-  const scenario = builtinScenarios.find(({ id }) => id === 'routing-loop-of-three')!;
-  const originAt = (time: number): string => {
-    const { folds, world } = run(scenario, time).kernel;
-    const reading = folds.headline(world, time)!;
-    return figuresOf(folds.subject, [reading], translate).at(-1)!.soFar(reading).replaceAll(/\s/gu, ' ');
-  };
-  expect([30 * SECOND, 60 * SECOND].map(originAt)).toEqual(['from the start', 'from 40.5 s']);
-});
-
-test('the ends of a short outage get the digits that tell them apart', () => {
-  expect(spanOf(11 * SECOND, 11.04 * SECOND)).toEqual({ from: '11 s', to: '11.04 s' });
-  expect(spanOf(11 * SECOND, 11.06 * SECOND).to).toBe('11.06 s');
-  expect(spanOf(2.005 * SECOND, 2.254 * SECOND).from).toBe('2.005 s');
-  expect(spanOf(11 * SECOND, 35.24 * SECOND)).toEqual({ from: '11 s', to: '35.2 s' });
-});
-
-test('an abort says why it counts as done or as failed', () => {
-  const soFar = (id: string, ...added: AddressedIntervention[]): string => {
-    const scenario = builtinScenarios.find((each) => each.id === id)!;
-    const interventions = [...scenario.interventions, ...added];
-    const { folds, world } = run({ ...scenario, interventions }, scenario.horizon).kernel;
-    const { headline } = folds.report(world, scenario.horizon)!;
-    return figuresOf(folds.subject, [headline], translate)[2]!.soFar(headline);
-  };
-  expect(soFar('commit-refused')).toBe('1 done: an abort after a no vote');
-  const restart = happens('back', SECOND, { kind: 'restart', node: 'TM' });
-  expect(soFar('commit-blocked', restart)).toBe('1 failed: an abort without a no vote');
+  expect(periodAt(20 * SECOND)).toBe('last ~1 s');
 });
 
 test('a leader regains its majority as soon as it removes a voter that it cannot reach', () => {
@@ -188,7 +145,7 @@ test('messages that move to another group are not offered anew', () => {
 });
 
 test('an outage that is over before its first request times out is not denied', () => {
-  expect(verdictAt('balance-losing-a-server', 1.3, 4)).toBe('healthy: outage from 1.08 s to 1.28 s');
+  expect(verdictAt('balance-losing-a-server', 1.3, 4)).toBe('healthy: recovered at 1.28 s');
 });
 
 test('clients that wait for a lock have no request open, so no silence is timed', () => {
@@ -196,5 +153,5 @@ test('clients that wait for a lock have no request open, so no silence is timed'
   const { folds, world } = run(scenario, 7 * SECOND).kernel;
   const reading = folds.headline(world, 7 * SECOND)!;
   expect(reading.state).toBe('stalled');
-  expect(figuresOf(folds.subject, [reading], translate)[0]!.shown(reading)).toEqual([]);
+  expect(figuresOf(folds.subject, [reading], translate)[0]!.shown(reading)).toBeNull();
 });

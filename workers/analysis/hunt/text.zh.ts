@@ -29,7 +29,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'story.cut': '切断：{links}',
   'story.one-way': '{link}（仅 {from} 发出的方向）',
   'story.repaired': '恢复：{links}',
-  'story.latency': '{link} 的延迟变为 {latency}',
+  'story.latency': '{link} 的时延变为 {latency}',
   'story.link-set': '{link} 改为 {values}',
   'story.packet': '{from} 发给 {to} 的 {message}',
   'story.copy': '{from} 发给 {to} 的 {message} 的副本',

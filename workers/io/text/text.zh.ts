@@ -55,7 +55,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'compared.failed': '失败数',
   'compared.flow': '流量（未修改时）',
   'compared.rate': '速率：记录 | 模拟',
-  'compared.latency': '延迟：记录 | 模拟',
+  'compared.latency': '时延：记录 | 模拟',
 
   'capture.too-many': '抓包文件里的数据包超过 {maximum} 个；可以用 Wireshark 或 editcap -r 只保存其中一部分。',
   'capture.not-attached': '这次运行的抓包文件 {name}（{bytes} 字节）缺失或不完整。',

@@ -1,5 +1,6 @@
 /** English labels that the protocols of the Paxos family share. */
 export const texts = {
   'ask.field.command': 'command',
-  'metric.longestSilenceMs': 'Longest gap in decisions (ms)',
+  'metric.longestSilenceMs': 'Longest gap (ms)',
+  'metric.longestSilenceMs.how': 'The longest time without a decision. ',
 } as const;

@@ -1,5 +1,6 @@
 /** Chinese labels that the protocols of the Paxos family share. */
 export const texts = {
   'ask.field.command': '命令',
-  'metric.longestSilenceMs': '最长多久没有决定（ms）',
+  'metric.longestSilenceMs': '最长决议间隔（ms）',
+  'metric.longestSilenceMs.how': '没有作出任何决定的最长一段时间。',
 } as const;

@@ -11,8 +11,9 @@ export const texts = {
   'routing.column.router': 'Router',
   'routing.column.distance': 'distance',
   'routing.panel.settled': 'settled in this order',
-  'metric.convergenceTimeMs': 'Time to last route change (ms)',
-  'metric.convergenceTimeMs.how': 'Counted from the last intervention, or else from the start. ',
+  'metric.convergenceTimeMs': 'Convergence time (ms)',
+  'metric.convergenceTimeMs.how':
+    'From the last intervention, or else from the start, to the latest change of a route. ',
   'setting.destination': 'destination shown',
   'setting.destination.here': 'Show paths to here',
 

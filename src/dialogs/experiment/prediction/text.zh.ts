@@ -15,7 +15,7 @@ export const texts = {
   'prediction.requests': '请求数',
   'prediction.failed': '失败数',
   'prediction.percentile': '百分位',
-  'prediction.delay': '延迟（ms）',
+  'prediction.delay': '时延（ms）',
   'prediction.at-recorded-load': '在记录的负载下',
   'prediction.p99': '可接受的 p99 上限（ms）',
   'prediction.pools': '每个实例的线程数和连接数',

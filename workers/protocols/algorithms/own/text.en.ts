@@ -20,5 +20,6 @@ export const texts = {
   'role.own-candidate': 'Candidate',
   'role.own-active': 'Active',
   'role.own-done': 'Done',
-  'metric.algorithmMessages': 'Messages sent, incl. to self',
+  'metric.algorithmMessages': 'Messages sent',
+  'metric.algorithmMessages.how': 'Those that a node sends to itself count too. ',
 };

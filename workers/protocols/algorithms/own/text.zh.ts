@@ -19,5 +19,6 @@ export const texts = {
   'role.own-candidate': '候选者',
   'role.own-active': '活跃',
   'role.own-done': '已完成',
-  'metric.algorithmMessages': '已发送的消息，含发给自己的',
+  'metric.algorithmMessages': '发出的消息',
+  'metric.algorithmMessages.how': '节点发给自己的消息也算在内。',
 };

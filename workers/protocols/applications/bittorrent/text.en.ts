@@ -66,7 +66,7 @@ export const texts = {
   'invariant.bittorrent.told': 'A peer announces each new piece to all its peers',
   'invariant.bittorrent.told.violated': 'A new piece was not announced',
   'invariant.bittorrent.told.broken': '<n>{node}</n> has piece {piece} now, but has not told <n>{peer}</n>.',
-  'metric.filesComplete': 'Intact files downloaded',
+  'metric.filesComplete': 'Intact files',
   'metric.piecesRefused': 'Pieces with a wrong hash',
   'rule.hash-unchecked': 'A piece is accepted only if its hash matches',
   'rule.choke-ignored': 'A choked peer is sent nothing',

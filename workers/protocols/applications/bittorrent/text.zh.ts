@@ -61,7 +61,7 @@ export const texts = {
   'invariant.bittorrent.told': '拿到分片后告知所有相连的节点',
   'invariant.bittorrent.told.violated': '新分片没有通告',
   'invariant.bittorrent.told.broken': '<n>{node}</n> 拿到了分片 {piece}，却没有告知 <n>{peer}</n>。',
-  'metric.filesComplete': '下载完且完好的文件',
+  'metric.filesComplete': '完好的文件',
   'metric.piecesRefused': '哈希不对的分片',
   'rule.hash-unchecked': '哈希正确的分片才算数',
   'rule.choke-ignored': '不向被阻塞的节点上传',

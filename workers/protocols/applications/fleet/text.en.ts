@@ -59,7 +59,8 @@ export const texts = {
   'invariant.fleet.kept.broken':
     '<n>{node}</n> has discarded {count} {count:reading|readings} that the log has not stored.',
   'metric.readingsStored': 'Readings stored',
-  'metric.readingsDropped': 'Readings lost in full buffers',
+  'metric.readingsDropped': 'Readings lost',
+  'metric.readingsDropped.how': 'Lost in full buffers. ',
   'metric.alarmsLate': 'Alarms that arrived late',
   'rule.batch-twice': 'A resent batch is not stored twice',
   'rule.sent-is-stored': 'A gateway keeps readings until the log has answered',

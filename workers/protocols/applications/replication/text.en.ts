@@ -125,7 +125,7 @@ export const texts = {
   'invariant.replication.in-time.lost_one': '{count} write confirmed late',
   'invariant.replication.in-time.lost_other': '{count} writes confirmed late',
   'metric.writesConfirmed': 'Writes confirmed',
-  'metric.staleReads': 'Reads of an old value',
+  'metric.staleReads': 'Stale reads',
   'metric.failovers': 'Failovers',
   'rule.sent-is-received': 'A replica counts when it has answered, not when something was sent to it',
   'rule.any-replica': 'The replica with the longest log becomes the primary',

@@ -99,7 +99,7 @@ export const texts = {
   'metric.operationsFailed': '失败的操作',
   'metric.operationsUnknown': '结果不明的操作',
   'metric.operationLatencyMeanMs': '操作的平均时延（ms）',
-  'metric.operationGapMaxMs': '两次答复的最长间隔（ms）',
+  'metric.operationGapMaxMs': '最长答复间隔（ms）',
   'metric.operationGapMaxMs.how': '所有客户端的答复合在一起算，从第一次答复起。',
   'metric.operationLatencyP99Ms': '时延的第 99 百分位（ms）',
   'metric.operationRetries': '超时后的重试',

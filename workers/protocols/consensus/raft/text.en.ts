@@ -435,7 +435,8 @@ export const texts = {
     '<n>{node}</n> answered a read under its lease from term {term}, although <n>{leader}</n> had been elected in term {newest}.',
 
   'metric.leaderElections': 'Raft leaders elected',
-  'metric.electionTimeMeanMs': 'Mean time from candidate to leader (ms)',
+  'metric.electionTimeMeanMs': 'Election time (ms)',
+  'metric.electionTimeMeanMs.how': 'The mean time from candidate to leader. ',
   'metric.entriesCommitted': 'Raft entries committed',
   'metric.commitsPerSecond': 'Raft commits per second',
   'metric.voteRequestsSent': 'Vote requests sent',

@@ -350,7 +350,8 @@ export const texts = {
     '<n>{node}</n> 凭任期 {term} 的租约答复了读请求，而 <n>{leader}</n> 已在任期 {newest} 当选。',
 
   'metric.leaderElections': 'Raft 当选次数',
-  'metric.electionTimeMeanMs': '从参选到当选的平均用时（ms）',
+  'metric.electionTimeMeanMs': '选举用时（ms）',
+  'metric.electionTimeMeanMs.how': '从参选到当选的平均用时。',
   'metric.entriesCommitted': 'Raft 已提交条目',
   'metric.commitsPerSecond': 'Raft 每秒提交',
   'metric.voteRequestsSent': '发出的投票请求',

@@ -103,7 +103,8 @@ export const texts = {
   'invariant.maelstrom.strictly-valid.violated': 'The stricter checks failed',
   'invariant.maelstrom.strictly-valid.broken': 'The history fails a check that Maelstrom does not make.',
   'metric.serverMessages': 'Messages between servers',
-  'metric.messagesPerOperation': 'Server messages per operation',
+  'metric.messagesPerOperation': 'Messages per operation',
+  'metric.messagesPerOperation.how': 'Only messages between servers count. ',
   'metric.stableLatencyMedianMs': 'Median stable latency',
   'metric.stableLatencyMaxMs': 'Maximum stable latency',
 

@@ -138,7 +138,7 @@ export const texts = {
   'metric.paxosBytes': '发出的字节',
   'metric.ballots': '发起的轮次',
   'metric.ballotRefusals': '拒绝',
-  'metric.firstChosenMs': '得知结果的时刻（ms）',
+  'metric.firstChosenMs': '得知结果于（ms）',
   'paxos.over.sentence': '<n>{node}</n> 不能再提议 <b>{value}</b>：它知道 <b>{chosen}</b> 已被选定。',
   'paxos.disagree': '让两台服务器得出不同的决定。',
   'paxos.disagree.answer':

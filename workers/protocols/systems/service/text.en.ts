@@ -195,5 +195,6 @@ export const texts = {
   'metric.answersTooLate': 'Answers that came too late',
   'metric.messagesSkipped': 'Messages skipped after an error',
   'metric.cacheHitRatio': 'Cache hit ratio',
-  'metric.bottleneckPercent': 'Busiest live node, last ≤60 s (%)',
+  'metric.bottleneckPercent': 'Busiest node (%)',
+  'metric.bottleneckPercent.how': 'The utilisation of the busiest running node, over the last 60 s at most. ',
 };
