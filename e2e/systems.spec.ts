@@ -3,7 +3,7 @@ import { expect, test } from './support/test.ts';
 
 test('a system names its busiest part, and follows one request through all parts', async ({ page }) => {
   await openScenario(page, 'system-checkout', '10 s');
-  await expect(page.getByText(/The (bottleneck|busiest running node) is db/)).toBeVisible();
+  await expect(page.getByText(/The bottleneck is db|db is the busiest/)).toBeVisible();
   await page.getByRole('button', { name: 'Slowest' }).click();
   await settle(page);
   const spans = page.getByRole('table', { name: /through all parts/ }).getByRole('rowheader');

@@ -48,7 +48,7 @@ export const texts = {
   'stage.name': 'Name of the node',
   'stage.cost': 'Cost of the link',
 
-  'stage.cut': 'cut {time}',
+  'stage.cut': 'Cut',
   'stage.heal': 'Restore',
   'stage.heal.link': 'Restore {ends}',
   'stage.heal.links': 'Restore all {links} links of this cut',

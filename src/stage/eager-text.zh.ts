@@ -48,7 +48,7 @@ export const texts = {
   'stage.name': '节点名称',
   'stage.cost': '链路代价',
 
-  'stage.cut': '切断于 {time}',
+  'stage.cut': '已切断',
   'stage.heal': '恢复',
   'stage.heal.link': '恢复 {ends}',
   'stage.heal.links': '恢复这个切口的全部 {links} 条链路',

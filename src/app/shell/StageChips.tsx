@@ -1,9 +1,7 @@
 import { type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
-import type { TapeIndex } from '../../../workers/service/contract.ts';
 import { countsAsRested, invariantText, isOffAt, violationText } from '../../run/checks/violations.ts';
-import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -97,7 +95,7 @@ function Checks({ session, agreement }: Props): ReactNode {
   const lapsed = unbroken.length - checked.length;
   const judged = checked.filter((check) => !isOffAt(check, frame.playhead.event));
   const open = judged.filter(({ since }) => since === null || (since ?? 0) > frame.playhead.time);
-  const holding = judged.length - open.length;
+  const isSound = judged.length > open.length && broken.length === 0 && !lost;
   const openChecks = (): void => session.store.setState({ drawer: 'checks' });
   return (
     <>
@@ -114,16 +112,15 @@ function Checks({ session, agreement }: Props): ReactNode {
       ))}
       {lost ? <Losses session={session} /> : null}
       {measured ? <Warnings session={session} /> : null}
-      {holding > 0 ? (
+      {isSound ? (
         <button
           type="button"
-          className={`chip ok ${broken.length > 0 || lost || weak.length > 0 || misrouted ? 'only-desk' : ''}`}
+          className={`chip ok ${weak.length > 0 || misrouted ? 'only-desk' : ''}`}
           onClick={openChecks}
         >
           <Icon name="check" size={13} />
-          <span>{text('stage.chip.hold', { count: holding })}</span>
+          <span>{text('stage.chip.hold')}</span>
           {lapsed > 0 ? <em>{text('stage.chip.lapsed', { count: lapsed })}</em> : null}
-          <Unjudged session={session} index={index} rested={rested} />
         </button>
       ) : null}
       <Undecided names={open.map(({ name }) => name)} open={openChecks} />
@@ -138,21 +135,6 @@ function Checks({ session, agreement }: Props): ReactNode {
       ) : null}
       {agreed && !misrouted ? <span className="chip only-desk">{text(agreeKey(frame), agreed)}</span> : null}
     </>
-  );
-}
-
-type UnjudgedProps = { readonly session: Session; readonly index: TapeIndex; readonly rested: boolean };
-
-/** Says why fewer checks hold: the run is not at rest, or since the user's change the case of some does not occur. */
-function Unjudged({ session, index, rested }: UnjudgedProps): ReactNode {
-  const text = useText();
-  const isChanged = useStore(session.store, ({ branches, branch }) => branch !== branches[0]?.branch);
-  // On half a stage the longer chip would reach the nodes.
-  const hasRoom = useRuns(session).length === 1;
-  const waiting = rested ? 0 : index.invariants.filter(({ atRest, offFrom }) => atRest && offFrom === undefined).length;
-  const count = waiting || (isChanged && hasRoom ? index.invariants.filter(({ isUntried }) => isUntried).length : 0);
-  return index.computing || count === 0 ? null : (
-    <em className="only-desk">{text(waiting ? 'stage.chip.at-rest' : 'stage.chip.untried', { count })}</em>
   );
 }
 

@@ -48,15 +48,15 @@ describe('a text', () => {
   });
 
   test('has a singular of its own in English, and none in Chinese, which the document says when it is there', async () => {
-    expect(translate('stage.chip.hold', { count: 1 })).toBe('1 invariant holds');
-    expect(translate('stage.chip.hold', { count: 3 })).toBe('3 invariants hold');
+    expect(translate('caption.stroke.links', { count: 1 })).toBe('Cutting 1 link.');
+    expect(translate('caption.stroke.links', { count: 3 })).toBe('Cutting 3 links.');
     const root = { lang: '' };
     await followLanguage(root);
     setPreference('language', 'zh');
     expect(root.lang).toBe('en');
     await new Promise<void>((changed) => void onLanguage(changed));
     expect(root.lang).toBe('zh-Hans');
-    expect(translate('stage.chip.hold', { count: 1 })).toBe('1 条不变式成立');
+    expect(translate('caption.stroke.links', { count: 1 })).toBe('正在切断 1 条链路。');
   });
 
   test('is empty while the deferred texts have not come', () => {

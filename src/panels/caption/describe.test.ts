@@ -277,9 +277,7 @@ group('the arithmetic', () => {
 
 group('who did it', () => {
   test('is you, or the scenario where it belongs to that', () => {
-    expect(said(intervention(actions.crash)).sentence).toMatch(
-      /^You crashed a:.* gone\. Later steps are recalculated\.$/,
-    );
+    expect(said(intervention(actions.crash)).sentence).toMatch(/^You crashed a:.* gone\.$/);
     const scripted: Input = {
       kind: 'intervention',
       intervention: { id: 'scripted', at: { time: 0, done: 0, order: 0 }, do: actions.crash },

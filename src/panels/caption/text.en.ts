@@ -17,7 +17,6 @@ export const texts = {
   'caption.interrupted':
     'You stopped computing at step {step}. The run is shown as far as it has got, and nothing of it is lost.',
   'caption.resume': 'Continue',
-  'caption.recalculated': ' Later steps are recalculated.',
   'caption.who.you': 'You',
   'caption.who.scenario': 'The scenario',
   'caption.who.lesson': 'The lesson',

@@ -16,7 +16,6 @@ export const texts = {
   'caption.restart-from-there': '从那里重新开始',
   'caption.interrupted': '计算已在第 {step} 步停下。这里显示的是已经算出的部分，运行的内容都还在。',
   'caption.resume': '继续计算',
-  'caption.recalculated': '后续步骤会重新计算。',
   'caption.who.you': '你',
   'caption.who.scenario': '场景',
   'caption.who.lesson': '课程',

@@ -137,12 +137,11 @@ export function actionText(action: Action, names: DisplayNames): string {
 /** Who made an intervention. `recording`: it came with a link or a file. */
 export type Actor = 'you' | 'scenario' | 'lesson' | 'recording';
 
-/** The caption for an intervention. Only the user's own changes a run that was already computed. */
+/** The caption for an intervention. */
 export function actionSentence(action: Intervention, actor: Actor): Sentence {
   const key: TextKey =
     action.kind === 'configure' ? runtimeKey(`caption.did.${settingKind(action)}`) : `caption.did.${kindOf(action)}`;
-  const later = actor === 'you' ? translate('caption.recalculated') : '';
-  return { key, args: { ...actionArgs(action), who: translate(`caption.who.${actor}`), later } };
+  return { key, args: { ...actionArgs(action), who: translate(`caption.who.${actor}`) } };
 }
 
 /** A clock's error as text: `offset = 200 ms, drift = 500 ppm`. The text is the same in both languages. */

@@ -30,23 +30,17 @@ test('what is told as a time is declared as one', () => {
 
 describe('a setting', () => {
   test.each([
-    [
-      set({ policy: 'smooth-wrr' }, 'LB'),
-      'You set the policy to Smooth weighted round-robin (nginx). Later steps are recalculated.',
-    ],
-    [set({ weights: [5, 1, 0.5] }), 'You set the weights to 5, 1, 0.5. Later steps are recalculated.'],
-    [set({ weights: [1, 5, 1] }, 'LB', 1), 'You set the weight of S2 to 5. Later steps are recalculated.'],
-    [set({ connectionsMax: 9 }, 'LB'), 'You set the limit of requests in flight to 9. Later steps are recalculated.'],
-    [set({ attemptTimeout: 250_000_000 }), 'You set the timeout per attempt to 250 ms. Later steps are recalculated.'],
-    [set({ sticky: true }), 'You set the sticky sessions to on. Later steps are recalculated.'],
-    [
-      { ...set({ draining: ['S2'] }, 'LB'), of: { node: 'S2' } },
-      'You drained S2: it gets no new requests. Later steps are recalculated.',
-    ],
-    [set({ failing: ['S3'] }, 'S3'), 'You made S3 answer every request with an error. Later steps are recalculated.'],
-    [set({ failing: [] }, 'S3'), 'You let S3 serve requests again. Later steps are recalculated.'],
-    [set({ rate: 200, burst: 3 }), 'You set rate = 200, burst = 3 for Balance. Later steps are recalculated.'],
-    [set({ unheardOf: 7 }), 'You set unheardOf = 7 for Balance. Later steps are recalculated.'],
+    [set({ policy: 'smooth-wrr' }, 'LB'), 'You set the policy to Smooth weighted round-robin (nginx).'],
+    [set({ weights: [5, 1, 0.5] }), 'You set the weights to 5, 1, 0.5.'],
+    [set({ weights: [1, 5, 1] }, 'LB', 1), 'You set the weight of S2 to 5.'],
+    [set({ connectionsMax: 9 }, 'LB'), 'You set the limit of requests in flight to 9.'],
+    [set({ attemptTimeout: 250_000_000 }), 'You set the timeout per attempt to 250 ms.'],
+    [set({ sticky: true }), 'You set the sticky sessions to on.'],
+    [{ ...set({ draining: ['S2'] }, 'LB'), of: { node: 'S2' } }, 'You drained S2: it gets no new requests.'],
+    [set({ failing: ['S3'] }, 'S3'), 'You made S3 answer every request with an error.'],
+    [set({ failing: [] }, 'S3'), 'You let S3 serve requests again.'],
+    [set({ rate: 200, burst: 3 }), 'You set rate = 200, burst = 3 for Balance.'],
+    [set({ unheardOf: 7 }), 'You set unheardOf = 7 for Balance.'],
   ])('%j', (action, sentence) => {
     expect(said(action)).toBe(sentence);
   });

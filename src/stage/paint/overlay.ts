@@ -66,7 +66,7 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
     drawPills(list, obstacles) {
       const boxes = [...obstacles.boxes];
       const placed = list.map((pill) => {
-        const width = pill.group.time === null ? 84 : 150;
+        const width = pill.group.time === null ? 84 : 116;
         const box = inside(
           pill.box ?? placeAround(pill.at, { width, height: 26 }, 46, { ...obstacles, boxes }),
           obstacles,
@@ -183,11 +183,7 @@ function drawPills(parent: HTMLElement, placed: readonly PlacedPill[], heal: (gr
     'transform',
     ({ box }) => `translate(${(box.x - box.halfWidth).toFixed(1)}px, ${(box.y - box.halfHeight).toFixed(1)}px)`,
   );
-  joined
-    .select('span')
-    .text(({ pill }) =>
-      pill.group.time === null ? '' : translate('stage.cut', { time: (pill.group.time / 1e9).toFixed(3) }),
-    );
+  joined.select('span').text(({ pill }) => (pill.group.time === null ? '' : translate('stage.cut')));
   joined
     .select('button')
     .text(translate('stage.heal'))

@@ -1,7 +1,7 @@
 export const texts = {
   'hearsay.key.from': 'how its latest news came',
-  'hearsay.key.doubted': 'share that suspects it',
-  'hearsay.key.gone': 'share that thinks it dead',
+  'hearsay.key.doubted': 'suspected',
+  'hearsay.key.gone': 'declared dead',
 } as const;
 
 declare module '../../../base/i18n/keys.ts' {

@@ -57,7 +57,7 @@ export const texts = {
   'rabbitmq.timer.tick.next': '{node} sends a tick to the other brokers',
   'rabbitmq.timer.resend.next': '{node} sends unanswered commands to the leader again',
   'rabbitmq.timer.exit.next': '{node} exits',
-  'rabbitmq.cell.held': 'unacked; at a consumer: a free place',
+  'rabbitmq.cell.held': 'not yet acknowledged, or a free slot',
   'rabbitmq.cell.attempt': 'delivery attempt',
   'rabbitmq.says.alarm': 'alarm, {ready} ready',
   'rabbitmq.says.blocked': 'blocked',

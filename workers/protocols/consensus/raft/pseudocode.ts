@@ -21,7 +21,7 @@ export const pseudocode: Pseudocode = {
           variables: { term: '{currentTerm}', votedFor: '<n>{votedFor}</n>' },
         },
         {
-          code: { en: '  if own log is newer: refuse', zh: '  if 自己的日志更新: 拒绝' },
+          code: { en: '  if own log is newer: refuse', zh: '  if 自己的日志比对方新: 拒绝' },
           notes: ['raft.vote-refused-log'],
           variables: { candidate: '<n>{for}</n>', lastTerm: '{lastTerm}', lastIndex: '{lastIndex}' },
         },

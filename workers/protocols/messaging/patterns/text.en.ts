@@ -10,7 +10,7 @@ export const texts = {
   'patterns.blocked.why': '<v>not answered yet</v>= <b>{underway}</b>; waiting to be sent <b>{waiting}</b>',
   'patterns.answered.sentence': '<n>{node}</n> receives the answer to message <b>{message}</b> and stops waiting.',
   'patterns.answered.why':
-    '<v>waited</v>= round trip (and any retries) <b>{way}</b> + until the next node answered <b>{spent}</b> = <b>{took}</b> ms; unanswered: <b>{underway}</b>',
+    '<v>waited</v>= network and retries <b>{way}</b> + next node <b>{spent}</b> = <b>{took}</b> ms; unanswered: <b>{underway}</b>',
   'patterns.acknowledged.sentence': '<n>{node}</n> receives the acknowledgement of message <b>{message}</b>.',
   'patterns.acknowledged.why': '<v>took</v>= <b>{took}</b> ms since it was first sent; in flight: <b>{underway}</b>',
   'patterns.again.sentence':

@@ -9,7 +9,7 @@ export const texts = {
   'patterns.blocked.why': '<v>尚未应答</v>= <b>{underway}</b>；等待发送 <b>{waiting}</b>',
   'patterns.answered.sentence': '<n>{node}</n> 收到消息 <b>{message}</b> 的应答，结束等待。',
   'patterns.answered.why':
-    '<v>等待</v>= 往返（如有重发也算在内）<b>{way}</b> + 等下一节点应答 <b>{spent}</b> = <b>{took}</b> ms；还有 <b>{underway}</b> 条未应答',
+    '<v>等待</v>= 传输与重发 <b>{way}</b> + 下一节点 <b>{spent}</b> = <b>{took}</b> ms；还有 <b>{underway}</b> 条未应答',
   'patterns.acknowledged.sentence': '<n>{node}</n> 收到消息 <b>{message}</b> 的确认。',
   'patterns.acknowledged.why': '<v>用时</v>= <b>{took}</b> ms，从第一次发出算起；还在途中 <b>{underway}</b> 条',
   'patterns.again.sentence':

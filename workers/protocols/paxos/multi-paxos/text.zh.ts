@@ -48,7 +48,7 @@ export const texts = {
   'multi-paxos.timer.heartbeat.next': '{node} 发送心跳',
 
   'ask.propose-slot': '提议一条命令',
-  'ask.lead': '立即尝试领导',
+  'ask.lead': '立即竞选',
 
   'multi-paxos.panel.state': '状态',
   'multi-paxos.panel.log': '日志',

@@ -57,7 +57,7 @@ export const texts = {
   'setting.distance-vector.splitHorizon': '水平分割',
   'setting.splitHorizon': '水平分割',
   'setting.splitHorizon.group.horizon': '去某处要经过某个邻居时，路由器告诉这个邻居……',
-  'setting.splitHorizon.off': '不分割',
+  'setting.splitHorizon.off': '无水平分割',
   'setting.splitHorizon.off.how': '距离，和告诉别人的一样',
   'setting.splitHorizon.simple': '水平分割',
   'setting.splitHorizon.simple.how': '什么也不说',

@@ -116,7 +116,8 @@ export const texts = {
   'link-state.originate.sentence': '<n>{node}</n> originated its first LSA, which lists its links, and flooded it.',
   'link-state.originate.why':
     '<v>sequence</v>= <b>{sequence}</b>; links: <b>{links}</b>; interfaces: <b>{interfaces}</b>',
-  'link-state.originate-lost.sentence': '<n>{node}</n> originated a new LSA: its link to <n>{neighbour}</n> is gone.',
+  'link-state.originate-lost.sentence':
+    '<n>{node}</n> tells its neighbours that its link to <n>{neighbour}</n> is gone.',
   'link-state.originate-lost.why':
     '<v>sequence</v>= <b>{sequence}</b> > <b>{was}</b>; links left: <b>{links}</b>; neighbours told: <b>{interfaces}</b>',
   'link-state.originate-gained.sentence': '<n>{node}</n> announced its new link to <n>{neighbour}</n>.',

@@ -165,8 +165,7 @@ export const texts = {
   'service.line.done': 'done',
   'service.line.failed': 'failed',
   'service.line.part': '{part}',
-  'service.finding.busiest':
-    'The busiest running node is <b>{part}</b>: {percent}% busy so far (over the last 60 s at most).',
+  'service.finding.busiest': '<b>{part}</b> is the busiest, at {percent}%.',
   'service.finding.part': '{part}: {percent}% busy',
   'service.bottleneck.part.down': '<b>{part}</b> is down',
   'service.bottleneck.part.was-down': '<b>{part}</b> was down a moment ago',

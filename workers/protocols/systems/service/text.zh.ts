@@ -151,7 +151,7 @@ export const texts = {
   'service.line.done': '完成',
   'service.line.failed': '失败',
   'service.line.part': '{part}',
-  'service.finding.busiest': '运行中的节点里最忙的是 <b>{part}</b>：至今利用率 {percent}%（至多统计最近 60 s）。',
+  'service.finding.busiest': '<b>{part}</b> 最忙，利用率 {percent}%。',
   'service.finding.part': '{part}：利用率 {percent}%',
   'service.bottleneck.part.down': '<b>{part}</b> 已宕机',
   'service.bottleneck.part.was-down': '<b>{part}</b> 刚才宕机过',
