@@ -7,5 +7,5 @@ export function plainName(process: string, kind: string): string {
 
 /** The name of a message without payload, such as a heartbeat. */
 export function smallName(process: string, kind: string): string {
-  return translateOr(`${process}.message.${kind}.small`, kind);
+  return translateOr(`${process}.message.${kind}.small`, plainName(process, kind));
 }

@@ -1,5 +1,11 @@
 /** What is said of a database with several primaries. */
 export const texts = {
+  'multi-primary.message.Get': 'Read',
+  'multi-primary.message.Found': 'Cart',
+  'multi-primary.message.Put': 'Write',
+  'multi-primary.message.Add': 'Write',
+  'multi-primary.message.Saved': 'Saved',
+  'multi-primary.message.Replicate': 'Copy',
   'multi-primary.ask.sentence': '<n>{node}</n> has read the cart on <n>{to}</n>, and adds item {item}.',
   'multi-primary.ask.sentence_remove': '<n>{node}</n> has read the cart on <n>{to}</n>, and removes item {item}.',
   'multi-primary.ask.why': '<v>items found</v>= <b>{items}</b>',

@@ -1,5 +1,11 @@
 /** 多主数据库的文字。 */
 export const texts = {
+  'multi-primary.message.Get': '读取',
+  'multi-primary.message.Found': '购物车',
+  'multi-primary.message.Put': '写入',
+  'multi-primary.message.Add': '写入',
+  'multi-primary.message.Saved': '已保存',
+  'multi-primary.message.Replicate': '复制',
   'multi-primary.ask.sentence': '<n>{node}</n> 从 <n>{to}</n> 读取了购物车，请求加入商品 {item}。',
   'multi-primary.ask.sentence_remove': '<n>{node}</n> 从 <n>{to}</n> 读取了购物车，请求删除商品 {item}。',
   'multi-primary.ask.why': '<v>读到的商品</v>= <b>{items}</b> 件',

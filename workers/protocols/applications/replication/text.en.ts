@@ -1,5 +1,11 @@
 /** What is said of replicated databases. */
 export const texts = {
+  'replication.message.Write': 'Write',
+  'replication.message.Written': 'Saved',
+  'replication.message.Read': 'Read',
+  'replication.message.Row': 'Value read',
+  'replication.message.Log': 'Copy',
+  'replication.message.Received': 'Receipt',
   'replication.layer': 'Replication',
   'replication.message.Log.small': 'heartbeat',
   'replication.ask.sentence': '<n>{node}</n> sends write {number} to <n>{to}</n>.',

@@ -1,5 +1,11 @@
 /** 数据库复制的文字。 */
 export const texts = {
+  'replication.message.Write': '写入',
+  'replication.message.Written': '已保存',
+  'replication.message.Read': '读取',
+  'replication.message.Row': '读到的值',
+  'replication.message.Log': '复制',
+  'replication.message.Received': '确认',
   'replication.layer': '数据库复制',
   'replication.message.Log.small': '心跳',
   'replication.ask.sentence': '<n>{node}</n> 把第 {number} 次写入发给 <n>{to}</n>。',

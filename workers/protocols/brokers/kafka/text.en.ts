@@ -1,5 +1,9 @@
 /** What is said of Kafka: brokers, partitions, and the programs that write and read them. */
 export const texts = {
+  'kafka.message.Produce': 'Write',
+  'kafka.message.ProduceResponse': 'Receipt',
+  'kafka.message.Fetch': 'Fetch',
+  'kafka.message.FetchResponse': 'Fetched records',
   'kafka.send.sentence':
     '<n>{node}</n> sends a batch for <b>{partition}</b> to <n>{broker}</n>, the leader according to its metadata.',
   'kafka.send.why': '<v>messages in the batch</v>= <b>{records}</b>',

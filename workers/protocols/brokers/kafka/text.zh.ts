@@ -1,5 +1,9 @@
 /** 对 Kafka 的说明：broker、分区，以及读写它们的程序。 */
 export const texts = {
+  'kafka.message.Produce': '写入',
+  'kafka.message.ProduceResponse': '确认',
+  'kafka.message.Fetch': '拉取',
+  'kafka.message.FetchResponse': '拉取到的消息',
   'kafka.send.sentence':
     '<n>{node}</n> 根据元数据，把 <b>{partition}</b> 的一个批次发给该分区的领导者 <n>{broker}</n>。',
   'kafka.send.why': '<v>批次里的消息</v>= <b>{records}</b> 条',

@@ -1,5 +1,8 @@
 /** What is said of RabbitMQ. */
 export const texts = {
+  'rabbitmq.message.Publish': 'Message',
+  'rabbitmq.message.Deliver': 'Message',
+  'rabbitmq.message.Ack': 'Receipt',
   'rabbitmq.gone.sentence':
     'The channel of <n>{from}</n> is closed. Its unacknowledged messages (no. <b>{numbers}</b>) go back to the queue.',
   'rabbitmq.gone.sentence_elsewhere':

@@ -1,5 +1,8 @@
 /** 关于 RabbitMQ 的说法。 */
 export const texts = {
+  'rabbitmq.message.Publish': '消息',
+  'rabbitmq.message.Deliver': '消息',
+  'rabbitmq.message.Ack': '确认',
   'rabbitmq.gone.sentence': '<n>{from}</n> 的信道已关闭，它未确认的消息 <b>{numbers}</b> 回到队列。',
   'rabbitmq.gone.sentence_elsewhere': '<n>{from}</n> 的信道已关闭，有 <b>{messages}</b> 条消息未确认。',
   'rabbitmq.gone.why': '<v>未确认</v>= <b>{messages}</b>，都标记为重新投递',

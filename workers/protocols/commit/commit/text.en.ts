@@ -1,5 +1,9 @@
 /** What is said of each step of an atomic commit. */
 export const texts = {
+  'commit.message.Commit': 'Commit',
+  'commit.message.Abort': 'Abort',
+  'commit.message.Ask': 'Question',
+  'commit.message.Answer': 'Answer',
   'commit.node.manager': 'resource manager',
   'commit.message.Begin': 'Begin: work and vote',
   'commit.message.Prepared': 'Prepared: yes',

@@ -1,5 +1,9 @@
 /** 对原子提交每一步的说明。 */
 export const texts = {
+  'commit.message.Commit': '提交',
+  'commit.message.Abort': '中止',
+  'commit.message.Ask': '询问结果',
+  'commit.message.Answer': '答复',
   'commit.node.manager': '资源管理器',
   'commit.message.Begin': 'Begin：执行并投票',
   'commit.message.Prepared': 'Prepared：赞成',

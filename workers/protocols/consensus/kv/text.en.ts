@@ -1,5 +1,8 @@
 /** What is said about the replicated store and its clients. */
 export const texts = {
+  'kv.message.RegisterClient': 'Registration',
+  'kv.message.ClientRequest': 'Client request',
+  'kv.message.ClientQuery': 'Client read',
   'kv.layer': 'Key-value store',
   'client.invoke.sentence': '<n>{client}</n> sends <n>{server}</n> a new request: <b>{text}</b>.',
   'client.invoke.why': '<v>operation</v>= number <b>{request}</b> of this client',

@@ -1,5 +1,8 @@
 /** 对复制存储及其客户端的说明。 */
 export const texts = {
+  'kv.message.RegisterClient': '客户端注册',
+  'kv.message.ClientRequest': '客户端请求',
+  'kv.message.ClientQuery': '客户端读取',
   'kv.layer': '键值存储',
   'client.invoke.sentence': '<n>{client}</n> 向 <n>{server}</n> 发出新请求：<b>{text}</b>。',
   'client.invoke.why': '<v>操作</v>= 该客户端的第 <b>{request}</b> 个',

@@ -2,6 +2,10 @@
  * English UI text for Raft: a caption (`.sentence`) and an explanation (`.why`) for each step, in the paper's terms.
  */
 export const texts = {
+  'raft.message.AppendEntries': 'Log entries',
+  'raft.message.RequestVote': 'Vote request',
+  'raft.message.InstallSnapshot': 'Snapshot',
+  'raft.message.TimeoutNow': 'Handover',
   'raft.message.AppendEntries.small': 'heartbeat',
   'raft.start.sentence': '<n>{node}</n> starts as a follower and waits for a leader.',
   'raft.start.why': '<v>election timeout</v>= random({min}, {max}) = <b>{timeout}</b> ms; currentTerm <b>{term}</b>',

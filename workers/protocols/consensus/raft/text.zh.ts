@@ -2,6 +2,10 @@
  * Chinese UI text for Raft: a caption (`.sentence`) and an explanation (`.why`) for each step, in the paper's terms.
  */
 export const texts = {
+  'raft.message.AppendEntries': '日志条目',
+  'raft.message.RequestVote': '投票请求',
+  'raft.message.InstallSnapshot': '快照',
+  'raft.message.TimeoutNow': '移交领导权',
   'raft.message.AppendEntries.small': '心跳',
   'raft.start.sentence': '<n>{node}</n> 以跟随者的身份启动，等待领导者。',
   'raft.start.why': '<v>选举超时</v>= random({min}, {max}) = <b>{timeout}</b> ms；currentTerm <b>{term}</b>',

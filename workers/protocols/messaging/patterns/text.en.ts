@@ -1,5 +1,8 @@
 /** What is said about messages between programs. */
 export const texts = {
+  'patterns.message.Message': 'Message',
+  'patterns.message.Reply': 'Answer',
+  'patterns.message.Ack': 'Receipt',
   'patterns.send.sentence': '<n>{node}</n> sends message <b>{message}</b> to <n>{to}</n>.',
   'patterns.send.why': '<v>size</v>= <b>{bytes}</b> B; receivers: <b>{receivers}</b>',
   'patterns.reply.sentence': '<n>{node}</n> sends a reply to message <b>{re}</b> from <n>{origin}</n>.',

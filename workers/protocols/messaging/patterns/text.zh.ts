@@ -1,5 +1,8 @@
 /** 关于程序之间消息的文字。 */
 export const texts = {
+  'patterns.message.Message': '消息',
+  'patterns.message.Reply': '应答',
+  'patterns.message.Ack': '确认',
   'patterns.send.sentence': '<n>{node}</n> 把消息 <b>{message}</b> 发给 <n>{to}</n>。',
   'patterns.send.why': '<v>大小</v>= <b>{bytes}</b> B；接收者 <b>{receivers}</b> 个',
   'patterns.reply.sentence': '<n>{node}</n> 回复 <n>{origin}</n> 的消息 <b>{re}</b>。',

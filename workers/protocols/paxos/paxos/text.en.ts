@@ -1,5 +1,8 @@
 /** English captions and labels for Paxos, in the terms of "Paxos Made Simple". */
 export const texts = {
+  'paxos.message.Prepare': 'Prepare',
+  'paxos.message.Accept': 'Accept',
+  'paxos.message.Chosen': 'Chosen',
   'paxos.node.server': 'server',
   'paxos.node.client': 'client',
   'paxos.badge': 'B: highest ballot seen',

@@ -1,5 +1,8 @@
 /** Chinese captions and labels for Paxos, in the terms of "Paxos Made Simple". */
 export const texts = {
+  'paxos.message.Prepare': '准备',
+  'paxos.message.Accept': '请求接受',
+  'paxos.message.Chosen': '已选定',
   'paxos.node.server': '服务器',
   'paxos.node.client': '客户端',
   'paxos.badge': 'B：见过的最高轮次',

@@ -1,5 +1,7 @@
 /** What is said about each step of distance-vector routing. */
 export const texts = {
+  'distance-vector.message.Response': 'Route update',
+  'distance-vector.message.Request': 'Request for routes',
   'distance-vector.on-graphs':
     'Every router advertises its distances to its neighbours, and adds the link cost to the distances it receives.',
   'distance-vector.update.sentence':

@@ -1,5 +1,7 @@
 /** 对距离向量路由每一步的说明。 */
 export const texts = {
+  'distance-vector.message.Response': '路由更新',
+  'distance-vector.message.Request': '路由请求',
   'distance-vector.on-graphs': '每台路由器向邻居通告自己的距离向量，并在收到的距离上加上链路代价。',
   'distance-vector.update.sentence': '<n>{node}</n> 的定期更新时间到了：在每条可用的链路上发送路由表。',
   'distance-vector.update.why': '<v>条目</v>= <b>{entries}</b>；可用链路：<b>{neighbours}</b>',

@@ -1,5 +1,12 @@
 /** English captions and labels for Link-State routing. */
 export const texts = {
+  'link-state.message.LinkStateUpdate': 'Route update',
+  'link-state.message.Database': 'Route update',
+  'link-state.message.DatabaseDescription': 'Route update',
+  'link-state.message.LinkStateAck': 'Receipt',
+  'link-state.message.DatabaseAck': 'Receipt',
+  'link-state.message.LinkStateRequest': 'Request',
+  'link-state.message.Hello': 'Hello',
   'link-state.on-graphs': 'Every router floods the state of its links and computes its own forwarding table.',
   'link-state.hello-sent.sentence':
     '<n>{node}</n> sent a Hello on each working interface ({count} in all), as it does every {interval} s.',

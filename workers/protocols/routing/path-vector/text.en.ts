@@ -1,5 +1,9 @@
 /** What is said about each step of path-vector routing. */
 export const texts = {
+  'path-vector.message.Update': 'Route update',
+  'path-vector.message.Open': 'Session start',
+  'path-vector.message.Notification': 'Session end',
+  'path-vector.message.Keepalive': 'Heartbeat',
   'path-vector.on-graphs':
     'Every node is an autonomous system: it announces whole paths to its neighbours, and rejects those that contain itself.',
   'path-vector.link.customer': 'customer of {node}',

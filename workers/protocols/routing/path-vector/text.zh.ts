@@ -1,5 +1,9 @@
 /** 对路径向量路由每一步的说明。 */
 export const texts = {
+  'path-vector.message.Update': '路由更新',
+  'path-vector.message.Open': '建立会话',
+  'path-vector.message.Notification': '结束会话',
+  'path-vector.message.Keepalive': '心跳',
   'path-vector.on-graphs': '每个节点是一个自治系统：它向邻居通告完整的路径，并拒绝包含自己的路径。',
   'path-vector.link.customer': '{node} 的客户',
   'path-vector.link.peers': '对等',

@@ -1,5 +1,6 @@
 /** What is said about the probe stream. */
 export const texts = {
+  'probe.message.Probe': 'Probe',
   'probe.layer': 'Probes',
   'probe.sent.sentence':
     '<n>{node}</n> sent probe {number} to <n>{to}</n>. Each router on the way chooses the next hop.',

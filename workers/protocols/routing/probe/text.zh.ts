@@ -1,5 +1,6 @@
 /** 对探测流的说明。 */
 export const texts = {
+  'probe.message.Probe': '探测包',
   'probe.layer': '探测流',
   'probe.sent.sentence': '<n>{node}</n> 向 <n>{to}</n> 发出第 {number} 个探测包，沿途路由器逐跳选择下一跳。',
   'probe.sent.why': '<v>大小</v>= <b>{size}</b> 字节的数据',

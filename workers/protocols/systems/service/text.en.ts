@@ -3,6 +3,12 @@ import { texts as policyTexts } from '../../balancing/text.en.ts';
 
 /** What is said of services, caches and databases. */
 export const texts = {
+  'service.message.Request': 'Request',
+  'service.message.Response': 'Answer',
+  'service.message.HealthCheck': 'Health check',
+  'service.message.Probe': 'Health check',
+  'service.message.HealthReply': 'Health answer',
+  'service.message.Release': 'Connection freed',
   ...policyTexts,
   ...balancerTexts,
   'service.node.clients': 'clients',

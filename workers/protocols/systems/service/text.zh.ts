@@ -2,6 +2,12 @@ import { texts as balancerTexts } from '../../balancing/balance/text.zh.ts';
 import { texts as policyTexts } from '../../balancing/text.zh.ts';
 
 export const texts = {
+  'service.message.Request': '请求',
+  'service.message.Response': '应答',
+  'service.message.HealthCheck': '健康检查',
+  'service.message.Probe': '健康检查',
+  'service.message.HealthReply': '健康应答',
+  'service.message.Release': '释放连接',
   ...policyTexts,
   ...balancerTexts,
   'service.node.clients': '客户端',
