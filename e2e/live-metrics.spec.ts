@@ -73,6 +73,7 @@ test('long after the last message, the caption says how old its step is, and Act
 }) => {
   await openScenario(page, 'broker-topic-exchange', '15s');
   await expect(caption(page)).toContainText(/11\.7\ss ago: broker deletes/);
+  await page.keyboard.press('s');
   await expect(page.locator('.activityrows .works rect').first()).toBeInViewport();
   await page.keyboard.press('ArrowLeft');
   await settle(page);

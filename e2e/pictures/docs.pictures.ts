@@ -86,8 +86,6 @@ async function openAlone(page: Page, scenario: string, where: string): Promise<v
   await page.setViewportSize({ width: 900, height: 680 });
   await openScenario(page, scenario, where);
   await page.keyboard.press('Escape');
-  const close = button(page, 'Close the drawer');
-  if (await close.isVisible()) await close.click();
 }
 
 async function partition(page: Page, ...side: readonly string[]): Promise<void> {

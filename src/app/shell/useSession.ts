@@ -4,7 +4,6 @@ import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Runs } from '../../../workers/core/model/scenario.ts';
 import { loadProtocolsOfRun } from '../../base/i18n/text.ts';
 import type * as Beside from '../../panels/compare/second-run.ts';
-import { firstPage } from '../../panels/shared/drawer-pages.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { SimulatorClient } from '../../run/worker/client.ts';
 import type { Pair } from '../../run/session/pair.ts';
@@ -171,23 +170,14 @@ async function beside(
   }
   return null;
 }
-/**
- * The drawer comes back as it was left in the last scenario of the same family. Where none was, charts are there to be
- * read.
- */
-function rememberDrawer(session: Session): void {
-  const { store } = session;
-  const { charts = false, activity = false, scenario } = store.getState().info;
-  const { family } = scenario;
-  const before =
-    preferences.getState().drawers[family] ??
-    ((charts || activity || scenario.opening.beside) && matchMedia(ROOMY).matches ? firstPage(session) : undefined);
+
+/** The drawer comes back as it was left in the last scenario of the same family. */
+function rememberDrawer({ store }: Session): void {
+  const { family } = store.getState().info.scenario;
+  const before = preferences.getState().drawers[family];
   // A lesson needs the drawer's room.
   if (before && !store.getState().lesson && !store.getState().calm) store.setState({ drawer: before });
   store.subscribe(({ drawer }, last) => {
     if (drawer !== last.drawer) preferences.setState(({ drawers }) => ({ drawers: { ...drawers, [family]: drawer } }));
   });
 }
-
-/** Where the drawer leaves the stage room enough. */
-const ROOMY = '(min-height: 641px)';
