@@ -20,17 +20,17 @@ export function Warnings({ warnings, predict }: Props): ReactNode {
   const flows = unread.filter(({ key }) => key === 'warning.compared');
   const endpoints = unread.filter(({ key }) => key === 'warning.compared-endpoint');
   const others = unread.filter(({ key }) => !key.startsWith('warning.compared'));
-  const sentences = <p>{others.map(({ key, args }) => text(runtimeKey(key), args)).join(' ')}</p>;
+  const sentences = [...new Set(others.map(({ key, args }) => text(runtimeKey(key), args)))];
   return (
     <div className="trouble" role="alert">
       <Icon name="warning" />
       {flows.length > 0 ? (
         <div className="flows">
           {endpoints.length > 0 ? <EndpointComparison endpoints={endpoints} /> : <Comparison flows={flows} />}
-          {sentences}
+          <p>{sentences.join(' ')}</p>
         </div>
       ) : (
-        sentences
+        <Sentences sentences={sentences} />
       )}
       {endpoints.length > 0 && predict ? (
         <button type="button" className="btn primary" onClick={predict}>
@@ -39,6 +39,22 @@ export function Warnings({ warnings, predict }: Props): ReactNode {
       ) : null}
       <IconButton icon="close" name={text('kit.close')} onClick={() => setRead([...read, ...unread.map(kindOf)])} />
     </div>
+  );
+}
+
+/** Several warnings are one line with their count, so that they leave the stage its room. */
+function Sentences({ sentences }: { readonly sentences: readonly string[] }): ReactNode {
+  const text = useText();
+  if (sentences.length === 1) return <p>{sentences[0]}</p>;
+  return (
+    <details>
+      <summary>{text('app.warnings', { count: sentences.length })}</summary>
+      <ul tabIndex={0}>
+        {sentences.map((sentence) => (
+          <li key={sentence}>{sentence}</li>
+        ))}
+      </ul>
+    </details>
   );
 }
 

@@ -36,6 +36,7 @@ export const texts = {
   'app.skip.parts': 'Skip to the parts',
   'app.skip.editor': 'Skip to the editor',
   'app.skip.suggestion': 'Skip to the question',
+  'app.warnings': '{count} warnings',
   'drawer.details': 'Metrics and timeline',
   'drawer.title': 'Drawer',
   'drawer.view': 'View',

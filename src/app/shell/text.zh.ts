@@ -36,6 +36,7 @@ export const texts = {
   'app.skip.parts': '跳到系统的组件',
   'app.skip.editor': '跳到编辑器',
   'app.skip.suggestion': '跳到问题',
+  'app.warnings': '{count} 条提醒',
   'drawer.details': '指标和时间线',
   'drawer.title': '抽屉',
   'drawer.view': '视图',
