@@ -40,7 +40,7 @@ test('after a cut under Dijkstra one button measures the loss, and Recent shows 
   );
   await expect(link(page, 'a–b')).toHaveAccessibleName(/cut/);
   await expect(page.locator('.track .lane')).toHaveCount(0);
-  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('the figures count packets');
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Convergence time');
   await page.getByRole('link', { name: 'Scenarios', exact: true }).click();
   await expect(page.locator('.recent .thumb .net').first()).toBeVisible(WORK);
 });

@@ -58,7 +58,7 @@ test('the end of an outage is a mark, and a line of what happened', async ({ pag
 
 for (const [scenario, at, says] of [
   ['system-metastable', '12s', /none done for.*Stalled\s*outage since 3/s],
-  ['paxos-two-proposers', '5s', /Stalled\s*outcome awaited since/],
+  ['paxos-two-proposers', '5s', /Outcome\s*none/],
   ['raft-election', '2s', /State\s*Healthy/],
   ['routing-textbook', '1s', /Nodes settled\s*\d/],
 ] as const) {
@@ -72,9 +72,9 @@ test('long after the last message, the caption says how old its step is, and Act
   page,
 }) => {
   await openScenario(page, 'broker-topic-exchange', '15s');
-  await expect(caption(page)).toContainText(/11\.7\ss ago: broker deletes/);
   await page.keyboard.press('s');
   await expect(page.locator('.activityrows .works rect').first()).toBeInViewport();
+  await expect(caption(page)).toContainText(/11\.7\ss ago: broker deletes/);
   await page.keyboard.press('ArrowLeft');
   await settle(page);
   await expect(caption(page)).not.toContainText('ago');

@@ -1,6 +1,6 @@
 // The stage draws what a scenario is about.
 import type { Page } from 'playwright/test';
-import { button, goTo, network, openScenario, settle } from './support/person.ts';
+import { button, drawer, goTo, network, openScenario, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('weighted servers show their weights', async ({ page }) => {
@@ -121,6 +121,7 @@ test.describe('in a window of 1440 × 900', () => {
 
   test('consumers without room for a line a partition name their partitions in one line', async ({ page }) => {
     await openScenario(page, 'broker-consumer-protocol');
+    await drawer(page, 'Events');
     await expect(network(page).first().locator('.queues .qsays')).toHaveText(['P0 P1 P2', 'P3 P4 P5']);
   });
 });

@@ -1,6 +1,7 @@
 // Systems as a new user builds them: by mouse on the sheet of parts, and as text.
 import type { Locator, Page } from 'playwright/test';
 import {
+  alertSaying,
   button,
   drawer,
   goTo,
@@ -99,7 +100,7 @@ test('Kafka gets two topics and two groups by mouse, and the text follows', asyn
   await add(page, 'Service', 'service');
   await set(page, 'Consumes from: topic or queue 1', 'orders');
   // The warning takes room from the sheet, which must not move during the drag.
-  await expect(page.getByText('consumes the topic orders')).toBeVisible();
+  await expect(alertSaying(page, 'consumes the topic orders')).toBeVisible();
   await button(page, 'Add: Service').dragTo(part(page, 'kafka'));
   await expect(page.getByRole('textbox', { name: 'Name', exact: true })).toHaveValue('service2');
   await set(page, 'Consumes from: topic or queue 1', 'clicks');

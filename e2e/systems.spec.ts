@@ -1,8 +1,9 @@
-import { openScenario, settle } from './support/person.ts';
+import { drawer, openScenario, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('a system names its busiest part, and follows one request through all parts', async ({ page }) => {
   await openScenario(page, 'system-checkout', '10 s');
+  await drawer(page, 'Charts');
   await expect(page.getByText(/The bottleneck is db|db is the busiest/)).toBeVisible();
   await page.getByRole('button', { name: 'Slowest' }).click();
   await settle(page);

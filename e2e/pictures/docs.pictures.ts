@@ -144,6 +144,7 @@ test('go back', async ({ page }) => {
 
 test('compare', async ({ page }) => {
   await openScenario(page, 'balance-unequal', '4 s');
+  await drawer(page, 'Compare');
   await screenshot(page, 'compare');
 });
 

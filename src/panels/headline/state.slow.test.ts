@@ -103,7 +103,7 @@ test.each([
   ['routing-flapping-link', 30, /^healthy: recovered at 26 s$/],
   ['application-layers', 5, /^healthy: $/],
   ['commit-three-phase', 2, /^healthy: 1 failed$/],
-  ['application-sensor-fleet', 16, /^failing: outage since 10\.2 s$/],
+  ['application-sensor-fleet', 16, /^failing: a check has failed$/],
   ['system-metastable', 6, /^stalled: outage since 3.2 s$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {
   expect(verdictAt(id, seconds)).toMatch(verdict);
