@@ -7,13 +7,14 @@ import { nodesUnderKey, USUAL } from './settings.ts';
 /** A whole number may be off its exact share by this fraction. */
 const TOLERANCE = 0.05;
 
+const isNearlyWhole = (value: number): boolean => Math.abs(Math.round(value) - value) <= TOLERANCE * value;
+
 /** The smallest whole numbers in about the proportion of these positive values: some policies take no fractions. */
 export function wholeProportion(values: readonly number[]): readonly number[] {
   const least = Math.min(...values);
   for (let factor = 1; ; factor++) {
     const scaled = values.map((value) => (factor * value) / least);
-    if (scaled.every((value) => Math.abs(Math.round(value) - value) <= TOLERANCE * value))
-      return scaled.map(Math.round);
+    if (scaled.every(isNearlyWhole)) return scaled.map(Math.round);
   }
 }
 
