@@ -4,11 +4,12 @@ import { PolicyButton } from '../controls/PolicyButton.tsx';
 import { ProportionalButton } from '../controls/ProportionalButton.tsx';
 import { useText } from '../../base/i18n/text.ts';
 import { kindsIn, appearanceOf } from '../../base/protocols/appearance.ts';
+import { comparedParameters, differingParameters } from '../../run/settings/compared.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { Differences } from './Differences.tsx';
 import { usePolicy } from '../controls/usePolicy.ts';
-import { useRunName } from '../settings/RunLabel.tsx';
+import { currentValues, useRunName } from '../settings/RunLabel.tsx';
 import './compare.css';
 
 /** What a run is called and how it does, over its stage. */
@@ -37,7 +38,7 @@ export function RunHead({ session }: { readonly session: Session }): ReactNode {
           <Figures session={session} />
         </div>
       ) : null}
-      {letter === 'B' && figures ? (
+      {letter === 'B' && figures && !mayDifferInTraffic(session, other!) ? (
         <p className="arrivals">{text(asksOnAnswers(session) ? 'beside.closed' : 'beside.same')}</p>
       ) : null}
     </>
@@ -59,6 +60,14 @@ function isNetwork(session: Session): boolean {
     (scenario.runs !== undefined || links.length >= nodes.length) &&
     [...kindsIn(scenario).values()].every(({ column }) => column === undefined)
   );
+}
+
+/** Whether the runs differ in a parameter that does not belong to the policy, such as the rate of requests. */
+function mayDifferInTraffic(session: Session, other: Session): boolean {
+  const { scenario } = session.store.getState().info;
+  const compared = comparedParameters(scenario);
+  const differing = differingParameters(scenario, [currentValues(session), currentValues(other)]);
+  return differing.some(({ name }) => !compared.includes(name));
 }
 
 /** Whether clients ask again only when they are answered. */
