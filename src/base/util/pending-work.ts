@@ -6,7 +6,7 @@ type Counts = {
   readonly modules: number;
   /** Answers of the worker, and the short delays before a question is asked. */
   readonly answers: number;
-  /** Tapes that are still computed ahead of the playhead. */
+  /** Tapes that are still computed ahead of the playhead, or to compare two runs. */
   readonly tapes: number;
 };
 

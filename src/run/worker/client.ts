@@ -245,6 +245,8 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     return connection.call(question);
   };
   const ask: typeof poll = (question) => (tracked ? trackWork('answers', poll(question)) : poll(question));
+  /** For work that takes as long as a whole run, and that no picture waits for. */
+  const askInBackground: typeof poll = (question) => (tracked ? trackWork('tapes', poll(question)) : poll(question));
   /** For calls that need no open run: if the worker is terminated because of a user's code, retries in a new worker. */
   const askAny = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
     try {
@@ -304,7 +306,8 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
         askOf(run, (remote) => remote.inspect(run, branch, event, node, process)),
       measure: (run, ...place) => askOf(run, (remote) => remote.measure(run, ...place)),
       detours: (run, branch, event, link) => askOf(run, (remote) => remote.detours(run, branch, event, link)),
-      answer: (run, ...rest) => askOf<Answer<BranchAnswer | null>>(run, (remote) => remote.answer(run, ...rest)),
+      answer: (run, ...rest) =>
+        askOf<Answer<BranchAnswer | null>>(run, (remote) => remote.answer(run, ...rest), askInBackground),
       consequence: (run, ...place) => askOf(run, (remote) => remote.consequence(run, ...place)),
       why: (run, branch, event, missing) => askOf(run, (remote) => remote.why(run, branch, event, missing)),
       trials: (run, branch, loss, cause) => askOf(run, (remote) => remote.trials(run, branch, loss, cause)),
