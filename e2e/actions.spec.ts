@@ -164,7 +164,7 @@ test('a link is cut and restored by its menu', async ({ page }) => {
 
 test('the pill at a crack heals it, and so does a click on the crack with the scissors', async ({ page }) => {
   await cutByScissors(page, 'ATLA–HSTN', 0.5);
-  await button(page, /^Restore /).click();
+  await button(page, /^Restore (?!the link)/).click();
   await settle(page);
   await expect(cutLinks(page)).toHaveCount(0);
   await expect(button(page, 'Undo: Restore Atlanta–Houston')).toBeEnabled();

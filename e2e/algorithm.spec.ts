@@ -11,6 +11,7 @@ import {
   openScenario,
   reload,
   settle,
+  undoButton,
   untilOpened,
   visit,
   WORK,
@@ -101,7 +102,7 @@ test('an election is written, broken by a hunt, mended, and runs from a link onc
   await settle(page);
   await expect(violated(page)).toHaveCount(0);
   await expect(page.locator('.bar .sub').first()).toHaveText(seed);
-  await button(page, /^Undo/).click();
+  await undoButton(page).click();
   await settle(page);
   await expect(violated(page)).toContainText('one leader');
   await button(page, /^Redo/).click();

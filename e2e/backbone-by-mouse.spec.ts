@@ -143,8 +143,8 @@ test('stepping over a recorded cut plays it again, and back takes it away; what 
   await openScenario(page, ABILENE, QUIET);
   const before = await now(page);
   await cutByScissors(page, 'IPLS–KSCY', 0.5);
-  await button(page, 'What to watch, and a first thing to try').click();
-  await expect(caption(page)).toContainText(builtinScenarios.find(({ id }) => id === ABILENE)!.text.en.try);
+  await button(page, 'What to watch').click();
+  await expect(caption(page)).toContainText(builtinScenarios.find(({ id }) => id === ABILENE)!.text.en.watch);
   await button(page, 'Step back').click();
   await standsAt(page, before.event);
   await expect(cutLinks(page)).toHaveCount(0);

@@ -1,6 +1,7 @@
 // A fault plays through to its consequence, at the speed "Auto".
 import type { Page } from 'playwright/test';
 import {
+  answerCard,
   button,
   caption,
   clickAt,
@@ -15,6 +16,8 @@ import {
   WORK,
 } from './support/person.ts';
 import { expect, test } from './support/test.ts';
+
+const REROUTED = /The route from .+ to .+ now goes through/;
 
 async function cut(page: Page, ends: string): Promise<void> {
   await clickAt(page, await placeOnLink(link(page, ends), 0.4));
@@ -34,10 +37,7 @@ test('after a cut under Dijkstra one button measures the loss, and Recent shows 
   await drawRing(page);
   await cut(page, 'a–b');
   await button(page, 'Measure the loss with Link-State').click();
-  await expect(caption(page)).toContainText(
-    /The route from \w to \w was broken for [\d.]+\sms\. The route is now/,
-    WORK,
-  );
+  await expect(answerCard(page)).toContainText(REROUTED, WORK);
   await expect(link(page, 'a–b')).toHaveAccessibleName(/cut/);
   await expect(page.locator('.track .lane')).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Convergence time');
@@ -45,9 +45,7 @@ test('after a cut under Dijkstra one button measures the loss, and Recent shows 
   await expect(page.locator('.recent .thumb .net').first()).toBeVisible(WORK);
 });
 
-test('a cut before the first event waits for the routes, and ends with the loss and the new route', async ({
-  page,
-}) => {
+test('a cut before the first event waits for the routes, and ends with the new route', async ({ page }) => {
   await drawRing(page);
   await page.getByRole('button', { name: /^Runs/ }).click();
   await page.getByRole('button', { name: /^Link-State/ }).click();
@@ -61,12 +59,8 @@ test('a cut before the first event waits for the routes, and ends with the loss 
   await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'broken');
 
   await button(page, 'Play').click();
-  await expect(button(page, 'Step through it')).toBeVisible(WORK);
-  await expect(button(page, 'Play')).toBeVisible();
-  await expect(caption(page)).toContainText(
-    /The route from \w to \w was broken for [\d.]+\sms\. The route is now \w → /,
-  );
-  await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'old');
+  await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'old', WORK);
+  await expect(answerCard(page)).toContainText(REROUTED, WORK);
 
   await button(page, 'Step through it').click();
   await settle(page);

@@ -2,8 +2,8 @@
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
 import {
+  answerCard,
   button,
-  caption,
   clickAt,
   link,
   node,
@@ -45,7 +45,7 @@ test('three keys cut a link, and the result follows', async ({ page }) => {
   await visit(page, '?paused');
   await expect(button(page, 'Cut Denver–Kansas City')).toBeVisible();
   for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);
-  await expect(caption(page)).toContainText(/The outage lasted .* The route is now/, WORK);
+  await expect(answerCard(page).getByRole('table')).toBeVisible(WORK);
 });
 
 test('on a phone the whole result can be read', async ({ page }) => {
@@ -53,7 +53,7 @@ test('on a phone the whole result can be read', async ({ page }) => {
   await visit(page, '?paused');
   await button(page, 'Cut Denver–Kansas City').click();
   await expect(button(page, 'Step through it')).toBeVisible(WORK);
-  expect(await page.locator('.caption .say').evaluate((say) => say.scrollHeight - say.clientHeight)).toBe(0);
+  await expect(answerCard(page).locator('.answer')).toBeInViewport({ ratio: 1 });
 });
 
 test('a cut and a reload leave the screen calm', async ({ page }) => {

@@ -18,6 +18,7 @@ import {
   relativePlace,
   settle,
   startAfresh,
+  undoButton,
   WORK,
 } from './support/person.ts';
 import { expect, test } from './support/test.ts';
@@ -424,7 +425,7 @@ test('Undo brings back YAML with errors after a part was added, also after a rel
   await expect(yamlEditor(page)).toContainText('is: clients');
   await page.reload();
   await settle(page);
-  await button(page, /^Undo/).click();
+  await undoButton(page).click();
   await expect(yamlEditor(page)).toHaveText('parts: { unfinished');
   await expect(page.getByRole('region', { name: 'Text' })).toContainText('Line 1');
   await button(page, /^Redo/).click();

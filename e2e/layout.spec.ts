@@ -149,7 +149,7 @@ test.describe('with a finger', () => {
 
 test('the buttons of the caption keep their places while one steps and reads the instructions', async ({ page }) => {
   await openScenario(page, 'raft-election', '20');
-  const [about, why] = [button(page, 'What to watch, and a first thing to try'), button(page, 'Why?')];
+  const [about, why] = [button(page, 'What to watch'), button(page, 'Why?')];
   await expect(why).toBeVisible();
   const places = [await about.boundingBox(), await why.boundingBox()];
   const next = page.locator('.nextb');

@@ -13,6 +13,7 @@ import {
   openScenario,
   settle,
   standsAt,
+  undoButton,
   type Place,
 } from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
@@ -163,7 +164,7 @@ test('an arrow pulled by its head to the right arrives later, below the lifeline
   await settle(page);
   await expect(caption(page)).toContainText('later by');
   await expect(drawerView(page, 'Branches')).toContainText('2');
-  await button(page, /^Undo/).click();
+  await undoButton(page).click();
   await settle(page);
   await goTo(page, String(event));
   const again = await atPlayhead(page, receiver);

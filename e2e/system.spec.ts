@@ -9,6 +9,7 @@ import {
   openGallery,
   reload,
   settle,
+  undoButton,
   untilIdle,
   untilOpened,
   visit,
@@ -72,7 +73,7 @@ test(
 
     await reload(page);
     await expect(part(page, 'api ×3')).toBeVisible();
-    await button(page, /^Undo/).click();
+    await undoButton(page).click();
     await expect(part(page, 'service ×3')).toBeVisible();
     await settle(page);
     await button(page, 'Share').click();

@@ -93,6 +93,16 @@ export function caption(page: Page): Locator {
   return page.locator('.caption');
 }
 
+/** The card with the scenario's question, or with what the last action changed. */
+export function answerCard(page: Page): Locator {
+  return page.getByRole('region', { name: /^(Answer|答案)$/ });
+}
+
+/** The button of the bar. The answer has an Undo of its own. */
+export function undoButton(page: Page): Locator {
+  return page.getByRole('banner').getByRole('button', { name: /^Undo/ });
+}
+
 export function button(page: Page, name: string | RegExp): Locator {
   return page.getByRole('button', { name, exact: typeof name === 'string' });
 }

@@ -1,0 +1,240 @@
+// A scenario's question gets its answer, and so does every other action: the same run, without and with.
+import type { Locator, Page } from 'playwright/test';
+import { isAccessible } from './support/accessible.ts';
+import { builtinScenarios } from './support/bundle.ts';
+import {
+  answerCard,
+  button,
+  caption,
+  clickAt,
+  cutByScissors,
+  cutLinks,
+  goTo,
+  link,
+  now,
+  openGallery,
+  openScenario,
+  pause,
+  placeOnLink,
+  reload,
+  settle,
+  untilOpened,
+  visit,
+  WORK,
+} from './support/person.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
+
+const PHONE = { width: 390, height: 844 };
+const QUESTION = /What if a link on it breaks\?$/;
+const CUT = 'Cut Denver–Kansas City';
+const REROUTED = /^Traffic goes through Houston instead\. \d+ probes are lost, and the trip takes [\d.]+\sms instead/;
+
+const heading = (page: Page): Locator => answerCard(page).getByRole('heading');
+const sentence = (page: Page): Locator => answerCard(page).locator('.answer');
+const inCard = (page: Page, name: string): Locator => answerCard(page).getByRole('button', { name, exact: true });
+const run = (page: Page, letter: 'A' | 'B'): Locator => page.getByRole('group', { name: `Run ${letter}`, exact: true });
+
+/** Presses the scenario's button, and pauses the run that it starts. */
+async function ask(page: Page, name: string): Promise<void> {
+  await inCard(page, name).click();
+  await expect(sentence(page)).toBeVisible(WORK);
+  await pause(page);
+}
+
+test('the question stays while the run plays, and the caption tells a single event only while it is paused', async ({
+  page,
+}) => {
+  await visit(page, '#/routing-abilene');
+  const { event } = await now(page);
+  await expect.poll(async () => (await now(page)).event, WORK).toBeGreaterThan(event);
+  await expect(heading(page)).toHaveText(QUESTION);
+  await expect(caption(page)).toContainText('The Abilene backbone of 2004');
+  await pause(page);
+  await button(page, 'Step forward').click();
+  await expect(caption(page)).not.toContainText('The Abilene backbone of 2004');
+  await expect(heading(page)).toHaveText(QUESTION);
+});
+
+test(
+  'the button gives the written answer with its figures, a reload keeps it, and Undo brings the button back',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openScenario(page, 'routing-abilene');
+    await isAccessible(page, '.answercard');
+    await ask(page, CUT);
+    await expect(heading(page)).toHaveText(QUESTION);
+    await expect(sentence(page)).toHaveText(REROUTED);
+    await expect(answerCard(page).getByRole('columnheader')).toContainText(['Without', 'With']);
+    await expect(answerCard(page).getByRole('cell').first()).toHaveText(/\d/);
+    await expect(inCard(page, CUT)).toBeHidden();
+    await isAccessible(page, '.answercard');
+
+    const said = await sentence(page).innerText();
+    await reload(page);
+    await expect(sentence(page)).toHaveText(said);
+
+    await inCard(page, 'Undo').click();
+    await expect(link(page, 'DNVR–KSCY')).toHaveAccessibleName(/, up/);
+    await expect(inCard(page, CUT)).toBeVisible();
+    await expect(sentence(page)).toBeHidden();
+  },
+);
+
+test('a second cut on the first screen plays on, and leaves no path until the link is restored', async ({ page }) => {
+  await visit(page, '?paused');
+  await inCard(page, CUT).click();
+  await expect(link(page, 'HSTN–LOSA')).toHaveAttribute('data-route', 'used', WORK);
+  await button(page, 'Cut any link').click();
+  await clickAt(page, await placeOnLink(link(page, 'HSTN–LOSA'), 0.4));
+  await expect(cutLinks(page)).toHaveCount(2, WORK);
+  await button(page, 'Pause').click();
+  await expect(sentence(page)).toContainText(/There is no path from .?Seattle.? to .?New York/, WORK);
+  await expect(heading(page)).toHaveText('What changed?');
+  await inCard(page, 'Restore the link').click();
+  await expect(sentence(page)).toContainText(/Seattle.? can reach .?New York/, WORK);
+});
+
+test('a cut after the last message changes nothing, and the answer says so', async ({ page }) => {
+  await openScenario(page, 'algorithm-flooding');
+  await page.keyboard.press('End');
+  await settle(page);
+  await link(page, 'n2–n5').press('x');
+  await expect(sentence(page)).toHaveText('Nothing changed.', WORK);
+});
+
+test('a scenario with two runs answers by comparing them', async ({ page }) => {
+  await openScenario(page, 'balance-unequal');
+  await ask(page, 'Show the answer');
+  await expect(sentence(page)).toHaveText(/^Two choices: [\d.]+\sms on average instead of [\d.]+\sm?s\./);
+  await expect(answerCard(page).getByRole('columnheader')).toContainText([/Round-robin/, /Power of two/]);
+});
+
+test('a setting that is changed in the dialog gets an answer, and the earlier run beside it', async ({ page }) => {
+  await openScenario(page, 'balance-round-robin');
+  await button(page, 'More').click();
+  await page.getByRole('menuitem', { name: 'Settings' }).click();
+  await page.getByLabel(/^requests per second/).fill('200');
+  await button(page, 'Apply and restart').click();
+  await expect(sentence(page)).toContainText(/\d/, WORK);
+  await expect(answerCard(page)).toContainText('Changed settings');
+  await inCard(page, 'See both side by side').click();
+  await expect(answerCard(page).getByRole('columnheader')).toContainText([/ 100$/, / 200$/], WORK);
+  await expect(run(page, 'B')).toBeVisible();
+  await expect(run(page, 'B')).not.toContainText('the same requests');
+});
+
+test('a setting that is changed in the inspector of a system gets an answer', async ({ page }) => {
+  await openScenario(page, 'system-checkout');
+  await button(page, 'Parts').click();
+  await button(page, /^api /).click();
+  const instances = page.getByRole('textbox', { name: 'Instances', exact: true });
+  await instances.fill('1');
+  await instances.press('Enter');
+  await expect(heading(page)).toHaveText('What changed?', WORK);
+  await expect(answerCard(page).getByRole('table')).toBeVisible(WORK);
+  await expect(instances).toBeFocused();
+});
+
+test('both runs are seen side by side, and then the changed one alone again', async ({ page }) => {
+  await openScenario(page, 'routing-abilene');
+  await ask(page, CUT);
+  await inCard(page, 'See both side by side').click();
+  await expect(run(page, 'B').getByRole('button', { name: /^Link DNVR–KSCY, cut/ })).toBeAttached(WORK);
+  await expect(run(page, 'A').getByRole('button', { name: /^Link DNVR–KSCY, up/ })).toBeAttached();
+  await expect(sentence(page)).toHaveText(REROUTED, WORK);
+  await inCard(page, 'See one run').click();
+  await expect(run(page, 'B')).toBeHidden();
+  await expect(cutLinks(page)).toHaveCount(1);
+  await expect(sentence(page)).toHaveText(REROUTED, WORK);
+});
+
+test('the button beside another branch shows that branch beside this one', async ({ page }) => {
+  await openScenario(page, 'routing-abilene', '10.3 s');
+  await cutByScissors(page, 'DNVR–KSCY', 0.4);
+  await button(page, 'Step back').click();
+  await cutByScissors(page, 'HSTN–LOSA', 0.6);
+  await page.getByRole('contentinfo').getByRole('button', { name: 'Show both side by side' }).click();
+  await expect(run(page, 'B').getByRole('button', { name: /^Link DNVR–KSCY, cut/ })).toBeAttached(WORK);
+  await expect(run(page, 'A').getByRole('button', { name: /^Link HSTN–LOSA, cut/ })).toBeAttached();
+  await expect(sentence(page)).toContainText('Houston', WORK);
+});
+
+test('a finite job shows its outcome and figures of its own, and no state', async ({ page }) => {
+  await openScenario(page, 'commit-two-phase');
+  const tiles = page.getByRole('region', { name: 'Live metrics' }).getByRole('button');
+  await expect(tiles.first()).toHaveText(/^Outcome\s*none/);
+  await goTo(page, '1 s');
+  await expect(tiles).toHaveText([/^Outcome\s*commit/i, /\d\s*ms/, /messages.*\d/is]);
+});
+
+test('by keyboard alone: the question is asked, stepped through from its action, and taken back', async ({ page }) => {
+  const tabTo = async (target: Locator): Promise<void> => {
+    const focused = target.and(page.locator(':focus'));
+    for (let stops = 0; stops < 5 && (await focused.count()) === 0; stops++) await page.keyboard.press('Tab');
+    await expect(target).toBeFocused();
+  };
+  await visit(page, '?paused');
+  await expect(inCard(page, CUT)).toBeVisible();
+  for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);
+  await expect(sentence(page)).toHaveText(REROUTED, WORK);
+  await tabTo(inCard(page, 'Step through it'));
+  await page.keyboard.press('Enter');
+  await expect(caption(page)).toContainText('You cut Denver–Kansas City');
+  await page.keyboard.press('Shift+Tab');
+  await expect(inCard(page, 'Undo')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await tabTo(inCard(page, CUT));
+});
+
+test('a button turns a rule off, and the badge names what has happened', async ({ page }) => {
+  await openScenario(page, 'algorithm-pbft');
+  await inCard(page, 'Use a quorum of two').click();
+  await expect(sentence(page)).toContainText('honest nodes commit 2 different values', WORK);
+  await expect(page.locator('.chip.bad')).toHaveText('Honest nodes committed different values', WORK);
+});
+
+test('a broken rule that is far away is reached, and the button is not offered again', async ({ page }) => {
+  await openScenario(page, 'algorithm-crdt-set');
+  await inCard(page, 'Do not pass removals on').click();
+  await expect(page.locator('.chip.bad')).toBeVisible(WORK);
+  await expect(inCard(page, 'Do not pass removals on')).toBeHidden();
+});
+
+test('of two runs a button changes only the one that it names', async ({ page }) => {
+  const encodings = builtinScenarios.find(({ id }) => id === 'message-encodings')!;
+  const own = { ...encodings, id: 'own', suggestion: { set: { encoding: 'messagepack' }, in: 'B' } };
+  await openGallery(page);
+  const buffer = Buffer.from(JSON.stringify(own));
+  await page.locator('input[type=file]').setInputFiles({ name: 'own.json', mimeType: 'application/json', buffer });
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await untilOpened(page);
+  await button(page, /MessagePack in B$/).click();
+  await expect(run(page, 'B').getByRole('button', { name: /: MessagePack$/ })).toBeVisible(WORK);
+  await expect(run(page, 'A').getByRole('button', { name: /: JSON$/ })).toBeVisible();
+});
+
+test('on a phone the page that a button opens takes the place of the inspector', async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await openScenario(page, 'raft-figure-7');
+  await inCard(page, 'Go back entry by entry').click();
+  await expect(page.locator('.logs table')).toBeVisible();
+});
+
+test.describe('in Chinese on a phone', () => {
+  test.use({ viewport: PHONE, locale: 'zh-CN', hasTouch: true, isMobile: true });
+
+  test('the question and its answer are in view, with the network', async ({ page }) => {
+    await visit(page, '?paused');
+    await expect(heading(page)).toHaveText(/如果途中有一条链路断了呢？$/);
+    await inCard(page, '切断 Denver–Kansas City').tap();
+    await expect(sentence(page)).toHaveText(/^流量改走 Houston。丢了 \d+ 个探测包/, WORK);
+    for (const part of [heading(page), sentence(page), page.locator('.stage'), inCard(page, '逐步回看')]) {
+      await expect(part).toBeInViewport({ ratio: 1 });
+    }
+    await inCard(page, '逐步回看').tap();
+    await expect(caption(page)).toContainText('你切断了');
+    await isAccessible(page, '.answercard');
+  });
+});
