@@ -75,7 +75,7 @@ export default defineProtocol<State, Message>({
   metrics: {
     found: (states) => answersIn(states).length,
     hops: (states) => answersIn(states).reduce((sum, { hops }) => sum + hops, 0),
-    wrong: (states) =>
+    misrouted: (states) =>
       answersIn(states).filter(
         ({ key, owner }) =>
           owner !==
@@ -90,7 +90,7 @@ export default defineProtocol<State, Message>({
   },
   texts: {
     hops: { en: 'Hops', zh: '总跳数' },
-    wrong: { en: 'Wrong owners', zh: '找错的次数' },
+    misrouted: { en: 'Wrong owners', zh: '找错的次数' },
     fingers: { en: 'fingers', zh: '指针' },
     forwards: {
       en: '{node} forwards the lookup of {key} to its last finger before that key, {finger}.',
@@ -124,15 +124,15 @@ export default defineProtocol<State, Message>({
       label: { en: 'Stop forwarding lookups', zh: '不再转发查找' },
       bugs: ['one-hop'],
       answer: {
-        en: 'No. A node knows only a few others, so {wrong} of {found} lookups name the wrong owner.',
-        zh: '不能。每个节点只认识少数几个节点，{found} 次查找里有 {wrong} 次找错了节点。',
+        en: 'No. A node knows only a few others, so {misrouted} of {found} lookups name the wrong owner.',
+        zh: '不能。每个节点只认识少数几个节点，{found} 次查找里有 {misrouted} 次找错了节点。',
       },
       figures: [
-        { name: 'wrong', label: { en: 'Wrong owners', zh: '找错的次数' } },
+        { name: 'misrouted', label: { en: 'Wrong owners', zh: '找错的次数' } },
         { name: 'hops', label: { en: 'Hops', zh: '总跳数' } },
         { name: 'found' },
       ],
-      expect: ['wrong > 1', 'before.wrong = 0'],
+      expect: ['misrouted > 1', 'before.misrouted = 0'],
     },
     nodes: ['N1', 'N8', 'N14', 'N21', 'N32', 'N38', 'N42', 'N48', 'N51', 'N56'],
     links: { shape: 'ring', latency: '10ms' },

@@ -71,12 +71,12 @@ export default defineProtocol<State, Message>({
       ).size <= 1,
   },
   metrics: {
-    values: (states) =>
+    committedValues: (states) =>
       new Set(Object.values(states).flatMap(({ committed, value }) => (committed ? [value] : []))).size,
   },
   bugs: { 'small-quorum': { en: 'A quorum has 2f + 1 of 3f + 1 nodes', zh: '法定人数是 3f + 1 个节点中的 2f + 1 个' } },
   texts: {
-    values: { en: 'Values committed', zh: '提交的不同值' },
+    committedValues: { en: 'Values committed', zh: '提交的不同值' },
     value: { en: 'value', zh: '值' },
     lies: { en: 'Lies', zh: '说谎' },
     prepared: { en: 'Prepared', zh: '已准备' },
@@ -106,11 +106,11 @@ export default defineProtocol<State, Message>({
       label: { en: 'Use a quorum of two', zh: '法定人数改为 2' },
       bugs: ['small-quorum'],
       answer: {
-        en: 'No. The liar’s vote completes a quorum on both sides, so honest nodes commit {values} different values.',
-        zh: '两票不够。说谎者的一票让两边都凑够了票数，诚实节点提交了 {values} 个不同的值。',
+        en: 'No. The liar’s vote completes a quorum on both sides, so honest nodes commit {committedValues} different values.',
+        zh: '两票不够。说谎者的一票让两边都凑够了票数，诚实节点提交了 {committedValues} 个不同的值。',
       },
-      figures: [{ name: 'values', label: { en: 'Values committed', zh: '提交的不同值' } }],
-      expect: ['values > 1', 'before.values <= 1'],
+      figures: [{ name: 'committedValues', label: { en: 'Values committed', zh: '提交的不同值' } }],
+      expect: ['committedValues > 1', 'before.committedValues <= 1'],
     },
     nodes: 4,
     links: { latency: '20ms', jitter: '30ms' },

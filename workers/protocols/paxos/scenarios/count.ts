@@ -34,11 +34,11 @@ export const count: Scenario = paxosScenario({
       en: 'No. An acceptor takes a ballot that it had promised to refuse, so one majority accepts tea and another accepts coffee.',
       zh: '不能。有接受者接受了本该拒绝的轮次，于是一个多数派接受了 tea，另一个多数派接受了 coffee。',
     },
-    figures: [{ name: 'values', count: 'paxos.ask', label: { en: 'Competing values', zh: '提请接受的值' } }],
+    figures: [{ name: 'competing', count: 'paxos.ask', label: { en: 'Competing values', zh: '提请接受的值' } }],
     expect: [
       violates('paxos.promises-kept'),
       violates('paxos.chosen-stays'),
-      'values = 2',
+      'competing = 2',
       noted('paxos.chosen', { value: 'coffee' }),
       noted('paxos.accept', { value: 'tea' }),
     ],
