@@ -49,7 +49,7 @@ function Sentences({ sentences }: { readonly sentences: readonly string[] }): Re
   return (
     <details>
       <summary>{text('app.warnings', { count: sentences.length })}</summary>
-      <ul tabIndex={0}>
+      <ul>
         {sentences.map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}
