@@ -49,3 +49,18 @@ test('a second action is compared with the run that has the first', async () => 
   expect(answered).toMatchObject({ isSuggested: false, without: first });
   expect(answered!.sentences[0]!.key).toMatch(/^answer\.(outcome\.none|check\.fails)$/);
 });
+
+test.each([
+  ['Ack', 560, true],
+  ['Message', 520, false],
+])(
+  'of two packets that are dropped by hand, the %s at %d ms is the suggested one: %s',
+  async (kind, ms, isSuggested) => {
+    const simulator = createSimulator(catalog);
+    const { run } = valueOf(await simulator.open({ scenario: 'message-receipt' }));
+    const suggestion = { at: ms * MILLISECOND, do: [{ kind: 'drop-message', message: kind }] } as const;
+    const [edit] = valueOf(await simulator.planSuggestion(run, 0, suggestion, 0)).edits;
+    const { branch } = valueOf(await simulator.branch(run, 0, edit!));
+    expect(valueOf(await simulator.answer(run, branch, { kind: 'without' }))).toMatchObject({ isSuggested });
+  },
+);

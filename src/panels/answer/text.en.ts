@@ -18,7 +18,7 @@ export const texts = {
   'answer.figure.failed': 'Failed or stuck',
   'answer.figure.lost': 'Messages lost',
   'answer.figure.done': 'Succeeded',
-  'answer.figure.delayMeanMs': 'Mean delay',
+  'answer.figure.lastArrivalMs': 'Last arrival',
   'answer.figure.delayP50Ms': 'Median delay',
   'answer.figure.delayP99Ms': 'Delay p99',
   'answer.step-through': 'Step through it',

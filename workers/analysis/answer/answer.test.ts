@@ -69,6 +69,21 @@ describe('any action has an answer', () => {
     expect(told('{ crash: [n1, n2, n3] }')).toEqual({ key: 'answer.leader.none', args: {} });
   });
 
+  test('a delay alone is told by the end of a finite job', () => {
+    const pause: Suggestion = { at: 1e6, do: [{ kind: 'pause', node: 'n3', for: 3e9 }] };
+    expect(answerBuiltin('algorithm-ring-election', pause).sentences).toMatchObject([{ key: 'answer.lastArrivalMs' }]);
+  });
+
+  test('fewer failures are not the news where fewer requests succeed', () => {
+    const failing = SHOP.replace('work: 5ms', 'work: 5ms, errors: 20%');
+    expect(answerFile(failing, '{ at: 1s, do: { crash: users } }').sentences[0]!.key).toBe('answer.done');
+  });
+
+  test('a router that is cut off is found in a large network', () => {
+    const ring = 'nodes: 40\nlinks: { shape: ring }\nrun: link-state\nuntil: 20s\n';
+    expect(answerFile(ring, '{ at: 15s, do: { partition: [n6] } }').sentences[0]!.key).toBe('answer.route.none');
+  });
+
   test('a check that fails comes before all else', () => {
     const { sentences } = answerBuiltin('algorithm-flooding', { bugs: ['forgets'] });
     expect(sentences[0]).toEqual({ key: 'answer.check.fails', args: { violation: 'each node forwards once' } });
@@ -91,6 +106,10 @@ describe('a written answer', () => {
     expect([written, sentences.map(({ key }) => key)]).toEqual([null, ['answer.delayP50Ms']]);
   });
 
+  test('may have spaces around the signs of its expectations', () => {
+    expect(slower('answer: x, expect: " delayP50Ms  >  1.1 * before "').written).not.toBeNull();
+  });
+
   test('is not shown where a figure has moved the other way', () => {
     expect(slower('answer: "{decrease.delayP50Ms} sooner"').written).toBeNull();
   });
@@ -104,6 +123,7 @@ describe('a written answer', () => {
 
   test.each([
     ['answer: "{delay}"', /delay/],
+    ['expect: outageMs < banana', /banana/],
     ['figures: { name: x, count: no.such.note }', /no\.such\.note/],
     ['figures: { name: x, sent: a, role: b }', /only one of|no such thing/],
   ])('with %s is refused', (rest, sentence) => {

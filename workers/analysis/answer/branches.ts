@@ -8,12 +8,13 @@ import { firstDifference, type Steps, type Tape } from '../../core/tape/tape.ts'
 import { isSameJson } from '../../core/util/canonical.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { InputError } from '../../io/text/input-error.ts';
-import { BEGINNING } from '../lessons/moments.ts';
+import { underway } from '../lessons/facts.ts';
+import { BEGINNING, runTo } from '../lessons/moments.ts';
 import { answerChange, type Answered } from './answer.ts';
 import { countsFromAction } from './suggestion.ts';
 
 /** What decides the events of a run, besides its interventions. */
-const RUN_PARTS = ['seed', 'bugs', 'topology', 'processes', 'workload'] as const;
+const RUN_PARTS = ['seed', 'bugs', 'ttl', 'topology', 'processes', 'workload'] as const;
 
 function isSameRun(a: Scenario, b: Scenario): boolean {
   return RUN_PARTS.every((part) => isSameJson(a[part], b[part]));
@@ -53,7 +54,7 @@ function findSuggested(original: Scenario | null, run: Setup, suggestion: Sugges
  * Whether the question of the `original` scenario is about these two runs.
  * @returns the moment from which its answer counts, or null
  */
-export function findAsked(original: Scenario, unchanged: Setup, changed: Setup): Address | null {
+export function findAnswerStart(original: Scenario, unchanged: Setup, changed: Setup): Address | null {
   const { suggestion, opening } = original;
   if (!suggestion) return null;
   const beside = opening.beside ? withSettings(original, { set: opening.beside }, changed) : null;
@@ -72,6 +73,16 @@ function* kernelBefore(tape: Tape, { time }: Address): Steps<Kernel> {
   return (yield* tape.kernelAt(event + 1))!;
 }
 
+/** Whether the packets that the user has dropped are of the kinds that the suggestion names. */
+function* dropsSuggested(tape: Tape, { do: actions = [] }: Suggestion, at: Address): Steps<boolean> {
+  const kinds = actions.flatMap((action) => (action.kind === 'drop-message' ? action.message : []));
+  if (kinds.length === 0) return true;
+  const kernel = yield* kernelBefore(tape, at);
+  yield* runTo(kernel, at);
+  const dropped = tape.setup.interventions.flatMap(({ do: done }) => (done.kind === 'drop' ? done.packet : []));
+  return kinds.every((kind) => underway(kernel.world, kind).some(({ packet }) => dropped.includes(packet)));
+}
+
 /**
  * @param asked the scenario's suggestion and the moment of its action, if its question is about these two runs
  * @throws InputError where a run halts, or the suggestion names what the runs do not have
@@ -80,10 +91,12 @@ export function* answerTapes(
   unchanged: Tape,
   changed: Tape,
   asked: { readonly suggestion: Suggestion; readonly from: Address } | null,
-): Steps<Answered> {
+): Steps<Answered & { readonly isSuggested: boolean }> {
   const [a, b] = [unchanged.setup, changed.setup];
   const parting = isSameRun(a.scenario, b.scenario) ? firstDifference(a.interventions, b.interventions) : null;
   const from = asked?.from ?? parting?.address ?? BEGINNING;
+  const dropping = asked?.suggestion.in === 'A' && asked.suggestion.compares ? unchanged : changed;
+  const isSuggested = asked !== null && (yield* dropsSuggested(dropping, asked.suggestion, from));
   const kernels = [yield* kernelBefore(unchanged, from), yield* kernelBefore(changed, from)] as const;
-  return yield* answerChange(kernels, from, asked?.suggestion);
+  return { ...(yield* answerChange(kernels, from, isSuggested ? asked.suggestion : {})), isSuggested };
 }

@@ -1,6 +1,6 @@
 /** Says how any two runs differ: what the protocol did, what that costs, and the figures. Knows no protocol. */
 import { leadersOf } from '../../core/kernel/folds.ts';
-import type { HeadlineUnit } from '../../core/model/headline.ts';
+import type { HeadlineUnit, WorkSummary } from '../../core/model/headline.ts';
 import {
   FIGURES_SHOWN,
   formatFigure,
@@ -8,6 +8,7 @@ import {
   type ComparedFigure,
   type RunDifference,
 } from '../../core/model/presentation/answer.ts';
+import { MILLISECOND } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { tellRoutes } from './routes.ts';
@@ -56,27 +57,34 @@ function tellAgreement(runs: TwoRuns): AnswerSentence | null {
   return { key: before === null ? 'answer.outcome' : 'answer.outcome.new', args: { outcome: is.value, before } };
 }
 
+/** When the last message of a finite job has arrived. */
+function compareEnd({ without, with: changed, until }: TwoRuns): ComparedFigure {
+  const endOf = (run: RunWatch): number | null => {
+    const { lastDoneAt } = run.report(until).headline;
+    return lastDoneAt === null ? null : lastDoneAt / MILLISECOND;
+  };
+  return { name: 'lastArrivalMs', without: endOf(without), with: endOf(changed) };
+}
+
 /** The work from the action on. `failed` includes the work that is overdue at the end. */
 function compareWork(runs: TwoRuns): ComparedFigure[] {
-  const [unit, other] = [runs.with, runs.without].map(({ kernel }) => kernel.folds.subject.unit);
+  const { unit, resultMetrics } = runs.with.kernel.folds.subject;
   const [before, after] = [runs.without.workSince(runs.until), runs.with.workSince(runs.until)];
-  // The protocol's own packets are nobody's work.
-  if (unit === 'packets' || other === 'packets') {
-    return unit === other ? [{ name: 'lost', without: before.failed, with: after.failed }] : [];
-  }
-  // A finite job has too few units for percentiles, and its outcome says what became of them.
-  const { resultMetrics } = runs.with.kernel.folds.subject;
+  const compare = (name: keyof WorkSummary): ComparedFigure => ({ name, without: before[name], with: after[name] });
+  const isPackets = unit === 'packets';
+  if (isPackets !== (runs.without.kernel.folds.subject.unit === 'packets')) return [];
+  // An outcome says what became of its few units.
   if (resultMetrics && runs.with.report(runs.until).headline.agreement) return [];
-  return [
-    { name: 'failed', without: before.failed + before.overdue, with: after.failed + after.overdue },
-    ...(resultMetrics ? (['done', 'delayMeanMs'] as const) : (['done', 'delayP50Ms', 'delayP99Ms'] as const)).map(
-      (name) => ({
-        name,
-        without: before[name],
-        with: after[name],
-      }),
-    ),
-  ];
+  // The protocol's own packets are nobody's work.
+  const failed = isPackets
+    ? { name: 'lost', without: before.failed, with: after.failed }
+    : { name: 'failed', without: before.failed + before.overdue, with: after.failed + after.overdue };
+  if (resultMetrics) return [failed, ...(isPackets ? [] : [compare('done')]), compareEnd(runs)];
+  return isPackets ? [failed] : [failed, compare('done'), compare('delayP50Ms'), compare('delayP99Ms')];
+}
+
+function isWorse({ name, without, with: now }: ComparedFigure): boolean {
+  return Number(now) > Number(without) !== (name === 'done');
 }
 
 /** Each failure counts. */
@@ -86,7 +94,7 @@ function isNotable({ name, without, with: now }: ComparedFigure): boolean {
 }
 
 function tellCost({ name, without, with: now }: ComparedFigure, unit: HeadlineUnit): AnswerSentence | null {
-  if (unit === 'packets' || typeof without !== 'number' || typeof now !== 'number') return null;
+  if (name === 'lost' || typeof without !== 'number' || typeof now !== 'number') return null;
   const [direction, count] = [now > without ? 'more' : 'fewer', Math.abs(now - without)];
   if (name === 'failed') return { key: `answer.failed.${direction}.${unit}`, args: { count } };
   const args = { now: formatFigure(name, now), before: formatFigure(name, without) };
@@ -94,12 +102,14 @@ function tellCost({ name, without, with: now }: ComparedFigure, unit: HeadlineUn
 }
 
 /** The metrics of the highest protocol come first, and of those its key metric. */
-function compareMetrics({ without, with: changed, until }: TwoRuns): ComparedFigure[] {
+function compareMetrics({ without, with: changed, from, until }: TwoRuns): ComparedFigure[] {
   const { subject, metrics } = changed.kernel.folds;
   const [before, after] = [without.figures(until), changed.figures(until)];
   const names = new Set(
     [subject.resultMetrics ?? [], subject.keyMetric ?? [], subject.idleMetrics, metrics.map(({ name }) => name)].flat(),
   );
+  // A metric that starts anew with the action measures something else in the run without it.
+  for (const metric of metrics) if (from > 0 && 'countedFrom' in metric) names.delete(metric.name);
   return [...names].flatMap((name) => {
     const [was, now] = [lookUp(before, name), lookUp(after, name)];
     return was === undefined || now === undefined ? [] : [{ name, without: was, with: now }];
@@ -128,7 +138,9 @@ export function tellDifferences(runs: TwoRuns): Pick<RunDifference, 'sentences' 
   const figures = [...new Set([...changed.filter(isNotable), ...changed])].slice(0, FIGURES_SHOWN);
   const { unit } = runs.with.kernel.folds.subject;
   const event = tellChecks(runs) ?? tellAgreement(runs) ?? tellRoutes(runs);
-  const cost = work.filter(isNotable).flatMap((figure) => tellCost(figure, unit) ?? [])[0] ?? null;
+  // Fewer failures are no good news where fewer requests succeed.
+  const notable = work.filter(isNotable);
+  const cost = [...notable.filter(isWorse), ...notable].flatMap((figure) => tellCost(figure, unit) ?? [])[0] ?? null;
   const sentences = [event, cost].filter((sentence) => sentence !== null);
   if (sentences.length > 0) return { sentences, figures };
   const hasWork = work.some(({ name, with: now }) => name === 'done' && now !== 0);

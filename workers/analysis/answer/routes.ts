@@ -1,11 +1,19 @@
 /** Says how the routes at the end of two runs differ. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Path } from '../../core/model/consequence.ts';
 import type { AnswerSentence } from '../../core/model/presentation/answer.ts';
-import type { NodeId } from '../../core/model/topology.ts';
+import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
 import { isAboutRouting, isRouter, isSamePath, pathBetween, samplePairs } from '../paths.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 type Route = { readonly from: NodeId; readonly to: NodeId; readonly before: Path | null; readonly now: Path | null };
+
+/** The ends of the links that work in only one of two runs. */
+function nodesAtChange({ worldView: before }: Kernel, { worldView: now }: Kernel): NodeId[] {
+  const differs = ({ id, ends }: LinkSpec): boolean =>
+    ends.some((end) => before.isLinkUsable(id, end) !== now.isLinkUsable(id, end));
+  return now.links.filter(differs).flatMap(({ ends }) => ends);
+}
 
 /** The routes that differ: those that carry the scenario's traffic, then those between other routers. */
 function changedRoutes({ without: { kernel: unchanged }, with: { kernel } }: TwoRuns): Route[] {
@@ -22,7 +30,9 @@ function changedRoutes({ without: { kernel: unchanged }, with: { kernel } }: Two
       .filter(({ before, now }) => !isSamePath(before, now));
   const ofTraffic = compare(streams);
   if (ofTraffic.length > 0) return ofTraffic;
-  return compare(samplePairs(kernel, []).filter(({ from, to }) => runsInBoth(from) && runsInBoth(to)));
+  return compare(
+    samplePairs(kernel, nodesAtChange(unchanged, kernel)).filter(({ from, to }) => runsInBoth(from) && runsInBoth(to)),
+  );
 }
 
 export function tellRoutes(runs: TwoRuns): AnswerSentence | null {

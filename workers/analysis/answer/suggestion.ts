@@ -115,7 +115,7 @@ export function* answerSuggestion({ scenario, registry }: LessonRun, now = 0): S
   return yield* answerChange(lead === a ? [changed, beside] : [beside, changed], from, suggestion);
 }
 
-/** A run that begins again, or lacks one of its events, may differ from its beginning on. */
+/** A run that begins again, lacks one of its events, or stands beside another one may differ from its beginning on. */
 export function countsFromAction(suggestion: Suggestion): boolean {
-  return !beginsAgain(suggestion) && !suggestion.without && (suggestion.do ?? suggestion.at) !== undefined;
+  return !beginsAgain(suggestion) && !suggestion.without && (!suggestion.compares || suggestion.do !== undefined);
 }

@@ -36,7 +36,7 @@ export const texts = {
   'answer.failed.more.batches': '丢失或滞留的数据多了 <b>{count}</b> 批。',
   'answer.failed.fewer.batches': '丢失或滞留的数据少了 <b>{count}</b> 批。',
   'answer.done': '成功的数量从 {before} 变为 <b>{now}</b>。',
-  'answer.delayMeanMs': '平均时延从 {before} 变为 <b>{now}</b>。',
+  'answer.lastArrivalMs': '最后一条消息到达的时刻从 {before} 变为 <b>{now}</b>。',
   'answer.delayP50Ms': '时延的中位数从 {before} 变为 <b>{now}</b>。',
   'answer.delayP99Ms': '最慢的 1% 所需的时间从 {before} 变为 <b>{now}</b>。',
   'answer.little': '失败数、时延和吞吐量都基本不变。',

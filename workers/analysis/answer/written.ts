@@ -24,7 +24,7 @@ import type { TwoRuns } from './two-runs.ts';
 export type JudgedResult = JudgedExpectation & { readonly without: Omit<JudgedExpectation, 'text'> };
 
 /** A figure, a sign, and a bound that may be a multiple of `before`. */
-const EXPECTATION = /^(.*?) ?([<>=!]+) ?(?:(\d+(?:\.\d+)?) ?\* ?(?=before$))?(.*)$/;
+const EXPECTATION = /^ *(.*?) *([<>=!]+) *(?:(\d+(?:\.\d+)?) *\* *(?=before *$))?(.*?) *$/;
 const PREFIX = /^(?:(before|increase|decrease)\.)?(.*)$/s;
 
 /** The facts that name the same notes, roles and nodes as a figure. */
@@ -53,6 +53,8 @@ export function wantedBy({ expect = [], figures = [] }: Suggestion, kernel: Kern
  * @returns undefined if neither run has the figure
  */
 function valueOf(reference: string, after: Figures, before: Figures): FigureValue | undefined {
+  // A group may be called like a prefix.
+  if (lookUp(after, reference) !== undefined) return lookUp(after, reference);
   const [, prefix, name = ''] = PREFIX.exec(reference)!;
   const [now, was] = [lookUp(after, name), lookUp(before, name)];
   if (now === undefined && was === undefined) return undefined;
@@ -84,7 +86,10 @@ function checkFigureNames({ expect = [], figures = [], answer = '' }: Suggestion
     const [, reference = each, sign = '', , bound = ''] = EXPECTATION.exec(each) ?? [];
     const name = PREFIX.exec(reference)![2]!;
     const plain = `${name} ${sign} ${bound === 'before' || bound === 'none' ? 0 : bound}`;
-    if (!own.includes(name)) checkExpectation(plain.trim(), scenario, registry, `suggestion.expect[${index}]`);
+    const path = `suggestion.expect[${index}]`;
+    if (!own.includes(name)) checkExpectation(plain.trim(), scenario, registry, path);
+    else if (/[<>]/.test(sign) && !parseExpectation(plain))
+      throw new InputError('expect.syntax', { path, found: shown(each) });
   }
   const unknown = [...own, ...slotsOf(answer)].find((name) => known(name) === undefined);
   if (unknown !== undefined) throw new InputError('scenario.reference', { path: 'suggestion', found: shown(unknown) });
@@ -108,7 +113,7 @@ function fillIn({ answer }: Suggestion, known: Known): RunDifference['written'] 
   return { text: answer, slots: Object.fromEntries(slots) };
 }
 
-export type WrittenAnswer = Pick<RunDifference, 'written' | 'figures'> & { readonly results: readonly JudgedResult[] };
+type WrittenAnswer = Pick<RunDifference, 'written' | 'figures'> & { readonly results: readonly JudgedResult[] };
 
 /** @throws InputError for a figure that neither run has */
 export function judgeWritten(suggestion: Suggestion, runs: TwoRuns): WrittenAnswer {

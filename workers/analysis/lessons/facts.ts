@@ -39,7 +39,7 @@ export function isTotal(fact: Fact): boolean {
 }
 
 /** The packets in flight whose message is of this kind. */
-function underway(world: World, kind: string): PacketInFlight[] {
+export function underway(world: World, kind: string): PacketInFlight[] {
   return flightsOf(world).filter(({ message }) => (isObject(message) ? message['kind'] : message) === kind);
 }
 

@@ -15,7 +15,7 @@ import { warningsOf } from '../../io/scenarios/warnings.ts';
 import { filled } from '../../io/text/input-error.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { findScenario } from '../system/input.ts';
-import { jsonText, table, type Terminal } from '../system/terminal.ts';
+import { CommandError, jsonText, table, type Terminal } from '../system/terminal.ts';
 import { prepared } from './prepare.ts';
 import { warn } from './warnings.ts';
 
@@ -64,7 +64,11 @@ function reportText(scenario: Scenario, answered: Answered): string {
   const { figures, results, stoppedAt } = answered;
   const [without, changed] = scenario.suggestion?.compares ? ['A', 'B'] : ['without', 'with'];
   const period = stoppedAt === null ? [] : [`The runs are compared up to ${formatFigure('Ms', stoppedAt / 1e6)}.`];
-  const lines = [scenario.text.en.try, answerText(answered, scenario), ...period].filter((line) => line !== '');
+  const missed =
+    scenario.suggestion?.answer && !answered.written ? ['The written answer does not hold. What differs:'] : [];
+  const lines = [scenario.text.en.try, ...missed, answerText(answered, scenario), ...period].filter(
+    (line) => line !== '',
+  );
   return [
     lines.map((line) => table([line], [])).join(''),
     ...(figures.length === 0 ? [] : [table(['figure', without, changed], figures.map(figureRow))]),
@@ -88,10 +92,16 @@ export async function trySuggestion(
   let step = work.next();
   while (!step.done) step = work.next();
   const answered = step.value;
+  const { stoppedAt, results, written } = answered;
+  if (stoppedAt !== null && results.length > 0) {
+    throw new CommandError('the two runs have too many events to judge their expectations: shorten "until"');
+  }
   const document = {
     scenario: scenario.id,
     question: scenario.text.en.try,
     answer: answerText(answered, scenario),
+    isWritten: written !== null,
+    stoppedAt,
     figures: answered.figures.map(({ label: _label, ...figure }) => figure),
     expectations: answered.results,
   };

@@ -55,14 +55,14 @@ export function answerMethods(service: Service): Pick<Simulator, 'answer'> {
       const { run, branch } = runs.find(id, number);
       const baselines = await baselinesOf(run, branch, compared);
       if (baselines.length === 0) return { ok: true, value: null };
-      const { answerTapes, findAsked } = await loadAnalyses();
-      const found = baselines.map(({ tape, original }) => findAsked(original, tape.setup, branch.tape.setup));
+      const { answerTapes, findAnswerStart } = await loadAnalyses();
+      const found = baselines.map(({ tape, original }) => findAnswerStart(original, tape.setup, branch.tape.setup));
       const at = found.findIndex((from) => from !== null);
       const { tape, branch: without, original } = baselines.at(at)!;
       const asked = at < 0 ? null : { suggestion: original.suggestion!, from: found[at]! };
       return answerOrProblem(async () => {
         const answered = await jobs.newest(`${id}/answer`, Urgency.background, answerTapes(tape, branch.tape, asked));
-        return answered && { ...answered, without, isSuggested: asked !== null };
+        return answered && { ...answered, without };
       });
     },
   };
