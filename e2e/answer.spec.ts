@@ -195,9 +195,13 @@ test('a button turns a rule off, and the badge names what has happened', async (
   await expect(page.locator('.chip.bad')).toHaveText('Honest nodes committed different values', WORK);
 });
 
-test('a broken rule that is far away is reached, and the button is not offered again', async ({ page }) => {
+test('a result that is far away is answered before it is reached, and the button is not offered again', async ({
+  page,
+}) => {
   await openScenario(page, 'algorithm-crdt-set');
   await inCard(page, 'Do not pass removals on').click();
+  await expect(sentence(page)).toContainText('there are 2 different lists at the end', WORK);
+  await page.keyboard.press('End');
   await expect(page.locator('.chip.bad')).toBeVisible(WORK);
   await expect(inCard(page, 'Do not pass removals on')).toBeHidden();
 });
