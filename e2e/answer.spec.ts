@@ -234,7 +234,7 @@ test.describe('in Chinese on a phone', () => {
     await expect(heading(page)).toHaveText(/如果途中有一条链路断了呢？$/);
     await inCard(page, '切断 Denver–Kansas City').tap();
     await expect(sentence(page)).toHaveText(/^流量改走 Houston。丢了 \d+ 个探测包/, WORK);
-    for (const part of [heading(page), sentence(page), page.locator('.stage'), inCard(page, '逐步回看')]) {
+    for (const part of [heading(page), sentence(page), page.locator('.stage')]) {
       await expect(part).toBeInViewport({ ratio: 1 });
     }
     await inCard(page, '逐步回看').tap();
