@@ -282,3 +282,18 @@ test.each([
   expect(out).toMatch(result);
   expect(out).not.toMatch(/Healthy|Outage|Delay p50/);
 });
+
+test('a probe whose copy arrives is neither lost nor late', async () => {
+  const file =
+    'nodes: [a, b, c]\nlinks: { shape: line, duplication: 50%, loss: 20% }\nrun: { dijkstra: {}, probe: { from: a, to: c } }';
+  const { out } = await say(['run', temporaryFile('copies.yaml', file), '--until', '10s', '--json']);
+  const { headline, outages } = JSON.parse(out);
+  expect(headline.state).toBe('failing');
+  expect(outages.map(({ late }: { late: number }) => late)).toEqual(outages.map(() => 0));
+});
+
+test('a value at a Paxos node that is no proposer gets a warning', async () => {
+  const file = 'nodes: 3\nrun: paxos\nevents: [{ at: 1s, request: { kind: propose, value: teal }, on: n2 }]';
+  const { out } = await say(['run', temporaryFile('paxos.yaml', file), '--json']);
+  expect(JSON.parse(out).warnings).toMatchObject([{ code: 'paxos-no-proposer' }]);
+});

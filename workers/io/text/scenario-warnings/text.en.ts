@@ -131,6 +131,8 @@ export const texts = {
     '{where} is among the "{what}" of RabbitMQ, so it neither publishes nor consumes. Give the program a node of its own.',
   'warning.rabbitmq-no-tcp':
     'On {where}, no {what} process carries rabbitmq: nothing that is lost is sent again, and no connection ends.',
+  'warning.paxos-no-proposer':
+    'Only {proposers} may propose, so the value of {nodes} is handed on. To let a node propose itself, list it in "proposers".',
   'warning.rabbitmq-no-raft':
     'The quorum queues of a cluster need a {what} process with "stateMachine": "rabbitmq" on {where}. Without a majority of these, they store and deliver nothing.',
   'warning.rabbitmq-unread': 'No program reads the queue {what}, for which {where} publishes.',

@@ -111,6 +111,8 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.rabbitmq-broker-as-program':
     '{where} 在 RabbitMQ 的 "{what}" 之中，因此既不发布也不消费。请为程序单独安排一个节点。',
   'warning.rabbitmq-no-tcp': '{where} 上没有承载 rabbitmq 的 {what} 进程：丢失的数据不会重传，连接也不会断开。',
+  'warning.paxos-no-proposer':
+    '只有 {proposers} 可以提议，{nodes} 的值会转交过去。要让节点自己提议，请把它列入 "proposers"。',
   'warning.rabbitmq-no-raft':
     '集群中的仲裁队列需要在 {where} 上运行 {what} 进程，并设置 "stateMachine": "rabbitmq"。这样的节点不过半，队列就无法存储和投递消息。',
   'warning.rabbitmq-unread': '{where} 的消息会进入队列 {what}，但没有程序读取它。',

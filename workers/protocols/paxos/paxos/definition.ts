@@ -8,6 +8,7 @@ import { paxosHeadline } from './headline.ts';
 import { paxos } from './protocol.ts';
 import { paxosPlacement } from './placement.ts';
 import { paxosRequests, paxosSettings } from './settings.ts';
+import { paxosWarnings } from './warnings.ts';
 
 export const paxosDefinition = defineEntry({
   protocol: paxos,
@@ -22,6 +23,7 @@ export const paxosDefinition = defineEntry({
   keyMetric: 'ballots',
   resultMetrics: () => ['firstChosenMs', 'paxosMessages'],
   bugs: paxosBugs,
+  warnings: paxosWarnings,
   placements: [paxosPlacement],
   limit: { nodes: 200 },
 });

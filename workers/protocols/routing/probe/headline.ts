@@ -2,6 +2,7 @@ import type { Headline, Observed } from '../../../core/model/headline.ts';
 import { originalPacketId, senderOfPacket, type DropReason, type PacketId } from '../../../core/model/packet.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
+import { isSameJson } from '../../../core/util/canonical.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 
@@ -30,9 +31,14 @@ function followRoute(
   return next;
 }
 
+function hasCopyInFlight({ dropped, worldView }: Observed): boolean {
+  const sender = senderOfPacket(dropped!.id, (node) => worldView.config(node, 'probe') !== undefined);
+  return worldView.messages('probe', new Set([sender])).some((message) => isSameJson(message, dropped!.message));
+}
+
 /**
  * The probes alone, without the routers' packets. A probe is known by its packet, because a sender that restarts repeats
- * its numbers. A dropped probe has arrived after all if a copy of it does.
+ * its numbers. A probe is lost with its last copy.
  */
 export const probeHeadline: Headline<Streams> = {
   unit: 'probes',
@@ -50,10 +56,10 @@ export const probeHeadline: Headline<Streams> = {
       work.deliver(input.packet);
       work.deliver(originalPacketId(input.packet));
     }
-    if (!dropped) return streams;
+    if (dropped?.process !== 'probe') return streams;
     const hasNoRoute = input.kind === 'drop' && !MISHAPS.includes(input.reason);
     if (hasNoRoute) streams = followRoute(work, observed, streams, dropped.id, false);
-    work.lose(dropped.id);
+    if (!hasCopyInFlight(observed)) work.lose(dropped.copy === 0 ? dropped.id : originalPacketId(dropped.id));
     return streams;
   },
 };
