@@ -95,6 +95,9 @@ test('a person cuts a link, watches, steps back, cuts another, and has both bran
   });
 
   await test.step('back to before the cut', async () => {
+    // The outage begins with the first lost probe.
+    await button(page, 'Previous mark').click();
+    await expect(caption(page)).toContainText('reaches the cut in Denver–Kansas City and is lost');
     await button(page, 'Previous mark').click();
     await standsAt(page, cut.event);
     await button(page, 'Step back').click();
