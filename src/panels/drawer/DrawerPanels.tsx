@@ -1,4 +1,4 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
@@ -96,7 +96,7 @@ function useChartViews(session: Session): readonly ChartView[] {
   ];
 }
 
-function PhonePage({ session }: Props): ReactNode {
+function PhonePage({ session, reveal }: Props & { readonly reveal: () => void }): ReactNode {
   const { views, page, openPage } = useDrawer(session);
   const charts = useChartViews(session);
   const [chosen, setChosen] = useState<string | null>(null);
@@ -105,6 +105,7 @@ function PhonePage({ session }: Props): ReactNode {
     const view = views.find((candidate) => candidate.id === id);
     if (!view) setChosen(id);
     openPage(view?.id ?? 'charts');
+    reveal();
   };
   const all = views.flatMap((view): readonly Tab<string>[] => (view.id === 'charts' ? charts : [view]));
   return (
@@ -137,10 +138,13 @@ export function PhonePanel({ session }: Props): ReactNode {
   );
   const isInspecting = selection !== null && left !== selection;
   const [tall, setTall] = useState(false);
+  const panel = useRef<HTMLElement>(null);
+  // Below the answer only the drawer's tabs may be in view.
+  const reveal = (): void => panel.current?.scrollIntoView({ block: 'nearest' });
   // Six names would not fit the row.
   const inspectorTab: Tab<'inspector'> = { id: 'inspector', name: text('inspector.title'), icon: 'select' };
   return (
-    <section className={classes('drawer phonepanel', { tall })} aria-label={text('drawer.title')}>
+    <section ref={panel} className={classes('drawer phonepanel', { tall })} aria-label={text('drawer.title')}>
       <Tabs
         label={text('drawer.title')}
         tabs={[...(selection ? [inspectorTab] : []), ...tabs]}
@@ -148,6 +152,7 @@ export function PhonePanel({ session }: Props): ReactNode {
         select={(id) => {
           setLeft(id === 'inspector' ? null : selection);
           if (id !== 'inspector') openTab(id);
+          reveal();
         }}
         className="seg"
         aside={
@@ -164,7 +169,7 @@ export function PhonePanel({ session }: Props): ReactNode {
               <InspectorBody session={session} />
             </section>
           ) : (
-            <PhonePage session={session} />
+            <PhonePage session={session} reveal={reveal} />
           )}
         </NamesContext>
       </Tabs>
