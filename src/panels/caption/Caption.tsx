@@ -65,6 +65,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   const said = speakOf([violation, lost], spoken);
   const stroke = useStore(session.store, (state) => state.stroke ?? null);
   const drawn = stroke ? strokeLines(stroke) : null;
+  const silent = subject === 'playing' && !aftermath && !drawn;
   const text = useText();
   const challenges = useChallenges(session);
 
@@ -80,7 +81,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   return (
     <NamesContext value={names}>
       <ProblemBanner session={session} />
-      <div className={classes('caption', { wrong: violation !== null, running: !violation && !reading })}>
+      <div className={classes('caption', { wrong: violation !== null, running: !violation && !reading, silent })}>
         {drawn ? (
           <Description said={drawn} broken={null} />
         ) : opening ? (
