@@ -35,3 +35,5 @@ export const withSource: typeof Source.withSource = (...args) => shortForm().wit
 export const withSourceSettings: typeof Source.withSourceSettings = (...args) =>
   shortForm().withSourceSettings(...args);
 export const ratesAtLoad: typeof Source.ratesAtLoad = (...args) => shortForm().ratesAtLoad(...args);
+export const transportBugsOf: typeof Source.transportBugsOf = (scenario, registry) =>
+  scenario.source ? shortForm().transportBugsOf(scenario, registry) : [];

@@ -94,7 +94,7 @@ test('a recording of version 2 or 3 names no violation, and is told whether one 
   expect(await json('replay', gone)).toMatchObject({
     status: 1,
     same: false,
-    changed: ['raft', 'kv'],
+    changed: ['raft', 'kv', 'network'],
     violations: [],
     recordedViolations: null,
   });

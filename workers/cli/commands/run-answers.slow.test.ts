@@ -275,7 +275,7 @@ test('an outage of a lock is not told as one without a leader', async () => {
 test.each([
   ['paxos-round', /^Outcome: tea, known at 0\.17 s\.\n\n/],
   ['commit-blocked', /^No outcome: awaited since/m],
-  ['algorithm-ring-election', /^Leader: n\d\. \d+ of \d+ messages arrived, the last at [\d.]+ s\.\n\n/],
+  ['algorithm-ring-election', /^Leader: n\d\. informed: 6\. \d+ of \d+ messages arrived, the last at [\d.]+ s\.\n\n/],
   ['message-wait-or-send', /^5 of 5 messages arrived, the last at [\d.]+ s\.\n\n/],
 ])('the text of the finite job %s begins with its result, and has no state', async (id, result) => {
   const { out } = await say(['run', id]);

@@ -14,8 +14,7 @@ import { InputError, shown } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
 import { checkParameterValue } from './parameter.ts';
 import { bugsOf } from './scenario.ts';
-import { expansionOf, ratesAtLoad, withSourceSettings } from './short/source.ts';
-import { listTransportBugs } from './short/transport.ts';
+import { expansionOf, ratesAtLoad, transportBugsOf, withSourceSettings } from './short/source.ts';
 
 /** What a person may lay over a scenario before it runs. */
 export type Overrides = {
@@ -159,7 +158,7 @@ function openingOf({ opening }: Scenario, parameter: Parameter, value: Json): Sc
 
 /** The bug switches that can be turned on: those of the scenario's protocols, and those that bring TCP into a system. */
 export function listBugs(scenario: Scenario, registry: Registry): readonly string[] {
-  return [...new Set([...listTransportBugs(scenario.source?.document ?? {}, registry), ...bugsOf(scenario, registry)])];
+  return [...new Set([...transportBugsOf(scenario, registry), ...bugsOf(scenario, registry)])];
 }
 
 function withBug(scenario: Scenario, name: string, registry: Registry): Scenario {

@@ -16,6 +16,7 @@ import { listPartValues, readPartValue, withPartValue, type PartValue } from './
 import { itemsOf, objectOf, omitted, Reader } from './reader.ts';
 import { entriesOfRun, isExact, runnablesOf } from './run.ts';
 import { withPartSetting } from './step-settings.ts';
+import { listTransportBugs } from './transport.ts';
 import { readValue, writtenValue } from './values.ts';
 import { rangeOfSetting } from '../../../core/model/parameter.ts';
 import { generalParameters } from '../general-settings.ts';
@@ -344,4 +345,9 @@ export function ratesAtLoad(scenario: Scenario, load: number, registry: Registry
   const clients = parts.filter(({ is }) => is === 'clients');
   const scaled = (rate: number): number => Number(((rate * load) / now).toPrecision(12));
   return Object.fromEntries(clients.map((part) => [`${part.name}.rate`, scaled(numberOf(part, 'rate'))]));
+}
+
+/** The bug switches that would bring TCP into a system. */
+export function transportBugsOf({ source }: Scenario, registry: Registry): readonly string[] {
+  return source ? listTransportBugs(source.document, registry) : [];
 }
