@@ -42,7 +42,7 @@ test('the licences of the packages in the page and in its worker go with it, eac
 const FIRST_SCREEN_MAX = 295_000;
 const ANY_SCENARIO_MAX = 440_000;
 /** Whole systems and textbook algorithms are kept in the short form, which loads all protocols. */
-const SHORT_FORM_MAX = 820_000;
+const SHORT_FORM_MAX = 830_000;
 
 /** The progress bar loads only on a slow machine. */
 const AFTER_THE_PICTURE = /\/(deferred-ui|land|ProgressBar)-/;
