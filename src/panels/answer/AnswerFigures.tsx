@@ -29,7 +29,7 @@ export function AnswerFigures({ answer: { figures, stoppedAt }, headings }: Prop
     <table className="answerfigures">
       <thead>
         <tr>
-          <th scope="col">{period ?? <span className="unseen">{text('answer.figure')}</span>}</th>
+          <th scope="col">{period ?? text('answer.at-end')}</th>
           <th scope="col">{headings[0]}</th>
           <th scope="col">{headings[1]}</th>
         </tr>

@@ -13,7 +13,7 @@ export const texts = {
   'answer.with': '现在',
   'answer.until': '只比较到 {time}',
   'answer.none': '无',
-  'answer.figure': '指标',
+  'answer.at-end': '运行结束时',
   'answer.figure.failed': '失败或卡住',
   'answer.figure.lost': '丢失的消息',
   'answer.figure.done': '成功',

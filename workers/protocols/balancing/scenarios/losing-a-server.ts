@@ -10,12 +10,12 @@ export const losingAServer = balanceScenario({
       title: 'Consistent hashing: few keys move when a server dies',
       watch:
         'Each request has one of 100 keys, and the key’s hash picks the server. S3 crashes at 1 s, and health checks detect it.',
-      try: 'S3 crashes. Which moves fewer keys to another server: a hash ring, or hash modulo the number of servers?',
+      try: 'S3 crashes. Which moves fewer keys: a hash ring, or source hash, which divides by the number of servers?',
     },
     zh: {
       title: '一致性哈希：服务器宕机，只有少数键迁移',
       watch: '每个请求带着 100 个键中的一个，由键的哈希值决定服务器。S3 在 1 s 崩溃，健康检查随后发现。',
-      try: 'S3 崩溃了。哈希环和哈希取模，哪种迁移的键更少？',
+      try: 'S3 崩溃了。哈希环和对服务器数取模的源地址哈希，哪种迁移的键更少？',
     },
   },
   suggestion: {

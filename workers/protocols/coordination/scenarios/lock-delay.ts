@@ -27,8 +27,8 @@ export const lockDelay = registryScenario({
       { kind: 'partition', cuts: ['S1-db2', 'S2-db2', 'S3-db2', 'db1-db2'].map((link) => ({ link })) },
     ],
     answer: {
-      en: 'No. It only makes db1 wait: {lockedMs} later db1 gets the lock, while db2 has heard nothing and believes that it still holds it.',
-      zh: '不能，它只是让 db1 多等一会儿：{lockedMs} 后 db1 拿到锁，而 db2 毫不知情，仍以为锁在自己手里。',
+      en: 'No. It only makes db1 wait: {lockedMs} after the cut db1 gets the lock, while db2 has heard nothing and believes that it still holds it.',
+      zh: '不能，它只是让 db1 多等一会儿：隔开 {lockedMs} 后 db1 拿到锁，而 db2 毫不知情，仍以为锁在自己手里。',
     },
     figures: [
       { name: 'holders', role: 'holder', label: { en: 'Lock holders', zh: '自认持锁的节点' } },

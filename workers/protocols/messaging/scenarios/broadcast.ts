@@ -15,14 +15,14 @@ export const broadcast = patternsScenario({
     zh: {
       title: '广播：泛洪还是沿树转发',
       watch: '节点 a 向所有节点广播。A 里每个节点都转发给所有邻居；B 剪掉带来重复消息的链路，只留下一棵树。',
-      try: '洪泛和生成树，哪个用更少的副本就能送达所有节点？',
+      try: '泛洪和生成树，哪个用更少的副本就能送达所有节点？',
     },
   },
   suggestion: {
     compares: true,
     answer: {
       en: 'The tree. It delivers as much with {messageCopies} copies instead of {before.messageCopies}, because no copy takes a second path.',
-      zh: '生成树。副本不再走多余的路径，同样的消息只需 {messageCopies} 份副本，洪泛要 {before.messageCopies} 份。',
+      zh: '生成树。副本不再走多余的路径，同样的消息只需 {messageCopies} 份副本，泛洪要 {before.messageCopies} 份。',
     },
     figures: [
       { name: 'messageCopies', label: { en: 'Copies sent', zh: '发出的副本' } },

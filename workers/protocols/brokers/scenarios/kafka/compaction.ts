@@ -21,8 +21,8 @@ export const compaction = kafkaScenario({
     label: { en: 'Turn compaction off', zh: '关闭日志压实' },
     set: { 'log.cleanup.policy': 'delete' },
     answer: {
-      en: '{messagesHandled} messages instead of {before.messagesHandled}. The log now keeps every old temperature, where compaction kept only the newest of each room.',
-      zh: '{messagesHandled} 条，而不是 {before.messagesHandled} 条。现在每条旧温度都留在日志里，而压实只给每个房间留最新的一条。',
+      en: '{messagesHandled} messages instead of {before.messagesHandled}. Compaction had thinned the older part of the log to one temperature for each room.',
+      zh: '{messagesHandled} 条，而不是 {before.messagesHandled} 条。压实会把日志较旧的部分精简到每个房间只剩一条。',
     },
     figures: [
       { name: 'messagesHandled', label: { en: 'Messages read', zh: '读取的消息' } },
