@@ -218,7 +218,7 @@ events:
     ['nodes: 1e9', 'a number of nodes from 1 to 5000'],
     ['regions: { eu: [a], us: [a] }', 'a is already in the region eu'],
     ['{ nodes: 2, run: balance }', 'needs at least 3 nodes'],
-    ['nodes: &a [*a]', 'no plain JSON value'],
+    ['nodes: &a [*a]', 'would contain itself'],
     ['run: raft\n---\nrun: paxos', 'Line 2, column 1: A second YAML document'],
     ['# run: raft', 'The file is empty'],
     ['run: raft\nopening: { speed: fast }', 'Line 2, column 19: opening.speed'],

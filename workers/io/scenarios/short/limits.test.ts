@@ -31,7 +31,7 @@ test.each([
     /^Line 3.*parts\.api\.count holds/,
   ],
   ['run: raft\nseed: 1\nseed: 2', /^Line 3.*unique/],
-  ['run: raft\nnodes: &self [*self]', /^Line 2.*no plain JSON/],
+  ['run: raft\nnodes: &self [*self]', /^Line 2.*would contain itself/],
 ])('%j is refused at its place', (text, sentence) => {
   expect(() => readShort(text, registry)).toThrow(sentence);
 });

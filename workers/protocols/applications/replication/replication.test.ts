@@ -35,11 +35,11 @@ describe('the primary is cut off, and comes back', () => {
     );
   });
 
-  test('a write that waits through the cut is one slow write, and its outage lasts until it is confirmed', () => {
+  test('a write that waits through the cut is one slow write, and its outage lasts until the next one is confirmed', () => {
     const { kernel } = ran({ mode: 'semi-synchronous', fallback: 0 });
     const { headline, outages } = kernel.folds.report(kernel.world)!;
     expect(headline).toMatchObject({ failed: 0, delayP99Ms: expect.closeTo(3230, 0) });
-    expect(outages.map(({ to }) => to! / MILLISECOND)).toEqual([expect.closeTo(5410, 0)]);
+    expect(outages.map(({ to }) => to! / MILLISECOND)).toEqual([expect.closeTo(5630, 0)]);
   });
 
   test('semi-synchronous without an end to the waiting: nothing is lost', () => {
