@@ -69,6 +69,8 @@ test('of ten frames without storage only those in view work, and wheel and keys 
     await expect(frame.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 });
   }
   await expect(frame.getByRole('region', { name: 'Live metrics' })).toBeVisible();
+  // Nodes overlap on a lower stage.
+  expect((await frame.locator('.stage').boundingBox())?.height).toBeGreaterThan(250);
   await expect(frame.getByRole('alert')).toHaveCount(0);
   await expect(page.frameLocator('iframe').nth(9).locator('#root')).toBeEmpty();
   expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('BODY');

@@ -134,6 +134,10 @@ test('by keyboard: ⇧P splits, steps go on and back, H on a cut link and undo h
   await page.keyboard.press('ArrowLeft');
   await settle(page);
   expect((await now(page)).event).toBe(far.event - 1);
+  // The outage ends with the new leader's first commit.
+  await page.keyboard.press('[');
+  await settle(page);
+  await expect(caption(page)).toContainText('S4 committed entry');
   await page.keyboard.press('[');
   await settle(page);
   await expect(caption(page)).toContainText(/leader/);
