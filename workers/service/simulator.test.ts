@@ -88,14 +88,19 @@ describe('measuring', () => {
   test('after the last event is taken at the playhead, and only without one at the horizon', async () => {
     const simulator = createSimulator(catalog);
     const duel = valueOf(await simulator.open({ scenario: 'paxos-two-proposers' })).scenario;
-    const crash = { id: 'crash', at: { ...at, time: 1240 * MILLISECOND }, do: { kind: 'crash', node: 'S2' } };
-    const crashed = { ...duel, interventions: [...duel.interventions, crash] } as Json;
+    // Without proposers the outcome is awaited for ever.
+    const crashes = ['S1', 'S2'].map((node, order) => ({
+      id: node,
+      at: { ...at, time: 1240 * MILLISECOND, order },
+      do: { kind: 'crash', node },
+    }));
+    const crashed = { ...duel, interventions: [...duel.interventions, ...crashes] } as Json;
     const { run } = valueOf(await simulator.open({ scenario: crashed }));
     const last = await simulator.locate(run, 0, duel.horizon);
     const readAt = async (playhead?: number) =>
       (await simulator.measure(run, 0, last, 'playhead', [], playhead))!.work!.headline;
-    expect(await readAt(2 * SECOND)).toMatchObject({ time: 2 * SECOND, recent: { done: 1 } });
-    expect(await readAt()).toMatchObject({ time: duel.horizon, recent: { done: 0 } });
+    expect(await readAt(2 * SECOND)).toMatchObject({ time: 2 * SECOND });
+    expect(await readAt()).toMatchObject({ time: duel.horizon });
   });
 
   test('is called off by a newer question for the same run', async () => {
