@@ -206,7 +206,8 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
   const isEditing = useStore(session.store, isEditingLesson);
   const calm = useStore(session.store, (state) => state.calm ?? false);
   const deferredUi = useDeferredUi(session);
-  const isWide = useMedia(WIDE) && !(writing && isCode);
+  const writesCode = writing && isCode;
+  const isWide = useMedia(WIDE) && !writesCode;
   const {
     Bar,
     Caption,
@@ -238,7 +239,7 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
           <LiveMetrics session={session} />
         </RetryBoundary>
         <Computing session={session} />
-        {writing && isCode ? <CodePane session={session} /> : null}
+        {writesCode ? <CodePane session={session} /> : null}
         {isServed(id) && !pair ? <ServedFile session={session} id={id} /> : null}
         <main ref={main} className={classes('main', { enlarged })}>
           <section className={classes('stage', { two: pair !== null })}>

@@ -144,7 +144,8 @@ export function tellDifferences(runs: TwoRuns): Pick<RunDifference, 'sentences' 
   const sentences = [event, cost].filter((sentence) => sentence !== null);
   if (sentences.length > 0) return { sentences, figures };
   const hasWork = work.some(({ name, with: now }) => name === 'done' && now !== 0);
-  if (figures.length > 0)
+  if (figures.length > 0) {
     return { sentences: [{ key: hasWork ? 'answer.little' : 'answer.figures', args: {} }], figures };
+  }
   return { sentences: [tellNodes(runs) ?? { key: 'answer.nothing', args: {} }], figures };
 }

@@ -26,7 +26,8 @@ test.each(cases)('%s: question and answer are short, and in both languages', (_i
   expect(labels.length).toBeLessThanOrEqual(3);
   expect(labels.filter((each) => wordsIn(textInLanguage('en', each)) > 4 || !isInChinese(each))).toEqual([]);
   // A label that is made of a setting would show the setting's key.
-  if (set ?? bugs) expect(isInChinese(label ?? '')).toBe(true);
+  const needsLabel = (set ?? bugs) !== undefined;
+  expect(!needsLabel || isInChinese(label ?? '')).toBe(true);
 });
 
 test.each(cases)('%s: the written answer holds, and only because of the action', (_id, scenario) => {

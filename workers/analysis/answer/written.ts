@@ -87,9 +87,11 @@ function checkFigureNames({ expect = [], figures = [], answer = '' }: Suggestion
     const name = PREFIX.exec(reference)![2]!;
     const plain = `${name} ${sign} ${bound === 'before' || bound === 'none' ? 0 : bound}`;
     const path = `suggestion.expect[${index}]`;
-    if (!own.includes(name)) checkExpectation(plain.trim(), scenario, registry, path);
-    else if (/[<>]/.test(sign) && !parseExpectation(plain))
+    if (!own.includes(name)) {
+      checkExpectation(plain.trim(), scenario, registry, path);
+    } else if (/[<>]/.test(sign) && !parseExpectation(plain)) {
       throw new InputError('expect.syntax', { path, found: shown(each) });
+    }
   }
   const unknown = [...own, ...slotsOf(answer)].find((name) => known(name) === undefined);
   if (unknown !== undefined) throw new InputError('scenario.reference', { path: 'suggestion', found: shown(unknown) });

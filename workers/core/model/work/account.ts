@@ -320,8 +320,9 @@ export class AccountDraft {
     this.#tally(units.group).fail(units, count, how);
     const { open, unavailable } = this.#account;
     const last = unavailable.at(-1);
-    if (last?.to === null)
+    if (last?.to === null) {
       this.#account.unavailable = [...unavailable.slice(0, -1), { ...last, failed: last.failed + count }];
+    }
     this.#account.open =
       count === units.count ? tableRemove(open, key) : tableSet(open, key, { ...units, count: units.count - count });
     return { ...units, count };
