@@ -64,3 +64,11 @@ test.each([
     expect(valueOf(await simulator.answer(run, branch, { kind: 'without' }))).toMatchObject({ isSuggested });
   },
 );
+
+test('the answer about two runs side by side counts from the time that the question names', async () => {
+  const simulator = createSimulator(catalog);
+  const a = valueOf(await simulator.open({ scenario: 'routing-ospf-and-rip' }));
+  const b = valueOf(await simulator.open({ scenario: 'routing-ospf-and-rip', set: a.scenario.opening.beside! }));
+  const answered = valueOf(await simulator.answer(b.run, 0, { kind: 'beside', run: a.run, branch: 0 }));
+  expect(answered!.written!.slots).toEqual({ 'before.backMs': '260 ms', backMs: '3.66 s' });
+});

@@ -11,7 +11,7 @@ import { InputError } from '../../io/text/input-error.ts';
 import { underway } from '../lessons/facts.ts';
 import { BEGINNING, runTo } from '../lessons/moments.ts';
 import { answerChange, type Answered } from './answer.ts';
-import { countsFromAction } from './suggestion.ts';
+import { addressAfter, countsFromAction } from './suggestion.ts';
 
 /** What decides the events of a run, besides its interventions. */
 const RUN_PARTS = ['seed', 'bugs', 'ttl', 'topology', 'processes', 'workload'] as const;
@@ -47,7 +47,8 @@ function findSuggested(original: Scenario | null, run: Setup, suggestion: Sugges
       : isSameJson({ ...done, position: 0 }, { ...actions[at], position: 0 });
   const isComplete = added.length === actions.length && run.interventions.length === kept.length + added.length;
   if (!isComplete || !added.every(isSuggested)) return null;
-  return (countsFromAction(suggestion) && added[0]?.at) || BEGINNING;
+  if (!countsFromAction(suggestion)) return BEGINNING;
+  return added[0]?.at ?? (typeof suggestion.at === 'number' ? addressAfter(kept, suggestion.at) : BEGINNING);
 }
 
 /**

@@ -50,7 +50,7 @@ function* suggestedRun(run: LessonRun, suggestion: Suggestion, now: Nanoseconds)
 }
 
 /** The beginning of an instant, after the interventions that are there already. */
-function addressAfter(interventions: readonly AddressedIntervention[], time: Nanoseconds): Address {
+export function addressAfter(interventions: readonly AddressedIntervention[], time: Nanoseconds): Address {
   const orders = interventions.flatMap(({ at }) => (at.time === time && at.done === 0 ? [at.order + 1] : []));
   return { time, done: 0, order: Math.max(0, ...orders) };
 }
@@ -115,7 +115,11 @@ export function* answerSuggestion({ scenario, registry }: LessonRun, now = 0): S
   return yield* answerChange(lead === a ? [changed, beside] : [beside, changed], from, suggestion);
 }
 
-/** A run that begins again, lacks one of its events, or stands beside another one may differ from its beginning on. */
+/**
+ * A run that begins again, or lacks one of its events, may differ from its beginning on. A question about two runs side
+ * by side needs no action: its time `at` then stands for one.
+ */
 export function countsFromAction(suggestion: Suggestion): boolean {
-  return !beginsAgain(suggestion) && !suggestion.without && (!suggestion.compares || suggestion.do !== undefined);
+  const hasMoment = suggestion.do !== undefined || typeof suggestion.at === 'number';
+  return hasMoment && !beginsAgain(suggestion) && !suggestion.without;
 }
