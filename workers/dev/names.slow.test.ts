@@ -75,6 +75,8 @@ const reserved: { readonly [protocol: string]: { readonly [Kind in Named]?: RegE
   patterns: { word: /[.*#]/ },
   zookeeper: { word: /\//, node: /\// },
   dns: { word: /\./ },
+  // Any id that begins with `c` is a client's.
+  maelstrom: { node: /^c/ },
 };
 
 const forms = ['pcapng', 'har', 'shiviz'] as const;
@@ -257,7 +259,8 @@ describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, 
   test('does, judges and shows what it does with plain names', () => {
     const original = disturbed(withoutHashing(scenario), seed);
     // JSON in a log or a message takes more bytes for these characters, and so more time.
-    const hasJson = runs(scenario, logs) || scenario.id.startsWith('algorithm-');
+    const hasControlPlane = scenario.processes.some(({ config }) => 'controlPlane' in config);
+    const hasJson = runs(scenario, logs) || hasControlPlane || scenario.id.startsWith('algorithm-');
     // HTTP escapes what brokers and stores do not, so beside these no plain name has the size of an escaped one.
     const isMixed = runs(scenario, ['service']) && runs(scenario, ['kafka', 'rabbitmq', 'mqtt', 'kv']);
     const usable = isMixed ? nameSets.flat().filter((name) => encodeURIComponent(name) === name) : nameSets[set]!;

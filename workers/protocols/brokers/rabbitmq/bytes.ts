@@ -4,6 +4,7 @@
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { SECOND } from '../../../core/model/time.ts';
+import { utf8Length } from '../../../wire/kinds/utf8.ts';
 import { handshake, isClusterFrame, method } from './handshake.ts';
 import { hasHeaders, headersOf } from './headers.ts';
 import type { ClusterFrame, Content, Delivery, Frame, Message, Sent } from './state.ts';
@@ -47,15 +48,19 @@ function deliveryOf({ tag, redelivered, exchange, key, left }: Delivery): JsonOb
     : basic(71, { ...fields, message_count: left });
 }
 
-/** A short string has at most 255 bytes, and a character at most four. */
-const TEXT_MAX = 255;
+const SHORT_STRING_BYTES = 255;
+
+/** The whole characters that fit into a short string. */
+function shortString(text: string): string {
+  let bytes = 0;
+  return Array.from(text)
+    .filter((character) => (bytes += utf8Length(character)) <= SHORT_STRING_BYTES)
+    .join('');
+}
 
 /** The codes from 400 to 499 end a channel, the others a connection. */
 function closeOf({ code, text }: Extract<Frame, { kind: 'Close' }>): JsonObject {
-  const shown = Array.from(text)
-    .slice(0, /^[ -~]*$/.test(text) ? TEXT_MAX : TEXT_MAX >> 2)
-    .join('');
-  const fields = { reply_code: code, reply_text: shown, class_id: BASIC, method_id: 0 };
+  const fields = { reply_code: code, reply_text: shortString(text), class_id: BASIC, method_id: 0 };
   return code >= 400 && code < 500 ? method(1, CHANNEL, 40, fields) : method(0, CONNECTION, 50, fields);
 }
 
