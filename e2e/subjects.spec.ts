@@ -37,7 +37,7 @@ test('"Why?" is about the step in the caption, although events of hidden layers 
 test('a broadcast shows who has the latest message, and the tree by which it came', async ({ page }) => {
   await openScenario(page, 'message-broadcast', '0.09 s');
   await expect(page.getByText('8 of 8 have the latest message')).toHaveCount(2);
-  await expect(network(page).first().locator('.hearsay path')).toHaveCount(7);
+  await expect(network(page).first().locator('.gossip path')).toHaveCount(7);
 });
 
 test('the clients that write to Raft stand at their servers, from their first write on', async ({ page }) => {

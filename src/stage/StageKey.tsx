@@ -47,7 +47,7 @@ type Props = {
   readonly spreads: boolean;
   readonly cluster: boolean;
   readonly searches: boolean;
-  readonly hears: boolean;
+  readonly hasGossip: boolean;
   readonly hasArrows: boolean;
   readonly lanes: LanesDescription | null;
   /** Receives the legend's extent from the lower left corner of the stage. */
@@ -75,7 +75,7 @@ export function StageKey({
   spreads: canSpread,
   cluster,
   searches,
-  hears,
+  hasGossip,
   hasArrows,
   lanes,
   measured,
@@ -83,7 +83,7 @@ export function StageKey({
   const text = useText();
   const seen = useSeen(session);
   const above = useKindsAbove(session);
-  const spreads = canSpread && seen.news;
+  const spreads = canSpread && seen.hasVersions;
   const told = useStore(session.store, (state) => state.drawer === 'spacetime');
   // A folded legend shows its first lines, so the kinds of this run come before those of the other.
   const lines = linesOf([...metKindsOf(session, seen), ...above]);
@@ -91,7 +91,7 @@ export function StageKey({
   if (lanes) {
     return (
       <LaneKey ref={ref} session={session} lines={lines} refused={seen.refused} lanes={lanes}>
-        {hears ? <GossipKey session={session} /> : null}
+        {hasGossip ? <GossipKey session={session} /> : null}
       </LaneKey>
     );
   }
@@ -112,7 +112,7 @@ export function StageKey({
         </span>
       ) : null}
       {hasArrows ? <ArrowKey session={session} /> : null}
-      {hears ? <GossipKey session={session} /> : null}
+      {hasGossip ? <GossipKey session={session} /> : null}
       {lines
         .filter((line) => !cluster || !isReply(line))
         .map((line) => (
@@ -217,10 +217,10 @@ type Seen = {
   readonly empty: ReadonlySet<string>;
   readonly refused: ReadonlySet<string>;
   /** Whether any message carried a versioned item, such as an LSA or a rumour. */
-  readonly news: boolean;
+  readonly hasVersions: boolean;
 };
 
-const nothing: Seen = { kinds: new Map(), empty: new Set(), refused: new Set(), news: false };
+const nothing: Seen = { kinds: new Map(), empty: new Set(), refused: new Set(), hasVersions: false };
 
 /** The kinds met in run A, where `session` is run B: two runs have one legend, below the second. */
 function useKindsAbove(session: Session): readonly MetKind[] {
@@ -267,14 +267,14 @@ function withChunk(before: Seen, chunk: EventChunk, hidden: readonly string[] | 
   const kinds = new Map(before.kinds);
   const empty = new Set(before.empty);
   const refused = new Set(before.refused);
-  let { news } = before;
+  let { hasVersions } = before;
   const meet = (message: EventChunk['opening']['flights'][number]['message'], process: string): void => {
     if (!isPacketShown({ message, process }, hidden)) return;
     const kind = `${visibleMessageOf(message, process).process} ${messageName(message, process)}`;
     const glyph = glyphOf(message, process);
     if (marksOf(message, process).small === true && !glyph.hollow) empty.add(kind);
     else kinds.set(kind, glyph);
-    news ||= carriedOf(process, message).length > 0;
+    hasVersions ||= carriedOf(process, message).length > 0;
     if (marksOf(message, process).refused) refused.add(messageName(message, process));
   };
   for (const { message, process } of chunk.opening.flights) meet(message, process);
@@ -285,9 +285,9 @@ function withChunk(before: Seen, chunk: EventChunk, hidden: readonly string[] | 
   return kinds.size === before.kinds.size &&
     empty.size === before.empty.size &&
     refused.size === before.refused.size &&
-    news === before.news
+    hasVersions === before.hasVersions
     ? before
-    : { kinds, empty, refused, news };
+    : { kinds, empty, refused, hasVersions };
 }
 
 /**

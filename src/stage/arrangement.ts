@@ -54,7 +54,7 @@ export class Arrangement {
   /** Incremented whenever a mark's position changes. */
   version = 0;
   /** Incremented whenever all marks are placed again. */
-  placings = 0;
+  placementCount = 0;
   /** Ids of individually moved nodes and of their links, until the next draw. */
   readonly moved = new Set<string>();
   size: Size = { width: 1, height: 1 };
@@ -316,7 +316,7 @@ export class Arrangement {
   /** Positions all marks for the current camera, at the level of detail that fits. */
   place(): void {
     this.version += 1;
-    this.placings += 1;
+    this.placementCount += 1;
     const { transform } = this.parts.camera();
     const { nodes } = this.scene;
     this.placed = transform;

@@ -107,7 +107,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     picture.colours.stop,
     followSession(root, session, redraw, (frame) => {
       arrangement.follow(frame);
-      picture.news.update(frame.nodes);
+      picture.versions.update(frame.nodes);
     }),
   ];
 
@@ -115,7 +115,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     redraw,
     connect: (makeContext) => (context ??= makeContext(parts)),
     fit: () => arrangement.fit(),
-    agreement: () => picture.news.agreement(),
+    agreement: () => picture.versions.agreement(),
     preview(list) {
       picture.preview = new Set(list);
       redraw();

@@ -48,7 +48,7 @@ export type PictureParts = {
 
 /** Draws all layers of a stage for one frame: only what differs from what was drawn before is written. */
 export class StagePicture {
-  readonly news = new VersionSpread();
+  readonly versions = new VersionSpread();
   readonly appearance = new Appearance();
   readonly nodes;
   readonly links;
@@ -69,13 +69,13 @@ export class StagePicture {
   private readonly parts: PictureParts;
   private readonly quorums;
   private readonly dragLayers;
-  private readonly nodeAppearances = new NodeAppearances(this.appearance, this.news);
+  private readonly nodeAppearances = new NodeAppearances(this.appearance, this.versions);
   private readonly linkAppearances = new LinkAppearances(this.appearance);
-  private readonly letter = labelPlacer(this.appearance);
+  private readonly placeLabels = labelPlacer(this.appearance);
   private readonly findCulprits = culpritFinder();
   private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly describe;
-  private labels: Labels['places'] = new Map();
+  private labelPlaces: Labels['places'] = new Map();
   private carried: NodeMark | null = null;
   private lifted: ReadonlySet<LinkId> = new Set();
   private cuts: Cuts | null = null;
@@ -84,12 +84,11 @@ export class StagePicture {
     from: [],
     lookedAt: [],
   };
-  private said = '';
+  private rootAttributes = '';
   private wasApart = false;
   private loading = false;
   private loadsBlocks = false;
-  /** The gossip overlay. */
-  private readonly hearsay;
+  private readonly gossip;
   private readonly arrows;
   private readonly regions;
   private readonly clients;
@@ -105,8 +104,8 @@ export class StagePicture {
       async () => (await import('./paint/quorums.ts')).mountQuorums(layers.links),
       parts.redraw,
     );
-    this.hearsay = new LazyLayer(
-      ({ hearsay }) => hearsay !== undefined,
+    this.gossip = new LazyLayer(
+      ({ gossip }) => gossip !== undefined,
       async () => (await import('./overlays/gossip/gossip.ts')).mountGossip(layers.links),
       parts.redraw,
     );
@@ -118,7 +117,7 @@ export class StagePicture {
     );
     this.regions = new LazyLayer(
       (_view, { region }) => region !== undefined,
-      async () => (await import('./overlays/regions/regions.ts')).mountRegions(layers.links, () => this.labels),
+      async () => (await import('./overlays/regions/regions.ts')).mountRegions(layers.links, () => this.labelPlaces),
       parts.redraw,
     );
     this.clients = new LazyLayer(
@@ -194,22 +193,22 @@ export class StagePicture {
     this.drawMarks(frame, state, arrangement);
     this.drawPacketButton(frame, state, scene, focus);
     const { root } = this.parts;
-    const said = `${scene.detail} ${culprits !== null} ${currentLanguage()}`;
-    if (said !== this.said) {
+    const rootAttributes = `${scene.detail} ${culprits !== null} ${currentLanguage()}`;
+    if (rootAttributes !== this.rootAttributes) {
       root.dataset['detail'] = scene.detail;
       root.classList.toggle('wrong', culprits !== null);
       root.setAttribute('aria-label', translate('stage.network'));
       this.over.exit.textContent = translate('stage.left');
     }
-    this.said = said;
+    this.rootAttributes = rootAttributes;
     this.describe(
       {
-        spreads: this.news.spreading,
+        spreads: this.versions.spreading,
         root: this.appearance.root,
         empty: frame.nodes.length === 0,
         cluster: this.appearance.islands !== null,
         searches: search !== null,
-        hears: this.hearsay.wanted,
+        hasGossip: this.gossip.wanted,
         hasArrows: this.arrows.wanted,
       },
       lanes,
@@ -240,7 +239,7 @@ export class StagePicture {
    */
   private touched(
     frame: Frame,
-    { scene, placings, moved }: Arrangement,
+    { scene, placementCount, moved }: Arrangement,
   ): Readonly<Record<'nodes' | 'links', ReadonlySet<string> | null>> {
     const {
       attention: { selection, culprits, preview, lanes, search, outlined },
@@ -252,7 +251,7 @@ export class StagePicture {
       frame.links,
       frame.panels,
       scene,
-      placings,
+      placementCount,
       epoch,
       this.splits,
       selection?.kind === 'packet',
@@ -269,7 +268,7 @@ export class StagePicture {
       from.every((each, at) => each === this.drawn.from[at]);
     const touched = same ? new Set([...lookedAt, ...this.drawn.lookedAt, ...moved, ...changed]) : null;
     // Whether a node is up to date depends on all other nodes, and so does the position of its label.
-    const all = labelsAll(scene.detail) || (changed.size > 0 && this.news.spreading);
+    const all = labelsAll(scene.detail) || (changed.size > 0 && this.versions.spreading);
     this.drawn = { from, lookedAt };
     moved.clear();
     changed.clear();
@@ -293,7 +292,7 @@ export class StagePicture {
     const pills = cuts?.pillsOf(frame, state, scene, splits, size, covered) ?? [];
     this.clientTags.workload = state.info.scenario.workload;
     this.clients.draw(scene, frame);
-    const lettering = this.letter(
+    const labels = this.placeLabels(
       scene,
       version,
       size,
@@ -304,10 +303,9 @@ export class StagePicture {
     const touched = this.touched(frame, arrangement);
     this.nodes.draw(
       scene,
-      (node) =>
-        this.nodeAppearances.of(node, lettering.words.get(node.spec.id) ?? null, lettering.places.get(node.spec.id)),
+      (node) => this.nodeAppearances.of(node, labels.words.get(node.spec.id) ?? null, labels.places.get(node.spec.id)),
       frame.playhead.time,
-      lettering.words.keys(),
+      labels.words.keys(),
       touched.nodes,
       until,
     );
@@ -322,10 +320,10 @@ export class StagePicture {
       until,
     );
     if (isApart) cuts?.cracks.draw(splits.list, (list) => list.filter((link) => opening.delete(link)).length > 0);
-    this.links.drawTexts(lettering.costs);
-    this.hearsay.draw(scene, frame);
+    this.links.drawTexts(labels.costs);
+    this.gossip.draw(scene, frame);
     this.arrows.draw(scene, frame);
-    this.labels = lettering.places;
+    this.labelPlaces = labels.places;
     this.regions.draw(scene, frame);
     const selected = state.selection?.kind === 'packet' ? state.selection.id : null;
     this.packets.draw(withoutHidden(frame, state.hidden), scene, this.colours.colours(), {
@@ -335,11 +333,11 @@ export class StagePicture {
       lifted: this.lifted,
       viewOf: this.viewOf,
       matching: state.filter?.packets ?? null,
-      texts: lettering.costs,
+      texts: labels.costs,
     });
     if (!isApart) return;
-    const onCrack = this.over.drawPills(pills, lettering.obstacles);
-    const words = [...this.labels.values()].flatMap(({ box }) => box ?? []);
+    const onCrack = this.over.drawPills(pills, labels.obstacles);
+    const words = [...this.labelPlaces.values()].flatMap(({ box }) => box ?? []);
     cuts?.drawIslands(
       this.over.islands,
       cuts.notesOf(appearance.islands, frame, splits, scene, size, onCrack, this.key, words),

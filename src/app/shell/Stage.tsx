@@ -42,7 +42,7 @@ const unknown: StageDescription = {
   empty: false,
   cluster: false,
   searches: false,
-  hears: false,
+  hasGossip: false,
   hasArrows: false,
   lanes: null,
 };
@@ -144,7 +144,7 @@ export function Stage({
         spreads={description.spreads}
         cluster={description.cluster}
         searches={description.searches}
-        hears={description.hears}
+        hasGossip={description.hasGossip}
         hasArrows={description.hasArrows}
         lanes={description.lanes}
         measured={setKey}

@@ -9,7 +9,8 @@ import { createSimulator } from '../../../workers/service/simulator.ts';
 import { appliesToOneRun } from '../settings/compared.ts';
 import { connectToWorker, type SimulatorClient } from '../worker/client.ts';
 import { createPair, type Pair } from './pair.ts';
-import { createSession, type OpenSession } from './session.ts';
+import { createSession } from './create-session.ts';
+import type { OpenSession } from './session.ts';
 import { runningClock } from '../testing/fake-clock.ts';
 import { FakeWorker } from '../testing/fake-worker.ts';
 

@@ -4,7 +4,7 @@ import { SECOND } from '../../../workers/core/model/time.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { ringEntry, ringScenario } from '../../../workers/dev/testing/ring.ts';
 import { connectToWorker, type SimulatorClient } from '../worker/client.ts';
-import { createSession } from './session.ts';
+import { createSession } from './create-session.ts';
 import { FakeClock } from '../testing/fake-clock.ts';
 import { runningClock } from '../testing/fake-clock.ts';
 import { FakeWorker } from '../testing/fake-worker.ts';

@@ -1,10 +1,8 @@
 /** A session is one open run on the page: its scenario, playhead, branches and user actions. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type {
-  Answer,
   BranchEdit,
   BranchId,
-  BranchInfo,
   Recorded,
   EventChunk,
   ChunkRequest,
@@ -14,31 +12,28 @@ import type {
   Simulator,
   Task,
 } from '../../../workers/service/contract.ts';
-import { hasConsequence } from '../../../workers/core/model/consequence.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { senderOfPacket } from '../../../workers/core/model/packet.ts';
-import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { trackWork } from '../../base/util/pending-work.ts';
-import { awaitedCode } from '../code/awaited-code.ts';
-import { factsOfBranch, isDrawn } from '../state/branches.ts';
-import { currentDraft } from '../state/drafts.ts';
 import { isCodeStopped, type SimulatorClient, type WorkerDied } from '../worker/client.ts';
+import { restartFor, timeOfFault } from './drawn-network.ts';
 import { RunHistory } from './history.ts';
-import { openedBranches, reopenRun } from './restart.ts';
+import { initialState } from './initial-state.ts';
+import { watchedNode } from './watched-node.ts';
+import { reopenRun } from './restart.ts';
 import { turnMove } from '../state/moves.ts';
 import { IndexWatch } from '../state/index-watch.ts';
 import type { AnimationClock } from '../playback/playback.ts';
 import { TapePlayer } from '../playback/player.ts';
 import { ChunkCache } from '../frames/chunk-cache.ts';
 import type { ScreenOptions } from '../playback/screen.ts';
-import { openRun, type Source } from '../state/source.ts';
+import type { Source } from '../state/source.ts';
 import type { Stop } from '../playback/shared-clock.ts';
 import type { Selection, Session, SessionState } from '../state/types.ts';
-import { haveSameLayers, hiddenAmong } from '../state/layers.ts';
-import { isPlayingLesson, lessonOf } from '../state/lesson.ts';
+import { haveSameLayers } from '../state/layers.ts';
+import { isPlayingLesson } from '../state/lesson.ts';
 
 export type SessionOptions = {
   readonly clock?: AnimationClock;
@@ -75,42 +70,6 @@ let still: MediaQueryList | undefined;
 function prefersStill(): boolean {
   still ??= matchMedia('(prefers-reduced-motion: reduce)');
   return still.matches;
-}
-
-/** Opens a run, seeks to the scenario's opening time, and starts playing. */
-export async function createSession(
-  client: SimulatorClient,
-  source: Source,
-  options: SessionOptions = {},
-): Promise<Answer<OpenSession>> {
-  const opened = await openRun(client.simulator, source);
-  if (opened.ok) return { ok: true, value: new OpenSession(client, source, opened.value, options) };
-  if (awaitedCode(opened.problem) !== undefined) return opened;
-  if (source.kind === 'recording' && source.instead) {
-    const original = await createSession(client, source.instead, options);
-    if (original.ok) {
-      original.value.store.setState({ problem: { key: 'app.kept-unreadable', args: {}, because: opened.problem } });
-    }
-    return original;
-  }
-  if (source.kind !== 'link') return opened;
-  const instead: Source = { kind: 'scenario', request: { scenario: source.scenario } };
-  const scenario = await openRun(client.simulator, instead);
-  // If the fallback scenario is missing too, the link's own problem is the more useful one to report.
-  if (!scenario.ok) return opened;
-  const session = new OpenSession(client, instead, scenario.value, options);
-  session.store.setState({ problem: { key: 'share.unreadable', args: {}, because: opened.problem } });
-  return { ok: true, value: session };
-}
-
-/** The editor drafts of a restored run. If its current branch has a draft, the editor starts open. */
-function keptDrafts(
-  source: Source,
-  branches: readonly BranchInfo[],
-  branch: BranchId,
-): Pick<SessionState, 'drafts' | 'writing'> {
-  const drafts = (source.kind === 'recording' && source.kept?.drafts) || [];
-  return { drafts, ...(currentDraft({ branches, branch, drafts }) && { writing: true }) };
 }
 
 /** While two runs are side by side, a session delegates these operations to `Pair`, which applies them to both. */
@@ -150,45 +109,18 @@ export class OpenSession implements Session {
   recovery = Promise.resolve();
 
   constructor(client: SimulatorClient, source: Source, info: RunInfo, options: SessionOptions) {
-    const { clock = windowClock, reducedMotion = prefersStill, drawer = 'closed', waits = false } = options;
+    const { clock = windowClock, reducedMotion = prefersStill, waits = false } = options;
     this.client = client;
     this.options = options;
     this.source = source;
     this.simulator = client.simulator;
     const { opening, topology } = info.scenario;
-    const recorded = info.recorded && {
-      ...info.recorded,
-      ...(source.kind === 'recording' && source.own && { own: true }),
-    };
-    const lesson = lessonOf(source, recorded);
+    const state = initialState(source, info, options);
+    const { lesson } = state;
+    const { recorded } = state.info;
     const opened: Selection | null =
       opening.select === undefined || lesson ? null : { kind: 'node', id: opening.select };
-    const branches = openedBranches(info);
-    const current = recorded?.branch ?? branches[0]?.branch ?? 0;
-    const facts = { ...info, ...factsOfBranch(branches, current) };
-    this.store = createStore<SessionState>(() => ({
-      info: { ...facts, ...(recorded && { recorded }) },
-      branches,
-      branch: current,
-      undone: recorded?.undone ?? [],
-      index: null,
-      playing: false,
-      startsPaused: options.paused ?? false,
-      speed: recorded?.speed ?? facts.scenario.opening.speed,
-      isAuto: recorded?.speed === undefined,
-      selection: null,
-      positions: recorded?.positions ?? {},
-      comment: recorded?.comment ?? '',
-      lesson,
-      ...keptDrafts(source, branches, current),
-      hidden: recorded?.hidden ? hiddenAmong(facts, recorded.hidden) : (facts.belowSubject ?? []),
-      hover: null,
-      tool: 'select',
-      drawer,
-      idle: false,
-      problem: null,
-      stoppedAt: null,
-    }));
+    this.store = createStore<SessionState>(() => state);
     const size = chunkSize(topology.nodes.length);
     this.chunkLength = size.length;
     this.chunks = new ChunkCache({
@@ -210,7 +142,7 @@ export class OpenSession implements Session {
       client.onDeath((reason) => this.stop(reason)),
       this.store.subscribe((now, before) => this.stateChanged(now, before)),
     ];
-    this.chunks.setWatch(this.watched(this.store.getState()));
+    this.chunks.setWatch(watchedNode(state, null));
     this.select(recorded?.selection === undefined ? opened : recorded.selection);
     this.store.setState({ asksOnly: !recorded && Boolean(info.scenario.text.en.try) });
     if (recorded) this.standWhereRecorded(recorded);
@@ -268,39 +200,9 @@ export class OpenSession implements Session {
    * @returns where the playhead should go
    */
   async record(intervention: Intervention): Promise<Stop | null> {
-    const anew = await this.restartFor(intervention);
-    return anew ? this.history.edit(anew) : this.history.act(intervention, await this.postpone(intervention));
-  }
-
-  /**
-   * In a hand-drawn network, a fault that the user injects before the first event is delayed until routing has
-   * converged, so that the routers' start-up does not count as packet loss.
-   * @returns the fault's time; 0 for no delay
-   */
-  private async postpone(action: Intervention): Promise<number> {
-    const placed = this.runs.flatMap((run) => run.state.info.scenario.runs?.what ?? []);
-    const isFault = hasConsequence(action) && !isDrawn(action);
-    if (!isFault || placed.length === 0 || this.player.playhead.event !== -1) return 0;
-    const offers = await this.simulator.offers();
-    return Math.max(0, ...offers.map(({ what, convergedBy }) => (placed.includes(what) ? (convergedBy ?? 0) : 0)));
-  }
-
-  /**
-   * If the user adds a node to a hand-drawn network whose protocol cannot take in new members, the edit that restarts
-   * the run with that node; otherwise null.
-   */
-  private async restartFor(intervention: Intervention): Promise<BranchEdit | null> {
-    const { scenario } = this.store.getState().info;
-    const frame = this.player.frame();
-    if (!scenario.runs || !frame || frame.playhead.event === -1 || !isDrawn(intervention)) return null;
-    // Some protocols can only take in a new node by restarting the run. Side-by-side runs play in sync, so if either
-    // run has such a protocol, both restart.
-    const processes = this.runs.flatMap((run) => run.state.info.scenario.processes);
-    return (await importWithRetry(() => import('../actions/restart-for-new-node.ts'))).restartForNewNode(
-      intervention,
-      { ...scenario, processes },
-      frame,
-    );
+    const anew = await restartFor(this, this.runs, intervention);
+    if (anew) return this.history.edit(anew);
+    return this.history.act(intervention, await timeOfFault(this, this.runs, intervention));
   }
 
   edit(edit: BranchEdit, alone = false): Promise<void> {
@@ -445,7 +347,7 @@ export class OpenSession implements Session {
 
   private stateChanged(now: SessionState, before: SessionState): void {
     if (now.selection !== before.selection || isPlayingLesson(now) !== isPlayingLesson(before)) {
-      this.chunks.setWatch(this.watched(now));
+      this.chunks.setWatch(watchedNode(now, this.player.frame()));
       this.player.playback.chunksChanged();
     }
     if (now.info !== before.info && !haveSameLayers(now, before)) {
@@ -454,20 +356,5 @@ export class OpenSession implements Session {
     if (now.branch !== before.branch) this.store.setState({ index: null, interrupted: null });
     if (now.branch !== before.branch || (now.playing && !before.playing)) this.index.poll();
     else if (before.idle && !now.idle) this.index.pollLater();
-  }
-
-  /**
-   * The node whose inspector panels are loaded: the selected node, or the sender of a selected packet if that sender
-   * has a protocol role (such as leader). During a lesson, it defaults to the node that the scenario selects initially.
-   */
-  private watched(state: SessionState): NodeId | null {
-    const { selection, info } = state;
-    if (selection?.kind === 'node') return selection.id;
-    if (isPlayingLesson(state) && selection?.kind !== 'packet') return info.scenario.opening.select ?? null;
-    if (selection?.kind !== 'packet') return null;
-    const nodes = this.player.frame()?.nodes ?? [];
-    const sender = senderOfPacket(selection.id, (id) => nodes.some(({ spec }) => spec.id === id));
-    const at = nodes.find(({ spec }) => spec.id === sender);
-    return at?.processes.some(({ view }) => view.role !== undefined) ? sender : null;
   }
 }

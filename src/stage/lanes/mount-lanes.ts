@@ -134,21 +134,21 @@ export function putLines(
 /** A server's queue, and the inputs of its position. */
 type Waiting = {
   readonly line: RequestQueue | null;
-  readonly said: string;
+  readonly label: string;
   readonly box: Box;
   readonly lane: Curve | undefined;
   readonly slots: Slots;
 };
 export type WaitingLines = ReadonlyMap<NodeId, Waiting>;
 
-function waitingAt(mark: NodeMark, at: NodeAt, said: string, before: Waiting | undefined): Waiting {
+function waitingAt(mark: NodeMark, at: NodeAt, label: string, before: Waiting | undefined): Waiting {
   const line = at.up ? lineOf(at) : null;
   const { box } = mark;
   const lane = mark.links[0]?.curve;
-  if (before && before.line === line && before.said === said && before.box === box && before.lane === lane) {
+  if (before && before.line === line && before.label === label && before.box === box && before.lane === lane) {
     return before;
   }
-  return { line, said, box, lane, slots: slotsOf(mark, line?.waiting.length ?? 0, line?.length ?? 0, said) };
+  return { line, label, box, lane, slots: slotsOf(mark, line?.waiting.length ?? 0, line?.length ?? 0, label) };
 }
 
 /** Where a lane ends at the tail of a queue. A cut lane is drawn in full. */

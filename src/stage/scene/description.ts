@@ -13,7 +13,7 @@ export type StageDescription = {
   /** Whether a search is drawn step by step. */
   readonly searches: boolean;
   /** Whether the gossip overlay is in use. */
-  readonly hears: boolean;
+  readonly hasGossip: boolean;
   /** Whether nodes point at each other. */
   readonly hasArrows: boolean;
   /** What is to be seen on lanes; null where there are none. */

@@ -97,15 +97,15 @@ function sameInputs(a: NodeInputs, b: NodeInputs): boolean {
 /** Finds how nodes look, besides their places. What has not changed is the same object as before. */
 export class NodeAppearances {
   private readonly appearance: Appearance;
-  private readonly news: VersionSpread;
+  private readonly versions: VersionSpread;
   private readonly known = new Map<
     NodeId,
     { readonly key: string; readonly appearance: NodeAppearance; readonly seen: NodeInputs }
   >();
 
-  constructor(appearance: Appearance, news: VersionSpread) {
+  constructor(appearance: Appearance, versions: VersionSpread) {
     this.appearance = appearance;
-    this.news = news;
+    this.versions = versions;
   }
 
   of(node: NodeMark, words: NodeWords | null, place: LabelOffset | undefined): NodeAppearance {
@@ -154,7 +154,7 @@ export class NodeAppearances {
       node,
       place,
       out,
-      fresh: at?.up === true && this.news.isFresh(id),
+      fresh: at?.up === true && this.versions.isFresh(id),
       text: words?.text,
       value: words?.value,
       block: words?.block ?? null,

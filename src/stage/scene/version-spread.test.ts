@@ -3,34 +3,34 @@ import { describe, expect, test } from 'vitest';
 import { isRedundant, KNOWN_MAX, VersionSpread } from './version-spread.ts';
 import { nodeKnowing } from '../testing/network.ts';
 
-describe('news', () => {
+describe('the spread of versions', () => {
   test('is the newest version of an item that others lack; who has it wears it', () => {
-    const news = new VersionSpread();
-    news.update([nodeKnowing('a', [['lsa', 2]]), nodeKnowing('b', [['lsa', 1]]), nodeKnowing('c', [])]);
-    expect(['a', 'b', 'c'].map((id) => news.isFresh(id))).toEqual([true, false, false]);
-    expect(news.agreement()).toEqual({ agree: 1, of: 3 });
+    const spread = new VersionSpread();
+    spread.update([nodeKnowing('a', [['lsa', 2]]), nodeKnowing('b', [['lsa', 1]]), nodeKnowing('c', [])]);
+    expect(['a', 'b', 'c'].map((id) => spread.isFresh(id))).toEqual([true, false, false]);
+    expect(spread.agreement()).toEqual({ agree: 1, of: 3 });
   });
 
   test('is none once every node that is up has it', () => {
-    const news = new VersionSpread();
-    news.update([nodeKnowing('a', [['lsa', 2]]), nodeKnowing('b', [['lsa', 1]], false)]);
-    expect(news.isFresh('a')).toBe(false);
-    expect(news.agreement()).toEqual({ agree: 1, of: 1 });
+    const spread = new VersionSpread();
+    spread.update([nodeKnowing('a', [['lsa', 2]]), nodeKnowing('b', [['lsa', 1]], false)]);
+    expect(spread.isFresh('a')).toBe(false);
+    expect(spread.agreement()).toEqual({ agree: 1, of: 1 });
   });
 
   test('where nobody has anything yet, nobody agrees', () => {
-    const news = new VersionSpread();
-    news.update([nodeKnowing('a', []), nodeKnowing('b', [])]);
-    expect(news.agreement()).toBeNull();
-    news.update([nodeKnowing('a', [['lsa', 1]]), nodeKnowing('b', [])]);
-    expect(news.agreement()).toEqual({ agree: 1, of: 2 });
+    const spread = new VersionSpread();
+    spread.update([nodeKnowing('a', []), nodeKnowing('b', [])]);
+    expect(spread.agreement()).toBeNull();
+    spread.update([nodeKnowing('a', [['lsa', 1]]), nodeKnowing('b', [])]);
+    expect(spread.agreement()).toEqual({ agree: 1, of: 2 });
   });
 
   test('a full list says nothing about what is not on it', () => {
     const full = Array.from({ length: KNOWN_MAX }, (_, at) => [`item${at}`, 1] as const);
-    const news = new VersionSpread();
-    news.update([nodeKnowing('a', full), nodeKnowing('b', [...full.slice(1), ['other', 1]])]);
-    expect(news.isFresh('a') || news.isFresh('b')).toBe(false);
+    const spread = new VersionSpread();
+    spread.update([nodeKnowing('a', full), nodeKnowing('b', [...full.slice(1), ['other', 1]])]);
+    expect(spread.isFresh('a') || spread.isFresh('b')).toBe(false);
   });
 
   test('nor does a short one of which it is said that there is more', () => {
@@ -44,10 +44,10 @@ describe('news', () => {
         })),
       };
     };
-    const news = new VersionSpread();
-    news.update([more('a', 'x'), more('b', 'y')]);
-    expect(news.isFresh('a') || news.isFresh('b')).toBe(false);
-    expect(news.agreement()).toEqual({ agree: 2, of: 2 });
+    const spread = new VersionSpread();
+    spread.update([more('a', 'x'), more('b', 'y')]);
+    expect(spread.isFresh('a') || spread.isFresh('b')).toBe(false);
+    expect(spread.agreement()).toEqual({ agree: 2, of: 2 });
   });
 
   test('kept up by changes, it is what it would be from scratch', () => {

@@ -19,7 +19,7 @@ function useRingsSeen(session: Session): readonly Ring[] {
     if (seen.length === rings.length) return undefined;
     const look = (): void => {
       const views = runs.flatMap((run) => viewsOf(run.session));
-      const now = rings.filter((ring) => seen.includes(ring) || views.some(({ hearsay }) => hearsay?.[ring]));
+      const now = rings.filter((ring) => seen.includes(ring) || views.some(({ gossip }) => gossip?.[ring]));
       if (now.length > seen.length) setSeen(now);
     };
     look();
@@ -39,18 +39,18 @@ export function GossipKey({ session }: { readonly session: Session }): ReactNode
     <>
       {hasArrows ? (
         <span>
-          <svg className="ig hearsay" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
+          <svg className="ig gossip" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
             <path d="M-7 0H7M3 -4L7 0L3 4" />
           </svg>
-          {text('hearsay.key.from')}
+          {text('gossip.key.from')}
         </span>
       ) : null}
       {statuses.map((status) => (
         <span key={status}>
-          <svg className="ig hearsay" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
+          <svg className="ig gossip" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
             <circle className={status} r="5.5" pathLength="100" strokeDasharray="65 35" transform="rotate(-90)" />
           </svg>
-          {text(`hearsay.key.${status}`)}
+          {text(`gossip.key.${status}`)}
         </span>
       ))}
     </>

@@ -3,8 +3,8 @@ import { arcsOf } from './gossip.ts';
 
 test('the share that suspects a node begins where the share that thinks it dead ends', () => {
   const holders = [
-    { node: 'a', hearsay: { from: null, gone: ['x'] } },
-    { node: 'b', hearsay: { from: null, doubted: ['x'] } },
+    { node: 'a', gossip: { from: null, gone: ['x'] } },
+    { node: 'b', gossip: { from: null, doubted: ['x'] } },
   ];
   expect(arcsOf(holders)).toEqual([
     { node: 'x', status: 'gone', from: 0, part: 50 },

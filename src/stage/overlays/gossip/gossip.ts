@@ -20,13 +20,13 @@ type Told = { readonly node: NodeId; readonly path: string };
 type Arc = { readonly node: NodeId; readonly status: 'doubted' | 'gone'; readonly from: number; readonly part: number };
 type Ring = Arc & { readonly x: number; readonly y: number; readonly radius: number };
 
-type Holder = { readonly node: NodeId; readonly hearsay: GossipState };
+type Holder = { readonly node: NodeId; readonly gossip: GossipState };
 
 /** The percentage of the other nodes that give each node this status. */
 function partsOf(holders: readonly Holder[], status: 'doubted' | 'gone'): ReadonlyMap<NodeId, number> {
   const counts = new Map<NodeId, number>();
-  for (const { hearsay } of holders) {
-    for (const node of hearsay[status] ?? []) counts.set(node, (counts.get(node) ?? 0) + 1);
+  for (const { gossip } of holders) {
+    for (const node of gossip[status] ?? []) counts.set(node, (counts.get(node) ?? 0) + 1);
   }
   const of = (node: NodeId): number => holders.length - (holders.some((holder) => holder.node === node) ? 1 : 0);
   return new Map([...counts].map(([node, count]) => [node, (100 * count) / Math.max(1, of(node))]));
@@ -75,18 +75,18 @@ function ringsOf(scene: Scene, holders: readonly Holder[]): readonly Ring[] {
 
 /** Mounts the gossip overlay above the links. */
 export function mountGossip(svg: SVGSVGElement): DrawnLayer {
-  const group = select(svg).append('g').attr('class', 'hearsay').attr('aria-hidden', 'true');
+  const group = select(svg).append('g').attr('class', 'gossip').attr('aria-hidden', 'true');
   const arrows = group.append('g');
   const rings = group.append('g');
   let written = '';
   return {
     draw(scene, frame) {
       const holders = frame.nodes.flatMap(({ spec, up, processes }) =>
-        processes.flatMap(({ view: { hearsay } }): readonly Holder[] =>
-          up && hearsay ? [{ node: spec.id, hearsay }] : [],
+        processes.flatMap(({ view: { gossip } }): readonly Holder[] =>
+          up && gossip ? [{ node: spec.id, gossip }] : [],
         ),
       );
-      const told = holders.flatMap(({ node, hearsay: { from } }): readonly Told[] => {
+      const told = holders.flatMap(({ node, gossip: { from } }): readonly Told[] => {
         const path = from === null ? null : arrowOf(scene, from, node);
         return path === null ? [] : [{ node, path }];
       });

@@ -1,7 +1,7 @@
 export const texts = {
-  'hearsay.key.from': 'path of the latest rumour',
-  'hearsay.key.doubted': 'suspected',
-  'hearsay.key.gone': 'declared dead',
+  'gossip.key.from': 'path of the latest rumour',
+  'gossip.key.doubted': 'suspected',
+  'gossip.key.gone': 'declared dead',
 } as const;
 
 declare module '../../../base/i18n/keys.ts' {

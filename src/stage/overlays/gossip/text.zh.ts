@@ -1,5 +1,5 @@
 export const texts = {
-  'hearsay.key.from': '最新消息的来路',
-  'hearsay.key.doubted': '被怀疑',
-  'hearsay.key.gone': '被判定失效',
+  'gossip.key.from': '最新消息的来路',
+  'gossip.key.doubted': '被怀疑',
+  'gossip.key.gone': '被判定失效',
 } as const;

@@ -93,7 +93,7 @@ export type View = {
   /** Set if `knows` is incomplete. This may be so even if `knows` has fewer than its maximum of 64 items. */
   readonly knowsMore?: true;
   /** The process's state in a gossip or broadcast protocol. */
-  readonly hearsay?: GossipState;
+  readonly gossip?: GossipState;
 };
 
 /**

@@ -107,7 +107,7 @@ function formOfDeath(self: Process, { node, from }: Accusation, standing: 'left'
   return self.config.suspicionMult === 0 ? 'unsuspected' : 'own';
 }
 
-/** Whether the note of a suspicion or a death is its member's own verdict, and not hearsay. */
+/** Whether the note of a suspicion or a death is its member's own verdict, and not gossip. */
 export const isOwnVerdict = ({ form }: NoteArgs): boolean => form === 'own' || form === 'unsuspected';
 
 export function hearDead(self: Process, state: State, rumour: Accusation, from: NodeId): State {

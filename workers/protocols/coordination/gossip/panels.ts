@@ -38,7 +38,7 @@ function project(state: State): View {
     ...(phase !== 'member' && { role: phase }),
     ...(phase !== 'left' && {
       knows: listVersions(state),
-      hearsay: { from: from === id ? null : from, doubted: suspect, gone: dead },
+      gossip: { from: from === id ? null : from, doubted: suspect, gone: dead },
     }),
     numbers: {
       alive: members.size - suspect.length - dead.length - left.length,

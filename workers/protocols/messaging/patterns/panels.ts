@@ -136,11 +136,11 @@ const STREAMS_MAX = 64;
  * Which broadcasts a node has. With a single stream also the newest number, and the way by which that message came:
  * the trees of several senders would lie on each other.
  */
-function broadcastOf({ newest }: State): Pick<View, 'knows' | 'badge' | 'hearsay'> {
+function broadcastOf({ newest }: State): Pick<View, 'knows' | 'badge' | 'gossip'> {
   const [streams, latest] = [tableKeys(newest), tableValues(newest)];
   const knows = latest.slice(0, STREAMS_MAX).map(({ number }, at) => [streams[at]!, number] as const);
   const only = latest.length === 1 ? latest[0] : undefined;
-  return { knows, hearsay: { from: only?.from ?? null }, ...(only && { badge: `#${only.number}` }) };
+  return { knows, gossip: { from: only?.from ?? null }, ...(only && { badge: `#${only.number}` }) };
 }
 
 export const patternsView: ProtocolView<State, Message> = {

@@ -1,0 +1,40 @@
+/** What an intervention needs in a network that the user has drawn. `runs` are the runs that stand side by side. */
+import { hasConsequence } from '../../../workers/core/model/consequence.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { BranchEdit } from '../../../workers/service/contract.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
+import { isDrawn } from '../state/branches.ts';
+import type { Session } from '../state/types.ts';
+
+const scenarioOf = ({ store }: Session) => store.getState().info.scenario;
+
+/**
+ * A fault that the user injects before the first event is delayed until routing has converged, so that the routers'
+ * start-up does not count as packet loss.
+ * @returns the fault's time; 0 for no delay
+ */
+export async function timeOfFault(session: Session, runs: readonly Session[], action: Intervention): Promise<number> {
+  const placed = runs.flatMap((run) => scenarioOf(run).runs?.what ?? []);
+  const isFault = hasConsequence(action) && !isDrawn(action);
+  if (!isFault || placed.length === 0 || session.player.playhead.event !== -1) return 0;
+  const offers = await session.simulator.offers();
+  return Math.max(0, ...offers.map(({ what, convergedBy }) => (placed.includes(what) ? (convergedBy ?? 0) : 0)));
+}
+
+/**
+ * Some protocols take in a new node only by restarting the run. Runs side by side play together, so both restart if
+ * either has such a protocol.
+ * @returns the edit that restarts the run with the node; null if no restart is needed
+ */
+export async function restartFor(
+  session: Session,
+  runs: readonly Session[],
+  action: Intervention,
+): Promise<BranchEdit | null> {
+  const scenario = scenarioOf(session);
+  const frame = session.player.frame();
+  if (!scenario.runs || !frame || frame.playhead.event === -1 || !isDrawn(action)) return null;
+  const processes = runs.flatMap((run) => scenarioOf(run).processes);
+  const { restartForNewNode } = await importWithRetry(() => import('../actions/restart-for-new-node.ts'));
+  return restartForNewNode(action, { ...scenario, processes }, frame);
+}
