@@ -128,6 +128,7 @@ function withCaptureFlags(command: Command): Command {
     .option('--no-mask', 'of a HAR file: keep queries, headers, bodies and messages, with the secrets in them');
 }
 
+const TRACES = 'further files of traces, which are read together with the first';
 const FORMAT = 'of the tables of --steps: markdown, csv or latex';
 const EXPECT = "what must hold at the end, such as 'reliability>=99%' or 'buy.delayP99Ms<300'; may repeat";
 
@@ -140,13 +141,14 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
       finished(await list(options, terminal, catalog));
     });
   withCaptureFlags(command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own'))
+    .argument('[traces...]', TRACES)
     .option('--simulate', 'of a capture, HAR file or trace: a scenario with each host in its role')
     .option('--manifests <path>', 'with --simulate: take the instances from Kubernetes manifests or a Compose file')
     .option('--short', 'in the short form, as YAML')
     .option('--json', 'with --short: as JSON. The full form is JSON in any case')
-    .action(async (scenario: string, options: ShowOptions) => {
+    .action(async (scenario: string, more: string[], options: ShowOptions) => {
       const { show } = await import('./commands/show.ts');
-      finished(await show(scenario, options, terminal, catalog));
+      finished(await show(scenario, { ...options, more }, terminal, catalog));
     });
   withCaptureFlags(
     command(
@@ -154,6 +156,7 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
       'runs a scenario (a built-in id or a file), or a recording (a file or the text of a share link) to its end',
     ),
   )
+    .argument('[traces...]', TRACES)
     .option('--seed <n>', 'another seed')
     .option('--until <time>', 'run up to this virtual time, such as 10s')
     .option('--events <n>', 'run this many events')
@@ -175,9 +178,9 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
     .option('--format <name>', FORMAT)
     .option('--no-digest', 'leave out the digest, which is faster')
     .option('--json', 'print one JSON document')
-    .action(async (scenario: string, options: RunOptions) => {
+    .action(async (scenario: string, more: string[], options: RunOptions) => {
       const { run } = await import('./commands/run.ts');
-      finished(await run(scenario, options, terminal, catalog));
+      finished(await run(scenario, { ...options, more }, terminal, catalog));
     });
   command(
     'routes <graph>',

@@ -1,4 +1,5 @@
 /** The bytes of a file that need not be in memory as a whole. */
+import { joined } from '../wire/joined.ts';
 
 /** A `Uint8Array` is one. */
 export interface FileBytes {
@@ -56,4 +57,13 @@ export class BlockCache implements FileBytes {
 /** A file from an offset on. */
 export function bytesFrom(file: FileBytes, offset: number): FileBytes {
   return { length: file.length - offset, subarray: (start, end) => file.subarray(offset + start, offset + end) };
+}
+
+/** Files, one after the other. */
+export function joinBytes(files: readonly FileBytes[]): FileBytes {
+  const starts = [0];
+  for (const { length } of files) starts.push(starts.at(-1)! + length);
+  const cut = (start: number, end: number): readonly Uint8Array[] =>
+    files.map((file, at) => file.subarray(Math.max(0, start - starts[at]!), Math.max(0, end - starts[at]!)));
+  return { length: starts.at(-1)!, subarray: (start, end) => joined(cut(start, end)) };
 }

@@ -7,7 +7,8 @@ import {
   type CaptureReader,
 } from './recordings/attached.ts';
 import type { FileBytes } from './file-bytes.ts';
-import { readCapture } from './captures/read.ts';
+import { finishReading } from './captures/file.ts';
+import { readCapture, readingCapture } from './captures/read.ts';
 import type { Json } from '../core/util/json.ts';
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
@@ -22,6 +23,8 @@ import { readScenario } from './scenarios/scenario.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import { registryFor, secondRegistryFor } from './scenarios/needs.ts';
 import { listLoggedSpans } from './traces/access-log.ts';
+import { holdsTraces, readingTraces } from './traces/large-file.ts';
+import { readSpans, readTraces } from './traces/read.ts';
 
 /** What a file turns out to hold. */
 export type Opened =
@@ -64,6 +67,12 @@ export function openFile(fileName: string, bytes: Uint8Array, registry: Registry
   return scenario ? { kind: 'capture', scenario } : validatedFile(parseFile(fileName, unpacked(bytes)), registry);
 }
 
+/** The files that are read piece by piece: captures and traces. */
+export const readingTraffic: typeof readingCapture = (name, bytes, ...rest) =>
+  (holdsTraces(bytes) ? readingTraces : readingCapture)(name, bytes, ...rest);
+
+const readTraffic: CaptureReader = async (...read) => finishReading(readingTraffic(...read));
+
 export type LoadOptions = {
   /** Reads the source file that a short scenario names as its `code`. */
   readonly readBeside?: (name: string) => Promise<string>;
@@ -82,7 +91,7 @@ export async function loadFile(
   fileName: string,
   file: FileBytes,
   catalog: Catalog,
-  { readBeside, capture = {}, mask, readPackets = async (...read) => readCapture(...read) }: LoadOptions = {},
+  { readBeside, capture = {}, mask, readPackets = readTraffic }: LoadOptions = {},
 ): Promise<Opened> {
   const scenario = await readPackets(fileName, file, capture);
   if (scenario) return { kind: 'capture', scenario };
@@ -122,11 +131,9 @@ async function loadParsed(
     return { kind: 'scenario', scenario: expandShort(short, registry).scenario };
   }
   if (parsed.kind === 'traces') {
-    const { readTraces } = await import('./traces/read.ts');
     return { kind: 'capture', scenario: readTraces(parsed.spans, parsed.format, baseName(fileName)) };
   }
   if (parsed.kind === 'log') {
-    const { readSpans } = await import('./traces/read.ts');
     return { kind: 'capture', scenario: readSpans(listLoggedSpans(parsed.text), 'access log', baseName(fileName)) };
   }
   if (parsed.kind === 'network') return { kind: 'graph', graph: await parsed.read() };

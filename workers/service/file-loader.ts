@@ -1,4 +1,4 @@
-/** Reads the files that the page hands over. Captures are read in slices, with progress, and can be stopped. */
+/** Reads the files that the page hands over. Captures and traces are read in slices, with progress, and can be stopped. */
 import type { PickedFile } from '../core/model/attachment.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { Steps } from '../core/tape/tape.ts';
@@ -9,14 +9,14 @@ import {
   type CaptureReader,
 } from '../io/recordings/attached.ts';
 import type { Reading } from '../io/captures/file.ts';
-import { readingCapture } from '../io/captures/read.ts';
 import { summarizeCapture } from '../io/captures/scan.ts';
 import { BlockCache, type FileBytes } from '../io/file-bytes.ts';
-import { loadFile, type Opened } from '../io/file.ts';
+import { loadFile, readingTraffic, type Opened } from '../io/file.ts';
 import { scenarioOf } from '../io/scenarios/graph-scenario.ts';
 import { summaryOf } from '../io/scenarios/graph-summary.ts';
 import { graphProtocolsOf } from '../io/scenarios/offers.ts';
 import { InputError } from '../io/text/input-error.ts';
+import { holdsTraces } from '../io/traces/large-file.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import type { CaptureOptions, FileSummary, OpenFileRequest, Progress, Recording } from './contract.ts';
 import { Urgency, type Jobs } from './jobs.ts';
@@ -53,7 +53,8 @@ export class FileLoader {
   }
 
   async summarize(request: OpenFileRequest, catalog: Catalog): Promise<FileSummary> {
-    const packets = await this.#perform(summarizeCapture(await bytesOf(request.bytes)));
+    const bytes = await bytesOf(request.bytes);
+    const packets = holdsTraces(bytes) ? null : await this.#perform(summarizeCapture(bytes));
     if (packets) return packets;
     const opened = await this.#load(request, catalog);
     if (opened.kind === 'graph') return summaryOf(opened.graph, graphProtocolsOf(await catalog.registry()));
@@ -78,7 +79,7 @@ export class FileLoader {
 
   async #load({ name, bytes: file, capture }: OpenFileRequest, catalog: Catalog): Promise<Opened> {
     const readPackets: CaptureReader = (title, bytes, options) => {
-      if (file instanceof Uint8Array) return this.#perform(readingCapture(title, bytes, options));
+      if (file instanceof Uint8Array) return this.#perform(readingTraffic(title, bytes, options));
       // The capture is the whole file, or is appended to a saved file's JSON; either way it is the file's last bytes.
       const blob = (file.blob as Blob).slice(file.blob.size - bytes.length);
       return this.#read(title, bytes, options, { id: file.id, blob });
@@ -92,7 +93,7 @@ export class FileLoader {
   async #read(name: string, bytes: FileBytes, options: CaptureOptions, picked: PickedFile): Promise<Scenario | null> {
     const key = JSON.stringify([picked.id, bytes.length, options.decodeAs, options.from, options.to, options.filter]);
     if (this.#last?.key === key) return this.#last.scenario;
-    const scenario = await this.#perform(readingCapture(name, bytes, options, picked));
+    const scenario = await this.#perform(readingTraffic(name, bytes, options, picked));
     if (scenario) this.#last = { key, scenario };
     return scenario;
   }

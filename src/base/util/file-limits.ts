@@ -5,6 +5,7 @@ export const limits = {
   captureBytes: 500_000_000,
   captureFileBytes: 750_000_000,
   packets: 1_000_000,
+  spans: 500_000,
   nodes: 5_000,
   links: 20_000,
 } as const;

@@ -1,7 +1,16 @@
-/** The first of the chosen files. Several files of YAML, as a folder of manifests has them, become one of many documents. */
+const isGzip = ({ name }: File): boolean => /\.gz$/i.test(name);
+
+/**
+ * The chosen files as one. Files of YAML, as a folder of manifests has them, become one of many documents. Files of
+ * JSON are traces, whose reader takes gzipped ones last. Of any other files the first is taken.
+ */
 export function joinFiles(chosen: FileList | null | undefined): File | undefined {
   const files = [...(chosen ?? [])];
-  if (files.length < 2 || !files.every(({ name }) => /\.ya?ml$/i.test(name))) return files[0];
+  const areAll = (ending: RegExp): boolean => files.length > 1 && files.every(({ name }) => ending.test(name));
+  if (areAll(/\.(nd)?jsonl?(\.gz)?$/i)) {
+    return new File([...files.filter((file) => !isGzip(file)), ...files.filter(isGzip)], files[0]!.name);
+  }
+  if (!areAll(/\.ya?ml$/i)) return files[0];
   return new File(
     files.flatMap((file) => [file, '\n---\n']),
     'manifests.yaml',

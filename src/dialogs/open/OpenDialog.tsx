@@ -1,6 +1,5 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { FileSummary, OpenFileRequest, Problem, Simulator } from '../../../workers/service/contract.ts';
-import { ATTACHED_START } from '../../../workers/core/model/attachment.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import { Progress } from '../../run/progress/Progress.tsx';
 import { formatCount } from '../../base/i18n/format.ts';
@@ -101,7 +100,7 @@ export function OpenDialog({ file, simulator, open, choose, close }: Props): Rea
 }
 
 function limitTexts(): { readonly [slot: string]: string } {
-  const { bytes, savedBytes, nodes, links, captureBytes, captureFileBytes, packets } = limits;
+  const { bytes, savedBytes, nodes, links, captureBytes, captureFileBytes, packets, spans } = limits;
   return {
     megabytes: formatCount(bytes / 1_000_000),
     saved: formatCount(savedBytes / 1_000_000),
@@ -109,6 +108,7 @@ function limitTexts(): { readonly [slot: string]: string } {
     mostLinks: formatCount(links),
     captured: formatCount(captureBytes / 1_000_000),
     captureFile: formatCount(captureFileBytes / 1_000_000),
+    mostSpans: formatCount(spans),
     mostPackets: formatCount(packets),
   };
 }
@@ -126,13 +126,12 @@ async function read(file: File, simulator: Pick<Simulator, 'summarize'>): Promis
     const count = countOfRuns(start);
     if (count !== null) return { kind: 'runs', count };
     // The worker reads these piece by piece, and knows their limits.
-    const isCapture = isPackets(head) || isGzip(head) || start.startsWith(ATTACHED_START);
+    const isReadInPieces = isPackets(head) || isGzip(head) || /^\s*[[{]/.test(start);
     // Refused before it is read: a film that was dropped by mistake must not fill the memory.
-    const maximum = start.trimStart().startsWith('{') ? limits.savedBytes : limits.bytes;
-    if (!isCapture && file.size > maximum) {
-      return { kind: 'refused', problem: { key: 'file.too-large', args: { bytes: file.size, maximum } } };
+    if (!isReadInPieces && file.size > limits.bytes) {
+      return { kind: 'refused', problem: { key: 'file.too-large', args: { bytes: file.size, maximum: limits.bytes } } };
     }
-    const bytes = isCapture ? { id: randomId(), blob: file } : new Uint8Array(await file.arrayBuffer());
+    const bytes = isReadInPieces ? { id: randomId(), blob: file } : new Uint8Array(await file.arrayBuffer());
     const answer = await simulator.summarize(file.name, bytes);
     if (answer.ok && answer.value.kind === 'graph') {
       await loadProtocols(answer.value.protocols.map(({ name }) => name));

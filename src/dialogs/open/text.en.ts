@@ -3,7 +3,7 @@ export const texts = {
   'open.drop': 'Drop the file to open it',
   'open.reading': 'Reading the file',
   'open.limits':
-    'You can open graphs, traces and configurations up to {megabytes} MB, saved scenarios and recordings up to {saved} MB, and captures (pcap, pcapng) up to {captureFile} MB, of which {captured} MB and {mostPackets} packets at a time. A network has at most {most} nodes and {mostLinks} links. The file stays on this machine.',
+    'You can open graphs and configurations up to {megabytes} MB, saved scenarios and recordings up to {saved} MB, and captures (pcap, pcapng) up to {captureFile} MB, of which {captured} MB and {mostPackets} packets at a time. Of traces, in one file or several, the latest {mostSpans} spans are read. A network has at most {most} nodes and {mostLinks} links. The file stays on this machine.',
   'open.graph': 'A graph of {nodes} and {links}.',
   'open.graph.nodes_one': '{amount} node',
   'open.graph.nodes_other': '{amount} nodes',
@@ -29,7 +29,7 @@ export const texts = {
   'open.packets.to': 'To (s)',
   'open.packets.filter': 'Only packets that match this filter',
   'open.packets.decode-as': 'Decode as (port=protocol)',
-  'open.capture': 'A capture: {title}',
+  'open.capture': 'Recorded traffic: {title}',
   'open.runs_one': '{count} exported run. Opening adds it to the gallery, and replaces nothing.',
   'open.runs_other': '{count} exported runs. Opening adds them to the gallery, and replaces nothing.',
   'open.runs.some': 'Added to the gallery: {added} of {all}.',

@@ -10,7 +10,7 @@ export const texts = {
   'open.drop': '松开鼠标，打开这个文件',
   'open.reading': '正在读取文件',
   'open.limits':
-    '可以打开图、追踪数据和配置文件，最大 {megabytes} MB；保存下来的场景和录像最大 {saved} MB；也可以打开抓包文件（pcap、pcapng），最大 {captureFile} MB，一次最多打开其中 {captured} MB、{mostPackets} 个数据包。一个网络最多有 {most} 个节点和 {mostLinks} 条链路。文件不会离开这台机器。',
+    '可以打开图和配置文件，最大 {megabytes} MB；保存下来的场景和录像最大 {saved} MB；也可以打开抓包文件（pcap、pcapng），最大 {captureFile} MB，一次最多打开其中 {captured} MB、{mostPackets} 个数据包。链路追踪数据可以同时打开多个文件，最多读取最新的 {mostSpans} 个 span。一个网络最多有 {most} 个节点和 {mostLinks} 条链路。文件不会离开这台机器。',
   'open.graph': '这张图有 {nodes}和 {links}。',
   'open.graph.nodes_other': '{amount} 个节点',
   'open.graph.links_other': '{amount} 条链路',
@@ -33,7 +33,7 @@ export const texts = {
   'open.packets.to': '终点（秒）',
   'open.packets.filter': '只打开符合过滤条件的数据包',
   'open.packets.decode-as': '解码为（端口=协议）',
-  'open.capture': '抓包文件：{title}',
+  'open.capture': '流量记录：{title}',
   'open.runs_other': '导出的 {count} 次运行。打开后会加入场景总览，不会覆盖已有的运行。',
   'open.runs.some': '共 {all} 次运行，已加入 {added} 次。',
   'open.runs.line': '第 {line} 行：{problem}',

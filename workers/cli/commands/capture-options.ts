@@ -1,7 +1,7 @@
 import type { CaptureOptions } from '../../service/contract.ts';
 import { duration } from '../system/input.ts';
 
-/** The flags of `run` and `show` for a file of packets. */
+/** The flags of `run` and `show` for recorded traffic. */
 export type CaptureFlags = {
   readonly decodeAs?: readonly string[];
   readonly from?: string;
@@ -9,6 +9,8 @@ export type CaptureFlags = {
   readonly filter?: string;
   /** False with `--no-mask`. */
   readonly mask?: boolean;
+  /** The files of traces after the first. */
+  readonly more?: readonly string[];
 };
 
 /** @throws CommandError */

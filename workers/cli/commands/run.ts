@@ -133,7 +133,8 @@ function checkOptions(options: RunOptions): void {
 
 /** A setting or a bug switch may need more protocols than the scenario's own. */
 async function loadRun(name: string, options: RunOptions, terminal: Terminal, catalog: Catalog) {
-  const found = await findRun(name, catalog, { capture: captureOptionsOf(options), mask: options.mask, terminal });
+  const { mask, more } = options;
+  const found = await findRun(name, catalog, { capture: captureOptionsOf(options), mask, terminal, more });
   const isChanged = !found.recording && (options.set?.length || options.bug?.length);
   return isChanged ? { ...found, registry: await registryFor(found.scenario, catalog) } : found;
 }

@@ -24,15 +24,20 @@ export type ShowOptions = CaptureFlags & {
 /** The full form is JSON in any case. */
 export async function show(
   name: string,
-  { simulate, manifests, short, json, ...flags }: ShowOptions,
+  { simulate, manifests, short, json, more, ...flags }: ShowOptions,
   terminal: Terminal,
   catalog: Catalog,
 ): Promise<number> {
   if (manifests !== undefined && !simulate) throw new CommandError('--manifests goes with --simulate');
-  const found = await findScenario(name, catalog, { capture: captureOptionsOf(flags), mask: flags.mask, terminal });
+  const found = await findScenario(name, catalog, {
+    capture: captureOptionsOf(flags),
+    mask: flags.mask,
+    terminal,
+    more,
+  });
   if (!simulate && attachmentOf(found.scenario)) {
     throw new CommandError(
-      '{name}: a scenario in JSON holds at most {maximum} packets ({megabytes} MB); run the capture itself, or select a part with --from, --to or --filter',
+      '{name}: a scenario in JSON holds at most {maximum} packets ({megabytes} MB) or spans; run the file itself, or select a part of a capture with --from, --to or --filter',
       { name, maximum: INLINE_PACKETS_MAX, megabytes: INLINE_BYTES_MAX / 1e6 },
     );
   }

@@ -4,11 +4,12 @@ import { isKubernetes } from '../../io/configs/detect.ts';
 import { isCodeFile } from '../../io/scenarios/short/detect.ts';
 import type { CaptureOptions, Recording } from '../../service/contract.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
-import { asRecording, asScenario, loadFile, type LoadOptions, type Opened } from '../../io/file.ts';
+import { asRecording, asScenario, loadFile, readingTraffic, type LoadOptions, type Opened } from '../../io/file.ts';
 import type { CaptureReader } from '../../io/recordings/attached.ts';
-import { readCapture } from '../../io/captures/read.ts';
-import { BLOCK_BYTES, BlockCache, type FileBytes } from '../../io/file-bytes.ts';
-import { unpacked } from '../../io/text/gzip.ts';
+import { finishReading } from '../../io/captures/file.ts';
+import { BLOCK_BYTES, BlockCache, joinBytes, type FileBytes } from '../../io/file-bytes.ts';
+import { holdsTraces } from '../../io/traces/large-file.ts';
+import { isGzip, unpacked } from '../../io/text/gzip.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import { recordedScenario } from '../../io/recordings/recording.ts';
@@ -106,17 +107,31 @@ function bytesOfFile(file: string): FileBytes {
   return new BlockCache(size, (start, end) => readRange(file, start, end));
 }
 
+/** Several files of traces as one, in the order that its reader needs. @throws CommandError */
+function joinTraces(files: readonly string[]): FileBytes {
+  const read = (file: string): FileBytes => {
+    const bytes = bytesOfFile(file);
+    if (holdsTraces(bytes)) return bytes;
+    throw new CommandError('this holds no traces, and only traces are read from several files at once');
+  };
+  const parts = files.map((file) => inFile(file, () => read(file)));
+  return joinBytes([...parts.filter((part) => !isGzip(part)), ...parts.filter(isGzip)]);
+}
+
 /** How a capture is read, and where its progress and the files that it takes in are told. */
 export type Reading = {
   readonly capture?: CaptureOptions;
   readonly mask?: boolean | undefined;
   readonly terminal?: Terminal;
+  /** Further files of traces. */
+  readonly more?: readonly string[] | undefined;
 };
 
 function readWithProgress(terminal: Terminal | undefined): CaptureReader {
   return async (name, bytes, options) => {
+    const show = (done: number) => terminal?.progress?.(`reading: ${Math.floor(100 * done)}%`);
     try {
-      return readCapture(name, bytes, options, (done) => terminal?.progress?.(`reading: ${Math.floor(100 * done)}%`));
+      return finishReading(readingTraffic(name, bytes, options), show);
     } finally {
       terminal?.progress?.('');
     }
@@ -128,10 +143,12 @@ async function loadWith<Value>(
   catalog: Catalog,
   take: (opened: Opened) => Value,
   options: LoadOptions,
+  more: readonly string[] = [],
 ): Promise<Value> {
-  const bytes = inFile(file, () => bytesOfFile(file));
+  const files = [file, ...more];
+  const bytes = more.length > 0 ? joinTraces(files) : inFile(file, () => bytesOfFile(file));
   const loading = loadFile(file, bytes, catalog, options);
-  return loading.then(take).catch((error: unknown) => Promise.reject(inFileError(file, error)));
+  return loading.then(take).catch((error: unknown) => Promise.reject(inFileError(files.join(' + '), error)));
 }
 
 /**
@@ -152,7 +169,7 @@ export async function loadTrusted<Value>(
   file: string,
   catalog: Catalog,
   take: (opened: Opened) => Value,
-  { capture, mask, terminal }: Reading = {},
+  { capture, mask, terminal, more }: Reading = {},
   readCode = readSource,
 ): Promise<Value> {
   const readBeside = async (name: string): Promise<string> => {
@@ -168,7 +185,7 @@ export async function loadTrusted<Value>(
     return source;
   };
   if (isCodeFile(file)) (await import('./algorithm.ts')).trust(file, readSource(file));
-  return loadWith(file, catalog, take, { readBeside, capture, mask, readPackets: readWithProgress(terminal) });
+  return loadWith(file, catalog, take, { readBeside, capture, mask, readPackets: readWithProgress(terminal) }, more);
 }
 
 /** The files that a command reads: its scenario unless that is built in, `--with`, `--set NAME=@FILE`, `--merge`. */
@@ -228,7 +245,8 @@ export async function findRun(
 }
 
 /** For what is no file. @throws InputError */
-function refuseOptions({ capture = {} }: Reading): void {
+function refuseOptions({ capture = {}, more = [] }: Reading): void {
+  if (more.length > 0) throw new CommandError('too many arguments: only files of traces are read several at once');
   if (Object.keys(capture).length > 0) throw new InputError('capture.options');
 }
 

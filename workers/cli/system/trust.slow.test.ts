@@ -74,7 +74,7 @@ for (const command of declared) {
     const isModule = modules.includes(`${name} <${argument.name()}>`);
     test(`${name} <${argument.name()}> ${isModule ? 'may be a module' : 'is never imported'}`, async () => {
       const { args, options = [] } = commands[name]!();
-      expect(await hasRights((file) => say([name, ...args.with(place, file), ...options]))).toBe(isModule);
+      expect(await hasRights((file) => say([name, ...args.toSpliced(place, 1, file), ...options]))).toBe(isModule);
     });
   }
 

@@ -28,6 +28,14 @@ export type Packets = Generator<CapturedPacket, CaptureFile, void>;
 /** Long work that pauses often, with the fraction that is done. */
 export type Reading<Result> = Generator<number, Result, void>;
 
+/** @param progress is told the fraction that is done */
+export function finishReading<Result>(reading: Reading<Result>, progress?: (fraction: number) => void): Result {
+  for (let next = reading.next(); ; next = reading.next()) {
+    if (next.done === true) return next.value;
+    progress?.(next.value);
+  }
+}
+
 /** Packets between two pauses. */
 export const PAUSE_PACKETS = 1024;
 

@@ -13,7 +13,7 @@ import type { Config } from '../../protocols/messaging/capture/state.ts';
 import { hexOfPacket } from './bytes.ts';
 import { isKnownLink } from './transport/encapsulation.ts';
 import { headerIn } from './exchanges.ts';
-import type { Reading } from './file.ts';
+import { finishReading, type Reading } from './file.ts';
 import type { Flow } from './flows.ts';
 import { idOf, introduced, linkOf, nodesOf, receiversOf, withPrograms } from './hosts.ts';
 import { nameOfRequest } from './naming.ts';
@@ -167,16 +167,7 @@ export function* readingCapture(
   });
 }
 
-/** `readingCapture` without pauses. @param progress is told the fraction that is done */
-export function readCapture(
-  name: string,
-  bytes: FileBytes,
-  options?: CaptureOptions,
-  progress?: (fraction: number) => void,
-): Scenario | null {
-  const reading = readingCapture(name, bytes, options);
-  for (let next = reading.next(); ; next = reading.next()) {
-    if (next.done === true) return next.value;
-    progress?.(next.value);
-  }
+/** `readingCapture` without pauses. */
+export function readCapture(name: string, bytes: FileBytes, options?: CaptureOptions): Scenario | null {
+  return finishReading(readingCapture(name, bytes, options));
 }

@@ -2,7 +2,7 @@
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import { IndexedCapture } from '../../protocols/messaging/capture/contents.ts';
+import { contentsOf, IndexedCapture } from '../../protocols/messaging/capture/contents.ts';
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
 import { hexOfPacket } from '../captures/bytes.ts';
 import { INLINE_BYTES_MAX, INLINE_PACKETS_MAX } from '../captures/file.ts';
@@ -52,7 +52,7 @@ export function trafficIn(capture: Scenario): Traffic {
   const latencyOf = latenciesOf(capture);
   // Judged when the scenario was read.
   const config = (capture.processes.find(({ protocol }) => protocol === 'capture')?.config ?? {}) as Partial<Config>;
-  const listed = listedCalls(config.requests ?? []);
+  const listed = listedCalls(contentsOf(config).requests ?? []);
   if (listed.length > 0) return { calls: byTime(listed), messages: [], latencyOf };
   const sample = config.attachment instanceof IndexedCapture ? firstPackets(config.attachment) : undefined;
   const segments = segmentsIn(sample ?? config.packets ?? []);

@@ -1,6 +1,7 @@
 /** Files in gzip (RFC 1952). */
 import { Gunzip } from 'fflate';
-import { isIntact } from '../../wire/codecs/encodings/gzip.ts';
+import { continueCrc32 } from '../../wire/codecs/encodings/crc32.ts';
+import { hasTrailer } from '../../wire/codecs/encodings/gzip.ts';
 import { joined } from '../../wire/joined.ts';
 import { fileError } from './file-error.ts';
 import { InputError } from './input-error.ts';
@@ -24,22 +25,26 @@ export function isGzip(file: Bytes): boolean {
 /** fflate tells where a member ends only when the next one begins, so this header follows the file. */
 const NEXT_HEADER = Uint8Array.of(0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0);
 
+/** A part of a file's content, and how many of the file's bytes have been read for it. */
+export type Piece = { readonly bytes: Uint8Array; readonly read: number };
+
 /**
- * The content of all members. A file that is cut off gives as much as it has. Nothing is unpacked beyond the limit.
- * @throws InputError where the file is damaged
+ * The content of all members, piece by piece. A file that is cut off gives as much as it has.
+ * @returns whether the file is whole
+ * @throws InputError where it is damaged
  */
-export function gunzip(file: Bytes): { readonly bytes: Uint8Array; readonly isWhole: boolean } {
+export function* gunzipPieces(file: Bytes): Generator<Piece, boolean, void> {
   const pieces: Uint8Array[] = [];
-  const ends: { readonly offset: number; readonly pieces: number }[] = [];
-  let size = 0;
+  let [sum, size, members, end] = [0, 0, 0, 0];
   const stream = new Gunzip((piece) => {
     pieces.push(piece);
+    sum = continueCrc32(sum, piece);
     size += piece.length;
-    if (size > UNPACKED_BYTES_MAX) throw fileError('capture.unpacked', { maximum: UNPACKED_BYTES_MAX });
   });
   stream.onmember = (offset) => {
-    const count = ends.push({ offset, pieces: pieces.length });
-    if (count > MEMBERS_MAX) throw fileError('file.gzip-members', { maximum: MEMBERS_MAX });
+    if (++members > MEMBERS_MAX) throw fileError('file.gzip-members', { maximum: MEMBERS_MAX });
+    if (!hasTrailer(file.subarray(offset - 8, offset), sum, size)) throw fileError('file.gzip-damaged');
+    [sum, size, end] = [0, 0, offset];
   };
   const push = (bytes: Uint8Array): boolean => {
     try {
@@ -52,14 +57,21 @@ export function gunzip(file: Bytes): { readonly bytes: Uint8Array; readonly isWh
   };
   for (let at = 0; at < file.length; at += PIECE_BYTES) {
     if (!push(file.subarray(at, at + PIECE_BYTES))) throw fileError('file.gzip-damaged');
+    yield { bytes: joined(pieces.splice(0)), read: at };
   }
-  const ofFile = pieces.length;
-  const isWhole = push(NEXT_HEADER) && ends.at(-1)?.offset === file.length;
-  for (const [at, end] of ends.entries()) {
-    const content = joined(pieces.slice(ends[at - 1]?.pieces ?? 0, end.pieces));
-    if (!isIntact(file.subarray(end.offset - 8, end.offset), content)) throw fileError('file.gzip-damaged');
+  return push(NEXT_HEADER) && end === file.length;
+}
+
+/** `gunzipPieces` as one array. Nothing is unpacked beyond the limit. */
+export function gunzip(file: Bytes): { readonly bytes: Uint8Array; readonly isWhole: boolean } {
+  const pieces: Uint8Array[] = [];
+  const unpacking = gunzipPieces(file);
+  for (let [next, size] = [unpacking.next(), 0]; ; next = unpacking.next()) {
+    if (next.done === true) return { bytes: joined(pieces), isWhole: next.value };
+    pieces.push(next.value.bytes);
+    size += next.value.bytes.length;
+    if (size > UNPACKED_BYTES_MAX) throw fileError('capture.unpacked', { maximum: UNPACKED_BYTES_MAX });
   }
-  return { bytes: joined(pieces.slice(0, ofFile)), isWhole };
 }
 
 /**

@@ -5,15 +5,13 @@ import type { Json } from '../../core/util/json.ts';
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
 import { idOf, linkOf, nodesOf } from '../captures/hosts.ts';
 import { withoutLongPauses } from '../captures/pauses.ts';
-import { scenarioOf } from '../captures/scenario.ts';
+import { scenarioOf, type CapturedRun } from '../captures/scenario.ts';
 import type { Warning } from '../scenarios/warnings.ts';
 import { fileError } from '../text/file-error.ts';
 import { callsOf, findCauses, nameEndpoint, statusOf, type SpanCall } from './calls.ts';
 import type { TraceFormat } from './detect.ts';
 import { spansIn, type Span } from './spans.ts';
 import { forestOf, type Forest, type Placed } from './tree.ts';
-
-const SPANS_MAX = 50_000;
 
 const pairOf = ({ from, to }: SpanCall): string => JSON.stringify([from, to].toSorted());
 
@@ -103,22 +101,24 @@ export function readTraces(document: Json, format: TraceFormat, title: string): 
 
 /** @throws InputError */
 export function readSpans(all: readonly Span[], format: string, title: string): Scenario {
-  if (all.length > SPANS_MAX) throw fileError('spans.too-many', { count: all.length, maximum: SPANS_MAX });
+  return scenarioOf(replaySpans(all, format, title));
+}
+
+/** @throws InputError */
+export function replaySpans(all: readonly Span[], format: string, title: string): CapturedRun {
   const forest = forestOf(all.filter(({ start }) => Number.isFinite(start)));
   if (forest.spans.length === 0) throw fileError('spans.empty', { format });
   const calls = callsOf(forest.spans);
   const latencyOf = latenciesOf(calls);
   const services = [...calls.flatMap(({ from, to }) => [from, to]), ...forest.spans.map(({ span }) => span.service)];
-  return scenarioOf(
-    withoutLongPauses({
-      title,
-      nodes: nodesOf([...new Map(services.map((service) => [idOf(service), service])).values()], new Map()),
-      links: [...new Map(calls.map((call) => [pairOf(call), call])).values()].map((call) =>
-        linkOf(call.from, call.to, latencyOf(call)),
-      ),
-      packets: calls.flatMap((call) => packetsOf(call, latencyOf(call))).toSorted((a, b) => a.time - b.time),
-      requests: requestsOf(forest, calls),
-      warnings: reportOf(format, all.length, forest, calls.length),
-    }),
-  );
+  return withoutLongPauses({
+    title,
+    nodes: nodesOf([...new Map(services.map((service) => [idOf(service), service])).values()], new Map()),
+    links: [...new Map(calls.map((call) => [pairOf(call), call])).values()].map((call) =>
+      linkOf(call.from, call.to, latencyOf(call)),
+    ),
+    packets: calls.flatMap((call) => packetsOf(call, latencyOf(call))).toSorted((a, b) => a.time - b.time),
+    requests: requestsOf(forest, calls),
+    warnings: reportOf(format, all.length, forest, calls.length),
+  });
 }

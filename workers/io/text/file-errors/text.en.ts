@@ -88,7 +88,6 @@ const plain = {
   'shiviz.too-many': 'The log has {count} events; at most {maximum} are shown.',
   'spans.zipkin-1': 'These spans have the format of Zipkin’s API version 1; export them from /api/v2.',
   'spans.empty': 'This {format} file has no span with a time.',
-  'spans.too-many': 'The file has {count} spans; at most {maximum} are shown. Export fewer traces.',
   'containerlab.template':
     'Line {line}: this containerlab file is a Go template; open the topology that containerlab renders from it.',
   'shiviz.clock': 'Line {line}: the clock of {host} is {found}; it has to count the events of {host} itself.',

@@ -76,7 +76,6 @@ const plain: Plain = {
   'shiviz.too-many': '日志里有 {count} 个事件，最多只能显示 {maximum} 个。',
   'spans.zipkin-1': '这些 span 是 Zipkin 第 1 版 API 的格式；请从 /api/v2 导出。',
   'spans.empty': '这个 {format} 文件里没有带时间的 span。',
-  'spans.too-many': '文件里有 {count} 个 span，最多只能显示 {maximum} 个。请少导出一些 trace。',
   'containerlab.template': '第 {line} 行：这个 containerlab 文件是 Go 模板；请打开 containerlab 渲染出的拓扑。',
   'shiviz.clock': '第 {line} 行：{host} 的时钟是 {found}；其中应当有 {host} 自己的事件计数。',
   'capture.damaged': '抓包文件在第 {packet} 个包处损坏（文件的第 {offset} 字节）：该位置不是有效数据包的开头。',

@@ -357,6 +357,8 @@ export const texts = {
   'warning.log-missing': 'Clocks count events that the log lacks ({count}), so messages may be missing.',
   'warning.spans-read':
     'Read from the {format} file: spans {spans}, traces {traces}, calls and messages between services {calls}. A delay is estimated from the spans of caller and callee, and is 0 without both. Sampled traces show only a part of the load.',
+  'warning.spans-latest':
+    'At most {maximum} spans are read: these are the latest traces that fit. Earlier ones are left out ({count}).',
   'warning.spans-left-out':
     'Spans that repeat another, have no time or are their own ancestors are left out ({count}).',
   'warning.spans-masked':

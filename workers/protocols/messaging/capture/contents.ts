@@ -19,7 +19,11 @@ export class IndexedCapture implements Attachment {
   readonly #contents: Contents;
   readonly #bytesOf: BytesOf;
 
-  constructor({ name, size, options, picked }: Attachment, contents: Contents, bytesOf: BytesOf) {
+  constructor(
+    { name, size, options, picked }: Attachment,
+    contents: Contents,
+    bytesOf: BytesOf = () => new Uint8Array(),
+  ) {
     this.name = name;
     this.size = size;
     this.options = options;

@@ -9,8 +9,15 @@ function table(polynomial: number): readonly number[] {
 
 const tables = { ieee: table(0xedb8_8320), castagnoli: table(0x82f6_3b78) };
 
+/** @param before the checksum of the bytes before these */
+export function continueCrc32(before: number, bytes: Uint8Array, kind: keyof typeof tables = 'ieee'): number {
+  const sums = tables[kind];
+  let sum = ~before;
+  for (let at = 0; at < bytes.length; at++) sum = (sum >>> 8) ^ sums[(sum ^ bytes[at]!) & 0xff]!;
+  return ~sum >>> 0;
+}
+
 /** The checksum as eight hexadecimal digits. */
 export function crc32(bytes: Uint8Array, kind: keyof typeof tables = 'ieee'): string {
-  const sum = bytes.reduce((before, byte) => (before >>> 8) ^ tables[kind][(before ^ byte) & 0xff]!, 0xffff_ffff);
-  return (~sum >>> 0).toString(16).padStart(8, '0');
+  return continueCrc32(0, bytes, kind).toString(16).padStart(8, '0');
 }

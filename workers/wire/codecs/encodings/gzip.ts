@@ -1,17 +1,20 @@
 /** gzip (RFC 1952). */
 import { gunzipSync, gzipSync } from 'fflate';
 import type { Packing } from '../../wire.ts';
-import { crc32 } from './crc32.ts';
+import { continueCrc32 } from './crc32.ts';
 
 /** More than any message unpacks to. What was made to grow without an end is refused. */
 export const BYTES_MAX = 1 << 24;
 
-/** Whether packed bytes end in the checksum and the size of this content. fflate checks neither. */
-export function isIntact(packed: Uint8Array, content: Uint8Array): boolean {
+/** Whether packed bytes end in this checksum and size of their content. fflate checks neither. */
+export function hasTrailer(packed: Uint8Array, sum: number, size: number): boolean {
   if (packed.length < 8) return false;
   const trailer = new DataView(packed.buffer, packed.byteOffset + packed.length - 8);
-  return trailer.getUint32(0, true) === parseInt(crc32(content), 16) && trailer.getUint32(4, true) === content.length;
+  return trailer.getUint32(0, true) === sum && trailer.getUint32(4, true) === size;
 }
+
+export const isIntact = (packed: Uint8Array, content: Uint8Array): boolean =>
+  hasTrailer(packed, continueCrc32(0, content), content.length);
 
 function unpacked(bytes: Uint8Array): Uint8Array | null {
   // The last four bytes say how long the text is, so nobody has to unpack what is too long.

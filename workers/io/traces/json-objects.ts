@@ -1,0 +1,84 @@
+/** Cuts a long text of JSON into objects that the engine can parse one at a time. */
+import type { Json } from '../../core/util/json.ts';
+import { SAVED_BYTES_MAX, type TextPlace } from '../text/decode.ts';
+import { fileError } from '../text/file-error.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { parseJson } from '../text/json-text.ts';
+
+/** The key of the list that makes up nearly all of a download. */
+const LONG_LIST = /"(data|resourceSpans|resource_spans|batches)"\s*:\s*$/;
+
+/** `parseJson` for a text that begins at a place of its file. */
+function parseAt(text: string, start: TextPlace): Json {
+  try {
+    return parseJson(text);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const [line, column] = [Number(error.args['line']), Number(error.args['column'])];
+    const place = { line: start.line + line - 1, column: line === 1 ? start.column + column - 1 : column };
+    throw fileError(error.key, { ...error.args, ...place });
+  }
+}
+
+/** Finds the outermost objects, also of documents that follow each other. A long list is cut into lists of one. */
+export class ObjectCutter {
+  #depth = 0;
+  #line = 1;
+  #column = 0;
+  #state: 'outside' | 'string' | 'escape' = 'outside';
+  /** The object that has begun, with its text from earlier pieces. */
+  #open: { text: string; readonly depth: number; readonly place: TextPlace } | null = null;
+  #list: { readonly key: string; readonly depth: number } | null = null;
+
+  /** The objects that end in the next piece of text. @throws InputError */
+  *cut(text: string): Generator<Json, void, void> {
+    let from = 0;
+    for (let at = this.#findBracket(text, 0); at < text.length; at = this.#findBracket(text, at + 1)) {
+      const [bracket, open] = [text[at], this.#open];
+      this.#depth += bracket === '{' || bracket === '[' ? 1 : -1;
+      if (bracket === '{' && !open) {
+        from = at;
+        this.#open = { text: '', depth: this.#depth, place: this.#place };
+      } else if (open && this.#depth < open.depth) {
+        const object = parseAt(open.text + text.slice(from, at + 1), open.place);
+        this.#open = null;
+        yield this.#list ? { [this.#list.key]: [object] } : object;
+      } else if (open && bracket === '[' && !this.#list && this.#depth <= open.depth + 2) {
+        const key = LONG_LIST.exec((open.text + text.slice(from, at)).slice(-100))?.[1];
+        if (key !== undefined) [this.#open, this.#list] = [null, { key, depth: this.#depth }];
+      } else if (this.#list && this.#depth < this.#list.depth) this.#list = null;
+    }
+    if (this.#open) this.#open.text += text.slice(from);
+    const bytes = this.#open?.text.length ?? 0;
+    if (bytes > SAVED_BYTES_MAX) throw new InputError('file.too-large', { bytes, maximum: SAVED_BYTES_MAX });
+  }
+
+  /** @throws InputError where a bracket is still open */
+  finish(): void {
+    if (this.#open) parseAt(this.#open.text, this.#open.place);
+    if (this.#depth > 0) throw fileError('json.ends-early', { line: this.#line, column: this.#column + 1 });
+  }
+
+  get #place(): TextPlace {
+    return { line: this.#line, column: this.#column };
+  }
+
+  /** The offset of the next bracket outside strings, or else the text's length. */
+  #findBracket(text: string, from: number): number {
+    for (let at = from; at < text.length; at++) {
+      const character = text[at]!;
+      this.#column += 1;
+      if (this.#state === 'escape') this.#state = 'string';
+      else if (this.#state === 'string') {
+        if (character === '"') this.#state = 'outside';
+        else if (character === '\\') this.#state = 'escape';
+      } else if (character === '{' || character === '[') return at;
+      else if (character === '\n') [this.#line, this.#column] = [this.#line + 1, 0];
+      else if (this.#depth === 0 && character.trim() !== '') {
+        throw fileError('json.expected-end', { ...this.#place, found: shown(text.slice(at, at + 20)) });
+      } else if (character === '}' || character === ']') return at;
+      else if (character === '"') this.#state = 'string';
+    }
+    return text.length;
+  }
+}
