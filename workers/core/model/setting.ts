@@ -11,6 +11,9 @@ import { TIME_MAX, type Nanoseconds } from './time.ts';
 import type { NodeId } from './topology.ts';
 import { isTraced, type Traced } from './trace.ts';
 
+/** The highest number of workers or connections. The short form writes it as `unlimited`. */
+export const UNLIMITED = 100_000;
+
 /** The allowed values of a primitive setting, or of each item of a list. */
 export type Range = {
   readonly type: 'integer' | 'number' | 'boolean' | 'text' | 'duration' | 'node' | 'trace';

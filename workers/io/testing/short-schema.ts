@@ -11,7 +11,7 @@ import { suggestedViews } from '../../core/model/presentation/suggestion.ts';
 import { openingKeys, plainKeys, TEXT_KEYS } from '../scenarios/short/expand.ts';
 import { directionSettings, linkValues, pairValues, SHAPES } from '../scenarios/short/links.ts';
 import { runnablesOf } from '../scenarios/short/run.ts';
-import { writtenValue } from '../scenarios/short/values.ts';
+import { mayBeUnlimited, writtenValue } from '../scenarios/short/values.ts';
 import { schemaOfOne } from './settings-schema.ts';
 
 const reference = (name: string): JsonObject => ({ $ref: `#/definitions/${name}` });
@@ -39,6 +39,7 @@ function schemaOfItem(shape: Shape, key: string): JsonObject {
   const quantity = quantityOf(shape, key);
   if (quantity === 'duration') return reference('duration');
   if (quantity !== null) return { anyOf: [schemaOfOne(shape), reference('withUnit')] };
+  if (mayBeUnlimited(shape, key)) return { anyOf: [schemaOfOne(shape), { const: 'unlimited' }] };
   // YAML reads the choice `1` as a number.
   if (shape.choices) {
     return { enum: shape.choices.flatMap((choice) => (/^-?\d+$/.test(choice) ? [choice, Number(choice)] : [choice])) };

@@ -21,10 +21,15 @@ import { isList, itemsOf, type Path, type Reader } from './reader.ts';
 /** The key that decides which units a value takes: for an item of a list, the list's. */
 const keyOf = (path: Path): string => path.findLast((step) => typeof step === 'string') ?? '';
 
+/** For these limits, `unlimited` stands for the highest value. */
+export const mayBeUnlimited = ({ maximum }: Range, key: string): boolean =>
+  maximum !== undefined && ['workers', 'connections', 'pool', 'partitions'].includes(key);
+
 function plainOne(range: Range, value: Json, path: Path, name: string): Json {
   if (range.type === 'text' || range.type === 'node') {
     return typeof value === 'number' || typeof value === 'boolean' ? String(value) : value;
   }
+  if (value === 'unlimited' && mayBeUnlimited(range, keyOf(path))) return range.maximum!;
   const quantity = quantityOf(range, keyOf(path));
   // In the full form a bare number is nanoseconds, which nobody means by `work: 10`.
   if (quantity === 'duration' && typeof value === 'number' && value > 0) {

@@ -28,7 +28,7 @@ function needsRun(parts: readonly Part[], part: Part): boolean {
     (calls.length > 0 && (is === 'cache' || settingOf(part, 'blocking') === true)) ||
     part.endpoints !== undefined ||
     ['curve', 'trace', 'autoscaling'].some((name) => name in part.settings) ||
-    ['users', 'hedge', 'pool'].some((name) => numberOf(part, name) > 0) ||
+    ['users', 'hedge', 'pool', 'cores'].some((name) => numberOf(part, name) > 0) ||
     numberOf(part, 'shards') > 1 ||
     parts.filter(isBroker).length > 1 ||
     settingOf(part, 'readFrom') === 'replicas' ||

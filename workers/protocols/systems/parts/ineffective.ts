@@ -74,7 +74,7 @@ function commonRules(parts: readonly Part[], part: Part): readonly Rule[] {
     [['parallel', 'callShares'], 'calls: [A, B]', !part.endpoints],
     [['coalescing'], 'calls', hasCalls || isAside],
     [['pool'], 'calls: DATABASE', endsOf(parts, part, 'calls').some(({ is }) => is === 'database')],
-    [['poolMin', 'poolTimeout'], 'pool', hasPool],
+    [['poolMin', 'poolTimeout', 'hold'], 'pool', hasPool],
     [['distribution', 'shape'], 'work: 10ms', hasMeanWork(part)],
     [['rate', 'arrivals'], 'trace: []', !isOpenLoop || [part.settings['trace'] ?? []].flat().length === 0],
     [['blocking'], 'async: false', settingOf(part, 'async') !== true],
@@ -94,7 +94,9 @@ function commonRules(parts: readonly Part[], part: Part): readonly Rule[] {
 /** Each such setting, with what it lacks. */
 export function ineffective(parts: readonly Part[], part: Part): readonly (readonly [name: string, needs: string])[] {
   const defaults = defaultsOf(partKinds[part.is].settings, part.settings);
-  const isGiven = (name: string): boolean => name in part.settings && part.settings[name] !== defaults[name];
+  const holds = listCalls(part).some(({ options }) => options['hold']);
+  const isGiven = (name: string): boolean =>
+    name === 'hold' ? holds : name in part.settings && part.settings[name] !== defaults[name];
   return [...commonRules(parts, part), ...(part.is === 'balancer' ? balancerRules : calleeRules)(parts, part)].flatMap(
     ([names, needs, has]) => (has ? [] : names.filter(isGiven).map((name) => [name, needs] as const)),
   );

@@ -76,9 +76,20 @@ const calling = {
   ...pickSettings(service, ['poolMin', 'poolTimeout']),
 } as const;
 
-const { timeout, retries, optional, share, write, async, hedge, fanOut, pool } = targetFields;
+const { timeout, retries, optional, share, write, async, hedge, fanOut, pool, hold } = targetFields;
 /** What a step may say of its call. Without them, the caller's settings hold. */
-export const callOptions = { timeout, retries, optional, share, write, async, hedge, fanOut, pool } satisfies Fields;
+export const callOptions = {
+  timeout,
+  retries,
+  optional,
+  share,
+  write,
+  async,
+  hedge,
+  fanOut,
+  pool,
+  hold,
+} satisfies Fields;
 
 /** `count` of a service with an autoscaler. The defaults are those of Kubernetes, which has none for `startup`. */
 export const autoscalingSettings = {
@@ -182,7 +193,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       count: count(1),
       ...working,
       ...rateLimit,
-      ...pickSettings(service, ['parallel', 'async', 'blocking', 'fanOut']),
+      ...pickSettings(service, ['cores', 'parallel', 'async', 'blocking', 'fanOut']),
       callShares,
       ...calling,
       deregisterAfter: service.deregisterAfter,

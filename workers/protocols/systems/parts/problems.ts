@@ -1,4 +1,5 @@
 /** Why a system cannot run, and what its author should know of one that can. */
+import { UNLIMITED } from '../../../core/model/setting.ts';
 import { isObject } from '../../../core/util/json.ts';
 import { ownKeys, statesKeys } from './keys.ts';
 import { listCalls, listCallsInSteps, listEndpointNames } from './calls.ts';
@@ -163,6 +164,7 @@ export function warningsOf(parts: readonly Part[]): readonly PartWarning[] {
     const needsRequests = part.is !== 'clients' && part.is !== 'router' && part.is !== 'raft';
     const sends = (part.calls ?? []).length + (part.publishes ?? []).length > 0;
     const [workers, slots] = [numberOf(part, 'workers'), slotsOf(parts, part)];
+    const hasSpareWorkers = 'workers' in part.settings && slots < workers && workers < UNLIMITED;
     const widest = Math.max(
       1,
       ...endsOf(parts, part, 'calls')
@@ -179,10 +181,7 @@ export function warningsOf(parts: readonly Part[]): readonly PartWarning[] {
         null,
         hasLoad ? 'warning.parts-unused' : 'warning.parts-idle',
       ),
-      ...remarkIf(part.settings['workers'] !== undefined && slots < workers, part, 'workers', 'warning.parts-workers', {
-        workers,
-        slots,
-      }),
+      ...remarkIf(hasSpareWorkers, part, 'workers', 'warning.parts-workers', { workers, slots }),
       ...remarkIf(fanOut > widest, part, 'fanOut', 'warning.parts-fan-out', { fanOut, instances: widest }),
       ...remarkIf(shares > 0 && shares !== calls, part, 'callShares', 'warning.parts-shares', { shares, calls }),
       ...unusedInputs(parts, part),

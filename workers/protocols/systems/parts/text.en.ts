@@ -64,6 +64,8 @@ export const texts = {
   'system.setting.optional': 'Optional',
   'system.setting.share': 'Share of requests',
   'system.setting.write': 'Writes',
+  'system.setting.hold': 'Keeps its connection',
+  'system.setting.cores': 'Cores (0: unlimited)',
   'system.setting.down': 'Time down, each',
   'system.setting.drain': 'Drain before stopping',
   'system.setting.wait': 'Wait between nodes',

@@ -64,6 +64,8 @@ export const texts = {
   'system.setting.optional': '可选',
   'system.setting.share': '请求比例',
   'system.setting.write': '写操作',
+  'system.setting.hold': '继续占用连接',
+  'system.setting.cores': 'CPU 核数（0：不限）',
   'system.setting.down': '每个节点停机时间',
   'system.setting.drain': '停止前的排空时间',
   'system.setting.wait': '节点之间的间隔',

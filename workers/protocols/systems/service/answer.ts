@@ -1,12 +1,13 @@
 /** The end of a job: the response to a caller, the acknowledgement of a message, or a user's result. */
 import type { NoteArgs } from '../../../core/model/event.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import type { NodeId } from '../../../core/model/topology.ts';
 import { extended } from '../../../core/util/json.ts';
 import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
+import { tableKeys } from '../../../core/util/table.ts';
 import type { Status } from '../../balancing/balance/state.ts';
 import type { Handled } from '../../shared/layers/application.ts';
-import type { HttpResponse, Instance, Job, Outcome, Process } from './state.ts';
+import { releaseHeld } from './pools.ts';
+import type { HttpResponse, Instance, Job, Outcome, Process, Redirect } from './state.ts';
 import { startThinking } from './thinking.ts';
 
 export function releaseWorker(instance: Instance, job: number): void {
@@ -31,7 +32,7 @@ export function outcomeOf(status: number): Outcome {
   return known.find((outcome) => statuses[outcome] === status) ?? 'error';
 }
 
-export function answer(self: Process, instance: Instance, job: Job, outcome: Outcome, primary?: NodeId): void {
+export function answer(self: Process, instance: Instance, job: Job, outcome: Outcome, redirect?: Redirect): void {
   const { source, scope, id } = job;
   const isOk = outcome === 'ok' || outcome === 'miss';
   const isLent = instance.role === 'database' && source.kind === 'call' && !source.isPooled;
@@ -44,6 +45,7 @@ export function answer(self: Process, instance: Instance, job: Job, outcome: Out
       isAnswered: true,
     });
   } else releaseWorker(instance, id);
+  if (instance.pools.size > 0) for (const node of tableKeys(instance.pools)) releaseHeld(instance, node, id);
   if (isOk) instance.done++;
   else instance.failed++;
   const took = (self.monotonic - job.arrivedAt) / MILLISECOND;
@@ -81,6 +83,5 @@ export function answer(self: Process, instance: Instance, job: Job, outcome: Out
     bytes: outcome === 'ok' ? self.config.responseBytes : 0,
   };
   if (connection) response.connection = id;
-  if (primary !== undefined) response.primary = primary;
-  self.send(source.from, response);
+  self.send(source.from, redirect ? { ...response, ...redirect } : response);
 }

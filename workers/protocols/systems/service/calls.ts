@@ -1,4 +1,5 @@
 /** A call to another part, from its first attempt to its outcome: pool, timeout, hedge, retries and fallback. */
+import { UNLIMITED } from '../../../core/model/setting.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { extended } from '../../../core/util/json.ts';
@@ -10,9 +11,18 @@ import { breakerAdmits, breakerCounts, isBreakerClosed } from './breaker.ts';
 import { CACHE_GET } from './cache.ts';
 import { groupOfCall } from './endpoints.ts';
 import { nextId } from './ids.ts';
-import { joinPoolQueue, leavePoolQueue, poolFor, useConnections } from './pools.ts';
+import {
+  capPool,
+  joinPoolQueue,
+  leavePoolQueue,
+  poolFor,
+  releaseHeld,
+  returnConnection,
+  sizeOfPool,
+  takeConnection,
+} from './pools.ts';
 import { doubtPrimary, followPrimary, nodeFor, scopeFor } from './routing.ts';
-import type { Call, Instance, Outcome, Process, Scope, Target } from './state.ts';
+import type { Call, Instance, Outcome, Process, Redirect, Scope, Target } from './state.ts';
 import { spanOf } from './trace.ts';
 
 /** A call that has ended for good, as its job needs to know it. */
@@ -82,23 +92,33 @@ function conclude(
 
 function attempt(self: Process, instance: Instance, call: Call): Ended | null {
   const { job, scope, target, isPinned, first, twin } = call;
-  const { part, route, pool = 0 } = self.config.calls[target]!;
+  const { part, nodes, route, pool = 0 } = self.config.calls[target]!;
   if (isLate(self, scope)) return conclude(self, instance, call, 'timeout');
   const id = nextId(self, instance);
   if (!breakerAdmits(self, instance, target, id)) {
     self.note('service.breaker-refuses', { node: self.id, part, trace: scope.trace });
     return conclude(self, instance, call, 'breaker');
   }
-  const node = route === 'kv' ? self.id : (call.node ?? nodeFor(self, instance, call, id));
-  const own = pool > 0 ? poolFor(instance, node) : undefined;
-  const mustWait = own !== undefined && (own.inUse >= pool || own.waiting.size > 0);
+  // The connection that the job holds goes to this call, ahead of those that wait.
+  const held =
+    pool > 0 ? (call.node ? [call.node] : nodes).find((each) => releaseHeld(instance, each, job)) : undefined;
+  const node = route === 'kv' ? self.id : (held ?? call.node ?? nodeFor(self, instance, call, id));
+  const own = pool > 0 && held === undefined ? poolFor(instance, node) : undefined;
+  const mustWait = own !== undefined && (own.inUse >= sizeOfPool(self, own, pool) || own.waiting.size > 0);
   const at = mustWait ? null : self.monotonic;
   const numbered = { id, job, scope, target, node, isPinned, attempt: call.attempt, at, first, twin };
   keep(instance, numbered);
   if (!mustWait) send(self, instance, numbered);
   else {
     joinPoolQueue(self, instance, node, id);
-    self.note('service.pool-wait', { node: self.id, part, trace: scope.trace, pool, waiting: own.waiting.size + 1 });
+    const size = sizeOfPool(self, own, pool);
+    self.note('service.pool-wait', {
+      node: self.id,
+      part,
+      trace: scope.trace,
+      pool: size,
+      waiting: own.waiting.size + 1,
+    });
   }
   return null;
 }
@@ -130,11 +150,12 @@ function send(self: Process, instance: Instance, call: Call): void {
   const form = call.twin !== 0 ? 'hedge' : call.attempt > 1 ? 'again' : null;
   const named = endpoint === undefined ? args : extended(args, { endpoint });
   self.note('service.call', form === null ? named : extended(named, { form }));
-  if (pool > 0) useConnections(instance, node, 1);
+  if (pool > 0) takeConnection(instance, node);
   if (route === 'kv') return self.tell('kv', { kind: write ? 'write' : 'read', ref: id, key } satisfies StoreOperation);
   const context: { -readonly [Key in keyof RequestContext]: RequestContext[Key] } = { trace, write, timeout };
   if (endpoint !== undefined) context.endpoint = endpoint;
-  if (pool > 0) context.pool = [poolFor(instance, node).inUse, Math.min(pool, self.config.poolMin || pool)];
+  const open = Math.min(pool, self.config.poolMin || (pool === UNLIMITED ? 1 : pool));
+  if (pool > 0) context.pool = [poolFor(instance, node).inUse, open];
   self.send(node, {
     kind: 'Request',
     client: self.id,
@@ -165,8 +186,8 @@ function take(instance: Instance, id: number): Call | undefined {
 
 /** Gives back what an attempt has held, and records its end. */
 function close(self: Process, instance: Instance, call: Call, form: Outcome | 'cancelled'): void {
-  const { id, scope, node, at } = call;
-  const { part, pool = 0, hedge = self.config.hedge } = self.config.calls[call.target]!;
+  const { id, job, scope, node, at } = call;
+  const { part, pool = 0, hold, hedge = self.config.hedge } = self.config.calls[call.target]!;
   if (at === null) return endPoolWait(self, instance, call, form === 'timeout');
   self.clearTimer(`wait:${id}`);
   if (hedge > 0) self.clearTimer(`hedge:${id}`);
@@ -178,7 +199,8 @@ function close(self: Process, instance: Instance, call: Call, form: Outcome | 'c
     took: (self.monotonic - at) / MILLISECOND,
   };
   self.note('service.return', form === 'ok' ? args : extended(args, { form }));
-  if (pool > 0) useConnections(instance, node!, -1);
+  const isHeld = hold && form === 'ok' && numberMapGet(instance.calling, job) !== undefined;
+  if (pool > 0) returnConnection(instance, node!, isHeld ? job : 0);
 }
 
 function endPoolWait(self: Process, instance: Instance, { id, node, scope, target }: Call, hasTimedOut: boolean): void {
@@ -199,7 +221,8 @@ function endPoolWait(self: Process, instance: Instance, { id, node, scope, targe
 export function fillPool(self: Process, instance: Instance, node: NodeId): void {
   for (let next; (next = numberMapFirst(poolFor(instance, node).waiting));) {
     const waiting = numberMapGet(instance.calls, next.id)!;
-    if (poolFor(instance, node).inUse >= self.config.calls[waiting.target]!.pool!) return;
+    const own = poolFor(instance, node);
+    if (own.inUse >= sizeOfPool(self, own, self.config.calls[waiting.target]!.pool!)) return;
     endPoolWait(self, instance, waiting, false);
     const call = { ...waiting, at: self.monotonic };
     instance.calls = numberMapSet(instance.calls, call.id, call);
@@ -209,7 +232,6 @@ export function fillPool(self: Process, instance: Instance, node: NodeId): void 
 
 /**
  * An attempt has ended.
- * @param primary where a replica has sent the write instead; following it is no retry
  * @returns the call's end, or null if the call goes on or had ended before
  */
 export function settle(
@@ -217,7 +239,7 @@ export function settle(
   instance: Instance,
   id: number,
   outcome: Outcome,
-  primary?: NodeId,
+  { primary, granted }: Redirect = {},
 ): Ended | null {
   const call = take(instance, id);
   if (!call) {
@@ -226,11 +248,15 @@ export function settle(
   }
   const isAnswered = outcome === 'ok' || outcome === 'miss';
   close(self, instance, call, outcome);
-  breakerCounts(self, instance, call.target, id, isAnswered || primary !== undefined);
+  breakerCounts(self, instance, call.target, id, isAnswered || (primary ?? granted) !== undefined);
   const twin = call.twin === 0 ? undefined : numberMapGet(instance.calls, call.twin);
   if (twin && !isAnswered) return null;
   if (twin) close(self, instance, take(instance, twin.id)!, 'cancelled');
   if (isAnswered) return conclude(self, instance, call, outcome);
+  if (granted !== undefined) {
+    capPool(self, instance, call.node!, granted);
+    return attempt(self, instance, { ...call, twin: 0 });
+  }
   if (primary !== undefined && !call.isPinned) {
     followPrimary(self, instance, call, primary);
     return attempt(self, instance, { ...call, node: primary, isPinned: true, twin: 0 });

@@ -11,7 +11,7 @@ import { probeInstances, receiveReport, startControl } from './control-plane.ts'
 import { receiveMembers, unknownPeer, updateUsableInstances } from './peers.ts';
 import { closePools, grantConnection } from './pools.ts';
 import { callEnded, expireLease, finishWork } from './steps.ts';
-import { emptyTable, tableKeys, tableRemove } from '../../../core/util/table.ts';
+import { emptyTable, tableGet, tableKeys, tableRemove } from '../../../core/util/table.ts';
 import { emptyCache } from './cache.ts';
 import { fillPool, hedgeCall, retry, settle } from './calls.ts';
 import { makeRequest, planArrival, startClients, wakeUser } from './clients.ts';
@@ -48,6 +48,7 @@ export function startInstance(self: Process, config: Config, disk: Disk | undefi
     begun: disk?.begun ?? 0,
     since: Math.max(config.start, self.monotonic),
     workers: config.workers,
+    cores: Array.from({ length: config.cores }, () => 0),
     bootedAt: self.monotonic,
     waiting: emptyQueue(),
     busy: emptyNumberMap(),
@@ -92,6 +93,7 @@ export function handled(self: Process, state: InstanceState, change: (instance: 
     begun: state.begun,
     since: state.since,
     workers: state.workers,
+    cores: state.cores,
     bootedAt: state.bootedAt,
     waiting: state.waiting,
     busy: state.busy,
@@ -171,16 +173,17 @@ function requested(self: Process, instance: Instance, from: NodeId, message: Htt
   const deadline = self.config.deadlines && timeout > 0 ? self.monotonic + timeout : null;
   const source = { kind: 'call', from, client, request, attempt, stream, isPooled: pool !== undefined } as const;
   const job = createJob(self, nextId(self, instance), source, { trace, parent, key, write, deadline }, endpoint);
-  if (instance.isShutDown) answer(self, instance, job, 'connection');
-  else if (instance.role !== 'database' || grantConnection(self, instance, from, message)) admit(self, instance, job);
-  else answer(self, instance, job, 'overload');
+  if (instance.isShutDown) return answer(self, instance, job, 'connection');
+  if (instance.role !== 'database' || grantConnection(self, instance, from, message)) return admit(self, instance, job);
+  const granted = pool && tableGet(instance.held, from);
+  answer(self, instance, job, 'overload', granted ? { granted } : undefined);
 }
 
 function responded(self: Process, instance: Instance, from: NodeId, response: HttpResponse): void {
-  const { stream, status, connection, primary } = response;
+  const { stream, status, connection } = response;
   if (connection !== undefined) self.send(from, { kind: 'Release', connection });
   const isUnderway = numberMapGet(instance.calls, stream)?.node === from;
-  if (isUnderway) callEnded(self, instance, settle(self, instance, stream, outcomeOf(status), primary));
+  if (isUnderway) callEnded(self, instance, settle(self, instance, stream, outcomeOf(status), response));
   else self.note('service.late', { node: self.id });
 }
 

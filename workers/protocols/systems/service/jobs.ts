@@ -58,10 +58,21 @@ function drawWork(self: Process, { id, endpoint, step }: Job): Nanoseconds {
     : variate(distribution, work, shape, draws);
 }
 
+/** Work goes to the core that is free first. @returns how long it takes, with the wait for that core */
+function runOnCore(instance: Instance, now: Nanoseconds, work: Nanoseconds): Nanoseconds {
+  const { cores } = instance;
+  if (cores.length === 0 || work === 0) return work;
+  const free = Math.min(...cores);
+  const end = Math.max(now, free) + work;
+  instance.cores = cores.with(cores.indexOf(free), end);
+  return end - now;
+}
+
 export function beginWork(self: Process, instance: Instance, job: Job): void {
   if (isLate(self, job.scope)) return answer(self, instance, job, 'timeout');
   const now = self.monotonic;
-  const takes = Math.round(drawWork(self, job) * slowdown(self.config, instance.bootedAt, now));
+  const work = Math.round(drawWork(self, job) * slowdown(self.config, instance.bootedAt, now));
+  const takes = runOnCore(instance, now, work);
   instance.busy = numberMapSet(instance.busy, job.id, { job, from: now, until: now + takes, isAnswered: false });
   self.setTimer(`work:${job.id}`, takes);
   self.note('service.work', {

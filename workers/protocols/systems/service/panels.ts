@@ -1,6 +1,7 @@
 /** What is shown of an instance. */
 import { countHeldConnections, countWaitingForPools } from './pools.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import { UNLIMITED } from '../../../core/model/setting.ts';
 import type { Field, Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, TextRef, View } from '../../../core/model/presentation/view.ts';
 import { balancerPanels, balancerView } from '../../balancing/balance/panels.ts';
@@ -21,7 +22,10 @@ function captionOf(state: InstanceState): TextRef {
   if (role === 'cache') return { key: 'service.says.hits', args: { hits: hitPercent(cache) } };
   if (held.size > 0) return { key: 'service.says.held', args: { held: countHeldConnections(state) } };
   if (done === 0 && failed > 0) return { key: 'service.says.failing', args: { failed } };
-  return { key: 'service.says.busy', args: { busy: busy.size, workers } };
+  return {
+    key: workers < UNLIMITED ? 'service.says.busy' : 'service.says.working',
+    args: { busy: busy.size, workers },
+  };
 }
 
 /** The workers at the right, and those who wait for them at their left. */
@@ -33,7 +37,7 @@ function queueOf(state: InstanceState): Queue {
     name: '',
     cells: CELLS.slice(CELLS_MAX - (count - working), CELLS_MAX + working),
     length: busy.size + waiting.size,
-    room: Math.min(CELLS_MAX, workers),
+    room: Math.min(CELLS_MAX, workers < UNLIMITED ? workers : Math.max(1, busy.size)),
     says: captionOf(state),
   };
 }
@@ -71,7 +75,7 @@ function fieldsOf(state: InstanceState): readonly Field[] {
   const working = [
     {
       name: role === 'database' ? 'service.field.connections' : 'service.field.workers',
-      value: `${busy.size} / ${workers}`,
+      value: `${busy.size} / ${workers < UNLIMITED ? workers : '∞'}`,
     },
     { name: 'service.field.waiting', value: String(waiting.size) },
   ];

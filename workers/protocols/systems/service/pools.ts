@@ -1,29 +1,60 @@
 /** A caller's pools of connections, and a database's count of the connections that pools hold open. */
+import { SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { emptyNumberMap, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
+import { emptyNumberMap, numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
 import { emptyTable, tableForEach, tableGet, tableKeys, tableSet } from '../../../core/util/table.ts';
 import { WHOLE_POOL, type HttpRequest, type Instance, type InstanceState, type Pool, type Process } from './state.ts';
 
-const emptyPool: Pool = { inUse: 0, waiting: emptyNumberMap() };
+/** After a refusal, a pool tries to open a further connection only after this time. */
+const REOPEN_AFTER = SECOND;
+
+const emptyPool: Pool = {
+  inUse: 0,
+  waiting: emptyNumberMap(),
+  holders: emptyNumberMap(),
+  capped: { size: 0, until: 0 },
+};
 
 export const poolFor = ({ pools }: InstanceState, node: NodeId): Pool => tableGet(pools, node) ?? emptyPool;
 
-/** @param by 1 takes a connection, and −1 gives it back */
-export function useConnections(instance: Instance, node: NodeId, by: number): void {
-  const { inUse, waiting } = poolFor(instance, node);
-  instance.pools = tableSet(instance.pools, node, { inUse: inUse + by, waiting });
+function updatePool(instance: Instance, node: NodeId, changes: Partial<Pool>): void {
+  instance.pools = tableSet(instance.pools, node, { ...poolFor(instance, node), ...changes });
+}
+
+export const sizeOfPool = (self: Process, { capped }: Pool, stated: number): number =>
+  self.monotonic < capped.until ? capped.size : stated;
+
+export function capPool(self: Process, instance: Instance, node: NodeId, size: number): void {
+  updatePool(instance, node, { capped: { size, until: self.monotonic + REOPEN_AFTER } });
+}
+
+export function takeConnection(instance: Instance, node: NodeId): void {
+  updatePool(instance, node, { inUse: poolFor(instance, node).inUse + 1 });
+}
+
+/** @param holder the job that keeps the connection, unless it has one already; 0: none */
+export function returnConnection(instance: Instance, node: NodeId, holder: number): void {
+  const { inUse, holders } = poolFor(instance, node);
+  const isKept = holder !== 0 && numberMapGet(holders, holder) === undefined;
+  updatePool(instance, node, isKept ? { holders: numberMapSet(holders, holder, holder) } : { inUse: inUse - 1 });
+}
+
+/** Frees the connection that a job holds to a node. @returns whether it held one */
+export function releaseHeld(instance: Instance, node: NodeId, job: number): boolean {
+  const { inUse, holders } = poolFor(instance, node);
+  const isHeld = numberMapGet(holders, job) !== undefined;
+  if (isHeld) updatePool(instance, node, { inUse: inUse - 1, holders: numberMapRemove(holders, job) });
+  return isHeld;
 }
 
 export function joinPoolQueue(self: Process, instance: Instance, node: NodeId, id: number): void {
-  const { inUse, waiting } = poolFor(instance, node);
-  const longer = numberMapSet(waiting, id, { id, since: self.monotonic });
-  instance.pools = tableSet(instance.pools, node, { inUse, waiting: longer });
+  const waiting = numberMapSet(poolFor(instance, node).waiting, id, { id, since: self.monotonic });
+  updatePool(instance, node, { waiting });
   if (self.config.poolTimeout > 0) self.setTimer(`pool:${id}`, self.config.poolTimeout);
 }
 
 export function leavePoolQueue(self: Process, instance: Instance, node: NodeId, id: number): void {
-  const { inUse, waiting } = poolFor(instance, node);
-  instance.pools = tableSet(instance.pools, node, { inUse, waiting: numberMapRemove(waiting, id) });
+  updatePool(instance, node, { waiting: numberMapRemove(poolFor(instance, node).waiting, id) });
   self.clearTimer(`pool:${id}`);
 }
 

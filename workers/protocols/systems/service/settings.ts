@@ -37,6 +37,8 @@ export const targetFields = {
   pool: { type: 'integer', minimum: 0, maximum: 100_000, optional: true },
   fanOut: { type: 'integer', minimum: 1, maximum: 1000, optional: true },
   write: { type: 'boolean', optional: true },
+  /** The request keeps the pool's connection for its next call to this part, or until it ends. */
+  hold: { type: 'boolean', optional: true },
   /** Nobody waits for the call. */
   async: { type: 'boolean', optional: true },
   /** A failure of the call does not fail the request. */
@@ -134,6 +136,8 @@ export const serviceSettings = {
 
   /** Requests that an instance works on at once; of a database, its connections. */
   workers: { type: 'integer', default: 4, minimum: 1, maximum: 100_000 },
+  /** So many workers of an instance compute at once, and the others wait for a core; 0: all. */
+  cores: { type: 'integer', default: 0, minimum: 0, maximum: 1024, fixed: true, isAdded: true },
   /** The mean time of work for a request. `shape` is σ of a log-normal, and α of a Pareto distribution. */
   work: { type: 'duration', default: 10 * MILLISECOND, maximum: HOUR },
   percentiles: { ...percentiles, default: [], isAdded: true },

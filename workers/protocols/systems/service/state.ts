@@ -17,11 +17,17 @@ export type Endpoint = Config['endpoints'][number];
 export type Step = Endpoint['steps'][number];
 
 export type HttpRequest = Extract<Http, { kind: 'Request' }>;
-/** `connection`: the database holds this connection until `Release`. `primary`: where the write has to go instead. */
+/**
+ * `connection`: the database holds this connection until `Release`. `primary`: where the write has to go instead.
+ * `granted`: the caller's pool has so many connections, and gets no further one.
+ */
 export type HttpResponse = Extract<Http, { kind: 'Response' }> & {
   readonly connection?: number;
   readonly primary?: NodeId;
+  readonly granted?: number;
 };
+/** Why a call has to be made again. That is no retry. */
+export type Redirect = Pick<HttpResponse, 'primary' | 'granted'>;
 export type Message =
   | Exclude<Http, { kind: 'Response' }>
   | HttpResponse
@@ -123,6 +129,10 @@ export type Call = {
 export type Pool = {
   readonly inUse: number;
   readonly waiting: NumberMap<{ readonly id: number; readonly since: Nanoseconds }>;
+  /** The jobs that hold one of the connections in use between their calls. */
+  readonly holders: NumberMap<number>;
+  /** The database has refused a further connection, so the pool keeps this size until that time. */
+  readonly capped: { readonly size: number; readonly until: Nanoseconds };
 };
 
 /** What a control plane has last heard of an instance, and what that had reported at the last decision. */
@@ -186,6 +196,8 @@ export type InstanceState = {
   readonly begun: number;
   readonly since: Nanoseconds;
   readonly workers: number;
+  /** When each core has done the work that it was given. */
+  readonly cores: readonly Nanoseconds[];
   readonly bootedAt: Nanoseconds;
   readonly waiting: JobQueue<Job>;
   /** The next three are by the number of the job or call. */

@@ -95,7 +95,7 @@ export function callEnded(self: Process, instance: Instance, ended: Ended | null
 
 function finish(self: Process, instance: Instance, job: Job, outcome: Outcome, primary?: NodeId): void {
   instance.calling = numberMapRemove(instance.calling, job.id);
-  answer(self, instance, job, outcome, primary);
+  answer(self, instance, job, outcome, primary === undefined ? undefined : { primary });
   if (instance.role === 'cache') updateCache(self, instance, job, outcome);
 }
 

@@ -151,6 +151,7 @@ export const texts = {
   'service.timer.connect.next': '{node} tries to connect again, or gives up',
   'service.timer.boot.next': 'a new server of {node} is ready',
   'service.says.busy': '{busy} of {workers} busy',
+  'service.says.working': '{busy} busy',
   'service.says.failing': '{failed} failed, 0 done',
   'service.says.held': 'connections: {held}',
   'service.says.hits': '{hits}% hits so far',

@@ -137,6 +137,7 @@ export const texts = {
   'service.timer.connect.next': '{node} 再次尝试连接，或者放弃',
   'service.timer.boot.next': '{node} 的一台新服务器就绪',
   'service.says.busy': '占用 {busy}/{workers}',
+  'service.says.working': '{busy} 个处理中',
   'service.says.failing': '失败 {failed}，完成 0',
   'service.says.held': '已建连接 {held}',
   'service.says.hits': '累计命中 {hits}%',

@@ -155,10 +155,14 @@ export class Locator {
     return place.reason === 'usual' ? this.place(node, reason) : place;
   }
 
-  /** The same for a pool of connections to one of `callees`. */
+  /** The same for a pool of connections to one of `callees`. A connection is with a call, or with a job that holds it. */
   behindPool(node: NodeId, callees: readonly NodeId[], turn: number): Place {
-    const sent = this.contents(node).calls.filter((call) => call.at !== null && callees.includes(call.node!));
-    const place = sent.length > 0 && this.ofCall(node, sent[turn % sent.length]!);
+    const state = stateOf(service, this.worldView, node) as InstanceState;
+    const holders = new Set(callees.flatMap((callee) => numberMapValues(poolFor(state, callee).holders)));
+    const calls = this.contents(node).calls.filter(
+      (call) => call.at !== null && (callees.includes(call.node!) || holders.has(call.job)),
+    );
+    const place = calls.length > 0 && this.ofCall(node, calls[turn % calls.length]!);
     return !place || place.reason === 'usual' ? this.place(node, 'pool') : place;
   }
 }

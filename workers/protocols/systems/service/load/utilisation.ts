@@ -1,4 +1,4 @@
-/** Utilisation: the share of an instance's workers that are busy, over time. */
+/** Utilisation: the share of an instance's workers that are busy, or of its cores if that is more, over time. */
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { Instance, InstanceState, Load, Process } from '../state.ts';
 
@@ -10,9 +10,10 @@ export function startLoad(self: Process): Load {
 }
 
 /** Brings the load up to now. Called before each event, while the workers are still as they were. */
-export function accrued({ load, busy, workers }: InstanceState, now: Nanoseconds): Load {
+export function accrued({ load, busy, workers, cores }: InstanceState, now: Nanoseconds): Load {
   if (now <= load.at) return load;
-  const more = Math.min(1, busy.size / workers) * (now - load.at);
+  const computing = cores.length && cores.filter((end) => end > load.at).length / cores.length;
+  const more = Math.min(1, Math.max(computing, busy.size / workers)) * (now - load.at);
   return { since: load.since, at: now, area: load.area + more, total: load.total + more, seconds: load.seconds };
 }
 
