@@ -1,5 +1,6 @@
 /** Sweeps: runs of one scenario over the values of one or two settings, and over seeds. */
 import type { HeadlineUnit } from '../model/headline.ts';
+import type { Prediction } from '../model/prediction.ts';
 import type { Parameter } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { Json, JsonObject } from '../util/json.ts';
@@ -104,6 +105,8 @@ export type Limit = {
    * recomputed with the minimum possible number of workers, and with twice the guess.
    */
   readonly band?: { readonly fewest: BandEdge; readonly twice: BandEdge };
+  /** For the load of a model that was fitted to a recording: its known limit, and the unknown ones at this load. */
+  readonly prediction?: Prediction;
 };
 
 export type BandEdge = Limit & { readonly set: JsonObject };

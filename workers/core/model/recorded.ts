@@ -1,38 +1,38 @@
 /**
  * Reads and edits the `recorded` section of a scenario document. For a model that was fitted to real traffic, that
- * section says what was measured and what was assumed.
+ * section says what was measured and what is not known.
  */
 import { isObject, type Json, type JsonObject } from '../util/json.ts';
+import { UNLIMITED } from './setting.ts';
 import { parseDuration, type Nanoseconds } from './time.ts';
 
 /** The percentiles at which an endpoint's latency `curve` is sampled. */
 export const CURVE_PERCENTS = [1, 5, 10, 25, 50, 75, 90, 95, 99, 100];
 
-/** The size of a worker pool or connection pool. `name` is the setting's name for `--set`. */
+/** What a limit counts. `requests` is at a part whose requests hold no thread while they wait. */
+export type LimitKind = 'threads' | 'requests' | 'cores' | 'pool' | 'connections' | 'queries' | 'partitions';
+
+/** A number that limits a part, for each of its instances. `name` is the setting's name for `--set`. */
 export type PoolSize = {
   readonly name: string;
-  readonly value: number;
+  readonly kind: LimitKind;
+  /** Null: unlimited. */
+  readonly value: number | null;
   /**
-   * Where the pool size comes from: `inferred` from the recorded traffic, `assumed` because the traffic gives only a
-   * lower bound, or `given` (changed or confirmed) by the user.
+   * `inferred` from the recording, `given` (changed or confirmed) by the user, or `unknown` and so unlimited. Only the
+   * models of earlier releases have `assumed` numbers.
    */
-  readonly origin: 'inferred' | 'assumed' | 'given';
-  /**
-   * The minimum number of workers that could have served the recorded traffic, assuming that a worker is blocked while
-   * it calls other services.
-   */
+  readonly origin: 'inferred' | 'given' | 'unknown' | 'assumed';
+  /** So many were in use at once in the recording, where it shows no limit. */
   readonly atLeast: number | null;
-  /**
-   * Whether a worker is blocked while it calls other services; null for a connection pool, or if the model does not
-   * say.
-   */
+  /** Whether a worker is blocked while it calls other services; null for other limits, and where it makes no calls. */
   readonly isBlocking: boolean | null;
 };
 
 export const objectIn = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 
 /** Reads one of the lists in the scenario document's `recorded` section. */
-function listRecorded(document: JsonObject, key: 'endpoints' | 'workers' | 'unanswered'): readonly JsonObject[] {
+export function listRecorded(document: JsonObject, key: 'endpoints' | 'workers' | 'unanswered'): readonly JsonObject[] {
   const list = objectIn(document['recorded'])[key];
   return Array.isArray(list) ? list.filter(isObject) : [];
 }
@@ -102,18 +102,24 @@ export function listOverloadedParts(document: JsonObject): readonly string[] {
   );
 }
 
-/** The current sizes of the model's worker and connection pools. Pools of components that were removed are left out. */
+function findLimitKind({ is, blocking }: JsonObject, setting: string): LimitKind {
+  if (setting !== 'workers') return setting as LimitKind;
+  return is === 'database' ? 'queries' : is === 'cache' || blocking === false ? 'requests' : 'threads';
+}
+
+/** The model's limits as they are now. Those of parts that were removed are left out. */
 export function listPoolSizes(document: JsonObject): readonly PoolSize[] {
   return listRecorded(document, 'workers').flatMap(({ name, value: fitted, atLeast, given }): PoolSize | [] => {
-    if (typeof name !== 'string') return [];
-    const [partName, setting] = splitSettingName(name);
-    const part = objectIn(objectIn(document['parts'])[partName]);
-    const value = part[setting];
-    if (typeof value !== 'number') return [];
+    const [partName, setting] = splitSettingName(textIn(name));
+    const part = objectIn(document['parts'])[partName];
+    if (!isObject(part)) return [];
+    const written = part[setting];
+    const value = typeof written === 'number' && written > 0 && written < UNLIMITED ? written : null;
     const least = typeof atLeast === 'number' ? atLeast : null;
-    const origin = given === true || value !== fitted ? 'given' : least === null ? 'inferred' : 'assumed';
+    const known = given === true || value !== fitted ? 'given' : least === null ? 'inferred' : 'assumed';
     const isBlocking = setting === 'workers' && typeof part['blocking'] === 'boolean' ? part['blocking'] : null;
-    return { name, value, origin, atLeast: least, isBlocking };
+    const kind = findLimitKind(part, setting);
+    return { name: textIn(name), kind, value, origin: value === null ? 'unknown' : known, atLeast: least, isBlocking };
   });
 }
 

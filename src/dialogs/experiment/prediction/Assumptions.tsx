@@ -91,14 +91,14 @@ function PoolSizeField({ size, matters, typed, type }: FieldProps): ReactNode {
         type="number"
         min={1}
         max={100_000}
-        placeholder={String(value)}
+        placeholder={String(value ?? '∞')}
         value={typed}
         onChange={({ target }) => type(target.value)}
       />
       <span className={`origin ${origin}`}>
         {origin === 'assumed' ? text('prediction.at-least', { atLeast }) : text(`prediction.origin.${origin}`)}
       </span>
-      {atLeast !== null && value < atLeast ? <span>{text(tooFew, { atLeast })}</span> : null}
+      {atLeast !== null && value !== null && value < atLeast ? <span>{text(tooFew, { atLeast })}</span> : null}
       {matters ? <span>{text('prediction.matters')}</span> : null}
     </label>
   );

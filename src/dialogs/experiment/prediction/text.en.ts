@@ -29,6 +29,7 @@ export const texts = {
   'prediction.origin.measured': 'measured',
   'prediction.origin.inferred': 'inferred',
   'prediction.origin.assumed': 'assumed',
+  'prediction.origin.unknown': 'not known',
   'prediction.origin.given': 'set by you',
   'prediction.values.measured': 'Rates, endpoints, shares of calls, times of work, errors, instances.',
   'prediction.values.inferred':

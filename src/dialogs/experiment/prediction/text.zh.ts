@@ -27,6 +27,7 @@ export const texts = {
   'prediction.origin.measured': '实测',
   'prediction.origin.inferred': '推断',
   'prediction.origin.assumed': '假设',
+  'prediction.origin.unknown': '未知',
   'prediction.origin.given': '由你设置',
   'prediction.values.measured': '速率、接口、调用比例、处理时间、错误率、实例数。',
   'prediction.values.inferred': '调用顺序、并行调用、负载均衡策略，以及出现过排队之处的线程数。',

@@ -9,14 +9,17 @@ const LENGTH = 20 * SECOND;
 export const BAND_CURVES = ['assumed', 'fewest', 'twice'] as const;
 export type BandCurve = (typeof BAND_CURVES)[number];
 
-/** The numbers of workers of each curve; null where none is assumed. @param fixed the settings that the user has given */
+/**
+ * The numbers of workers of each curve, for the model of an earlier release; null where none is assumed.
+ * @param fixed the settings that the user has given
+ */
 export function listBandSettings(document: JsonObject, fixed: readonly string[]): Record<BandCurve, JsonObject> | null {
   const assumed = listPoolSizes(document).filter(({ name, origin }) => origin === 'assumed' && !fixed.includes(name));
   if (assumed.length === 0) return null;
   return {
     assumed: {},
     fewest: Object.fromEntries(assumed.map(({ name, atLeast }) => [name, atLeast])),
-    twice: Object.fromEntries(assumed.map(({ name, value }) => [name, Math.min(100_000, 2 * value)])),
+    twice: Object.fromEntries(assumed.map(({ name, value }) => [name, Math.min(100_000, 2 * value!)])),
   };
 }
 

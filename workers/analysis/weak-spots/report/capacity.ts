@@ -1,10 +1,12 @@
 /** "How much can it take?" in one sentence: the search for a system's highest load, without any failure. */
 import type { Capacity } from '../../../core/contract/weak-spots.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
+import { translator } from '../../../core/model/presentation/language.ts';
 import { withoutSuggestion, type Parameter, type Scenario } from '../../../core/model/scenario.ts';
 import { LimitSearch, usualExpectations, type MeasureSeeds } from '../../sweep/report/limit.ts';
 import { pointsOf } from '../../sweep/report/points.ts';
-import { translator, type Language } from './sentences.ts';
+import { describeKnownLimit } from '../../sweep/report/prediction-text.ts';
+import type { Language } from './sentences.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 
@@ -49,6 +51,7 @@ export function describeCapacity({ limit, expect }: Capacity, language: Language
     return text('spots.capacity.none', { missed: (beyond?.missed ?? expect).join(', ') });
   }
   const rate = formatRate(throughputPerS);
+  if (!beyond && limit.prediction?.limit === null) return describeKnownLimit(limit.prediction, language);
   if (!beyond) return text('spots.capacity.at-least', { rate });
   return beyond.bottleneck
     ? text('spots.capacity.part', { rate, part: beyond.bottleneck })

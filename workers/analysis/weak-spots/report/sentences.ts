@@ -1,22 +1,15 @@
 /** Weak spots in words. All results are plain text. */
 import type { Baseline, Failure, Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
-import type { InEachLanguage } from '../../../core/model/presentation/language.ts';
+import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
 import { FEW_UNITS, findWorst } from './ranking.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 
 export type Language = keyof InEachLanguage;
-type Slots = { readonly [slot: string]: string | number };
 
 /** A quicker recovery is not worth a mention. */
 const AT_ONCE_MS = 500;
-
-/** @returns the function that fills the slots of a text */
-export function translator<Key extends string>(texts: InEachLanguage<Record<Key, string>>, language: Language) {
-  return (key: Key, slots: Slots = {}): string =>
-    texts[language][key].replace(/\{(\w+)\}/g, (_slot, name: string) => String(slots[name]));
-}
 
 export const formatTime = (milliseconds: number): string => formatFigure('Ms', Number(milliseconds.toPrecision(2)));
 

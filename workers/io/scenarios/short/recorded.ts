@@ -10,7 +10,17 @@ import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { itemsOf, objectOf } from './reader.ts';
 
 /** What a recording does not show. Each has the sentence `warning.guessed-NAME`. */
-export const GUESSES = ['workers', 'work', 'rate', 'groups', 'producer', 'sampling', 'proxy', 'causes'] as const;
+export const GUESSES = [
+  'workers',
+  'work',
+  'rate',
+  'groups',
+  'producer',
+  'sampling',
+  'proxy',
+  'causes',
+  'hold',
+] as const;
 
 const figures = {
   type: 'object',
@@ -41,12 +51,14 @@ const endpoint = {
 } as const;
 
 /**
- * A number of workers is inferred from queueing, or else assumed, and then the recording shows `atLeast` so many.
- * `given`: it was confirmed. `overloaded`: nearly all recorded requests waited.
+ * A limit has a `value` where queueing shows it. Otherwise `atLeast` so many were in use at once, and earlier releases
+ * assumed a `value`. `held`: for how long one is in use for each request to the system. `given`: it was confirmed.
+ * `overloaded`: nearly all recorded requests waited.
  */
 const workers = {
   name: { type: 'text' },
-  value: { type: 'integer' },
+  value: { type: 'integer', optional: true },
+  held: { type: 'text', optional: true },
   atLeast: { type: 'integer', optional: true },
   given: { type: 'boolean', optional: true },
   overloaded: { type: 'boolean', optional: true },
@@ -58,6 +70,9 @@ const unanswered = { name: { type: 'text' }, count: { type: 'integer' }, of: { t
 export const recordedKey = {
   type: 'object',
   fields: {
+    requestsPerS: { type: 'number', minimum: 0, optional: true },
+    /** The traces say that they are one of so many. */
+    sampled: { type: 'number', minimum: 1, optional: true },
     endpoints: { type: 'object', list: true, fields: endpoint, optional: true },
     workers: { type: 'object', list: true, fields: workers, optional: true },
     unanswered: { type: 'object', list: true, fields: unanswered, optional: true },
@@ -112,8 +127,9 @@ function poolWarnings(sizes: readonly PoolSize[]): readonly ProtocolWarning[] {
       origin === wanted ? `${name}=${value}${atLeast === null ? '' : ` (≥ ${atLeast})`}` : [],
     );
   const [assumed, inferred] = [list('assumed'), list('inferred')];
+  const names = sizes.flatMap(({ name, origin }) => (origin === 'unknown' ? name : []));
   const tooFew = sizes.flatMap(({ name, value, atLeast, isBlocking }) =>
-    isBlocking && atLeast !== null && value < atLeast
+    isBlocking && atLeast !== null && value !== null && value < atLeast
       ? ({ key: 'warning.too-few-workers', args: { name, value, atLeast } } as const)
       : [],
   );
@@ -121,11 +137,14 @@ function poolWarnings(sizes: readonly PoolSize[]): readonly ProtocolWarning[] {
     ...tooFew,
     ...(assumed.length > 0 ? [{ key: 'warning.assumed-workers', args: { assumed } } as const] : []),
     ...(inferred.length > 0 ? [{ key: 'warning.inferred-workers', args: { inferred } } as const] : []),
+    ...(names.length > 0 ? [{ key: 'warning.unknown-limits', args: { names } } as const] : []),
   ];
 }
 
 export function recordedWarnings(document: JsonObject): readonly ProtocolWarning[] {
-  const { compared, endpoints, guessed, leftOut, deployed, notDeployed, masked } = objectOf(document['recorded']);
+  const { compared, endpoints, guessed, leftOut, deployed, notDeployed, masked, sampled } = objectOf(
+    document['recorded'],
+  );
   const naming = (key: ProtocolWarning['key'], list: Json | undefined): readonly ProtocolWarning[] =>
     listOf(list).length > 0 ? [{ key, args: { names: listOf(list).map(textOf) } }] : [];
   return [
@@ -137,6 +156,7 @@ export function recordedWarnings(document: JsonObject): readonly ProtocolWarning
     ...GUESSES.filter((guess) => listOf(guessed).includes(guess)).map(
       (guess) => ({ key: `warning.guessed-${guess}`, args: {} }) as const,
     ),
+    ...(typeof sampled === 'number' ? [{ key: 'warning.sampled', args: { sampled } } as const] : []),
     ...naming('warning.deployed', deployed),
     ...naming('warning.not-deployed', notDeployed),
     ...naming('warning.not-simulated', leftOut),

@@ -1,0 +1,27 @@
+/** A prediction in sentences, for the command line, the report and the page. */
+import type { Prediction } from '../../../core/model/prediction.ts';
+import { splitSettingName } from '../../../core/model/recorded.ts';
+import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
+import { texts as en } from './text.en.ts';
+import { texts as zh } from './text.zh.ts';
+
+type Language = keyof InEachLanguage;
+
+const wordsIn = (language: Language) => translator<keyof typeof en>({ en, zh }, language);
+
+/** What gives way first, or that the recording shows no limit. */
+export function describeKnownLimit({ limit }: Prediction, language: Language): string {
+  const text = wordsIn(language);
+  if (!limit) return text('limit.none');
+  const what = text(`limit.${limit.kind}`, { part: splitSettingName(limit.name)[0] });
+  return text('limit.first', { what, name: limit.name, value: limit.value!, rate: limit.requestsPerS });
+}
+
+export function describeNeed({ name, kind, needed }: Prediction['unknown'][number], language: Language): string {
+  return wordsIn(language)(`need.${kind}`, { part: splitSettingName(name)[0], needed, s: needed === 1 ? '' : 's' });
+}
+
+/** The sentence that the needs follow. */
+export function introduceNeeds({ requestsPerS }: Prediction, language: Language): string {
+  return wordsIn(language)('need.all', { rate: requestsPerS });
+}
