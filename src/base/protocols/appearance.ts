@@ -2,12 +2,12 @@ import type { Json } from '../../../workers/core/util/json.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import { algorithmCode, type Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { NoteKind } from '../../../workers/core/model/note.ts';
 import type {
   AnyProtocolAppearance,
   MessageGlyph,
   MessageMarks,
   NodeKind,
-  NoteKind,
 } from '../../../workers/core/model/presentation/appearance.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
 import { importWithRetry } from '../util/lazy-import.ts';

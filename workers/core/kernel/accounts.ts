@@ -11,7 +11,7 @@ import {
   type HeadlineSubject,
   type WorkReport,
 } from '../model/headline.ts';
-import type { Fold, WorldView } from '../model/invariant.ts';
+import type { Fold, Trigger, WorldView } from '../model/invariant.ts';
 import type { ProtocolEntry } from '../model/protocol.ts';
 import { longestRoundTrip, type Scenario, type WorkloadRequest } from '../model/scenario.ts';
 import { MILLISECOND, SECOND, TIME_MAX, type Nanoseconds } from '../model/time.ts';
@@ -109,7 +109,7 @@ function requestsTo({ eventQueue, processes, nodes }: World, node: NodeId): read
 
 /** A reducer over events that counts one protocol's requests or messages as offered, done or failed. */
 export class AccountFold implements Fold<Kept> {
-  readonly on: readonly string[];
+  readonly on: readonly Trigger[];
   readonly initial: Kept;
   readonly entry: ClusterEntry | undefined;
   readonly headline: Headline;
@@ -127,7 +127,7 @@ export class AccountFold implements Fold<Kept> {
     entries: readonly ProtocolEntry[],
     present: Present,
   ) {
-    this.on = [...new Set([...headline.on, 'intervention'])];
+    this.on = [...new Set<Trigger>([...headline.on, 'intervention'])];
     this.initial = { account: emptyAccount, memory: headline.initial, unheard: [] };
     this.entry = own;
     this.headline = headline;

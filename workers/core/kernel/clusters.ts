@@ -2,6 +2,8 @@
  * Supports several clusters of one protocol in a run (`ProcessSpec.cluster`). Invariants, metrics and charts are
  * written for a single cluster, so each cluster gets its own copies, which see only its events and processes.
  */
+import type { MetricName } from '../model/presentation/texts.ts';
+import { isNote } from '../model/note.ts';
 import type { TapeEvent } from '../model/event.ts';
 import type { Headline } from '../model/headline.ts';
 import type { Fold, Invariant, Metric, WorldView } from '../model/invariant.ts';
@@ -84,7 +86,7 @@ class Cluster {
   metric(metric: Metric): Metric {
     return {
       ...metric,
-      name: `${this.name}.${metric.name}`,
+      name: `${this.name}.${metric.name}` as MetricName,
       step: this.#stepOf(metric),
       read: (value, worldView, work) => metric.read(value, this.view(worldView), work),
     };
@@ -134,7 +136,7 @@ function joinChecks(checks: readonly Check[]): Invariant<readonly Json[]> {
   const { name, source, sense, deadline } = checks[0]![0];
   const isAskedFor = ({ on }: Invariant, { input, effects }: TapeEvent): boolean =>
     on.includes(input.kind === 'exit' ? 'intervention' : input.kind) ||
-    effects.some((effect) => on.includes(effect.kind === 'note' ? effect.key : effect.kind));
+    effects.some((effect) => on.some((trigger) => trigger === (isNote(effect) ? effect.key : effect.kind)));
   return {
     name,
     source,

@@ -1,3 +1,5 @@
+import type { LabelsIn } from '../model/presentation/texts.ts';
+
 /** English translations for the metrics and link settings that all protocols share. */
 export const texts = {
   'network.delay_propagation': '{part}% of the delay is propagation',
@@ -32,3 +34,7 @@ export const texts = {
   'setting.link.duplication': 'duplication on a link',
   'setting.link.reordering': 'reordering on a link',
 } as const;
+
+declare module '../model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

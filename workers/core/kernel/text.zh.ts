@@ -1,3 +1,6 @@
+import type { Translation } from '../model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** Chinese translations for the metrics and link settings that all protocols share. */
 export const texts = {
   'network.delay_propagation': '时延的 {part}% 是传播时延',
@@ -30,4 +33,4 @@ export const texts = {
   'setting.link.loss': '链路丢包率',
   'setting.link.duplication': '链路重复率',
   'setting.link.reordering': '链路乱序率',
-} as const;
+} as const satisfies Translation<typeof english>;

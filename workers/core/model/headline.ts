@@ -4,7 +4,7 @@
  */
 import type { Json } from '../util/json.ts';
 import type { TapeEvent } from './event.ts';
-import type { WorldView } from './invariant.ts';
+import type { Trigger, WorldView } from './invariant.ts';
 import type { Scenario, WorkloadRequest } from './scenario.ts';
 import type { Nanoseconds } from './time.ts';
 import type { NodeId } from './topology.ts';
@@ -99,11 +99,8 @@ export interface Headline<Memory extends Json = Json> {
   readonly detailOf?: (scenario: Scenario, group: string) => Detail | null;
   /** The display name of a group of clients or consumers that is measured separately. */
   readonly groupName?: (scenario: Scenario, group: string) => string;
-  /**
-   * Which events `observe` is called for, besides all interventions. Each item is a kind of input (`receive`) or the
-   * key of a note (log message).
-   */
-  readonly on: readonly string[];
+  /** Which events `observe` is called for, besides all interventions. */
+  readonly on: readonly Trigger[];
   readonly initial: Memory;
   /**
    * Records in `work` which requests or messages an event begins, completes or fails.

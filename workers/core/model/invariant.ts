@@ -1,5 +1,7 @@
 import type { ConnectionCounts } from './packet.ts';
-import type { NoteArgs, TapeEvent } from './event.ts';
+import type { Input, NoteArgs, TapeEvent } from './event.ts';
+import type { NoteKey } from './note.ts';
+import type { MetricName } from './presentation/texts.ts';
 import type { Json } from '../util/json.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, LinkSpec, NodeId } from './topology.ts';
@@ -78,6 +80,12 @@ export type Circumstances = {
 };
 
 /**
+ * Selects events by their kind of input (`receive`) or by the key of a note. `persist` selects events that write to a
+ * disk; `intervention` also selects the `exit` of a node that was stopped.
+ */
+export type Trigger = Input['kind'] | 'persist' | NoteKey;
+
+/**
  * A property of runs, checked by a reducer (`step`) over the events. The reducer's state is JSON, is saved in
  * simulation snapshots, and is not covered by the run's digest.
  */
@@ -86,11 +94,8 @@ export interface Invariant<Value extends Json = Json> {
   /** Where the property is stated: a paper or an RFC, with the section. */
   readonly source: string;
   readonly sense: 'always' | 'sometimes' | 'eventually';
-  /**
-   * Which events `step` is called for. Each item is a kind of input (`receive`) or the key of a note (log message).
-   * `persist` selects events that write to a disk; `intervention` also selects the `exit` of a node that was stopped.
-   */
-  readonly on: readonly string[];
+  /** Which events `step` is called for. */
+  readonly on: readonly Trigger[];
   readonly initial: Value;
   /**
    * Processes one event, and calls `broken` if the invariant is violated at that event.
@@ -210,8 +215,8 @@ export type Undecided = { readonly invariant: string; readonly why: 'budget' | '
  * types fit in one list. That is safe because a value is only passed to its own reducer's functions.
  */
 export interface Fold<Value extends Json> {
-  /** Which events `step` is called for. Each item is a kind of input (`receive`) or the key of a note (log message). */
-  readonly on: readonly string[];
+  /** Which events `step` is called for. */
+  readonly on: readonly Trigger[];
   readonly initial: Value;
   step(value: Value, event: TapeEvent): Value;
   /**
@@ -223,7 +228,7 @@ export interface Fold<Value extends Json> {
 
 /** A number derived from a run. The unit is part of the name (`delayMeanMs`), as in `--json`. */
 export interface Metric<Value extends Json = Json> extends Fold<Value> {
-  readonly name: string;
+  readonly name: MetricName;
   /** The metric is omitted if a lower protocol layer has a metric of the same name. */
   readonly isFallback?: true;
   /**

@@ -5,6 +5,7 @@ import type { SystemFold } from './presentation/system.ts';
 import type { NoteArgs } from './event.ts';
 import type { Family } from './presentation/family.ts';
 import type { Headline } from './headline.ts';
+import type { NoteKey, Notes } from './note.ts';
 import type { Json, JsonObject } from '../util/json.ts';
 import type { Invariant, Metric } from './invariant.ts';
 import type { CarriedMessage, DropReason } from './packet.ts';
@@ -137,7 +138,7 @@ export interface Self<Config, Message, Timer extends string> {
    * Writes a note: a structured log message on what happened and why. The page turns notes into captions, and checks
    * subscribe to them by key.
    */
-  note(key: string, args: NoteArgs): void;
+  note<Key extends NoteKey>(key: Key, args: Notes[Key]): void;
 }
 
 /**

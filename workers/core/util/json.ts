@@ -29,7 +29,7 @@ export function hasSameJsonText(a: Json | undefined, b: Json | undefined): boole
  * Like `{ ...base, ...more }`, for hot paths. In Node 20, a spread that adds a new key creates a new hidden class each
  * time, which slows down everything that reads the result.
  */
-export function extended<Base extends object, More extends object>(base: Base, more: More): Base & More {
+export function extended<Base extends object, const More extends object>(base: Base, more: More): Base & More {
   return Object.assign({}, base, more);
 }
 

@@ -1,3 +1,6 @@
+import type { Translation } from '../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** Chinese names of the settings that can be changed during a run, worded to fit inside a sentence. */
 export const texts = {
   'setting.policy': '策略',
@@ -197,4 +200,4 @@ export const texts = {
   'balance.field.turn-weight': '本轮的权重',
   'balance.field.current-weights': '当前权重',
   'balance.field.deadlines': '截止期',
-} as const;
+} as const satisfies Translation<typeof english>;

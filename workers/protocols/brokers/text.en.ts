@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../core/model/presentation/texts.ts';
+
 /** What is said of messages, whatever broker carries them. */
 export const texts = {
   'broker.publish.sentence': '<n>{node}</n> sends message <b>{number}</b> to <n>{to}</n>.',
@@ -193,4 +195,8 @@ export const texts = {
   'setting.handlingSpread.constant': 'constant',
   'setting.handlingSpread.exponential': 'exponential',
   'setting.publishFrom': 'time of the first message',
-} as const;
+} as const satisfies Captions<'broker'>;
+
+declare module '../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 无论由哪种中间件传递，关于消息都这样说。 */
 export const texts = {
   'broker.publish.sentence': '<n>{node}</n> 把消息 <b>{number}</b> 发给 <n>{to}</n>。',
@@ -168,4 +171,4 @@ export const texts = {
   'setting.handlingSpread.constant': '固定',
   'setting.handlingSpread.exponential': '指数分布',
   'setting.publishFrom': '第一条消息的时间',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,3 +1,6 @@
+import type { Translation } from '../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** Raft 和键值存储的设置在运行之前的名称。 */
 export const texts = {
   'consensus.node.server': '服务器',
@@ -37,4 +40,4 @@ export const texts = {
   'setting.kv.log.raft': 'Raft 算法',
   'setting.kv.log.multi-paxos': 'Multi-Paxos 算法',
   'setting.kv.log.viewstamped': 'Viewstamped Replication（视图戳复制）',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,4 +1,6 @@
 /** Invariants and metrics for a replicated log, shared by Multi-Paxos and Viewstamped Replication. */
+import type { MetricName } from '../../core/model/presentation/texts.ts';
+import { isNote, type NoteKeyOf } from '../../core/model/note.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
 import type { Invariant, WorldView, Metric, Fold } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
@@ -14,10 +16,10 @@ import { placeAt } from './log.ts';
  */
 export type LogWords = {
   readonly process: string;
-  readonly leads: string;
-  readonly commits: string;
-  readonly applies: string;
-  readonly index: string;
+  readonly leads: NoteKeyOf<'multi-paxos' | 'viewstamped'>;
+  readonly commits: NoteKeyOf<'multi-paxos' | 'viewstamped'>;
+  readonly applies: NoteKeyOf<'multi-paxos' | 'viewstamped'>;
+  readonly index: 'slot' | 'op';
 };
 
 type Applied = { readonly node: NodeId; readonly command: Json };
@@ -71,8 +73,8 @@ export function sameApplied<Entry extends Json>(
       if (!server || node === null) return value;
       let applied = value;
       for (const effect of effects) {
-        if (effect.kind !== 'note' || effect.key !== applies) continue;
-        const place = Number(effect.args[index]);
+        if (!isNote(effect, applies)) continue;
+        const place = effect.args[index]!;
         const command = reading.commandOf(placeAt(server.log, place)!);
         const before = valueAt(applied, place);
         if (!before) applied = withValue(applied, place, { node, command });
@@ -101,7 +103,7 @@ export function logMetric({
   leads,
   commits,
   index,
-}: LogWords): (name: string, read: (counts: LogCounts) => number | null) => Metric<LogCounts> {
+}: LogWords): (name: MetricName, read: (counts: LogCounts) => number | null) => Metric<LogCounts> {
   const counted: Fold<LogCounts> = {
     on: ['start', 'receive', 'timer', 'request', 'told'],
     initial: { messages: 0, bytes: 0, leaders: 0, chosen: 0, lastAt: null, silence: 0 },
@@ -112,11 +114,11 @@ export function logMetric({
         if (effect.kind === 'send') {
           messages++;
           bytes += effect.bytes;
-        } else if (effect.kind === 'note' && effect.key === leads) {
+        } else if (isNote(effect, leads)) {
           leaders++;
           lastAt ??= event.time;
-        } else if (effect.kind === 'note' && effect.key === commits) {
-          chosen = Math.max(chosen, Number(effect.args[index]));
+        } else if (isNote(effect, commits)) {
+          chosen = Math.max(chosen, effect.args[index]!);
           silence = Math.max(silence, event.time - (lastAt ?? event.time));
           lastAt = event.time;
         }

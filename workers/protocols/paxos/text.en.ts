@@ -1,6 +1,12 @@
+import type { LabelsIn } from '../../core/model/presentation/texts.ts';
+
 /** English labels that the protocols of the Paxos family share. */
 export const texts = {
   'ask.field.command': 'command',
   'metric.longestSilenceMs': 'Longest gap (ms)',
   'metric.longestSilenceMs.how': 'The longest time without a decision. ',
 } as const;
+
+declare module '../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,5 @@
+import type { LabelsIn } from '../../core/model/presentation/texts.ts';
+
 /** What all routing protocols show alike. */
 export const texts = {
   'word.next-hop': 'next hop',
@@ -31,3 +33,7 @@ export const texts = {
   'routing.lane.messages': 'messages',
   'routing.lane.routes': 'new routes',
 } as const;
+
+declare module '../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 各路由协议共用的文字。 */
 export const texts = {
   'word.next-hop': '下一跳',
@@ -28,4 +31,4 @@ export const texts = {
   'routing.converged.bytes': '这些消息的字节数',
   'routing.lane.messages': '消息',
   'routing.lane.routes': '新路由',
-} as const;
+} as const satisfies Translation<typeof english>;

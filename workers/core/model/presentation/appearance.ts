@@ -1,6 +1,7 @@
 import type { InEachLanguage } from './language.ts';
 import type { Task } from './lesson.ts';
 import type { FaultKind } from '../fault.ts';
+import type { NoteKinds } from '../note.ts';
 import type { Json, JsonObject } from '../../util/json.ts';
 import type { Panel } from './panel.ts';
 import type { Version, View } from './view.ts';
@@ -199,7 +200,7 @@ export interface ProtocolAppearance<Message, Request = Json> {
   /** The protocol's folder has a `pseudocode.ts`, which the page loads when the panel is shown. */
   readonly pseudocode?: true;
   /** Declares every kind of note (a structured log message, shown as a caption) that the protocol can write, by key. */
-  readonly notes: { readonly [key: string]: NoteKind };
+  readonly notes: NoteKinds;
   /** The names of the settings that are durations (ns), among those that can be changed during a run. */
   readonly times?: readonly string[];
 }
@@ -215,32 +216,6 @@ export const MOMENT_WEIGHT = 80;
  * interesting part of a run. Notes of lower weight may recur for ever.
  */
 export const STORY_WEIGHT = 30;
-
-/**
- * Declares a kind of note (a protocol's log message). `weight` (0 to 100) is its priority for being shown as the
- * caption; `slots` names its arguments, which fill the placeholders of the caption's text.
- */
-export type NoteKind = {
-  readonly weight: number;
-  readonly slots: readonly string[];
-  /** This note (log message) means that its node has become the leader, so the timeline gets a marker. */
-  readonly leads?: true;
-  /**
-   * Variants of the note (log message), selected by its argument `form`, each with the names of its extra arguments. A
-   * variant uses the translation keys `<key>.sentence_<form>` and `<key>.why_<form>` where they exist.
-   */
-  readonly forms?: { readonly [form: string]: readonly string[] };
-  /**
-   * The names of the arguments that say what this log message is about. When two runs are compared side by side, they
-   * share one caption if their log messages have the same key and the same values for these arguments.
-   */
-  readonly about?: readonly string[];
-  /**
-   * The name of the argument whose value may differ when two compared runs share one caption for this log message. The
-   * caption's common part has the translation key `<key>.both`, and each run's own part `<key>.each.<value>`.
-   */
-  readonly each?: string;
-};
 
 /**
  * A protocol's appearance, plus the functions that turn a process's state into what the page draws: a summary for the

@@ -1,4 +1,5 @@
 import type { JsonObject } from '../../util/json.ts';
+import type { NoteKey } from '../note.ts';
 import type { InEachLanguage } from './language.ts';
 
 export type CodeLine = {
@@ -8,7 +9,7 @@ export type CodeLine = {
    * The keys of the notes (log messages) that the protocol writes when it runs this line. `KEY:FORM` matches only one
    * variant of a note, and takes precedence over a plain `KEY`.
    */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly (NoteKey | `${NoteKey}:${string}`)[];
   /**
    * The variables to display after this line has run, by name. Each value is a text template, filled in with the
    * arguments of the log message that the line writes.
@@ -39,6 +40,4 @@ export type Pseudocode = {
   /** The default values of the settings that the `when` conditions test. */
   readonly defaults?: JsonObject;
   readonly listings: readonly Listing[];
-  /** The keys of the protocol's notes (log messages) that correspond to no line of the pseudocode. */
-  readonly outside: readonly string[];
 };

@@ -1,3 +1,5 @@
+import type { Captions } from '../../../core/model/presentation/texts.ts';
+
 /** What thermometers and their display say. */
 export const texts = {
   'weather.measure.sentence': '<n>{node}</n> measures <b>{degrees}</b> °C and tells the display.',
@@ -8,4 +10,4 @@ export const texts = {
   'weather.node.thermometer': 'thermometer',
   'weather.chart.degrees': 'Temperature (°C)',
   'setting.weather.interval': 'time between two readings',
-} as const;
+} as const satisfies Captions<'weather'>;

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 温度计和显示屏的文字。 */
 export const texts = {
   'weather.measure.sentence': '<n>{node}</n> 测得 <b>{degrees}</b> °C，并告诉显示屏。',
@@ -8,4 +11,4 @@ export const texts = {
   'weather.node.thermometer': '温度计',
   'weather.chart.degrees': '温度（°C）',
   'setting.weather.interval': '两次读数的间隔',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,5 +1,6 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Reading } from './protocol.ts';
+import { notes } from './notes.ts';
 
 /** Thermometers stand on the left, the display on the right. */
 export const weatherAppearance: ProtocolAppearance<Reading> = {
@@ -10,8 +11,5 @@ export const weatherAppearance: ProtocolAppearance<Reading> = {
   },
   glyphs: { Reading: { shape: 'circle', hue: 'orange' } },
   versionsIn: () => [],
-  notes: {
-    'weather.measure': { weight: 50, slots: ['node', 'degrees', 'was'] },
-    'weather.show': { weight: 60, slots: ['node', 'from', 'degrees'] },
-  },
+  notes,
 };

@@ -1,4 +1,5 @@
 /** An algorithm's invariants and metrics, which are functions of all nodes' states. */
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import {
   eventually,
@@ -73,7 +74,7 @@ export function invariantsOf(program: Program): readonly Invariant[] {
     readerOf(program, 'eventually'),
     readerOf(program, 'sometimes'),
   ];
-  const common = { source: program.name, on: ['own.step', 'intervention'] };
+  const common = { source: program.name, on: ['own.step', 'intervention'] } as const;
   const explain = ({ reason }: NoteArgs): string => String(reason);
   const isTrue = (result: Json | Error): boolean => result !== null && violationOf(result) === null;
   return [
@@ -121,7 +122,8 @@ const messagesSent: Metric<number> = {
 export function metricsOf(program: Program): readonly Metric[] {
   const read = readerOf(program, 'metrics');
   const own = program.metrics.map((name): Metric => ({
-    name,
+    // The algorithm's definition has the label.
+    name: name as MetricName,
     on: [],
     initial: null,
     step: (value) => value,

@@ -1,5 +1,5 @@
 /** An algorithm as the kernel calls it: each handler's actions are carried out, and the step gets its caption. */
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Notes } from '../../../core/model/note.ts';
 import type { AnyProtocol, Self } from '../../../core/model/protocol.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { STORE } from '../../shared/layers/served-store.ts';
@@ -84,7 +84,7 @@ function stepOf(
   [first, second]: readonly Json[],
   actions: readonly Action[],
   changes: string,
-): NoteArgs {
+): Notes['own.step'] {
   const sends = actions.filter(([method]) => method === 'send');
   const receivers = receiversOf(sends);
   return {
@@ -112,7 +112,8 @@ function handled(self: Process, program: Program, handler: HandlerName, state: J
   if (readsClock) self.dependOnClock?.();
   for (const action of actions) carryOut(self, program, action);
   if (self.isUnwatched) {
-    self.note('own.step', {});
+    // Checks and metrics need only the key.
+    self.note('own.step', {} as Notes['own.step']);
     return next;
   }
   const isChanged = handler !== 'start' && next !== state;

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of an algorithm that has no sentences of its own. */
 export const texts = {
   'own.node': 'node',
@@ -22,4 +24,8 @@ export const texts = {
   'role.own-done': 'Done',
   'metric.algorithmMessages': 'Messages sent',
   'metric.algorithmMessages.how': 'Those that a node sends to itself count too. ',
-};
+} as const satisfies Captions<'own'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 export const texts = {
   'own.node': '节点',
   'own.label': '{text}',
@@ -21,4 +24,4 @@ export const texts = {
   'role.own-done': '已完成',
   'metric.algorithmMessages': '发出的消息',
   'metric.algorithmMessages.how': '节点发给自己的消息也算在内。',
-};
+} as const satisfies Translation<typeof english>;

@@ -1,5 +1,6 @@
 import type { MessageGlyph, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
+import { notes } from './notes.ts';
 
 const shapes = ['square', 'triangle', 'hexagon', 'diamond', 'circle'] as const;
 const hues = ['blue', 'orange', 'teal', 'violet', 'slate'] as const;
@@ -14,8 +15,6 @@ function nameOf(message: Json): string {
   const name = isObject(message) ? (message['kind'] ?? message['type']) : message;
   return typeof name === 'string' ? name.slice(0, 40) : 'Message';
 }
-
-const sending = ['sent', 'to'];
 
 /** The appearance of every algorithm that is written with the public interface. */
 export const ownAppearance: ProtocolAppearance<Json> = {
@@ -32,23 +31,5 @@ export const ownAppearance: ProtocolAppearance<Json> = {
   seenThrough: true,
   remembers: true,
   versionsIn: () => [],
-  notes: {
-    'own.note': { weight: 60, slots: ['node', 'key', 'en', 'zh'] },
-    'own.step': {
-      weight: 40,
-      slots: ['node', 'handler', 'from', 'input', 'changes', 'lines', ...sending],
-      forms: {
-        start: [],
-        'start-sends': [],
-        receive: [],
-        'receive-sends': [],
-        expire: [],
-        'expire-sends': [],
-        request: [],
-        'request-sends': [],
-        link: [],
-        'link-sends': [],
-      },
-    },
-  },
+  notes,
 };

@@ -1,5 +1,5 @@
 /** What must hold of a shared file, and when a part of it is gone. */
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NoteKey, Notes } from '../../../core/model/note.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -20,7 +20,12 @@ function peersIn(worldView: WorldView): readonly { readonly node: NodeId; readon
 }
 
 /** A statement about each note of a kind. */
-function ofNotes(name: string, source: string, key: string, isBroken: (args: NoteArgs) => boolean): Invariant {
+function ofNotes<Key extends NoteKey>(
+  name: string,
+  source: string,
+  key: Key,
+  isBroken: (args: Notes[Key]) => boolean,
+): Invariant {
   return {
     name,
     source,
@@ -101,7 +106,7 @@ const told: Invariant = {
     const missed = state?.links.find(({ peer, isReady }) => isReady && !heard.includes(peer));
     if (!missed) return value;
     for (const { piece } of notesOf(event, 'bittorrent.piece')) {
-      broken({ node, piece: Number(piece), peer: missed.peer });
+      broken({ node, piece, peer: missed.peer });
     }
     return value;
   },

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of a file that peers share. */
 export const texts = {
   'bittorrent.message.other': 'Peer agreement',
@@ -85,4 +87,8 @@ export const texts = {
   'setting.bittorrent.pieces': 'pieces of the file',
   'setting.sharing.true.short': 'peers share',
   'setting.sharing.false.short': 'no sharing',
-} as const;
+} as const satisfies Captions<'bittorrent'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 共享文件的文字。 */
 export const texts = {
   'bittorrent.message.other': '节点间协商',
@@ -80,4 +83,4 @@ export const texts = {
   'setting.bittorrent.pieces': '文件的分片数',
   'setting.sharing.true.short': '节点互传',
   'setting.sharing.false.short': '不互传',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,5 +1,6 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
+import { notes } from './notes.ts';
 
 /** Peers are drawn one below the other, so that each piece has a column that shows who has it. */
 export const bittorrentAppearance: ProtocolAppearance<Message> = {
@@ -33,22 +34,5 @@ export const bittorrentAppearance: ProtocolAppearance<Message> = {
       request: ({ piece = '' }): Request => ({ kind: 'damage', piece: Number(piece) || 0 }),
     },
   ],
-  notes: {
-    'bittorrent.connect': { weight: 48, slots: ['node', 'peer', 'have', 'pieces'] },
-    'bittorrent.lost': { weight: 76, slots: ['node', 'peer', 'asked'] },
-    'bittorrent.ask': { weight: 54, slots: ['node', 'from', 'piece', 'copies', 'peers'], forms: { endgame: [] } },
-    'bittorrent.give': { weight: 50, slots: ['node', 'to', 'piece', 'choked', 'waiting'] },
-    'bittorrent.piece': {
-      weight: 64,
-      slots: ['node', 'from', 'piece', 'have', 'pieces', 'damaged', 'hash'],
-      forms: { complete: [], untold: [] },
-    },
-    'bittorrent.damaged': { weight: 94, slots: ['node', 'from', 'piece', 'hash', 'expected'] },
-    'bittorrent.choke': {
-      weight: 58,
-      slots: ['node', 'peer', 'bytes', 'slots', 'interested'],
-      forms: { optimistic: [], choke: [] },
-    },
-    'bittorrent.harm': { weight: 85, slots: ['node', 'piece'] },
-  },
+  notes,
 };

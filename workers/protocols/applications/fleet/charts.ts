@@ -1,4 +1,5 @@
 /** How long alarms took, beside their deadline. */
+import { isNote } from '../../../core/model/note.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
@@ -11,10 +12,10 @@ const alarmChart: ChartFold<readonly Curve[]> = {
   step(value, { time, effects }) {
     let curves = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'fleet.alarm') continue;
+      if (!isNote(effect, 'fleet.alarm')) continue;
       const { from, took, deadline } = effect.args;
-      curves = withPoint(curves, String(from), [time, Number(took) * MILLISECOND]);
-      curves = withPoint(curves, 'deadline', [time, Number(deadline) * MILLISECOND]);
+      curves = withPoint(curves, from, [time, took * MILLISECOND]);
+      curves = withPoint(curves, 'deadline', [time, deadline * MILLISECOND]);
     }
     return curves;
   },

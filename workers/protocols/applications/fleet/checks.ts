@@ -1,5 +1,6 @@
 /** What must hold between gateways and their log, and which alarms came late. */
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
+import type { NoteKey, Notes } from '../../../core/model/note.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
@@ -21,15 +22,15 @@ const inTime: Invariant<readonly Heard[]> = {
   step(value, event, _worldView, broken) {
     let heard = value;
     for (const { node, device } of notesOf(event, 'fleet.hear')) {
-      heard = [...heard, { gateway: String(node), device: Number(device), event: event.event }].slice(-REMEMBERED);
+      heard = [...heard, { gateway: node, device, event: event.event }].slice(-REMEMBERED);
     }
     for (const { node, from, device, took, deadline, form } of notesOf(event, 'fleet.alarm')) {
       const began = heard.find((alarm) => alarm.gateway === from && alarm.device === device);
       heard = heard.filter((alarm) => alarm !== began);
       if (form !== 'late') continue;
-      const where = { node: String(node), from: String(from), device: Number(device) };
+      const where = { node, from, device };
       const missing = began && { missing: { node: where.node, from: began.event } };
-      broken({ ...where, took: Number(took), deadline: Number(deadline) }, { allowed: true, ...missing });
+      broken({ ...where, took, deadline }, { allowed: true, ...missing });
     }
     return heard;
   },
@@ -44,9 +45,9 @@ const once: Invariant<{ readonly [gateway: string]: readonly number[] }> = {
   step(value, event, _worldView, broken) {
     let known = value;
     for (const { node, from, number } of notesOf(event, 'fleet.store')) {
-      const numbers = lookUp(known, String(from)) ?? [];
-      if (numbers.includes(Number(number))) broken({ node: String(node), from: String(from), number: Number(number) });
-      known = { ...known, [String(from)]: [...numbers, Number(number)].slice(-REMEMBERED) };
+      const numbers = lookUp(known, from) ?? [];
+      if (numbers.includes(number)) broken({ node, from, number });
+      known = { ...known, [from]: [...numbers, number].slice(-REMEMBERED) };
     }
     return known;
   },
@@ -70,7 +71,7 @@ const kept: Invariant = {
 
 export const fleetInvariants: readonly Invariant[] = [inTime, once, kept];
 
-function sum(name: string, key: string, of: (args: NoteArgs) => number): Metric<number> {
+function sum<Key extends NoteKey>(name: MetricName, key: Key, of: (args: Notes[Key]) => number): Metric<number> {
   return {
     name,
     on: [key],
@@ -81,8 +82,8 @@ function sum(name: string, key: string, of: (args: NoteArgs) => number): Metric<
 }
 
 export const fleetMetrics: readonly Metric[] = [
-  sum('readingsStored', 'fleet.store', ({ readings }) => Number(readings)),
-  sum('readingsDropped', 'fleet.drop', ({ count }) => Number(count)),
+  sum('readingsStored', 'fleet.store', ({ readings }) => readings),
+  sum('readingsDropped', 'fleet.drop', ({ count }) => count),
   sum('alarmsLate', 'fleet.alarm', ({ form }) => (form === 'late' ? 1 : 0)),
 ];
 

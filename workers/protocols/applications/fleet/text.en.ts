@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of sensors, their gateways and the log. */
 export const texts = {
   'fleet.message.Stored': 'Receipt',
@@ -74,4 +76,8 @@ export const texts = {
   'setting.fleet.devices': 'sensors of each gateway',
   'setting.fleet.radioLoss': 'share of readings lost on the radio',
   'setting.fleet.deadline': 'deadline of an alarm',
-} as const;
+} as const satisfies Captions<'fleet'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

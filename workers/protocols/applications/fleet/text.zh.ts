@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 传感器、网关和日志的文字。 */
 export const texts = {
   'fleet.message.Stored': '确认',
@@ -70,4 +73,4 @@ export const texts = {
   'setting.fleet.devices': '每个网关的传感器数',
   'setting.fleet.radioLoss': '网关收不到的读数比例',
   'setting.fleet.deadline': '警报的送达期限',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -23,8 +23,8 @@ type Change = {
   readonly isTold: boolean;
 };
 
-const changes = ['multi-primary.ask', 'multi-primary.write', 'multi-primary.too-old', 'multi-primary.done'];
-const reconciled = ['multi-primary.take', 'multi-primary.conflict'];
+const changes = ['multi-primary.ask', 'multi-primary.write', 'multi-primary.too-old', 'multi-primary.done'] as const;
+const reconciled = ['multi-primary.take', 'multi-primary.conflict'] as const;
 
 function serverAt(worldView: WorldView, node: NodeId): ServerState | undefined {
   const state = stateOf(multiPrimary, worldView, node);
@@ -34,20 +34,20 @@ function serverAt(worldView: WorldView, node: NodeId): ServerState | undefined {
 /** The clients' changes, updated with this event. */
 function remembered(known: readonly Change[], event: TapeEvent): readonly Change[] {
   return notesIn(event).reduce((all, { key, args }) => {
-    const [node, number] = [String(args['node']), Number(args['number'])];
-    const change = (client: NodeId, more: Partial<Change>): readonly Change[] =>
+    const change = (client: NodeId, number: number, more: Partial<Change>): readonly Change[] =>
       all.map((one) => (one.client === client && one.number === number ? { ...one, ...more } : one));
     switch (key) {
       case 'multi-primary.ask': {
-        const [item, removes] = [String(args['item']), args['form'] === 'remove'];
+        const { node, number, item } = args;
+        const removes = args.form === 'remove';
         const asked = { client: node, number, item, removes, dot: null, event: event.event, isTold: false };
         return [...all, asked].slice(-REMEMBERED);
       }
       case 'multi-primary.write':
       case 'multi-primary.too-old':
-        return change(String(args['client']), { dot: { node, count: Number(args['count']) }, event: event.event });
+        return change(args.client, args.number, { dot: { node: args.node, count: args.count }, event: event.event });
       case 'multi-primary.done':
-        return change(node, { isTold: true });
+        return change(args.node, args.number, { isTold: true });
       default:
         return all;
     }

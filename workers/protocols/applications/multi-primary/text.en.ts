@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of a database with several primaries. */
 export const texts = {
   'multi-primary.message.Compare': 'Comparison',
@@ -91,4 +93,8 @@ export const texts = {
   'setting.multi-primary.resolution.set': 'item by item (a CRDT set)',
   'setting.multi-primary.items': 'items that each client keeps in the cart',
   'setting.multi-primary.antiEntropy': 'anti-entropy interval',
-} as const;
+} as const satisfies Captions<'multi-primary'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 多主数据库的文字。 */
 export const texts = {
   'multi-primary.message.Compare': '比对',
@@ -86,4 +89,4 @@ export const texts = {
   'setting.multi-primary.resolution.set': '逐件合并（CRDT 集合）',
   'setting.multi-primary.items': '每个客户端在购物车里保留的件数',
   'setting.multi-primary.antiEntropy': '反熵同步的间隔',
-} as const;
+} as const satisfies Translation<typeof english>;

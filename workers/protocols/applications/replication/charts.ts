@@ -2,15 +2,15 @@
  * How long reads and writes take, how long the logs are, and all logs side by side: what a former primary had to delete
  * stays struck where it stood.
  */
+import type { Note, Notes } from '../../../core/model/note.ts';
 import type { ChartFold, LogCell, LogRow } from '../../../core/model/presentation/chart.ts';
-import type { NoteArgs } from '../../../core/model/event.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
-import { notesIn, listIn } from '../../shared/folds/notes.ts';
+import { notesIn, notesOf } from '../../shared/folds/notes.ts';
 import { slice } from './log.ts';
 import { replication } from './protocol.ts';
 import type { ServerState } from './state.ts';
@@ -54,11 +54,15 @@ type Answers = { readonly curves: readonly Curve[]; readonly count: number; read
 
 const noAnswers: Answers = { curves: [], count: 0, slowest: 0 };
 
-function withAnswer({ curves, count, slowest }: Answers, { node, took }: NoteArgs, time: Nanoseconds): Answers {
+function withAnswer(
+  { curves, count, slowest }: Answers,
+  { node, took }: Notes['replication.done' | 'replication.stale' | 'replication.fresh'],
+  time: Nanoseconds,
+): Answers {
   return {
-    curves: withPoint(curves, String(node), [time, Math.round(Number(took) * MILLISECOND)]),
+    curves: withPoint(curves, node, [time, Math.round(took * MILLISECOND)]),
     count: count + 1,
-    slowest: Math.max(slowest, Number(took)),
+    slowest: Math.max(slowest, took),
   };
 }
 
@@ -70,7 +74,7 @@ const readChart: ChartFold<Reads> = {
   on: ['replication.fresh', 'replication.stale'],
   initial: { ...noAnswers, stale: 0 },
   step(value, event) {
-    const reads = notesIn(event).filter(({ key }) => this.on.includes(key));
+    const reads = notesIn(event, ['replication.stale', 'replication.fresh']);
     return reads.reduce(
       (all, { key, args }): Reads => ({
         ...withAnswer(all, args, event.time),
@@ -94,10 +98,7 @@ const writeChart: ChartFold<Answers> = {
   on: ['replication.done'],
   initial: noAnswers,
   step: (value, event) =>
-    notesIn(event).reduce(
-      (all, { key, args }) => (key === 'replication.done' ? withAnswer(all, args, event.time) : all),
-      value,
-    ),
+    notesOf(event, 'replication.done').reduce((all, args) => withAnswer(all, args, event.time), value),
   read({ curves, count, slowest }) {
     const findings = [{ key: 'replication.chart.slowest', args: { count, slowest } }];
     if (count === 0) return noCharts;
@@ -111,26 +112,25 @@ const writeChart: ChartFold<Answers> = {
   },
 };
 
-/** By the key of a note: the length of the log after that note. */
-const lengths = new Map<string, (args: NoteArgs) => number>([
-  ['replication.write', ({ index }) => Number(index)],
-  ['replication.receive', ({ last }) => Number(last)],
-  ['replication.rewind', ({ first }) => Number(first) - 1],
-]);
+const lengthNotes = ['replication.write', 'replication.receive', 'replication.rewind'] as const;
+
+function lengthAfter({ key, args }: Note<(typeof lengthNotes)[number]>): number {
+  if (key === 'replication.rewind') return args.first - 1;
+  return key === 'replication.write' ? args.index : args.last;
+}
 
 type Lengths = { readonly curves: readonly Curve[]; readonly discarded: number };
 
 /** A primary that is cut off runs ahead of its replicas, and falls back when it discards what they lack. */
 const lengthChart: ChartFold<Lengths> = {
   name: 'replication.lengths',
-  on: [...lengths.keys()],
+  on: lengthNotes,
   initial: { curves: [], discarded: 0 },
   step(value, event) {
     let { curves, discarded } = value;
-    for (const { key, args } of notesIn(event)) {
-      const length = lengths.get(key)?.(args);
-      if (length !== undefined) curves = withPoint(curves, String(args['node']), [event.time, length]);
-      if (key === 'replication.rewind') discarded += Number(args['count']);
+    for (const note of notesIn(event, lengthNotes)) {
+      curves = withPoint(curves, note.args.node, [event.time, lengthAfter(note)]);
+      if (note.key === 'replication.rewind') discarded += note.args.count;
     }
     return { curves, discarded };
   },
@@ -154,11 +154,11 @@ const logChart: ChartFold<Deleted> = {
   logs: true,
   on: ['replication.rewind'],
   initial: {},
-  step(value, { node, effects }) {
-    const said = effects.find((effect) => effect.kind === 'note' && effect.key === 'replication.rewind');
-    if (said?.kind !== 'note' || node === null) return value;
-    const first = Number(said.args['first']);
-    return { ...value, [node]: listIn(said.args, 'gone').map((entry, at) => cellOf(first + at, String(entry))) };
+  step(value, event) {
+    const [rewound] = notesOf(event, 'replication.rewind');
+    if (!rewound) return value;
+    const { node, first, gone } = rewound;
+    return { ...value, [node]: gone.map((entry, at) => cellOf(first + at, entry)) };
   },
   read(value, _time, worldView) {
     const servers = worldView.nodes.flatMap((node) => {

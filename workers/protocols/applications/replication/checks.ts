@@ -1,5 +1,6 @@
 /** What must hold of replicated databases, what they lose where nothing is promised, and what is measured. */
-import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Note, Notes } from '../../../core/model/note.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
@@ -26,44 +27,46 @@ function serverAt(worldView: WorldView, node: NodeId): ServerState | undefined {
   return state && state.role !== 'client' && state.role !== 'monitor' ? state : undefined;
 }
 
-function writeOf({ client, number, index, timeline }: NoteArgs, event: number): Write {
+function writeOf(
+  { client, number, index, timeline }: Notes['replication.write' | 'replication.confirm'],
+  event: number,
+): Write {
   return {
-    client: String(client),
-    number: Number(number),
-    index: Number(index),
-    timeline: Number(timeline),
+    client,
+    number,
+    index,
+    timeline,
     event,
     copies: null,
   };
 }
 
-function failoverOf({ node, timeline, heard, servers }: NoteArgs): Failover {
-  return { node: String(node), timeline: Number(timeline), heard: Number(heard), servers: Number(servers) };
-}
-
 const sameWrite = (a: Write, b: Write): boolean => a.timeline === b.timeline && a.index === b.index;
 
-function remember({ writes, told, newest }: Kept, key: string, args: NoteArgs, { event }: TapeEvent): Kept {
-  const write = writeOf(args, event);
+function remember({ writes, told, newest }: Kept, { key, args }: Note, { event }: TapeEvent): Kept {
   switch (key) {
     case 'replication.write':
-      return { writes: [...writes, write].slice(-REMEMBERED), told, newest };
+      return { writes: [...writes, writeOf(args, event)].slice(-REMEMBERED), told, newest };
     case 'replication.confirm':
       return {
-        writes: writes.map((each) => (sameWrite(each, write) ? { ...each, copies: Number(args['copies']) } : each)),
+        writes: writes.map((each) => (sameWrite(each, writeOf(args, event)) ? { ...each, copies: args.copies } : each)),
         told,
         newest,
       };
     case 'replication.done': {
       const done = writes.findLast(
-        ({ client, number, copies }) => client === args['node'] && number === args['number'] && copies !== null,
+        ({ client, number, copies }) => client === args.node && number === args.number && copies !== null,
       );
       return done
         ? { writes: writes.filter((each) => each !== done), told: [...told, done].slice(-REMEMBERED), newest }
         : { writes, told, newest };
     }
+    case 'replication.promote': {
+      const { node, timeline, heard, servers } = args;
+      return { writes, told, newest: { node, timeline, heard, servers } };
+    }
     default:
-      return { writes, told, newest: failoverOf(args) };
+      return { writes, told, newest };
   }
 }
 
@@ -75,10 +78,7 @@ const kept: Invariant<Kept> = {
   on: ['replication.write', 'replication.confirm', 'replication.done', 'replication.promote'],
   initial: { writes: [], told: [], newest: null },
   step(value, event, worldView, broken) {
-    const after = notesIn(event).reduce(
-      (all, { key, args }) => (this.on.includes(key) ? remember(all, key, args, event) : all),
-      value,
-    );
+    const after = notesIn(event).reduce((all, note) => remember(all, note, event), value);
     const { newest } = after;
     const primary = newest && serverAt(worldView, newest.node);
     if (!newest || primary?.role !== 'primary') return after;
@@ -128,14 +128,14 @@ const ownWrites: Invariant<{ readonly [client: NodeId]: number }> = {
   step(value, event, _worldView, broken) {
     let written = value;
     for (const { key, args } of notesIn(event)) {
-      if (key === 'replication.write') written = { ...written, [String(args['client'])]: event.event };
+      if (key === 'replication.write') written = { ...written, [args.client]: event.event };
       if (key !== 'replication.stale') continue;
       const { node, from, number, value: read, own } = args;
-      const last = lookUp(written, String(node));
+      const last = lookUp(written, node);
       broken(
-        { node: String(node), from: String(from), number: Number(number), value: Number(read) },
+        { node, from, number, value: read },
         {
-          ...(last !== undefined && { missing: { node: String(from), from: last } }),
+          ...(last !== undefined && { missing: { node: from, from: last } }),
           ...(own !== true && { allowed: true }),
         },
       );
@@ -153,14 +153,15 @@ const inTime: Invariant<{ readonly [client: NodeId]: number }> = {
   initial: {},
   step(value, event, _worldView, broken) {
     let asked = value;
-    for (const { key, args } of notesIn(event)) {
-      const { node, number, took, deadline, form } = args;
-      if (key === 'replication.ask') asked = { ...asked, [String(node)]: event.event };
-      const from = lookUp(asked, String(node));
-      if (form === 'late') {
+    for (const { key, args } of notesIn(event, ['replication.ask', 'replication.done'])) {
+      const { node } = args;
+      if (key === 'replication.ask') asked = { ...asked, [node]: event.event };
+      const from = lookUp(asked, node);
+      if (key === 'replication.done' && args.form === 'late') {
+        const { number, took, deadline = null } = args;
         broken(
-          { node: String(node), number: Number(number), took: Number(took), deadline: Number(deadline) },
-          { allowed: true, ...(from !== undefined && { missing: { node: String(node), from } }) },
+          { node, number, took, deadline },
+          { allowed: true, ...(from !== undefined && { missing: { node, from } }) },
         );
       }
     }

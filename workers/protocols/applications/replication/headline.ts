@@ -7,7 +7,7 @@ import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 export const replicationHeadline = timedByNotes({
   unit: 'writes',
   notes: {
-    'replication.ask': (work, { node, number }) => work.request(keyOf(node, number), String(node)),
+    'replication.ask': (work, { node, number }) => work.request(keyOf(node, number), node),
     'replication.done': (work, { node, number }) => work.deliver(keyOf(node, number)),
   },
 });

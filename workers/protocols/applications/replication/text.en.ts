@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of replicated databases. */
 export const texts = {
   'replication.message.other': 'Failover',
@@ -162,4 +164,8 @@ export const texts = {
   'setting.fallback.short': 'waits {value}',
   'setting.ownWrites.true.short': 'replica waits',
   'setting.ownWrites.false.short': 'no waiting',
-} as const;
+} as const satisfies Captions<'replication'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 数据库复制的文字。 */
 export const texts = {
   'replication.message.other': '故障切换',
@@ -147,4 +150,4 @@ export const texts = {
   'setting.fallback.short': '最多等 {value}',
   'setting.ownWrites.true.short': '副本等待',
   'setting.ownWrites.false.short': '不等待',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,10 +1,9 @@
 /** The invariants of load balancing, and the bug switches that violate them. */
-import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import { joinNames, splitNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
-import { notesOf } from '../../shared/folds/notes.ts';
+import { notesIn, notesOf } from '../../shared/folds/notes.ts';
 import { isEjected } from './balancer/available.ts';
 import { conservation, littlesLaw } from './checks/flow.ts';
 import { maglevSteady, ringMonotone } from './checks/hash.ts';
@@ -27,7 +26,7 @@ export const balanceBugs: readonly BugSwitch[] = [
   },
 ];
 
-const endsWithoutSuccess = ['balance.bad', 'balance.timeout', 'balance.abandoned'];
+const endsWithoutSuccess = ['balance.bad', 'balance.timeout', 'balance.abandoned'] as const;
 
 /** The number of unanswered requests, by balancer and by server. */
 type Underway = Table<Table<number>>;
@@ -46,30 +45,23 @@ const activeCounts: Invariant<Underway> = {
     const node = String(event.node);
     if (event.input.kind === 'start') return tableRemove(value, node);
     let counts = tableGet(value, node) ?? emptyTable<number>();
-    let touched: NoteArgs | null = null;
-    for (const effect of event.effects) {
-      if (effect.kind !== 'note') continue;
-      const change = changeOf(effect.key, effect.args);
-      if (change === 0) continue;
-      const target = String(effect.args['target']);
-      counts = tableSet(counts, target, (tableGet(counts, target) ?? 0) + change);
-      if (effect.args['server'] !== undefined) touched = effect.args;
+    let touched: { readonly server: number; readonly target: string } | null = null;
+    for (const { key, args } of notesIn(event, ['balance.pick', 'balance.reply', ...endsWithoutSuccess])) {
+      if (key === 'balance.reply' && args.status !== 200) continue;
+      const { server, target } = args;
+      counts = tableSet(counts, target, (tableGet(counts, target) ?? 0) + (key === 'balance.pick' ? 1 : -1));
+      if (server !== undefined) touched = { server, target };
     }
     const state = stateAt(worldView, node);
     if (touched && state?.role === 'balancer') {
-      const server = Number(touched['server']);
-      const counted = tableGet(counts, String(touched['target'])) ?? 0;
+      const { server, target } = touched;
+      const counted = tableGet(counts, target) ?? 0;
       const { active } = state.servers[server]!;
       if (counted !== active) broken({ node, server, active, counted });
     }
     return tableSet(value, node, counts);
   },
 };
-
-function changeOf(key: string, args: NoteArgs): number {
-  if (key === 'balance.pick') return 1;
-  return endsWithoutSuccess.includes(key) || (key === 'balance.reply' && args['status'] === 200) ? -1 : 0;
-}
 
 const retryBudget: Invariant = {
   name: 'balance.retry-budget',
@@ -80,8 +72,8 @@ const retryBudget: Invariant = {
   initial: null,
   step(value, event, _worldView, broken) {
     for (const { node, retries, allowed } of notesOf(event, 'balance.retry')) {
-      if (Number(retries) > Number(allowed)) {
-        broken({ node: node ?? null, retries: retries ?? 0, allowed: allowed ?? 0 });
+      if (allowed !== '∞' && retries > allowed) {
+        broken({ node, retries, allowed });
       }
     }
     return value;
@@ -101,8 +93,8 @@ const outlierEjected: Invariant<Streaks> = {
   step(value, event, worldView, broken) {
     if (value.size === 0 && notesOf(event, 'balance.bad').length === 0) return value;
     let streaks = value;
-    const set = ({ node, target }: NoteArgs, streak: number): void => {
-      streaks = tableSet(streaks, joinNames([String(node), String(target)]), streak);
+    const set = ({ node, target }: { readonly node: string; readonly target: string }, streak: number): void => {
+      streaks = tableSet(streaks, joinNames([node, target]), streak);
     };
     // A balancer that restarts has counted no errors.
     if (event.input.kind === 'start') {
@@ -110,15 +102,13 @@ const outlierEjected: Invariant<Streaks> = {
         streaks = tableRemove(streaks, name);
       }
     }
-    if (streaks.size > 0) for (const args of notesOf(event, 'balance.reply')) if (args['status'] === 200) set(args, 0);
+    if (streaks.size > 0) for (const args of notesOf(event, 'balance.reply')) if (args.status === 200) set(args, 0);
     const decided = [...notesOf(event, 'balance.eject'), ...notesOf(event, 'balance.spare')];
     for (const args of notesOf(event, 'balance.bad')) {
-      const { node = null, target = null } = args;
-      const errors = (tableGet(streaks, joinNames([String(node), String(target)])) ?? 0) + 1;
+      const { node, target, limit } = args;
+      const errors = (tableGet(streaks, joinNames([node, target])) ?? 0) + 1;
       set(args, errors);
-      const limit = Number(args['limit']);
-      const isDecided =
-        decided.some((other) => other['target'] === target) || isOut(worldView, String(node), String(target));
+      const isDecided = decided.some((other) => other.target === target) || isOut(worldView, node, target);
       if (limit > 0 && errors >= limit && !isDecided) broken({ node, target, errors, limit });
     }
     for (const args of decided) set(args, 0);

@@ -2,6 +2,7 @@
  * A client. In an open loop, it sends requests at times that depend only on the seed. In a closed loop, it sends each
  * request after the answer to the previous one.
  */
+import type { Form } from '../../../core/model/note.ts';
 import { emptyNumberMap, numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
 import { timeOutCalls, watchTimeout } from '../../shared/requests/calls.ts';
 import { drawKey, hasMadeAll, planRequest, planThinking, tracedRequest } from '../../shared/requests/clients.ts';
@@ -128,12 +129,24 @@ function bytesOf(self: Process, part: 'body' | 'answer', request: number): numbe
 
 function giveUp(self: Process, state: ClientState, { request, at }: PendingRequest): ClientState {
   const took = (self.now - at) / MILLISECOND;
-  const args = { node: self.id, client: self.id, request, status: 0, reason: 'timeout', form: 'unanswered', took };
+  const args = {
+    node: self.id,
+    client: self.id,
+    request,
+    status: 0,
+    reason: 'timeout',
+    form: 'unanswered',
+    took,
+  } as const;
   self.note('balance.fail', args);
   return ended(self, state, request, false);
 }
 
-const reasons: { readonly [status: number]: string } = { 429: 'rate-limit', 503: 'overload', 504: 'timeout' };
+const reasons: { readonly [status: number]: Form<'balance.fail'> } = {
+  429: 'rate-limit',
+  503: 'overload',
+  504: 'timeout',
+};
 
 export function receiveAtClient(self: Process, state: ClientState, message: Message): ClientState {
   if (message.kind !== 'Response') return state;

@@ -1,8 +1,8 @@
-import type { Pseudocode } from '../../../core/model/presentation/pseudocode.ts';
+import type { CodeLine, Pseudocode } from '../../../core/model/presentation/pseudocode.ts';
 import { balanceSettings } from './settings.ts';
 
 /** The pseudocode line at which a policy picks the server. */
-const pick = {
+const pick: Omit<CodeLine, 'code'> = {
   notes: ['balance.pick'],
   steps: 'arithmetic',
   variables: { s: '<n>{target}</n>', client: '<n>{client}</n>', request: '{request}' },
@@ -276,48 +276,5 @@ export const pseudocode: Pseudocode = {
         },
       ],
     },
-  ],
-  outside: [
-    // Events without a line of pseudocode: those of clients.
-    'balance.arrive',
-    'balance.forgotten',
-    'balance.done',
-    'balance.fail',
-    'balance.late',
-    // Events without a line of pseudocode: admission, retries and replies.
-    'balance.panic',
-    'balance.nobody',
-    'balance.wait',
-    'balance.overflow',
-    'balance.limit',
-    'balance.timeout',
-    'balance.abandoned',
-    'balance.retry',
-    'balance.final',
-    'balance.connect',
-    'balance.backlog',
-    'balance.expire',
-    'balance.budget',
-    'balance.bad',
-    'balance.reply',
-    // Events without a line of pseudocode: health checks, ejection and autoscaling.
-    'balance.scale',
-    'balance.ready',
-    'balance.suspend',
-    'balance.resume',
-    'balance.down',
-    'balance.up',
-    'balance.eject',
-    'balance.spare',
-    'balance.return',
-    'balance.readmit',
-    // Events without a line of pseudocode: those of servers.
-    'balance.queue',
-    'balance.check',
-    'balance.checked',
-    'balance.serve',
-    'balance.served',
-    'balance.refuse',
-    'balance.error',
   ],
 };

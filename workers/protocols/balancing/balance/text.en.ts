@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** English captions and labels for clients, balancers and servers. */
 export const texts = {
   'balance.node.client': 'client',
@@ -311,4 +313,8 @@ export const texts = {
   'balance.tab.latency': 'Delay',
   'balance.tab.waiting': 'Queues',
   'balance.tab.shares': 'Shares',
-} as const;
+} as const satisfies Captions<'balance'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

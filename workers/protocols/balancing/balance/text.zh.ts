@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** Chinese captions and labels for clients, balancers and servers. */
 export const texts = {
   'balance.node.client': '客户端',
@@ -291,4 +294,4 @@ export const texts = {
   'balance.tab.latency': '时延',
   'balance.tab.waiting': '队列',
   'balance.tab.shares': '占比',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,4 +1,5 @@
 /** The metrics, the check, the chart and the headline that a broker gets for its `Holdings` (`accounts.ts`). */
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import type { Headline } from '../../../core/model/headline.ts';
 import type { Invariant, Metric, WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold, ChartWarning } from '../../../core/model/presentation/chart.ts';
@@ -19,7 +20,7 @@ export type Accounting = {
 
 export function accounting(holdings: Holdings): Accounting {
   const read = readOnce(holdings);
-  const metric = (name: string, count: (accounts: Accounts, ledger: Ledger) => number): Metric<Ledger> => ({
+  const metric = (name: MetricName, count: (accounts: Accounts, ledger: Ledger) => number): Metric<Ledger> => ({
     name,
     ...fold,
     read: (ledger, worldView) => count(read(ledger, worldView), ledger),

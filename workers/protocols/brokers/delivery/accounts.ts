@@ -10,8 +10,9 @@
  * `accounting(holdings)`. Where a log keeps one record for all groups, `broker.publish` names them in `groups`.
  * Where the broker makes the copies, it says in `readers` how many groups a message that never gets there was for.
  */
+import { isNote } from '../../../core/model/note.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { WorldView } from '../../../core/model/invariant.ts';
+import type { Trigger, WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { tableForEach } from '../../../core/util/table.ts';
@@ -44,12 +45,12 @@ export interface Holdings<State = Json, Disk = Json, Message = Json> {
    * Notes of events that may remove messages without naming them, as a crash does: a log's retention, for one. 'drop'
    * stands for a message that is discarded with its connection.
    */
-  readonly removals?: readonly string[];
+  readonly removals?: readonly Trigger[];
   /**
    * The notes of a message that a program has ready, but that waits to be published because a send blocks (`grows`),
    * and of a program that drops all such messages (`dropped`).
    */
-  readonly backlog?: { readonly grows: string; readonly dropped: string };
+  readonly backlog?: { readonly grows: 'zeromq.backlog'; readonly dropped: 'zeromq.close' };
   /** The groups to which a broker will route a message that is published in this event. */
   meantFor?(name: CopyName, event: TapeEvent, worldView: WorldView): readonly string[];
   /** Whether a program answers a nack by doing its work again, which publishes a new message for the refused one. */
@@ -62,7 +63,7 @@ export interface Holdings<State = Json, Disk = Json, Message = Json> {
 export function mayRemove({ removals = [] }: Holdings, { input, effects }: TapeEvent): boolean {
   if (input.kind === 'drop' && input.reason === 'connection' && removals.includes('drop')) return true;
   return effects.some((effect) =>
-    effect.kind === 'note' ? removals.includes(effect.key) : effect.kind === 'node' || effect.kind === 'removed-node',
+    isNote(effect) ? removals.includes(effect.key) : effect.kind === 'node' || effect.kind === 'removed-node',
   );
 }
 

@@ -9,7 +9,7 @@
  * and in its `view.ts`: `notes: { ...deliveryNotes, … }`. The texts stand in this family's `text.*.ts`.
  */
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, WorldView, Fold } from '../../../core/model/invariant.ts';
+import type { Fold, Invariant, Trigger, WorldView } from '../../../core/model/invariant.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { tableValues } from '../../../core/util/table.ts';
 import { hasSeen } from '../../shared/streams/duplicates.ts';
@@ -34,7 +34,7 @@ export function untilChanged(settings: readonly string[], invariant: Invariant):
     value !== undefined && isObject(value) && typeof value['lapsedAt'] === 'number' ? value['lapsedAt'] : null;
   return {
     ...invariant,
-    on: [...new Set([...invariant.on, 'intervention'])],
+    on: [...new Set<Trigger>([...invariant.on, 'intervention'])],
     step(value, event, worldView, broken) {
       if (lapsedAt(value) !== null) return value;
       return changes(event) ? { lapsedAt: event.event } : invariant.step(value, event, worldView, broken);

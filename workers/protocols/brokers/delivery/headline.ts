@@ -2,7 +2,7 @@
  * A broker's useful work: each group's copy of a message, from the producer's program to the end of the consumer's work.
  * Until a broker has routed a message, the message belongs to no group.
  */
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Notes } from '../../../core/model/note.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -27,8 +27,8 @@ type Memory = {
   readonly backlog: Table<Nanoseconds>;
 };
 
-const publishedBy = ({ node, number }: NoteArgs): string =>
-  messageKey({ origin: String(node), number: Number(number) });
+const publishedBy = ({ node, number }: { readonly node: string; readonly number: number }): string =>
+  messageKey({ origin: node, number });
 
 /** A message in a producer's backlog counts as work. It fails if the producer does; otherwise its wait counts too. */
 function enterBacklog(
@@ -49,7 +49,7 @@ function enterBacklog(
     work.request(`backlog ${key}`);
     backlog = tableSet(backlog, key, event.time);
   }
-  for (const { node } of notesOf(event, dropped)) work.failAllOf(String(node));
+  for (const { node } of notesOf(event, dropped)) work.failAllOf(node);
   return { ledger, backlog };
 }
 
@@ -94,9 +94,7 @@ function enterCopies(
 /** A refused message that its producer will retry counts as an attempt, not as failed work. */
 function withdrawRetried(work: AccountDraft, holdings: Holdings, { event, worldView }: Observed): readonly string[] {
   const keys = notesOf(event, 'broker.lose')
-    .filter(
-      ({ form, origin }) => refusals.get(String(form)) === 'refused' && holdings.retries?.(String(origin), worldView),
-    )
+    .filter(({ form, origin }) => refusals.get(form ?? '') === 'refused' && holdings.retries?.(origin, worldView))
     .flatMap((args) => keysOf(nameIn(args)));
   for (const key of keys) work.withdraw(key);
   return keys;
@@ -105,14 +103,15 @@ function withdrawRetried(work: AccountDraft, holdings: Holdings, { event, worldV
 function failDeadLetters(work: AccountDraft, { event }: Observed, before: Memory['dead']): Memory['dead'] {
   let dead = before;
   for (const args of notesOf(event, 'broker.settle')) {
-    if (args['dead'] !== true) continue;
+    if (args.dead !== true) continue;
     work.lose(copyKey(nameIn(args)));
     dead = tableSet(dead, messageKey(nameIn(args)), true);
   }
   return dead;
 }
 
-const handlingIn = ({ node, origin, number }: NoteArgs): string => keyOf(node, origin, number);
+const handlingIn = ({ node, origin, number }: Notes['broker.handle' | typeof HANDLING_FAILED]): string =>
+  keyOf(node, origin, number);
 
 function enterHandlings(
   work: AccountDraft,

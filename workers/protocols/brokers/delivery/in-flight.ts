@@ -1,4 +1,5 @@
 /** Messages in flight that no sender would repeat, and that are therefore lost with their connection. */
+import { isNote } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { PacketId } from '../../../core/model/packet.ts';
 import { isObject } from '../../../core/util/json.ts';
@@ -25,7 +26,7 @@ export function packetWith({ effects }: TapeEvent, { origin, number, group }: Co
 
 /** The packet that was sent last before the note with these arguments. */
 export function packetBefore({ effects }: TapeEvent, args: NoteArgs): PacketId | undefined {
-  const note = effects.findIndex((effect) => effect.kind === 'note' && effect.args === args);
+  const note = effects.findIndex((effect) => isNote(effect) && effect.args === args);
   return effects.slice(0, note).findLast((effect) => effect.kind === 'send')?.packet;
 }
 

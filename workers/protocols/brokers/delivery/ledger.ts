@@ -1,5 +1,7 @@
 /** The fate of each message, as a fold over the notes that all brokers write (`notes.ts`). */
-import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Trigger } from '../../../core/model/invariant.ts';
+import { isNote, type Note, type NoteKey, type Notes } from '../../../core/model/note.ts';
+import type { Effect, TapeEvent } from '../../../core/model/event.ts';
 import { extended } from '../../../core/util/json.ts';
 import { appended } from '../../../core/util/list.ts';
 import { escapedName } from '../../../core/util/names.ts';
@@ -109,7 +111,11 @@ export const noLedger: Ledger = {
 /** The number of finished copies that are kept. */
 const DONE_MAX = 64;
 
-export const recorded: readonly string[] = [...Object.keys(deliveryNotes).sort(), 'intervention', 'drop'];
+export const recorded: readonly Trigger[] = [
+  ...(Object.keys(deliveryNotes).sort() as NoteKey[]),
+  'intervention',
+  'drop',
+];
 
 function newCopy({ origin, number, group }: CopyName, storedAt: Nanoseconds): Copy {
   return {
@@ -139,7 +145,7 @@ export const record = sharedStep((before: Ledger, event): Ledger => {
   if (diskLostBy(event) !== null) after = ledgerWith(after, { hasLostDisk: true });
   for (const effect of event.effects) {
     if (effect.kind === 'node' && !effect.up) after = crashed(after, effect.node, event.time);
-    else if (effect.kind === 'note' && effect.key in deliveryNotes) after = told(after, effect.key, effect.args, event);
+    else if (isDeliveryNote(effect)) after = told(after, effect, event);
   }
   return after;
 });
@@ -148,15 +154,15 @@ function withoutGroup({ origin, number }: CopyName): CopyName {
   return { origin, number, group: '' };
 }
 
-export function nameIn(args: NoteArgs): CopyName {
-  return { origin: String(args['origin']), number: Number(args['number']), group: String(args['group']) };
+export function nameIn({ origin, number, group }: CopyName): CopyName {
+  return { origin, number, group };
 }
 
 /** Runs before the event's other notes, which may name the dead letters' destinations in any order. */
 function deadLettered(ledger: Ledger, { effects }: TapeEvent): Ledger {
   let { unhandled } = ledger;
   for (const effect of effects) {
-    if (effect.kind === 'note' && effect.key === 'broker.settle' && effect.args['dead'] === true) {
+    if (isNote(effect, 'broker.settle') && effect.args.dead === true) {
       unhandled = withDeadLetter(unhandled, nameIn(effect.args));
     }
   }
@@ -174,41 +180,45 @@ function awaited(ledger: Ledger, name: CopyName): Ledger {
   return unhandled === ledger.unhandled ? ledger : ledgerWith(ledger, { unhandled });
 }
 
-function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Ledger {
+type DeliveryNote = Note<keyof typeof deliveryNotes>;
+
+const isDeliveryNote = (effect: Effect): effect is DeliveryNote => isNote(effect) && effect.key in deliveryNotes;
+
+function told(ledger: Ledger, { key, args }: DeliveryNote, event: TapeEvent): Ledger {
   const { time } = event;
-  const node = String(args['node']);
-  const number = Number(args['number']);
+  const { node } = args;
   if (key === 'broker.publish') return published(ledger, args, event);
   if (key === 'broker.send') {
-    return flown(ledger, { origin: node, number, group: '' }, packetBefore(event, args), event);
+    return flown(ledger, { origin: node, number: args.number, group: '' }, packetBefore(event, args), event);
   }
-  if (key === 'broker.skip') return ledgerWith(ledger, { lost: ledger.lost + Number(args['messages']) });
+  if (key === 'broker.skip') return ledgerWith(ledger, { lost: ledger.lost + args.messages });
   if (key === 'broker.supersede') return superseded(ledger, args);
   if (key === 'broker.confirm') {
     return ledgerWith(ledger, {
       confirms: ledger.confirms + 1,
-      confirmed: withSeen(ledger.confirmed, { origin: node, topic: '', number }),
+      confirmed: withSeen(ledger.confirmed, { origin: node, topic: '', number: args.number }),
     });
   }
   if (key === 'broker.repeat') {
-    return ledgerWith(ledger, { repeated: withSeen(ledger.repeated, { origin: node, topic: '', number }) });
+    return ledgerWith(ledger, {
+      repeated: withSeen(ledger.repeated, { origin: node, topic: '', number: args.number }),
+    });
   }
   const name = nameIn(args);
   const place = copyKey(name);
   const known = tableGet(ledger.open, place) ?? tableGet(ledger.done, place) ?? newCopy(name, time);
   // `from` names the consumer that gave the message up, which ends its attempt.
-  const copy =
-    typeof args['from'] === 'string' ? withAttempt(known, args['from'], { until: time, end: 'returned' }) : known;
+  const copy = typeof args.from === 'string' ? withAttempt(known, args.from, { until: time, end: 'returned' }) : known;
   switch (key) {
     case 'broker.store':
       // A log stores no copy per group, so a group's copy is first recorded when it is read.
-      if (args['form'] === 'log') return landed(ledger, withoutGroup(name));
+      if (args.form === 'log') return landed(ledger, withoutGroup(name));
       return kept(
         landed(awaited(ledger, name), withoutGroup(name)),
         copyWith(copy, {
           keeper: node,
           home: node,
-          lasting: args['lasting'] === true,
+          lasting: args.lasting === true,
           stored: copy.stored + 1,
           deadAt: null,
           lost: null,
@@ -217,11 +227,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
     case 'broker.deliver':
       return kept(
         landed(awaited(ledger, name), name),
-        withTry(
-          args['keeper'] === undefined ? copy : copyWith(copy, { keeper: String(args['keeper']), lasting: true }),
-          node,
-          time,
-        ),
+        withTry(args.keeper === undefined ? copy : copyWith(copy, { keeper: args.keeper, lasting: true }), node, time),
       );
     case 'broker.work':
       return kept(ledger, withAttempt(tried(copy, node, time), node, { workedFrom: time }));
@@ -231,20 +237,20 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
     case 'broker.forget':
       return kept(ledger, withAttempt(copy, node, { until: time, end: 'returned' }));
     case 'broker.settle':
-      return args['dead'] === true
+      return args.dead === true
         ? kept(ledger, copyWith(copy, { keeper: null, deadAt: time }))
         : settled(ledger, copy, event);
     case 'broker.return':
       return kept(ledger, copyWith(requeued(copy, time), { keeper: node, returned: copy.returned + 1 }));
     default:
-      return dropped(landed(landed(ledger, name), withoutGroup(name)), copy, node, time, String(args['form']));
+      return dropped(landed(landed(ledger, name), withoutGroup(name)), copy, node, time, String(args.form));
   }
 }
 
-function superseded(ledger: Ledger, { origin, numbers }: NoteArgs): Ledger {
+function superseded(ledger: Ledger, { origin, numbers }: Notes['broker.supersede']): Ledger {
   let { unhandled } = ledger;
-  for (const number of Array.isArray(numbers) ? numbers : []) {
-    unhandled = withAllEnded(unhandled, { origin: String(origin), number: Number(number), group: '' }, 'superseded');
+  for (const number of numbers) {
+    unhandled = withAllEnded(unhandled, { origin, number: Number(number), group: '' }, 'superseded');
   }
   return ledgerWith(ledger, { unhandled });
 }
@@ -271,15 +277,15 @@ function dropped(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reas
   return copy.attempts.length > 0 ? kept(ledger, copyWith(copy, { keeper: null })) : ledger;
 }
 
-function published(ledger: Ledger, args: NoteArgs, event: TapeEvent): Ledger {
+function published(ledger: Ledger, args: Notes['broker.publish'], event: TapeEvent): Ledger {
   const { node, number, sure } = args;
-  const name = { origin: String(node), number: Number(number), group: '' };
+  const name = { origin: node, number, group: '' };
   const after = ledgerWith(ledger, {
     published: ledger.published + 1,
     unhandled: withPublished(ledger.unhandled, name, args, event.time),
   });
   // If the sender has already made a copy per group, each copy is tracked in flight by its own name.
-  const isCopied = notesOf(event, 'broker.store').some((copy) => copy['origin'] === node && copy['number'] === number);
+  const isCopied = notesOf(event, 'broker.store').some((copy) => copy.origin === node && copy.number === number);
   return sure === false && !isCopied ? flown(after, name, packetWith(event, name), event) : after;
 }
 

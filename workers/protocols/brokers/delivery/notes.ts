@@ -1,8 +1,7 @@
-import type { NoteArgs } from '../../../core/model/event.ts';
-import type { NoteKind } from '../../../core/model/presentation/appearance.ts';
+import type { NoteKinds, NotesOf } from '../../../core/model/note.ts';
 
-const about = ['origin', 'number'];
-const copy = ['node', ...about, 'group'];
+const about = ['origin', 'number'] as const;
+const copy = ['node', ...about, 'group'] as const;
 
 /** Why a message will never be handled: what `form` of `broker.lose` may be. */
 const reasons = {
@@ -53,7 +52,7 @@ const reasons = {
  * - `supersede`: a log deletes the messages with these `numbers`, because it has newer ones of their keys.
  * - `return`: it waits again. `lose`: nobody will get it any more; `form` says why.
  */
-export const deliveryNotes: { readonly [key: string]: NoteKind } = {
+export const deliveryNotes = {
   'broker.publish': {
     weight: 50,
     slots: ['node', 'number', 'to', 'bytes', 'sure'],
@@ -104,11 +103,25 @@ export const deliveryNotes: { readonly [key: string]: NoteKind } = {
     slots: ['node', 'group', 'partition', 'messages', 'offset'],
     about: ['group', 'partition'],
   },
-  'broker.supersede': { weight: 30, slots: ['node', 'origin', 'partition'], about: ['partition'] },
+  'broker.supersede': { weight: 30, slots: ['node', 'origin', 'partition', 'numbers'], about: ['partition'] },
   'broker.lose': { weight: 84, slots: copy, about, forms: reasons },
-};
+} as const satisfies NoteKinds;
+
+type SlotTypes = Record<'causeNumber' | 'messages' | 'number' | 'readers', number> &
+  Record<'causeGroup' | 'causeOrigin' | 'from' | 'group' | 'keeper' | 'origin' | 'partition', string> & {
+    offset: number;
+    priority: number;
+    dead: true;
+    goesLast: boolean;
+    groups: readonly string[];
+    numbers: readonly string[];
+  };
+
+declare module '../../../core/model/note.ts' {
+  interface Notes extends NotesOf<typeof deliveryNotes, SlotTypes> {}
+}
 
 /** The extra arguments of `broker.publish` for a message with a key. */
-export function keyed(key: string): NoteArgs {
+export function keyed(key: string): { readonly form?: 'keyed'; readonly key?: string } {
   return key === '' ? {} : { form: 'keyed', key };
 }

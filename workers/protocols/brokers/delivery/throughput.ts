@@ -1,4 +1,5 @@
 /** Messages a second that each producer publishes and each consumer handles. */
+import { isNote, type NoteKey } from '../../../core/model/note.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { emptyTable, tableFrom, tableGet, tableKeys, tableSet, type Table } from '../../../core/util/table.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -22,14 +23,14 @@ function upTo(rates: Rates, time: Nanoseconds): Rates {
   return { until: time - (time % SECOND) + SECOND, counts: tableFrom(nodes, zeros), curves };
 }
 
-function rateOf(note: string, id: string): ChartFold<Rates> {
+function rateOf(note: NoteKey, id: string): ChartFold<Rates> {
   return {
     name: `broker.${id}`,
     on: [note],
     initial: { until: SECOND, counts: emptyTable<number>(), curves: [] },
     step(value, { node, effects, time }) {
       const rates = upTo(value, time);
-      const more = effects.filter((effect) => effect.kind === 'note' && effect.key === note).length;
+      const more = effects.filter((effect) => isNote(effect, note)).length;
       return { ...rates, counts: tableSet(rates.counts, node!, (tableGet(rates.counts, node!) ?? 0) + more) };
     },
     read(value, time) {

@@ -2,7 +2,7 @@
  * The copies of messages that nobody has handled yet, with what the notes say of each. Where a copy really is,
  * `accounts.ts` finds out.
  */
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Notes } from '../../../core/model/note.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
@@ -65,12 +65,12 @@ export function isAwaited(unhandled: Unhandled, name: CopyName): boolean {
 export function withPublished(
   unhandled: Unhandled,
   name: CopyName,
-  { groups, readers }: NoteArgs,
+  { groups = [], readers = 1 }: Notes['broker.publish'],
   time: Nanoseconds,
 ): Unhandled {
-  const names = Array.isArray(groups) && groups.length > 0 ? groups.map(String) : [''];
+  const names = groups.length > 0 ? groups : [''];
   const copies = names.map((group) => ({ group, end: null }));
-  return withCopies(unhandled, name, copies, time, Math.max(1, Number(readers ?? 1)));
+  return withCopies(unhandled, name, copies, time, Math.max(1, readers));
 }
 
 /** A group has a copy, which takes the place of the copy without a group. */

@@ -1,4 +1,5 @@
 /** The groups' committed offsets and lag, by partition. */
+import { isNote } from '../../../core/model/note.ts';
 import type { Chart, ChartFold, ChartLine } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import { isObject } from '../../../core/util/json.ts';
@@ -106,11 +107,11 @@ const LAG_NOTES = [
   'broker.settle',
   'kafka.lead',
   'kafka.retention',
-];
+] as const;
 
 /** A follower's fetch may move a high watermark, of which no note tells. */
 function mayChangeLags({ input, effects }: TapeEvent): boolean {
-  if (input.kind !== 'receive' || effects.some((effect) => effect.kind === 'note' && LAG_NOTES.includes(effect.key))) {
+  if (input.kind !== 'receive' || effects.some((effect) => isNote(effect, LAG_NOTES))) {
     return true;
   }
   return isObject(input.message) && input.message['kind'] === 'Fetch' && input.message['replica'] !== null;

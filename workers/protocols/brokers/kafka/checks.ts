@@ -1,4 +1,5 @@
 /** Kafka's guarantees as checks, and its metrics. */
+import { isNote } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import {
@@ -72,8 +73,8 @@ function isVoid({ input }: TapeEvent): boolean {
 /** A new leader must have the newest batch that a client was told of. */
 function missingAt(marks: Table<Mark>, { node, effects }: TapeEvent, worldView: WorldView): NoteArgs | null {
   for (const effect of effects) {
-    if (effect.kind !== 'note' || effect.key !== 'kafka.lead' || node === null) continue;
-    const partition = String(effect.args['partition']);
+    if (!isNote(effect, 'kafka.lead') || node === null) continue;
+    const { partition } = effect.args;
     const mark = tableGet(marks, partition);
     const log = logAt(worldView, node, partition);
     if (mark && log && mark.offset >= log.start && batchAt(log, mark.offset)?.epoch !== mark.epoch) {
@@ -94,7 +95,7 @@ function staysWritten(
   told: (marks: Table<Mark>, message: Message, event: TapeEvent, worldView: WorldView) => Table<Mark>,
 ): Invariant {
   const isJudged = (event: TapeEvent, worldView: WorldView): boolean =>
-    notesOf(event, 'kafka.lead').some(({ partition }) => !mayElectUncleanly(worldView, event.node!, String(partition)));
+    notesOf(event, 'kafka.lead').some(({ partition }) => !mayElectUncleanly(worldView, event.node!, partition));
   return triedBy<Marks>(isJudged, {
     name,
     source,
@@ -154,9 +155,9 @@ const inOrder: Invariant = {
   initial: null,
   step(value, { node, effects }, worldView, broken) {
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'kafka.append' || node === null) continue;
-      const partition = String(effect.args['partition']);
-      const offset = Number(effect.args['offset']);
+      if (!isNote(effect, 'kafka.append') || node === null) continue;
+      const { partition } = effect.args;
+      const { offset } = effect.args;
       const log = logAt(worldView, node, partition);
       const [added] = log ? read(log, offset, log.end, 0) : [];
       if (!log || !added || added.producer < 0) continue;
@@ -216,13 +217,14 @@ const once: Invariant<Table<string>> = {
     const reader = node === null ? undefined : configOf(kafka, worldView, node);
     if (reader?.['isolation.level'] !== 'read_committed') return value;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'broker.deliver' || !('causeNumber' in effect.args)) continue;
+      if (!isNote(effect, 'broker.deliver')) continue;
       const { causeOrigin: origin, causeNumber: number, causeGroup, partition, offset } = effect.args;
-      if (configOf(kafka, worldView, String(effect.args['origin']))?.['transactional.id'] === '') continue;
-      const name = `${String(number).padStart(12, '0')} ${joinNames([String(origin), String(causeGroup)], ' ')}`;
-      const place = `${String(partition)} ${String(offset)}`;
+      if (origin === undefined || number === undefined || causeGroup === undefined) continue;
+      if (configOf(kafka, worldView, effect.args.origin)?.['transactional.id'] === '') continue;
+      const name = `${String(number).padStart(12, '0')} ${joinNames([origin, causeGroup], ' ')}`;
+      const place = `${partition} ${offset}`;
       const known = tableGet(places, name);
-      if (known !== undefined && known !== place) broken({ node, origin: String(origin), number: Number(number) });
+      if (known !== undefined && known !== place) broken({ node, origin, number });
       places = tableSet(places, name, place);
       if (places.size > REMEMBERED) places = tableRemove(places, tableFirst(places)!.key);
     }

@@ -1,4 +1,5 @@
 /** The groups that read a topic. Kafka's producers and brokers do not know them; the tape needs them for its counts. */
+import type { Form } from '../../../core/model/note.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { subscriptionOf } from './topics.ts';
 import type { Entry } from './log.ts';
@@ -36,7 +37,7 @@ export function noteLost(
   self: Process,
   entries: readonly Pick<Entry, 'origin' | 'number'>[],
   readers: readonly Reader[],
-  form: string | null,
+  form: Form<'broker.lose'> | null,
 ): void {
   for (const { origin, number } of entries) {
     if (origin === undefined) continue;

@@ -1,6 +1,8 @@
 /** Faults that the shared counts miss, since no message counts as lost or handled twice. */
+import { keysOfReaders, readNote, type NoteReaders } from '../../shared/folds/notes.ts';
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
+import { isNote, type Notes } from '../../../core/model/note.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Fold, Metric } from '../../../core/model/invariant.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { joinNames } from '../../../core/util/names.ts';
@@ -10,22 +12,19 @@ import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/t
 type Counted = JsonObject & { readonly count: number };
 
 /** A fold with one step for each kind of note. */
-function counting<Value extends Counted>(
-  initial: Value,
-  steps: { readonly [note: string]: (value: Value, args: NoteArgs) => Value },
-): Fold<Value> {
+function counting<Value extends Counted>(initial: Value, steps: NoteReaders<Value, Value>): Fold<Value> {
   return {
-    on: Object.keys(steps).sort(),
+    on: keysOfReaders(steps),
     initial,
     step: (value, { effects }) =>
       effects.reduce(
-        (before, effect) => (effect.kind === 'note' ? (steps[effect.key]?.(before, effect.args) ?? before) : before),
+        (before, effect) => (isNote(effect) ? (readNote(steps, before, effect) ?? before) : before),
         value,
       ),
   };
 }
 
-function metricOf<Value extends Counted>(name: string, fold: Fold<Value>): Metric<Value> {
+function metricOf<Value extends Counted>(name: MetricName, fold: Fold<Value>): Metric<Value> {
   return { name, ...fold, read: ({ count }) => count };
 }
 
@@ -45,9 +44,8 @@ type Missing = { readonly confirmed: Table<readonly Range[]>; readonly count: nu
 /** Ranges of confirmed offsets that are kept for each partition. Only transaction markers and retries split a range. */
 const RANGES_MAX = 256;
 
-function withConfirmed({ confirmed, count }: Missing, args: NoteArgs): Missing {
-  const partition = String(args['partition']);
-  const offset = Number(args['offset']);
+function withConfirmed({ confirmed, count }: Missing, { partition, offset }: Notes['broker.confirm']): Missing {
+  if (partition === undefined || offset === undefined) return { confirmed, count };
   const ranges = tableGet(confirmed, partition) ?? [];
   const last = ranges.at(-1);
   const next: readonly Range[] =
@@ -57,9 +55,7 @@ function withConfirmed({ confirmed, count }: Missing, args: NoteArgs): Missing {
   return { confirmed: tableSet(confirmed, partition, next), count };
 }
 
-function withLeader({ confirmed, count }: Missing, args: NoteArgs): Missing {
-  const partition = String(args['partition']);
-  const logEnd = Number(args['end']);
+function withLeader({ confirmed, count }: Missing, { partition, end: logEnd }: Notes['kafka.lead']): Missing {
   const ranges = tableGet(confirmed, partition) ?? [];
   const lacking = ranges.reduce((sum, [from, end]) => sum + Math.max(0, end - Math.max(from, logEnd)), 0);
   const kept = ranges.filter(([from]) => from < logEnd).map(([from, end]): Range => [from, Math.min(end, logEnd)]);
@@ -82,11 +78,11 @@ const duplicates = counting<Duplicates>(
   { seen: emptyTable(), count: 0 },
   {
     'broker.handle'(value, { origin, number, group, causeOrigin, causeNumber, causeGroup }) {
-      if (causeNumber === undefined) return value;
-      const output = { origin: String(origin), topic: joinNames([String(group)], ' '), number: Number(number) };
+      if (causeOrigin === undefined || causeNumber === undefined || causeGroup === undefined) return value;
+      const output = { origin, topic: joinNames([group], ' '), number };
       if (hasSeen(value.seen, output)) return value;
-      const topic = joinNames([String(group), String(causeGroup)], ' ');
-      const input = { origin: String(causeOrigin), topic, number: Number(causeNumber) };
+      const topic = joinNames([group, causeGroup], ' ');
+      const input = { origin: causeOrigin, topic, number: causeNumber };
       const seen = withSeen(value.seen, output);
       return hasSeen(seen, input)
         ? { seen, count: value.count + 1 }
@@ -101,7 +97,7 @@ const skipped = counting<{ readonly partitions: Table<true>; readonly count: num
   { partitions: emptyTable(), count: 0 },
   {
     'kafka.latest'(value, { partition }) {
-      const partitions = tableSet(value.partitions, String(partition), true);
+      const partitions = tableSet(value.partitions, partition, true);
       return { partitions, count: partitions.size };
     },
   },

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of Kafka: brokers, partitions, and the programs that write and read them. */
 export const texts = {
   'kafka.message.other': 'Coordination',
@@ -324,4 +326,8 @@ export const texts = {
   'setting.controlled.shutdown.enable.false.short': 'abrupt stop',
   'setting.enable.auto.commit.true.short': 'auto-commit',
   'setting.enable.auto.commit.false.short': 'manual commit',
-} as const;
+} as const satisfies Captions<'kafka'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对 Kafka 的说明：broker、分区，以及读写它们的程序。 */
 export const texts = {
   'kafka.message.other': '协调消息',
@@ -294,4 +297,4 @@ export const texts = {
   'setting.controlled.shutdown.enable.false.short': '直接关闭',
   'setting.enable.auto.commit.true.short': '自动提交',
   'setting.enable.auto.commit.false.short': '手动提交',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -31,16 +31,16 @@ export const retainedDeliveries: ChartFold<Retained> = {
   on: ['mqtt.retain', 'mqtt.learn'],
   initial: { since: emptyTable(), rows: [] },
   step({ since, rows }, event) {
-    for (const { topic } of notesOf(event, 'mqtt.retain')) since = tableSet(since, String(topic), event.time);
+    for (const { topic } of notesOf(event, 'mqtt.retain')) since = tableSet(since, topic, event.time);
     for (const { node, topic, number, form } of notesOf(event, 'mqtt.learn')) {
       if (form !== 'retained' || number === 0) continue;
       const row: ActivityRow = {
-        node: joinNames([String(topic), String(node)]),
+        node: joinNames([topic, node]),
         name: String(number),
-        spans: [{ kind: 'waits', from: tableGet(since, String(topic)) ?? event.time, until: event.time, text: '' }],
+        spans: [{ kind: 'waits', from: tableGet(since, topic) ?? event.time, until: event.time, text: '' }],
         marks: [],
         line: null,
-        says: [{ key: 'mqtt.delivery.retained', args: { node: String(node) } }],
+        says: [{ key: 'mqtt.delivery.retained', args: { node } }],
       };
       rows = [...rows.filter((other) => other.node !== row.node), row].slice(-RETAINED_ROWS_MAX);
     }

@@ -1,3 +1,4 @@
+import { isNote } from '../../../core/model/note.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableValues, type Table } from '../../../core/util/table.ts';
@@ -56,12 +57,12 @@ const inOrder: Invariant<Table<SeenNumbers>> = {
     const qos = input.message.kind === 'PUBLISH' ? input.message.qos : 0;
     let had = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'broker.deliver' || effect.args['node'] !== effect.args['group']) {
+      if (!isNote(effect, 'broker.deliver') || effect.args.node !== effect.args.group) {
         continue;
       }
-      const origin = String(effect.args['origin']);
-      const group = String(effect.args['group']);
-      const number = Number(effect.args['number']);
+      const { origin } = effect.args;
+      const { group } = effect.args;
+      const { number } = effect.args;
       const name = { origin, topic: `${qos} ${group}`, number };
       if (hasSeen(had, name)) continue;
       const before = tableGet(had, streamKey(origin, name.topic));
@@ -85,9 +86,9 @@ const noWillAfterLeave: Invariant<readonly NodeId[]> = {
   step(value, { effects }, _worldView, broken) {
     let left = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note') continue;
-      const client = String(effect.args['client']);
-      if (effect.key === 'mqtt.gone' && effect.args['form'] === 'left') left = [...left, client];
+      if (!isNote(effect, ['mqtt.gone', 'mqtt.session', 'mqtt.will'])) continue;
+      const { client } = effect.args;
+      if (effect.key === 'mqtt.gone' && effect.args.form === 'left') left = [...left, client];
       if (effect.key === 'mqtt.session') left = left.filter((other) => other !== client);
       if (effect.key === 'mqtt.will' && left.includes(client)) broken({ node: client });
     }

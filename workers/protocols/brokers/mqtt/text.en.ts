@@ -1,3 +1,5 @@
+import type { Captions } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of MQTT. */
 export const texts = {
   'mqtt.message.other': 'Connection',
@@ -148,4 +150,4 @@ export const texts = {
   'setting.mosquittoQuirks': 'follow mosquitto 2.0.20 where it departs from the standard',
   'setting.persistence': 'persistence',
   'setting.autosave_interval': 'time between saves (autosave_interval)',
-} as const;
+} as const satisfies Captions<'mqtt'>;

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 关于 MQTT 的说法。 */
 export const texts = {
   'mqtt.message.other': '连接管理',
@@ -135,4 +138,4 @@ export const texts = {
   'setting.mosquittoQuirks': '与标准不一致时按 mosquitto 2.0.20 的行为',
   'setting.persistence': '持久化 persistence',
   'setting.autosave_interval': '自动保存间隔 autosave_interval',
-} as const;
+} as const satisfies Translation<typeof english>;

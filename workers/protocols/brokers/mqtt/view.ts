@@ -1,11 +1,9 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { deliveryNotes } from '../delivery/notes.ts';
 import type { Message, Request } from './state.ts';
+import { notes } from './notes.ts';
 
-const client = ['node', 'client'];
-const server = ['node', 'broker'];
-
-/** How packets look, and how heavy the notes are. */
+/** How packets look. */
 export const mqttAppearance: ProtocolAppearance<Message, Request> = {
   spelling: 'MQTT',
   title: { en: 'MQTT', zh: 'MQTT 协议' },
@@ -62,26 +60,5 @@ export const mqttAppearance: ProtocolAppearance<Message, Request> = {
     { id: 'connect', fields: [], offered: ({ role }) => role === 'away', request: () => ({ kind: 'connect' }) },
   ],
   requestText: ({ kind }) => kind.toUpperCase(),
-  notes: {
-    ...deliveryNotes,
-    'mqtt.connect': { weight: 56, slots: [...server, 'keepalive'], forms: { clean: [] } },
-    'mqtt.connected': { weight: 62, slots: [...server, 'unfinished'], forms: { resumed: [] } },
-    'mqtt.lost': { weight: 81, slots: [...server, 'again'], forms: { refused: [], silent: [] } },
-    'mqtt.leave': { weight: 80, slots: server },
-    'mqtt.session': { weight: 64, slots: [...client, 'unfinished', 'waiting'], forms: { resumed: [] } },
-    'mqtt.gone': {
-      weight: 82,
-      slots: [...client, 'unfinished'],
-      forms: { left: [], lost: [], silent: [], refused: [], replaced: [] },
-    },
-    'mqtt.expired': { weight: 83, slots: client },
-    'mqtt.refuse': { weight: 83, slots: [...client, 'text'] },
-    'mqtt.subscribed': { weight: 60, slots: [...client, 'filter', 'qos'] },
-    'mqtt.will': { weight: 86, slots: [...client, 'topic', 'text'], forms: { silent: [] } },
-    'mqtt.retain': { weight: 42, slots: ['node', 'topic', 'origin', 'text'], forms: { cleared: [] } },
-    'mqtt.learn': { weight: 85, slots: ['node', 'topic', 'text', 'origin', 'number'], forms: { retained: [] } },
-    'mqtt.twice': { weight: 84, slots: ['node', 'from', 'id', 'origin', 'number', 'topic'] },
-    'mqtt.shutdown': { weight: 87, slots: ['node', 'messages'], forms: { saves: [] } },
-    'mqtt.save': { weight: 50, slots: ['node', 'sessions', 'messages', 'retained'] },
-  },
+  notes: { ...deliveryNotes, ...notes },
 };

@@ -1,5 +1,6 @@
 /** What must hold in every run, and which rules can be turned off to see it fail. */
-import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import { isNote, type Notes } from '../../../core/model/note.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
@@ -71,9 +72,9 @@ const inOrder: Invariant<Returned> = {
     let all = value;
     if (!isEventOf(rabbitmq, event)) return all;
     // The replicas of a quorum queue deliver by themselves, so their leader's events do not show the order.
-    const isWatched = ({ group, goesLast }: NoteArgs): boolean => {
+    const isWatched = ({ group, goesLast }: Notes['broker.return']): boolean => {
       const state = stateOf(rabbitmq, worldView, event.node);
-      return !goesLast && state?.role === 'broker' && !(state.peers.size > 0 && rulesOf(state, String(group))?.quorum);
+      return !goesLast && state?.role === 'broker' && !(state.peers.size > 0 && rulesOf(state, group)?.quorum);
     };
     if (event.input.kind === 'start') return emptyTable<readonly number[]>();
 
@@ -85,14 +86,14 @@ const inOrder: Invariant<Returned> = {
         const before = redelivered ? undefined : (tableGet(all, key) ?? []).find((each) => each < number);
         if (before !== undefined) broken({ node: event.node, group: queue, number, before });
         all = without(all, key, number);
-      } else if (effect.kind === 'note' && effect.key === 'broker.return' && isWatched(effect.args)) {
+      } else if (isNote(effect, 'broker.return') && isWatched(effect.args)) {
         const { node, group, origin, priority } = effect.args;
         const key = joinNames([node, group, origin, priority].map(String));
-        all = tableSet(all, key, [...(tableGet(all, key) ?? []), Number(effect.args['number'])]);
-      } else if (effect.kind === 'note' && (effect.key === 'broker.lose' || effect.key === 'rabbitmq.dead-letter')) {
-        const stem = joinNames([event.node, effect.args['group'], effect.args['origin'], ''].map(String));
+        all = tableSet(all, key, [...(tableGet(all, key) ?? []), effect.args.number]);
+      } else if (isNote(effect, ['broker.lose', 'rabbitmq.dead-letter'])) {
+        const stem = joinNames([event.node, effect.args.group, effect.args.origin, ''].map(String));
         for (const key of tableKeys(all)) {
-          if (key.startsWith(stem)) all = without(all, key, Number(effect.args['number']));
+          if (key.startsWith(stem)) all = without(all, key, effect.args.number);
         }
       }
     }
@@ -115,8 +116,8 @@ const oneCopy: Invariant = {
     // A message that is dead-lettered at once may rightly reach a queue a second time.
     if (notesOf(event, 'rabbitmq.dead-letter').length > 0) return value;
     const groups = notesOf(event, 'broker.store')
-      .filter((args) => args['number'] === number && args['origin'] === origin)
-      .map((args) => String(args['group']));
+      .filter((args) => args.number === number && args.origin === origin)
+      .map((args) => args.group);
     const twice = groups.find((group, at) => groups.indexOf(group) < at);
     if (twice !== undefined) broken({ node, origin, number, group: twice });
     return value;

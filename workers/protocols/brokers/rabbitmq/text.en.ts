@@ -1,3 +1,5 @@
+import type { Captions } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of RabbitMQ. */
 export const texts = {
   'rabbitmq.message.other': 'Set-up',
@@ -176,4 +178,4 @@ export const texts = {
   'setting.acknowledge.after-publish.short': 'acks at once',
   'setting.acknowledge.after-publish': 'after publishing',
   'setting.acknowledge.after-confirm': 'after the confirm',
-} as const;
+} as const satisfies Captions<'rabbitmq'>;

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 关于 RabbitMQ 的说法。 */
 export const texts = {
   'rabbitmq.message.other': '连接管理',
@@ -160,4 +163,4 @@ export const texts = {
   'setting.acknowledge.after-publish.short': '发布后即确认',
   'setting.acknowledge.after-publish': '发布之后',
   'setting.acknowledge.after-confirm': '收到发布确认之后',
-} as const;
+} as const satisfies Translation<typeof english>;

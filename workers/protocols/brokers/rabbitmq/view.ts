@@ -2,9 +2,7 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import { deliveryNotes } from '../delivery/notes.ts';
 import { handshake } from './handshake.ts';
 import type { Message } from './state.ts';
-
-const about = ['origin', 'number'];
-const named = ['node', ...about, 'group'];
+import { notes } from './notes.ts';
 
 export const rabbitmqAppearance: ProtocolAppearance<Message> = {
   spelling: 'RabbitMQ',
@@ -45,30 +43,5 @@ export const rabbitmqAppearance: ProtocolAppearance<Message> = {
   remembers: true,
   seenThrough: true,
   times: ['message-ttl', 'handling'],
-  notes: {
-    ...deliveryNotes,
-    'rabbitmq.gone': { weight: 90, slots: ['node', 'from', 'messages', 'numbers'], forms: { elsewhere: [] } },
-    'rabbitmq.silent': { weight: 88, slots: ['node', 'from', 'heartbeat'] },
-    'rabbitmq.overdue': { weight: 91, slots: ['node', 'from', 'timeout'] },
-    'rabbitmq.close': { weight: 88, slots: ['node', 'from', 'code', 'text'] },
-    'rabbitmq.dead-letter': {
-      weight: 86,
-      slots: [...named, 'to', 'attempts'],
-      about,
-      forms: { rejected: [], expired: ['overstayed'], maxlen: [], delivery_limit: [] },
-    },
-    'rabbitmq.unused': { weight: 88, slots: ['node', 'group', 'expires', 'messages'] },
-    'rabbitmq.resubscribe': { weight: 82, slots: ['node', 'prefetch'] },
-    'rabbitmq.returned': { weight: 82, slots: ['node', 'number', 'key'] },
-    'rabbitmq.refused': { weight: 82, slots: ['node', 'number', 'took'] },
-    'rabbitmq.recover': { weight: 88, slots: ['node', 'messages'] },
-    'rabbitmq.lead': { weight: 88, leads: true, slots: ['node', 'messages', 'brokers'] },
-    'rabbitmq.stop': { weight: 88, slots: ['node', 'connections'] },
-    'rabbitmq.node-down': { weight: 87, slots: ['node', 'from'], forms: { home: ['queues'] } },
-    'rabbitmq.cancelled': { weight: 83, slots: ['node', 'from'] },
-    'rabbitmq.unconnected': { weight: 82, slots: ['node', 'request'] },
-    'rabbitmq.alarm': { weight: 90, slots: ['node', 'bytes', 'watermark'] },
-    'rabbitmq.alarm-cleared': { weight: 90, slots: ['node', 'bytes', 'watermark'] },
-    'rabbitmq.block': { weight: 88, slots: ['node', 'from'] },
-  },
+  notes: { ...deliveryNotes, ...notes },
 };

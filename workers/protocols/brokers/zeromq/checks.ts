@@ -1,3 +1,4 @@
+import { isNote } from '../../../core/model/note.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -33,12 +34,12 @@ const lockstep: Invariant<readonly NodeId[]> = {
     let waiting = value;
     if (input.kind === 'start') waiting = waiting.filter((other) => other !== node);
     for (const effect of effects) {
-      if (effect.kind !== 'note' || !lockstep.on.includes(effect.key)) continue;
-      const name = String(effect.args['node']);
+      if (!isNote(effect, ['broker.publish', 'zeromq.answered', 'zeromq.mismatched'])) continue;
+      const name = effect.args.node;
       const config = configOf(zeromq, worldView, name);
       if (config?.pattern !== 'REQ/REP' || config.REQ_RELAXED) continue;
       if (effect.key !== 'broker.publish') waiting = waiting.filter((other) => other !== name);
-      else if (waiting.includes(name)) broken({ node: name, number: Number(effect.args['number']) });
+      else if (waiting.includes(name)) broken({ node: name, number: effect.args.number });
       else waiting = [...waiting, name];
     }
     return waiting;
@@ -56,10 +57,10 @@ const pushWaits: Invariant = {
   initial: null,
   step(value, { effects }, worldView, broken) {
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'broker.lose' || effect.args['form'] !== 'full') continue;
-      const node = String(effect.args['node']);
+      if (!isNote(effect, 'broker.lose') || effect.args.form !== 'full') continue;
+      const { node } = effect.args;
       if (configOf(zeromq, worldView, node)?.pattern !== 'PUB/SUB') {
-        broken({ node, number: Number(effect.args['number']) });
+        broken({ node, number: effect.args.number });
       }
     }
     return value;

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of ZeroMQ. */
 export const texts = {
   'zeromq.message.other': 'Handshake',
@@ -99,4 +101,8 @@ export const texts = {
   'setting.IMMEDIATE': 'IMMEDIATE: queue only for connected peers',
   'setting.ROUTER_MANDATORY': 'ROUTER_MANDATORY: report answers that cannot be sent',
   'setting.REQ_RELAXED': 'REQ_RELAXED: send without an answer',
-} as const;
+} as const satisfies Captions<'zeromq'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 关于 ZeroMQ 的说法。 */
 export const texts = {
   'zeromq.message.other': '握手',
@@ -89,4 +92,4 @@ export const texts = {
   'setting.IMMEDIATE': '只为已连接的对端排队 IMMEDIATE',
   'setting.ROUTER_MANDATORY': '应答发不出去时报错 ROUTER_MANDATORY',
   'setting.REQ_RELAXED': '未收到应答也可发送 REQ_RELAXED',
-} as const;
+} as const satisfies Translation<typeof english>;

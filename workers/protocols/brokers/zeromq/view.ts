@@ -2,10 +2,9 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import { deliveryNotes } from '../delivery/notes.ts';
 import { requestText } from '../requests.ts';
 import type { Message } from './state.ts';
+import { notes } from './notes.ts';
 
-const ends = ['node', 'peer'];
-
-/** How messages look, and how heavy the notes are. */
+/** How messages look. */
 export const zeromqAppearance: ProtocolAppearance<Message> = {
   spelling: 'ZeroMQ',
   title: { en: 'ZeroMQ', zh: 'ZeroMQ 套接字' },
@@ -34,22 +33,5 @@ export const zeromqAppearance: ProtocolAppearance<Message> = {
     offered: ({ badge }) => badge === 'SUB',
     request: ({ prefix = '' }) => ({ kind, prefix }),
   })),
-  notes: {
-    ...deliveryNotes,
-    'zeromq.connect': { weight: 56, slots: ends },
-    'zeromq.open': { weight: 62, slots: [...ends, 'waiting'] },
-    'zeromq.subscribed': { weight: 66, slots: [...ends, 'prefix'], forms: { all: [] } },
-    'zeromq.lost': { weight: 82, slots: [...ends, 'waiting'], forms: { reconnects: [], unreached: [] } },
-    'zeromq.backlog': { weight: 35, slots: ['node', 'number', 'waiting'] },
-    'zeromq.blocked': { weight: 83, slots: ['node', 'number'], forms: { answer: [] } },
-    'zeromq.unanswered': { weight: 83, slots: [...ends, 'number'], forms: { full: [], mandatory: ['error'] } },
-    'zeromq.answered': { weight: 60, slots: ['node', 'from', 'number', 'took'], forms: { unawaited: [] } },
-    'zeromq.stale': { weight: 70, slots: ['node', 'from', 'number'] },
-    'zeromq.mismatched': { weight: 86, slots: ['node', 'from', 'number', 'awaited'] },
-    'zeromq.close': {
-      weight: 85,
-      slots: ['node', 'waiting', 'unread', 'linger'],
-      forms: { endless: [], limited: [], drops: [] },
-    },
-  },
+  notes: { ...deliveryNotes, ...notes },
 };

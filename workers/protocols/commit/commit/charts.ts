@@ -2,6 +2,7 @@
  * Who works, who has voted and waits with its locks, and who is blocked: on one clock, and as figures that two runs can
  * be compared by.
  */
+import type { NoteKeyOf } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold, Track } from '../../../core/model/presentation/chart.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -38,10 +39,10 @@ const ends = [
   'abort-recovered',
   'abort-learned',
   'alone-abort',
-];
+] as const;
 
 /** What begins with each note. */
-const begins = new Map<string, Span['kind'] | null>([
+const begins = new Map<NoteKeyOf<'commit'>, Span['kind'] | null>([
   ['commit.begin', 'works'],
   ['commit.work', 'works'],
   ['commit.prepared', 'held'],
@@ -124,9 +125,8 @@ const phaseChart: ChartFold<SpanRows> = {
     if (input.kind === 'start' && node !== null && stateOf(commit, worldView, node)?.phase === 'working') {
       rows = withSpan(rows, node, event.time, 'works');
     }
-    for (const { key, args } of notesIn(event)) {
-      const kind = begins.get(key);
-      if (kind !== undefined) rows = withSpan(rows, String(args['node']), event.time, kind);
+    for (const { key, args } of notesIn(event, [...begins.keys()])) {
+      rows = withSpan(rows, args.node, event.time, begins.get(key) ?? null);
     }
     return rows;
   },

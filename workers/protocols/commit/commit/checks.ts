@@ -1,4 +1,6 @@
 /** What must hold of every transaction, and what is measured. */
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
+import { isNote } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { ofState, type Invariant, type WorldView, type Metric, type Fold } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
@@ -152,7 +154,7 @@ const counted: Fold<Counts> = {
     let { messages, decidedAt, blockedAt, lastAt } = value;
     for (const effect of effects) {
       if (effect.kind === 'send') messages++;
-      if (effect.kind !== 'note') continue;
+      if (!isNote(effect)) continue;
       if (DECISIONS.has(effect.key)) decidedAt ??= time;
       if (effect.key === 'commit.blocked') blockedAt ??= time;
       if (ENDS.has(effect.key)) lastAt = time;
@@ -161,7 +163,7 @@ const counted: Fold<Counts> = {
   },
 };
 
-function metric(name: string, read: (counts: Counts) => number | null): Metric<Counts> {
+function metric(name: MetricName, read: (counts: Counts) => number | null): Metric<Counts> {
   return { name, ...counted, read };
 }
 

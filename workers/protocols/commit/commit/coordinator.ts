@@ -1,5 +1,5 @@
 /** The coordinator ("transaction manager") collects the votes, and decides. */
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NoteKey } from '../../../core/model/note.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { managersOf, sendToManagers, type Process } from './roles.ts';
 import type { CoordinatorState, Disk, Message, Phase } from './state.ts';
@@ -116,7 +116,12 @@ function learn(self: Process, state: CoordinatorState, from: NodeId, phase: Phas
   return phase === 'committed' ? commit(self, state, 'commit.commit-learned', { from }) : hear(self, state, from);
 }
 
-function commit(self: Process, state: CoordinatorState, note = 'commit.commit', more: NoteArgs = {}): CoordinatorState {
+function commit(
+  self: Process,
+  state: CoordinatorState,
+  note: 'commit.commit' | 'commit.commit-learned' = 'commit.commit',
+  more: { readonly from?: NodeId; readonly form?: 'timeout' } = {},
+): CoordinatorState {
   self.clearTimer('timeout');
   self.clearTimer('decide');
   self.persist({ phase: 'committed' });
@@ -130,7 +135,12 @@ function commit(self: Process, state: CoordinatorState, note = 'commit.commit', 
   return { ...state, phase: 'committed' };
 }
 
-function abort(self: Process, state: CoordinatorState, note: string, from: NodeId | null = null): CoordinatorState {
+function abort(
+  self: Process,
+  state: CoordinatorState,
+  note: Extract<NoteKey, `commit.abort-${string}`>,
+  from: NodeId | null = null,
+): CoordinatorState {
   self.clearTimer('timeout');
   self.clearTimer('decide');
   self.persist({ phase: 'aborted' });

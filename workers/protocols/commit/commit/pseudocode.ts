@@ -124,14 +124,4 @@ export const pseudocode: Pseudocode = {
       ],
     },
   ],
-  outside: [
-    // Recovery from disk, and answers to those who recover.
-    'commit.recover',
-    'commit.ask-managers',
-    'commit.commit-learned',
-    'commit.abort-learned',
-    'commit.tell',
-    'commit.answer',
-    'commit.too-late',
-  ],
 };

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of each step of an atomic commit. */
 export const texts = {
   'commit.message.PreCommitted': 'Receipt',
@@ -170,4 +172,8 @@ export const texts = {
   'rule.prepared-forgotten': 'A yes is stored before it is sent',
   'count.commit.managers': 'number of managers',
   'setting.phases.short': '{value}PC',
-} as const;
+} as const satisfies Captions<'commit'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

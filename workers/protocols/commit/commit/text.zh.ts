@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对原子提交每一步的说明。 */
 export const texts = {
   'commit.message.PreCommitted': '确认',
@@ -142,4 +145,4 @@ export const texts = {
   'rule.prepared-forgotten': '赞成票在发出前写入磁盘',
   'count.commit.managers': '资源管理器数量',
   'setting.phases.short': '{value} 阶段',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -3,6 +3,8 @@
  * operations, and the operations since. At each response it searches for a linearization; if no operation is pending
  * then, the possible values replace the operations.
  */
+import type { Trigger } from '../../../core/model/invariant.ts';
+import { isNote } from '../../../core/model/note.ts';
 import {
   historyEventOf,
   toSearchOperation,
@@ -44,7 +46,7 @@ export type Live = {
 
 export const emptyLive: Live = { position: 0, keys: [], broken: null };
 
-export const liveEvents: readonly string[] = [
+export const liveEvents: readonly Trigger[] = [
   'client.invoke',
   'client.ok',
   'client.fail',
@@ -55,7 +57,7 @@ export const liveEvents: readonly string[] = [
 export const advance = sharedStep((live: Live, event): Live => {
   let after = live;
   for (const effect of event.effects) {
-    if (effect.kind === 'note') {
+    if (isNote(effect)) {
       const said = historyEventOf(effect.key, effect.args, event.time);
       if (said) after = take(after, said, event.event, effect.args);
     } else if (effect.kind === 'node' && !effect.up) after = forget(after, effect.node);

@@ -259,7 +259,7 @@ function say(
   return self.note(noteOf(operation, result), { node, client, sequence, index, text, key: operation.key, was });
 }
 
-function noteOf(operation: Operation, result: Result): string {
+function noteOf(operation: Operation, result: Result): 'kv.get' | 'kv.set' | 'kv.cas-refused' {
   if (operation.op === 'get') return 'kv.get';
   return result.ok ? 'kv.set' : 'kv.cas-refused';
 }

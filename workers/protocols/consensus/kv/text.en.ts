@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said about the replicated store and its clients. */
 export const texts = {
   'kv.message.other': 'Answer',
@@ -127,4 +129,8 @@ export const texts = {
   'metric.operationLatencyP99Ms': '99th percentile of latency (ms)',
   'metric.operationRetries': 'Retries after a timeout',
   'metric.linearizabilityUnknown': 'Keys that the linearizability check could not decide',
-} as const;
+} as const satisfies Captions<'client' | 'kv'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

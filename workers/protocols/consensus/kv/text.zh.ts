@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对复制存储及其客户端的说明。 */
 export const texts = {
   'kv.message.other': '应答',
@@ -108,4 +111,4 @@ export const texts = {
   'metric.operationLatencyP99Ms': '时延的第 99 百分位（ms）',
   'metric.operationRetries': '超时后的重试',
   'metric.linearizabilityUnknown': '线性一致性检查放弃的键',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,9 +1,9 @@
 /** Raft's charts: all logs side by side with their deleted entries, and leaders and commits over time. */
+import { isNote } from '../../../core/model/note.ts';
 import type { ChartFold, LogCell, LogRow } from '../../../core/model/presentation/chart.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { leadershipCharts, type Election } from '../../shared/charts/leadership.ts';
 import { stateOf } from '../../shared/folds/access.ts';
-import { listIn } from '../../shared/folds/notes.ts';
 import { nobody, ofServer, withServer, type ByServer } from './checks/seen.ts';
 import { commandLabel } from './command.ts';
 import { sliceLog } from './log.ts';
@@ -23,9 +23,9 @@ const logs: ChartFold<Deleted> = {
   step(value, { node, effects }) {
     let deleted = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'raft.truncate') continue;
-      const first = Number(effect.args['first']);
-      deleted = withServer(deleted, node!, cellsFrom(first, listIn(effect.args, 'gone')));
+      if (!isNote(effect, 'raft.truncate')) continue;
+      const { first } = effect.args;
+      deleted = withServer(deleted, node!, cellsFrom(first, effect.args.gone));
     }
     return deleted;
   },

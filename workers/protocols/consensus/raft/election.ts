@@ -1,6 +1,7 @@
 /**
  * Leader election, as the candidate sees it (Raft paper, section 5.2; Pre-Vote: Ongaro's dissertation, section 9.6).
  */
+import type { Form } from '../../../core/model/note.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { hasJustHeard, promiseOf, resetElectionTimer } from './follower.ts';
 import { lastTerm } from './log.ts';
@@ -21,7 +22,7 @@ export function electionExpired(self: Process, state: State): State {
   return stand(self, state, state.role === 'follower' ? 'timeout' : 'again');
 }
 
-function stand(self: Process, state: State, cause: Cause): State {
+function stand(self: Process, state: State, cause: 'timeout' | 'again' | 'asked'): State {
   if (state.role === 'leader' || !mayCampaign(state, self.id)) return state;
   return self.config.preVote ? askForPreVotes(self, state, cause) : startElection(self, state, cause);
 }
@@ -39,7 +40,7 @@ export function standNow(self: Process, state: State): State {
 }
 
 /** Starts a Pre-Vote, which tests whether an election could be won without changing any server's term. */
-function askForPreVotes(self: Process, state: State, cause: Cause): State {
+function askForPreVotes(self: Process, state: State, cause: 'timeout' | Form<'raft.pre-election'>): State {
   resetElectionTimer(self);
   const after = withVote(stateWith(state, { role: 'pre-candidate', leaderId: null, votes: [] }), self.id, true);
   self.note('raft.pre-election', {
@@ -68,12 +69,12 @@ export function startElection(self: Process, state: State, cause: Cause): State 
     syncing: hasUnsyncedWrites(self, state),
   });
   const after = withVote(candidate, self.id, true);
-  self.note('raft.election', { node: self.id, term, was: state.currentTerm, ...formOf(cause) });
+  self.note('raft.election', { node: self.id, term, was: state.currentTerm, ...formOf<Form<'raft.election'>>(cause) });
   return tallyVotes(self, requestVotes(self, after, term, false, cause === 'transfer'));
 }
 
 /** Selects the wording of the event-log message by the election's cause. A timeout uses the default wording. */
-function formOf(cause: Cause): { readonly form?: Cause } {
+function formOf<Of extends Cause>(cause: Of | 'timeout'): { readonly form?: Of } {
   return cause === 'timeout' ? {} : { form: cause };
 }
 

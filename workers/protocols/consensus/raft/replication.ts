@@ -1,4 +1,5 @@
 /** Log replication, as the leader sees it (Raft paper, section 5.3 and Figure 2, "Rules for Servers: Leaders"). */
+import type { Form } from '../../../core/model/note.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { appended } from '../../../core/util/list.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
@@ -232,7 +233,7 @@ function putSnapshot(
 type Dated = Pick<Reply, 'term' | 'round'>;
 
 /** Why a reply of the current term is of no use. */
-function latenessOf(state: State, from: NodeId, { round }: Dated): string {
+function latenessOf(state: State, from: NodeId, { round }: Dated): Form<'raft.reply-late'> {
   if (state.role !== 'leader') return 'deposed';
   if (round === 0) return 'earlier';
   return state.progress.some(({ server }) => server === from) ? 'overtaken' : 'removed';

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /**
  * English UI text for Raft: a caption (`.sentence`) and an explanation (`.why`) for each step, in the paper's terms.
  */
@@ -464,4 +466,8 @@ export const texts = {
   'rule.lease-ignores-drift': 'A lease is shortened by the drift of the clocks',
   'setting.preVote.true.short': 'PreVote on',
   'setting.preVote.false.short': 'PreVote off',
-} as const;
+} as const satisfies Captions<'raft'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

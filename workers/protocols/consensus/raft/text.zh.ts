@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /**
  * Chinese UI text for Raft: a caption (`.sentence`) and an explanation (`.why`) for each step, in the paper's terms.
  */
@@ -379,4 +382,4 @@ export const texts = {
   'rule.lease-ignores-drift': '租约按时钟漂移的上限缩短',
   'setting.preVote.true.short': '开启预投票',
   'setting.preVote.false.short': '关闭预投票',
-} as const;
+} as const satisfies Translation<typeof english>;

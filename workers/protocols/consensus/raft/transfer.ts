@@ -18,7 +18,7 @@ export function transferLeadership(self: Process, state: State, to: NodeId): Sta
   const matchIndex = matchIndexOf(state, to);
   const isFree = state.role === 'leader' && state.transferTo === null;
   if (!isFree || matchIndex === undefined || !isVoter(state.configuration, to)) {
-    const form = state.role !== 'leader' ? {} : { form: state.transferTo === null ? 'target' : 'busy' };
+    const form = state.role !== 'leader' ? {} : ({ form: state.transferTo === null ? 'target' : 'busy' } as const);
     self.note('raft.transfer-refused', { node: self.id, to, term: state.currentTerm, ...form });
     return state;
   }
@@ -80,7 +80,7 @@ export function transferExpired(self: Process, state: State): State {
  */
 export function receiveTimeoutNow(self: Process, state: State, from: NodeId, term: number): State {
   if (term < state.currentTerm || state.role === 'leader' || !isVoter(state.configuration, self.id)) {
-    const form = isVoter(state.configuration, self.id) ? {} : { form: 'no-voter' };
+    const form = isVoter(state.configuration, self.id) ? {} : ({ form: 'no-voter' } as const);
     self.note('raft.timeout-now-late', { node: self.id, from, term, currentTerm: state.currentTerm, ...form });
     return state;
   }

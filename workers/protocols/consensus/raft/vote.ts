@@ -74,7 +74,7 @@ function answerPreVote(self: Process, state: State, from: NodeId, message: Reque
  * Why the vote is refused, as the key of an event-log message; null if it is granted (Raft paper, Figure 2,
  * "RequestVote RPC", 1 and 2).
  */
-function whyNot(self: Process, { currentTerm, votedFor, log }: State, message: RequestVote): string | null {
+function whyNot(self: Process, { currentTerm, votedFor, log }: State, message: RequestVote) {
   if (message.term < currentTerm) return 'raft.vote-refused-term';
   if (votedFor !== null && votedFor !== message.candidateId) {
     return votedFor === self.id ? 'raft.vote-refused-itself' : 'raft.vote-refused-voted';

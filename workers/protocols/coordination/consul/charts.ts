@@ -1,34 +1,39 @@
 /**
  * What each reader was told in each read mode, on one clock; and how many instances believe that they hold the lock.
  */
+import { isNote, type Notes } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
-import { notesIn, listIn } from '../../shared/folds/notes.ts';
+import { notesIn, notesOf } from '../../shared/folds/notes.ts';
 import type { Config } from './state.ts';
 
 /** So many answers of a row are remembered. */
 const KEPT = 60;
 
-function withAnswer(rows: readonly ActivityRow[], args: NoteArgs, time: Nanoseconds): readonly ActivityRow[] {
+function withAnswer(
+  rows: readonly ActivityRow[],
+  args: Notes['consul.found'],
+  time: Nanoseconds,
+): readonly ActivityRow[] {
   const { node, mode, form } = args;
-  const name = `${String(node)} ${String(mode)}`;
+  const name = `${node} ${mode}`;
   const before = rows.find((row) => row.name === name);
   const ended = (before?.spans ?? []).map((span) => ({ ...span, until: span.until ?? time }));
   const failed = form !== undefined;
-  const text = failed ? '' : listIn(args, 'nodes').join(', ') || '∅';
+  const text = failed ? '' : args.nodes.join(', ') || '∅';
   const begun = { kind: failed ? 'waits' : 'works', from: time, until: null, text } as const;
   const lost = form === 'silence' ? [{ kind: 'lost', at: time, text: '' } as const] : [];
   const row: ActivityRow = {
-    node: String(node),
+    node,
     name,
     spans: [...ended, begun].slice(-KEPT),
     marks: [...(before?.marks ?? []), ...lost].slice(-KEPT),
     line: null,
-    says: failed ? [{ key: `consul.says.${String(form)}` }] : [],
+    says: failed ? [{ key: `consul.says.${form}` }] : [],
   };
   return before ? rows.with(rows.indexOf(before), row) : [...rows, row];
 }
@@ -41,8 +46,7 @@ export const answerChart: ChartFold<readonly ActivityRow[], Config> = {
   initial: [],
   step: (value, { effects, time }) =>
     effects.reduce(
-      (rows, effect) =>
-        effect.kind === 'note' && effect.key === 'consul.found' ? withAnswer(rows, effect.args, time) : rows,
+      (rows, effect) => (isNote(effect, 'consul.found') ? withAnswer(rows, effect.args, time) : rows),
       value,
     ),
   read: (value, _time, { nodes }) => ({
@@ -68,7 +72,7 @@ function holdersAfter({ nodes }: Holders, event: TapeEvent): readonly string[] {
   }
   const said = notesIn(event).find(({ key }) => key === 'consul.lock' || key === 'consul.session-lost');
   if (!said) return nodes;
-  return said.key === 'consul.lock' && said.args['form'] === undefined
+  return said.key === 'consul.lock' && said.args.form === undefined
     ? [...without(event.node), String(event.node)]
     : without(event.node);
 }
@@ -91,15 +95,12 @@ export const lockChart: ChartFold<Holders, Config> = {
   initial: { nodes: [], curves: [], ended: null },
   step(before, event) {
     const nodes = holdersAfter(before, event);
-    const end = notesIn(event).find(
-      ({ key, args }) =>
-        key === 'consul.session-ended' &&
-        listIn(args, 'keys').length > 0 &&
-        Number(args['index']) > (before.ended?.index ?? 0),
+    const end = notesOf(event, 'consul.session-ended').find(
+      ({ keys, index }) => keys.length > 0 && index > (before.ended?.index ?? 0),
     );
     const isSame = nodes.length === before.nodes.length;
     const curves = isSame ? before.curves : withPoint(before.curves, 'holders', [event.time, nodes.length]);
-    const ended = end && { index: Number(end.args['index']), at: event.time, delay: Number(end.args['delay']) };
+    const ended = end && { index: end.index, at: event.time, delay: end.delay };
     return { nodes, curves, ended: ended ?? before.ended };
   },
   read(value) {

@@ -1,3 +1,4 @@
+import { isNote } from '../../../core/model/note.ts';
 import type { Effect } from '../../../core/model/event.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { joinNames } from '../../../core/util/names.ts';
@@ -23,15 +24,14 @@ const consistentReads: Invariant<Reads> = {
   step(value, { effects }, _worldView, broken) {
     let { newest, began } = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note') continue;
-      const { node, client, index, form } = effect.args;
-      if (effect.key === 'consul.catalogue') newest = Math.max(newest, Number(index));
-      if (effect.key === 'consul.verify') began = tableSet(began, joinNames([String(client), String(node)]), newest);
-      if (effect.key === 'consul.read' && (form === 'consistent' || form === 'unconfirmed')) {
-        const known = tableGet(began, joinNames([String(client), String(node)])) ?? 0;
-        if (Number(index) < known) {
-          broken({ node: String(node), client: String(client), index: Number(index), newest: known });
-        }
+      if (!isNote(effect)) continue;
+      const { key, args } = effect;
+      if (key === 'consul.catalogue') newest = Math.max(newest, args.index);
+      if (key === 'consul.verify') began = tableSet(began, joinNames([args.client, args.node]), newest);
+      if (key === 'consul.read' && (args.form === 'consistent' || args.form === 'unconfirmed')) {
+        const { node, client, index } = args;
+        const known = tableGet(began, joinNames([client, node])) ?? 0;
+        if (index < known) broken({ node, client, index, newest: known });
       }
     }
     return { newest, began };
@@ -76,23 +76,21 @@ const delayed: Invariant<Endings> = {
       const wish = letThrough(effect);
       if (wish !== null) asked = tableSet(asked, wish, newest);
       // Every server applies the log, some of them again after a restart: the first one counts.
-      if (effect.kind !== 'note' || !(effect.key === 'consul.session-ended' || effect.key === 'consul.locked')) {
-        continue;
-      }
-      const { node, keys, key, session, index } = effect.args;
-      if (Number(index) <= newest) continue;
-      if (Array.isArray(keys)) {
-        ended = keys.reduce((all, each) => tableSet(all, String(each), { time, index: Number(index) }), ended);
+      if (!isNote(effect, ['consul.session-ended', 'consul.locked'])) continue;
+      const { node, session, index } = effect.args;
+      if (index <= newest) continue;
+      if (effect.key === 'consul.session-ended') {
+        ended = effect.args.keys.reduce((all, each) => tableSet(all, each, { time, index }), ended);
       } else {
-        const { lockDelay } = configOf(consul, worldView, String(node))!;
-        const end = tableGet(ended, String(key));
-        const wasKnown =
-          end !== undefined && end.index <= (tableGet(asked, joinNames([String(session), String(key)])) ?? 0);
+        const { key } = effect.args;
+        const { lockDelay } = configOf(consul, worldView, node)!;
+        const end = tableGet(ended, key);
+        const wasKnown = end !== undefined && end.index <= (tableGet(asked, joinNames([session, key])) ?? 0);
         if (wasKnown && time - end.time < DRIFT * lockDelay) {
-          broken({ key: String(key), session: String(session), seconds: Math.floor((time - end.time) / 1e9) });
+          broken({ key, session, seconds: Math.floor((time - end.time) / 1e9) });
         }
       }
-      newest = Number(index);
+      newest = index;
     }
     return { newest, ended, asked };
   },

@@ -1,3 +1,4 @@
+import { isNote } from '../../../core/model/note.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { isEventOf, stateOf } from '../../shared/folds/access.ts';
@@ -19,10 +20,10 @@ function followLock(work: AccountDraft, worldView: WorldView): void {
 /** Reads, writes and renewals, from the client to its answer. A blocking query waits on purpose, and is left out. */
 export const consulHeadline = timedByNotes({
   unit: 'requests',
-  notes: { 'consul.timeout': (work, { node }) => work.openKeys(String(node)).forEach((key) => work.timeOut(key)) },
+  notes: { 'consul.timeout': (work, { node }) => work.openKeys(node).forEach((key) => work.timeOut(key)) },
   on: processInputs,
   observe(work, { event, worldView }) {
-    const changesLock = event.effects.some((effect) => effect.kind === 'note' && LOCK_NOTES.has(effect.key));
+    const changesLock = event.effects.some((effect) => isNote(effect) && LOCK_NOTES.has(effect.key));
     if (changesLock || event.process === null) followLock(work, worldView);
     if (!isEventOf(consul, event)) return;
     const { node, input, effects } = event;

@@ -1,4 +1,5 @@
 /** A server forwards the requests that only the leader may answer, and applies what Raft has committed. */
+import type { Form } from '../../../core/model/note.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import {
   emptyTable,
@@ -168,7 +169,7 @@ function sessionsEndedBy(store: ServerState['store'], command: Command): readonl
   return command.kind === 'member' && command.standing !== 'alive' ? sessionsOf(store, command.node) : [];
 }
 
-function healthOf(command: Extract<Command, { kind: 'member' | 'register' }>): string {
+function healthOf(command: Extract<Command, { kind: 'member' | 'register' }>): Form<'consul.catalogue'> {
   if (command.kind === 'member') return command.standing;
   return command.passing ? 'passing' : 'critical';
 }

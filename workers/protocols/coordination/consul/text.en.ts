@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of a registry of services. */
 export const texts = {
   'consul.message.Answer': 'Answer',
@@ -139,4 +141,8 @@ export const texts = {
   'setting.consul.timeout': 'how long an agent waits for an answer',
   'setting.consul.sessionTtl': 'TTL of a session',
   'setting.consul.lockDelay': 'lock-delay: how long a lock stays unavailable after its session ends',
-} as const;
+} as const satisfies Captions<'consul'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 关于服务注册中心。 */
 export const texts = {
   'consul.message.Answer': '应答',
@@ -121,4 +124,4 @@ export const texts = {
   'setting.consul.timeout': '代理等待回答多久',
   'setting.consul.sessionTtl': '会话的 TTL 有效期',
   'setting.consul.lockDelay': 'lock-delay：会话结束后多久不能再获取它的锁',
-} as const;
+} as const satisfies Translation<typeof english>;

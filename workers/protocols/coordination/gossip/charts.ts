@@ -2,6 +2,7 @@
  * How many know a rumour after how many rounds, beside what the formula expects; and how often members accuse each
  * other.
  */
+import { isNote } from '../../../core/model/note.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
@@ -77,9 +78,9 @@ export const rumourCharts: ChartFold<Rumour | null> = {
   step(value, { effects, time }) {
     let rumour = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'gossip.event') continue;
-      const event = String(effect.args['event']);
-      if (effect.args['form'] === 'own') rumour = { event, began: time, heard: [time] };
+      if (!isNote(effect, 'gossip.event')) continue;
+      const { event } = effect.args;
+      if (effect.args.form === 'own') rumour = { event, began: time, heard: [time] };
       else if (rumour?.event === event && rumour.heard.length < HEARD_MAX) {
         rumour = { ...rumour, heard: [...rumour.heard, time] };
       }
@@ -122,7 +123,7 @@ export const accusationChart: ChartFold<readonly Curve[]> = {
   step(value, { effects, time }) {
     let curves = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || !isOwnVerdict(effect.args)) continue;
+      if (!isNote(effect) || !isOwnVerdict(effect.args)) continue;
       const curve = curves.find(({ name }) => effect.key === `gossip.${name}`);
       if (curve) curves = withPoint(curves, curve.name, [time, curve.points.at(-1)![1] + 1]);
     }

@@ -1,3 +1,4 @@
+import { isNote } from '../../../core/model/note.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { tableGet } from '../../../core/util/table.ts';
@@ -59,7 +60,7 @@ function inTheEnd(
     on: ['intervention', 'timer', 'gossip.leave', 'gossip.away', 'gossip.join'],
     initial: { since: 0, due: null, judged: false },
     step(calm, { input, time, effects }, worldView, broken) {
-      if (input.kind !== 'timer' || effects.some((effect) => effect.kind === 'note' && effect.key === 'gossip.away')) {
+      if (input.kind !== 'timer' || effects.some((effect) => isNote(effect, 'gossip.away'))) {
         return { since: time, due: null, judged: false };
       }
       if (calm.judged || (calm.due !== null && time < calm.due)) return calm;
@@ -95,10 +96,10 @@ const incarnationsRise: Invariant = {
   initial: null,
   step(value, { effects }, _worldView, broken) {
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'gossip.alive') continue;
+      if (!isNote(effect, 'gossip.alive')) continue;
       const { node, member, incarnation, was } = effect.args;
-      if (Number(incarnation) < Number(was)) {
-        broken({ node: String(node), member: String(member), incarnation: Number(incarnation), was: Number(was) });
+      if (incarnation < was) {
+        broken({ node, member, incarnation, was });
       }
     }
     return value;

@@ -1,4 +1,5 @@
 /** What a member makes of what it hears about others and about itself (SWIM, section 4.2; memberlist `state.go`). */
+import type { Form } from '../../../core/model/note.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -101,7 +102,7 @@ export function hearSuspect(self: Process, state: State, rumour: Accusation, fro
   return watch(self, { ...after, suspicions: tableSet(after.suspicions, node, suspicion) });
 }
 
-function formOfDeath(self: Process, { node, from }: Accusation, standing: 'left' | 'dead'): string {
+function formOfDeath(self: Process, { node, from }: Accusation, standing: 'left' | 'dead'): Form<'gossip.dead'> {
   if (standing === 'left') return node === self.id ? 'self' : 'left';
   if (from !== self.id) return 'told';
   return self.config.suspicionMult === 0 ? 'unsuspected' : 'own';

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of members that gossip. */
 export const texts = {
   'gossip.message.PushPull': 'Full exchange',
@@ -136,4 +138,8 @@ export const texts = {
   'setting.gossip.stagger': 'members’ timers are staggered instead of in step',
   'setting.gossip.pushPullInterval': 'push/pull interval (0: never)',
   'setting.gossip.reconnectInterval': 'interval between attempts to reconnect to a failed member',
-} as const;
+} as const satisfies Captions<'gossip'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 关于互传消息的成员。 */
 export const texts = {
   'gossip.message.PushPull': '全量同步',
@@ -129,4 +132,4 @@ export const texts = {
   'setting.gossip.stagger': '各成员的定时器错开，而不是同步触发',
   'setting.gossip.pushPullInterval': 'push/pull 间隔（0：从不）',
   'setting.gossip.reconnectInterval': '重连失效成员的间隔',
-} as const;
+} as const satisfies Translation<typeof english>;

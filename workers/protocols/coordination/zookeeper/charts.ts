@@ -2,6 +2,7 @@
  * Who has the lock, who only believes it, and who waits for it, on one clock; below them what the storage took from
  * whom.
  */
+import { isNote, type NoteKey, type Notes } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -11,7 +12,7 @@ import type { Json } from '../../../core/util/json.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
 import { configOf } from '../../shared/folds/access.ts';
-import { notesIn } from '../../shared/folds/notes.ts';
+import { keysOfReaders, notesIn, readNote, type NoteReaders } from '../../shared/folds/notes.ts';
 import { openSpan, withCrashes, withMark, withSpan, type SpanRow, type SpanRows } from '../../shared/charts/spans.ts';
 import { beliefsIn } from './beliefs.ts';
 import { isExpiry } from './checks.ts';
@@ -28,23 +29,23 @@ type Locks = {
   readonly expired: NoteArgs | null;
 };
 
-type Step = (locks: Locks, args: NoteArgs, time: Nanoseconds) => Partial<Locks>;
+type Step<Key extends NoteKey> = (locks: Locks, args: Notes[Key], time: Nanoseconds) => Partial<Locks>;
 
-const welcome: Step = ({ sessions }, { client, session }) => ({
-  sessions: [...sessions.filter((each) => each['client'] !== client), { client: client!, session: session! }],
+const welcome: Step<'zookeeper.session'> = ({ sessions }, { client, session }) => ({
+  sessions: [...sessions.filter((each) => each['client'] !== client), { client, session }],
 });
 
-const timeOut: Step = ({ sessions }, args) => ({
-  sessions: sessions.map((each) => (each['session'] === args['session'] ? args : each)),
+const timeOut: Step<'zookeeper.expired'> = ({ sessions }, args) => ({
+  sessions: sessions.map((each) => (each['session'] === args.session ? args : each)),
 });
 
 /**
  * A session ends when its expiry is committed, which a leader that is cut off never achieves. The lock is gone then,
  * but a holder that still runs goes on believing that it has the lock.
  */
-const expire: Step = ({ rows, sessions }, args, time) => {
+const expire: Step<'zookeeper.deliver'> = ({ rows, sessions }, args, time) => {
   if (!isExpiry(args)) return {};
-  const ended = sessions.find(({ session }) => session === args['session']);
+  const ended = sessions.find(({ session }) => session === args.session);
   if (!ended) return { released: null };
   const after = { sessions: sessions.filter((each) => each !== ended), released: null };
   const row = rows.find(({ node }) => node === ended['client']);
@@ -55,29 +56,33 @@ const expire: Step = ({ rows, sessions }, args, time) => {
 };
 
 /** Where all watch the whole queue, one that joins it wakes the others too, and a release tells its own author. */
-const wake: Step = ({ released }, { node }) =>
-  !released || released.node === node || released.woken.includes(String(node))
+const wake: Step<'zookeeper.told'> = ({ released }, { node }) =>
+  !released || released.node === node || released.woken.includes(node)
     ? {}
-    : { released: { ...released, woken: [...released.woken, String(node)] } };
+    : { released: { ...released, woken: [...released.woken, node] } };
 
-const wait: Step = ({ rows }, { node }, time) => ({ rows: withSpan(rows, String(node), time, 'waits') });
+const wait: Step<'zookeeper.wait'> = ({ rows }, { node }, time) => ({ rows: withSpan(rows, node, time, 'waits') });
 
-const lock: Step = ({ rows }, { node, token }, time) => ({
-  rows: withSpan(rows, String(node), time, 'works', String(token)),
+const lock: Step<'zookeeper.lock'> = ({ rows }, { node, token }, time) => ({
+  rows: withSpan(rows, node, time, 'works', String(token)),
 });
 
-const unlock: Step = ({ rows }, { node }, time) => ({
-  rows: withSpan(rows, String(node), time, null),
-  released: { node: String(node), woken: [] },
+const unlock: Step<'zookeeper.unlock'> = ({ rows }, { node }, time) => ({
+  rows: withSpan(rows, node, time, null),
+  released: { node, woken: [] },
   expired: null,
 });
 
-const lose: Step = ({ rows }, { node }, time) => ({
-  rows: rows.some((row) => row.node === node) ? withSpan(rows, String(node), time, null) : rows,
+const lose: Step<'zookeeper.lock-lost' | 'zookeeper.session-over' | 'zookeeper.close'> = (
+  { rows },
+  { node },
+  time,
+) => ({
+  rows: rows.some((row) => row.node === node) ? withSpan(rows, node, time, null) : rows,
 });
 
 /** The program behind one that leaves the queue is woken, but not by the last release. */
-const close: Step = (locks, args, time) => ({ ...lose(locks, args, time), released: null });
+const close: Step<'zookeeper.close'> = (locks, args, time) => ({ ...lose(locks, args, time), released: null });
 
 /** A mere belief ends with a crash. A place in the queue outlasts it, but a restarted program does not know of it. */
 function withoutForgotten(rows: SpanRows, { effects, time }: TapeEvent): SpanRows {
@@ -87,23 +92,23 @@ function withoutForgotten(rows: SpanRows, { effects, time }: TapeEvent): SpanRow
   }, rows);
 }
 
-const store: Step = ({ rows }, { node, form, token }, at) => ({
-  rows: withMark(rows, String(node), { kind: form === 'refused' ? 'lost' : 'sends', at, text: String(token) }),
+const store: Step<'zookeeper.store'> = ({ rows }, { node, form, token }, at) => ({
+  rows: withMark(rows, node, { kind: form === 'refused' ? 'lost' : 'sends', at, text: String(token) }),
 });
 
-const steps = new Map<string, Step>([
-  ['zookeeper.wait', wait],
-  ['zookeeper.lock', lock],
-  ['zookeeper.unlock', unlock],
-  ['zookeeper.lock-lost', lose],
-  ['zookeeper.session-over', lose],
-  ['zookeeper.close', close],
-  ['zookeeper.session', welcome],
-  ['zookeeper.expired', timeOut],
-  ['zookeeper.deliver', expire],
-  ['zookeeper.told', wake],
-  ['zookeeper.store', store],
-]);
+const steps: NoteReaders<Locks, Partial<Locks>, [Nanoseconds]> = {
+  'zookeeper.wait': wait,
+  'zookeeper.lock': lock,
+  'zookeeper.unlock': unlock,
+  'zookeeper.lock-lost': lose,
+  'zookeeper.session-over': lose,
+  'zookeeper.close': close,
+  'zookeeper.session': welcome,
+  'zookeeper.expired': timeOut,
+  'zookeeper.deliver': expire,
+  'zookeeper.told': wake,
+  'zookeeper.store': store,
+};
 
 function saysOf(row: SpanRow, recipe: Config['recipe'] | undefined): readonly TextRef[] {
   const kind = openSpan(row)?.kind;
@@ -124,11 +129,11 @@ const lockChart: ChartFold<Locks, Config> = {
   name: 'zookeeper.locks',
   activity: true,
   concerns: (config) => config.recipe !== 'number',
-  on: [...steps.keys(), 'intervention'],
+  on: [...keysOfReaders(steps), 'intervention'],
   initial: { rows: [], sessions: [], released: null, expired: null },
   step(value, event) {
     let locks = value;
-    for (const { key, args } of notesIn(event)) locks = { ...locks, ...steps.get(key)?.(locks, args, event.time) };
+    for (const note of notesIn(event)) locks = { ...locks, ...readNote(steps, locks, note, event.time) };
     return { ...locks, rows: withCrashes(withoutForgotten(locks.rows, event), event) };
   },
   read(locks, _time, worldView) {
@@ -163,8 +168,8 @@ const valueChart: ChartFold<readonly Curve[], Config> = {
   step(value, { time, effects }) {
     let curves = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || (effect.key !== 'zookeeper.wrote' && effect.key !== 'zookeeper.got')) continue;
-      curves = withPoint(curves, String(effect.args['node']), [time, Number(effect.args['value'])]);
+      if (!isNote(effect, ['zookeeper.wrote', 'zookeeper.got'])) continue;
+      curves = withPoint(curves, effect.args.node, [time, effect.args.value]);
     }
     return curves;
   },

@@ -1,4 +1,4 @@
-import type { NoteArgs } from '../../../core/model/event.ts';
+import { isNote, type Notes } from '../../../core/model/note.ts';
 import { ofState, type Invariant, type Metric, type WorldView } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
@@ -29,11 +29,11 @@ const totalOrder: Invariant<Table<string>> = {
   step(value, { effects }, _worldView, broken) {
     let next = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'zookeeper.deliver') continue;
-      const { node = null, zxid = null, before, session, cxid, change } = effect.args;
+      if (!isNote(effect, 'zookeeper.deliver')) continue;
+      const { node, zxid, before, session, cxid, change } = effect.args;
       const what = [zxid, session, cxid, change].join(' ');
-      const known = tableGet(next, String(before));
-      if (known === undefined) next = tableSet(next, String(before), what);
+      const known = tableGet(next, before);
+      if (known === undefined) next = tableSet(next, before, what);
       else if (known !== what) broken({ node, zxid, other: known.split(' ')[0]! });
     }
     return next;
@@ -85,12 +85,12 @@ const lowestHasLock: Invariant = {
   step(value, { effects, node }, worldView, broken) {
     const newest = serversIn(worldView).toSorted((a, b) => b.state.delivered - a.state.delivered)[0];
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'zookeeper.lock' || !newest) continue;
-      const children = tableGet(newest.state.database.nodes, String(effect.args['path']))?.children ?? [];
+      if (!isNote(effect, 'zookeeper.lock') || !newest) continue;
+      const children = tableGet(newest.state.database.nodes, effect.args.path)?.children ?? [];
       const lower = inOrder(children)
         .map(numberOf)
-        .find((number) => number < Number(effect.args['token']));
-      if (lower !== undefined) broken({ node, token: Number(effect.args['token']), lower });
+        .find((number) => number < effect.args.token);
+      if (lower !== undefined) broken({ node, token: effect.args.token, lower });
     }
     return value;
   },
@@ -107,9 +107,9 @@ const noOldToken: Invariant<number> = {
   step(newest, event, worldView, broken) {
     const { client = null, token, form } = notesOf(event, 'zookeeper.store')[0]!;
     if (form === 'refused') return newest;
-    if (Number(token) >= newest) return Number(token);
+    if (token >= newest) return token;
     const { fencing } = configOf(zookeeper, worldView, event.node!)!;
-    broken({ node: event.node, client, token: Number(token), newest }, fencing ? {} : { allowed: true });
+    broken({ node: event.node, client, token, newest }, fencing ? {} : { allowed: true });
     return newest;
   },
 };
@@ -122,8 +122,8 @@ const neverBack: Invariant = {
   initial: null,
   step(value, { effects, node }, worldView, broken) {
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'zookeeper.session') continue;
-      const client = String(effect.args['client']);
+      if (!isNote(effect, 'zookeeper.session')) continue;
+      const { client } = effect.args;
       const program = stateOf(zookeeper, worldView, client);
       const server = stateOf(zookeeper, worldView, node!);
       if (program?.role !== 'client' || server?.role !== 'server') continue;
@@ -155,18 +155,16 @@ const newestRead: Invariant<Counted> = {
   step(value, { event, effects }, _worldView, broken) {
     let known = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note') continue;
-      const { node, value: number, server, change } = effect.args;
-      const reader = String(node);
-      if (effect.key === 'zookeeper.propose' && String(change).startsWith('setData')) {
-        known = { ...known, proposed: event };
-      } else if (effect.key === 'zookeeper.wrote') known = { ...known, newest: Number(number), from: known.proposed };
-      else if (effect.key === 'zookeeper.read-ask') {
-        known = { ...known, asked: { ...known.asked, [reader]: known.newest } };
-      } else if (effect.key === 'zookeeper.got' && Number(number) < (lookUp(known.asked, reader) ?? 0)) {
+      if (!isNote(effect)) continue;
+      const { key, args } = effect;
+      if (key === 'zookeeper.propose' && args.change.startsWith('setData')) known = { ...known, proposed: event };
+      else if (key === 'zookeeper.wrote') known = { ...known, newest: args.value, from: known.proposed };
+      else if (key === 'zookeeper.read-ask') known = { ...known, asked: { ...known.asked, [args.node]: known.newest } };
+      else if (key === 'zookeeper.got' && args.value < (lookUp(known.asked, args.node) ?? 0)) {
+        const { node, server, value: read } = args;
         broken(
-          { node: reader, from: String(server), value: Number(number), newest: known.asked[reader]! },
-          { allowed: true, missing: { node: String(server), from: known.from } },
+          { node, from: server, value: read, newest: known.asked[node]! },
+          { allowed: true, missing: { node: server, from: known.from } },
         );
       }
     }
@@ -185,7 +183,8 @@ export const zookeeperInvariants: readonly Invariant[] = [
 ];
 
 /** Whether a delivered transaction closes a session that has timed out: a client's own request has a number. */
-export const isExpiry = ({ change, cxid }: NoteArgs): boolean => change === 'closeSession' && cxid === 0;
+export const isExpiry = ({ change, cxid }: Notes['zookeeper.deliver']): boolean =>
+  change === 'closeSession' && cxid === 0;
 
 /** Only committed expiries count, since a leader that is cut off proposes them in vain. Each server delivers each. */
 export const sessionsExpired: Metric<{ readonly count: number; readonly last: Zxid }> = {

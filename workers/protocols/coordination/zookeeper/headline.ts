@@ -1,3 +1,4 @@
+import { isNote } from '../../../core/model/note.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { splitNames } from '../../../core/util/names.ts';
@@ -47,10 +48,10 @@ export const zookeeperHeadline = timedByNotes({
   notes: {
     'zookeeper.disconnected'(work, { node }) {
       const reconnect = keyOf(node, 'connect');
-      for (const key of work.openKeys(String(node))) {
+      for (const key of work.openKeys(node)) {
         if (key !== reconnect && splitNames(key)[1] !== 'write') work.fail(key);
       }
-      work.request(reconnect, String(node));
+      work.request(reconnect, node);
     },
     'zookeeper.connected': (work, { node }) => work.deliver(keyOf(node, 'connect')),
     'zookeeper.session-over': (work, { node }) => work.fail(keyOf(node, 'connect')),
@@ -58,7 +59,7 @@ export const zookeeperHeadline = timedByNotes({
   },
   on: processInputs,
   observe(work, { event, worldView }) {
-    const changesLock = event.effects.some((effect) => effect.kind === 'note' && LOCK_NOTES.has(effect.key));
+    const changesLock = event.effects.some((effect) => isNote(effect) && LOCK_NOTES.has(effect.key));
     if (changesLock || event.process === null) followLock(work, worldView);
     if (!isEventOf(zookeeper, event)) return;
     followWrites(work, event);

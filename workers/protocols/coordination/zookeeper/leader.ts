@@ -3,6 +3,7 @@
  * (broadcast). Junqueira, Reed, Serafini: "Zab: High-performance broadcast for primary-backup systems" (DSN 2011);
  * packets as in `Leader.java`.
  */
+import type { Form } from '../../../core/model/note.ts';
 import {
   emptyTable,
   tableFirst,
@@ -34,7 +35,7 @@ import { applied, emptyDatabase, prepared } from './tree.ts';
 import { logKey, zxidOf, zxidText } from './zxid.ts';
 
 /** Steps down, and starts a new election. */
-export type GiveUp = (state: ServerState, form: string) => ServerState;
+export type GiveUp = (state: ServerState, form: Form<'zookeeper.give-up'>) => ServerState;
 
 export function lead(self: Process, before: ServerState): ServerState {
   const { tickTime, initLimit } = self.config;

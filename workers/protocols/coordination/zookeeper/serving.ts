@@ -2,6 +2,7 @@
  * Serving clients: a server answers reads from its own tree, and forwards everything else to the leader
  * (`FollowerRequestProcessor`, `CommitProcessor`).
  */
+import type { Form } from '../../../core/model/note.ts';
 import { tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -67,7 +68,13 @@ function newSession(self: Process, { sessionsMade }: ServerState): SessionId {
   return parts.map(([part, width]) => part.toString(16).padStart(width, '0')).join('');
 }
 
-function refuse(self: Process, state: ServerState, node: NodeId, connection: number, form: string): ServerState {
+function refuse(
+  self: Process,
+  state: ServerState,
+  node: NodeId,
+  connection: number,
+  form: Form<'zookeeper.refuse'>,
+): ServerState {
   self.note('zookeeper.refuse', { node: self.id, client: node, form });
   tellTcp(self, 'close', node, connection);
   return state;

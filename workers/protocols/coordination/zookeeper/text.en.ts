@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of ZooKeeper. */
 export const texts = {
   'zookeeper.message.other': 'Set-up',
@@ -310,4 +312,8 @@ export const texts = {
   'rule.lock-without-looking': 'A notified client reads the queue again before it takes the lock',
   'rule.lock-token-ignored': 'The storage refuses old tokens',
   'metric.sessionsExpired': 'Expired sessions',
-} as const;
+} as const satisfies Captions<'zookeeper'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

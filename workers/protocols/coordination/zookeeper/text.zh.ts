@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 关于 ZooKeeper 的说法。 */
 export const texts = {
   'zookeeper.message.other': '会话与同步',
@@ -275,4 +278,4 @@ export const texts = {
   'rule.lock-without-looking': '收到通知后先重读队列，再获取锁',
   'rule.lock-token-ignored': '存储拒绝旧令牌',
   'metric.sessionsExpired': '过期的会话',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,6 +1,8 @@
 /** The verdict of a test as invariants, and its figures as metrics. */
-import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import type { Circumstances, Invariant, Metric } from '../../../core/model/invariant.ts';
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
+import { isNote, type Note } from '../../../core/model/note.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Circumstances, Fold, Invariant, Metric } from '../../../core/model/invariant.ts';
 import { isObject } from '../../../core/util/json.ts';
 import { timedByNotes } from '../../shared/folds/headline.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
@@ -9,7 +11,7 @@ import type { Finding } from '../workloads/workload.ts';
 import { arrivalOf, departureOf, historyFold, verdictOf, type History } from './history.ts';
 import { isClient } from './message.ts';
 
-const failures = ['maelstrom.failed', 'maelstrom.not-ready'];
+const failures = ['maelstrom.failed', 'maelstrom.not-ready'] as const;
 
 /**
  * In virtual time a node's work takes no time, so nothing slows down nodes that answer each other for ever. Each request
@@ -19,11 +21,16 @@ const CREDIT_MAX = 100_000;
 const CREDIT_MIN_A_REQUEST = 500;
 
 /** @param nodes a flood in a full mesh, with acknowledgements, takes twice their square */
-function creditAfter(credit: number, key: string, { form }: NoteArgs, nodes: number): number {
-  const isRequest = key === 'maelstrom.invoke' || String(form).startsWith('write');
+function creditAfter(
+  credit: number,
+  { key, args }: Note<'maelstrom.step' | 'maelstrom.invoke'>,
+  nodes: number,
+): number {
+  const form = args.form ?? '';
+  const isRequest = key === 'maelstrom.invoke' || form.startsWith('write');
   const earned = isRequest
     ? Math.max(CREDIT_MIN_A_REQUEST, 4 * nodes * nodes)
-    : String(form).startsWith('expire')
+    : form.startsWith('expire')
       ? 4 * nodes
       : -1;
   return Math.min(CREDIT_MAX + 100 * nodes * nodes, credit + earned);
@@ -38,14 +45,14 @@ export const nodesRun: Invariant<number> = {
   initial: CREDIT_MAX,
   step(before, event, worldView, broken) {
     let credit = before;
-    for (const { key, args } of notesIn(event)) {
-      if (failures.includes(key)) broken({ ...args, sentence: `${key}.sentence_${String(args['form'])}` });
-      else if (credit > 0 && (key === 'maelstrom.step' || key === 'maelstrom.invoke')) {
-        credit = creditAfter(credit, key, args, worldView.nodes.length);
+    for (const note of notesIn(event)) {
+      if (isNote(note, failures)) broken({ ...note.args, sentence: `${note.key}.sentence_${note.args.form}` });
+      else if (credit > 0 && isNote(note, ['maelstrom.step', 'maelstrom.invoke'])) {
+        credit = creditAfter(credit, note, worldView.nodes.length);
         if (credit === 0) {
           broken({
             node: event.node,
-            input: args['input'] ?? null,
+            input: note.key === 'maelstrom.step' ? note.args.input : null,
             form: 'endless',
             sentence: 'maelstrom.finding.endless',
           });
@@ -105,16 +112,16 @@ function countsAfter(counts: Counts, { effects }: TapeEvent): Counts {
     if (effect.kind === 'send' && isObject(effect.message)) {
       const { src, dest } = effect.message;
       if (typeof src === 'string' && typeof dest === 'string' && !isClient(src) && !isClient(dest)) messages++;
-    } else if (effect.kind === 'note') {
-      const { phase } = effect.args;
-      if (effect.key === 'maelstrom.invoke' && (phase === 'main' || phase === 'final')) operations++;
-      isOver ||= effect.key === 'maelstrom.end';
+    } else if (isNote(effect)) {
+      const { key, args } = effect;
+      if (key === 'maelstrom.invoke' && (args.phase === 'main' || args.phase === 'final')) operations++;
+      isOver ||= key === 'maelstrom.end';
     }
   }
   return { messages, operations, isOver };
 }
 
-const counting = {
+const counting: Fold<Counts> = {
   on: ['maelstrom.step', 'maelstrom.service', 'maelstrom.invoke', 'maelstrom.end'],
   initial: { messages: 0, operations: 0, isOver: false },
   step: countsAfter,
@@ -129,7 +136,7 @@ const counted: readonly Metric<Counts>[] = [
   },
 ];
 
-function stableLatency(name: string, quantile: 'median' | 'max'): Metric<History> {
+function stableLatency(name: MetricName, quantile: 'median' | 'max'): Metric<History> {
   return {
     ...historyFold,
     name,
@@ -147,13 +154,13 @@ export const headline = timedByNotes({
   unit: 'requests',
   notes: {
     'maelstrom.invoke'(work, { client, phase }) {
-      if (phase !== 'setup') work.request(String(client));
+      if (phase !== 'setup') work.request(client);
     },
     'maelstrom.complete'(work, { client, form, outcome }) {
       // A definite error, such as a failed cas, is an answer too.
-      if (form === 'answer' && outcome !== 'info') work.deliver(String(client));
-      else if (form === 'answer') work.fail(String(client));
-      else work.timeOut(String(client));
+      if (form === 'answer' && outcome !== 'info') work.deliver(client);
+      else if (form === 'answer') work.fail(client);
+      else work.timeOut(client);
     },
   },
 });

@@ -138,7 +138,9 @@ function proceed(self: Me, state: ClientsState, client: number): ClientsState {
 
 function abort(self: Me, state: ClientsState, client: number, { request }: OpenRequest, answer: JsonObject | null) {
   const seconds = (state.phase === 'init' ? INIT_TIMEOUT : timeoutOf(self.config)) / SECOND;
-  const said = answer ? { form: 'answer', answer: summaryOf(answer) } : { form: 'timeout', seconds };
+  const said = answer
+    ? ({ form: 'answer', answer: summaryOf(answer) } as const)
+    : ({ form: 'timeout', seconds } as const);
   self.note('maelstrom.not-ready', { node: nodeOf(state, client), type: request.type, ...said });
   for (const [other, { open }] of state.clients.entries()) if (open) self.clearTimer(`timeout:${other}`);
   return { ...state, phase: 'over' } satisfies ClientsState;

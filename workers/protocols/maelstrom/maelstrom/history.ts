@@ -1,4 +1,5 @@
 /** The history of a test, as a fold over the clients' notes: a fold knows the numbers of events, and a process does not. */
+import { isNote } from '../../../core/model/note.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Fold, WorldView } from '../../../core/model/invariant.ts';
@@ -39,22 +40,21 @@ function withUnaddressed(operations: Table<Operation>, number: string | undefine
 function withNotes(history: History, { event, time, cause, node, input, effects }: TapeEvent): History {
   let { operations, last, departures, endedAt } = history;
   for (const [at, effect] of effects.entries()) {
-    if (effect.kind !== 'note') continue;
+    if (!isNote(effect)) continue;
     const { key, args } = effect;
-    const client = Number(args['worker']);
     // The note of an invocation stands just before its message.
     const sent = effects[at + 1];
     if (key === 'maelstrom.invoke' && sent?.kind === 'send') {
       const { msg_id: _id, ...fields } = bodyOf(sent.message);
       const request = Object.assign(fields, { type: typeof fields['type'] === 'string' ? fields['type'] : '' });
-      const phase = phases.find((name) => name === args['phase']) ?? 'main';
+      const phase = phases.find((name) => name === args.phase) ?? 'main';
       const invoked = { event, time };
       const number = numberKey(operations.size);
-      last = tableSet(last, String(client), number);
-      const operation = { client, node: sent.to, phase, request, answer: null, invoked, returned: null };
+      last = tableSet(last, String(args.worker), number);
+      const operation = { client: args.worker, node: sent.to, phase, request, answer: null, invoked, returned: null };
       operations = tableSet<Operation>(operations, number, operation);
     } else if (key === 'maelstrom.complete') {
-      const number = tableGet(last, String(client))!;
+      const number = tableGet(last, String(args.worker))!;
       const answer = input.kind === 'receive' ? bodyOf(input.message) : null;
       if (answer && cause !== null) departures = tableSet(departures, numberKey(event), cause);
       operations = tableSet(operations, number, {
@@ -62,8 +62,8 @@ function withNotes(history: History, { event, time, cause, node, input, effects 
         answer,
         returned: { event, time },
       });
-    } else if (key === 'maelstrom.ignored' && args['form'] === 'unaddressed' && input.kind === 'receive') {
-      operations = withUnaddressed(operations, tableGet(last, String(client)), bodyOf(input.message));
+    } else if (key === 'maelstrom.ignored' && args.form === 'unaddressed' && input.kind === 'receive') {
+      operations = withUnaddressed(operations, tableGet(last, String(args.worker)), bodyOf(input.message));
     } else if (key === 'maelstrom.end') endedAt = node;
   }
   return { operations, last, arrivals: history.arrivals, departures, endedAt, endTime: endedAt === null ? null : time };
@@ -72,9 +72,9 @@ function withNotes(history: History, { event, time, cause, node, input, effects 
 function withEvent(history: History, event: TapeEvent): History {
   if (history.endedAt !== null) return history;
   const { input, effects, cause } = event;
-  const first = effects.find((effect) => effect.kind === 'note');
+  const first = effects.find((effect) => isNote(effect));
   if (first?.key !== 'maelstrom.step') return withNotes(history, event);
-  if (input.kind !== 'receive' || cause === null || !isClient(String(first.args['from']))) return history;
+  if (input.kind !== 'receive' || cause === null || !isClient(first.args.from ?? '')) return history;
   return { ...history, arrivals: tableSet(history.arrivals, numberKey(cause), event.event) };
 }
 

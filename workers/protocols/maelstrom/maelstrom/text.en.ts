@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 import { texts as findings } from '../workloads/text.en.ts';
 
 export const texts = {
@@ -128,4 +130,8 @@ export const texts = {
   'setting.maelstrom.services': 'further services',
   'setting.maelstrom.example': 'built-in program',
   'setting.maelstrom.clients': 'node of the clients',
-};
+} as const satisfies Captions<'maelstrom'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

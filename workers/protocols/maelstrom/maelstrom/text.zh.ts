@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 import { texts as findings } from '../workloads/text.zh.ts';
 
 export const texts = {
@@ -121,4 +124,4 @@ export const texts = {
   'setting.maelstrom.services': '额外的服务',
   'setting.maelstrom.example': '内置程序',
   'setting.maelstrom.clients': '客户端所在的节点',
-};
+} as const satisfies Translation<typeof english>;

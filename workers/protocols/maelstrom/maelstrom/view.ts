@@ -1,6 +1,7 @@
 import type { Ask, MessageGlyph, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { isClient, summaryOf, typeOf, type Message } from './message.ts';
 import type { NodeRequest } from './settings.ts';
+import { notes } from './notes.ts';
 
 const shapes = ['circle', 'triangle', 'diamond', 'hexagon'] as const;
 const hues = ['blue', 'orange', 'teal'] as const;
@@ -20,8 +21,6 @@ function ask(kind: 'pause' | 'resume', role: string | undefined): Ask {
   const offered: Ask['offered'] = (view) => view.glyph === 'program' && view.role === role;
   return { id: `maelstrom-${kind}`, fields: [], offered, request: () => ({ kind }) };
 }
-
-const formsOf = (...names: readonly string[]) => Object.fromEntries(names.map((name) => [name, []]));
 
 export const maelstromAppearance: ProtocolAppearance<Message, NodeRequest> = {
   spelling: 'Maelstrom',
@@ -46,45 +45,5 @@ export const maelstromAppearance: ProtocolAppearance<Message, NodeRequest> = {
   versionsIn: () => [],
   asks: [ask('pause', undefined), ask('resume', 'maelstrom-paused')],
   requestText: ({ kind }) => kind,
-  notes: {
-    'maelstrom.step': {
-      weight: 40,
-      slots: ['node', 'from', 'input', 'sent', 'to', 'log'],
-      forms: formsOf(...['start', 'receive', 'expire', 'write'].flatMap((cause) => [cause, `${cause}-sends`])),
-    },
-    'maelstrom.service': {
-      weight: 40,
-      slots: ['node', 'from', 'input', 'answer'],
-      forms: formsOf('answer', 'unknown'),
-    },
-    'maelstrom.waits': { weight: 40, slots: ['node', 'from', 'input'] },
-    'maelstrom.pause': { weight: 80, slots: ['node'] },
-    'maelstrom.resume': { weight: 80, slots: ['node', 'messages'] },
-    'maelstrom.failed': {
-      weight: 100,
-      slots: ['node', 'what'],
-      forms: {
-        ...formsOf('exit', 'exception', 'missing', 'flood', 'never-rests', 'memory', 'not-deterministic'),
-        ...formsOf('no-json', 'no-message', 'unknown-node', 'no-service'),
-      },
-    },
-    'maelstrom.invoke': { weight: 50, slots: ['client', 'worker', 'node', 'phase', 'request'] },
-    'maelstrom.complete': {
-      weight: 55,
-      slots: ['client', 'worker', 'node', 'phase', 'outcome', 'request', 'answer'],
-      forms: formsOf('answer', 'timeout'),
-    },
-    'maelstrom.ignored': {
-      weight: 45,
-      slots: ['client', 'worker', 'node', 'answer'],
-      forms: formsOf('late', 'unaddressed'),
-    },
-    'maelstrom.not-ready': {
-      weight: 100,
-      slots: ['node', 'type'],
-      forms: { answer: ['answer'], timeout: ['seconds'] },
-    },
-    'maelstrom.recovery': { weight: 80, slots: ['seconds'] },
-    'maelstrom.end': { weight: 90, slots: ['workload'] },
-  },
+  notes,
 };

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 export const texts = {
   'maelstrom.finding.never-succeeded': '共发出 {count} 个 {type} 请求，没有一个成功。',
   'maelstrom.finding.unavailable': '{all} 个操作中只有 {ok} 个成功，要求是 {percent}%。第一个未成功的操作发往 {node}。',
@@ -56,4 +59,4 @@ export const texts = {
   'maelstrom.finding.endless':
     '节点之间无休止地互发消息，测试已停止；最后一条是发给 {node} 的 {input}。只应转发新消息。加上 --real 可以让这样的节点按机器的实际速度运行。',
   'maelstrom.finding.other-steps': '发给 {node} 的事务是 {sent}，它返回的步骤却是 {got}。',
-};
+} as const satisfies Translation<typeof english>;

@@ -1,4 +1,5 @@
 /** When each node waits and works for a call, including calls that their clients have abandoned. */
+import { isNote } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Span } from '../../shared/charts/spans.ts';
@@ -15,7 +16,7 @@ const begins: { readonly [key: string]: Span['kind'] } = {
   'calls.begin': 'works',
   'calls.pass': 'waits',
 };
-const ends: readonly string[] = ['calls.pass', 'calls.answer', 'calls.end', 'calls.stop', 'calls.vain'];
+const ends = ['calls.pass', 'calls.answer', 'calls.end', 'calls.stop', 'calls.vain'] as const;
 
 function withSpans(rows: Rows, node: NodeId, change: (spans: readonly Span[]) => readonly Span[]): Rows {
   const at = rows.findIndex((row) => row.node === node);
@@ -34,9 +35,9 @@ const activityChart: ChartFold<Rows> = {
       rows = withSpans(rows, down, (spans) => spans.map((span) => ({ ...span, until: span.until ?? time })));
     }
     for (const effect of effects) {
-      if (effect.kind !== 'note' || node === null) continue;
-      const text = String(effect.args['call']);
-      if (ends.includes(effect.key)) {
+      if (!isNote(effect, ['calls.call', 'calls.begin', ...ends]) || node === null) continue;
+      const text = String(effect.args.call);
+      if (ends.some((key) => key === effect.key)) {
         rows = withSpans(rows, node, (spans) =>
           spans.map((span) => (span.until === null && span.text === text ? { ...span, until: time } : span)),
         );

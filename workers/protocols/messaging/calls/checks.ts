@@ -1,4 +1,5 @@
 /** What must hold of calls, and what is measured. */
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import type { Invariant, Metric, Fold } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { configOf, triedBy } from '../../shared/folds/access.ts';
@@ -20,8 +21,8 @@ const oneStatus: Invariant<readonly number[]> = {
     if (input.kind === 'start' && node !== null && configOf(calls, worldView, node)?.chain[0] === node) return [];
     let ended = value;
     for (const { call, status } of notesOf(event, 'calls.end')) {
-      if (ended.includes(Number(call))) broken({ node: event.node, call: Number(call), status: String(status) });
-      ended = [...ended, Number(call)].slice(-REMEMBERED);
+      if (ended.includes(call)) broken({ node: event.node, call, status });
+      ended = [...ended, call].slice(-REMEMBERED);
     }
     return ended;
   },
@@ -37,9 +38,9 @@ const shrinks: Invariant = {
   step(value, event, _worldView, broken) {
     for (const { call, timeout, was, elapsed } of notesOf(event, 'calls.pass')) {
       // The note rounds each time to a tenth of a millisecond.
-      if (timeout !== null && Number(timeout) > Math.max(0, Number(was) - Number(elapsed)) + 0.2) {
-        const times = { timeout: Number(timeout), was: Number(was), elapsed: Number(elapsed) };
-        broken({ node: event.node, call: Number(call), ...times });
+      if (timeout !== null && was !== null && timeout > Math.max(0, was - elapsed) + 0.2) {
+        const times = { timeout, was, elapsed };
+        broken({ node: event.node, call, ...times });
       }
     }
     return value;
@@ -68,7 +69,7 @@ const counted: Fold<Counts> = {
   },
 };
 
-function metric(name: string, read: (counts: Counts) => number): Metric<Counts> {
+function metric(name: MetricName, read: (counts: Counts) => number): Metric<Counts> {
   return { name, ...counted, read };
 }
 

@@ -1,4 +1,5 @@
 /** The client: it waits as long as its deadline says, and tells the service when it gives up. */
+import type { Form } from '../../../core/model/note.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import { nextOf, patient, type ClientState, type Process, type Status } from './state.ts';
 
@@ -48,7 +49,7 @@ export function end(self: Process, state: ClientState, number: number, status: S
   };
 }
 
-function failureForm(status: Status, gaveUp: boolean): string {
+function failureForm(status: Status, gaveUp: boolean): Form<'calls.end'> {
   if (gaveUp) return 'failed';
   return status === 'UNAVAILABLE' ? 'refused' : 'error';
 }

@@ -67,7 +67,8 @@ function worked(self: Process, state: ServiceState, task: Task): ServiceState {
     was: timeout === null ? null : millisecondsOf(timeout),
     elapsed: millisecondsOf(self.monotonic - task.begunAt),
   };
-  const form = left === null ? patient : isWhole ? { form: 'whole' } : left === 0 && { form: 'spent' };
+  const form =
+    left === null ? patient : isWhole ? ({ form: 'whole' } as const) : left === 0 && ({ form: 'spent' } as const);
   self.note('calls.pass', { node: self.id, to, call, ...told, ...form });
   self.send(to, { kind: 'Call', call, timeout: left });
   if (left !== null) self.setTimer(`below:${call}`, left);

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of remote procedure calls. */
 export const texts = {
   'calls.message.Refuse': 'Refusal',
@@ -85,4 +87,8 @@ export const texts = {
   'setting.calls.handling': 'processing time of each service',
   'setting.heeds.true.short': 'handlers stop',
   'setting.heeds.false.short': 'handlers go on',
-} as const;
+} as const satisfies Captions<'calls'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对远程过程调用的说明。 */
 export const texts = {
   'calls.message.Refuse': '拒绝',
@@ -79,4 +82,4 @@ export const texts = {
   'setting.calls.handling': '每个服务的处理时间',
   'setting.heeds.true.short': '取消即停',
   'setting.heeds.false.short': '取消后继续',
-} as const;
+} as const satisfies Translation<typeof english>;

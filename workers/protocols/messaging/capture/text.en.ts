@@ -1,3 +1,5 @@
+import type { Captions } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of captured packets. */
 export const texts = {
   'capture.send.sentence': '<n>{node}</n> sends a packet to <n>{peer}</n>: <b>{name}</b>.',
@@ -30,4 +32,4 @@ export const texts = {
   'capture.node.host': 'host',
   'capture.node.broker': 'broker',
   'capture.says.queue': '{ready} ready, {held} unacked',
-} as const;
+} as const satisfies Captions<'capture'>;

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 抓到的数据包用到的文字。 */
 export const texts = {
   'capture.send.sentence': '<n>{node}</n> 向 <n>{peer}</n> 发送一个数据包：<b>{name}</b>。',
@@ -28,4 +31,4 @@ export const texts = {
   'capture.node.host': '主机',
   'capture.node.broker': '消息代理',
   'capture.says.queue': '待投递 {ready}，未确认 {held}',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,15 +1,15 @@
 import type { MessageGlyph, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Recorded } from './state.ts';
+import { notes } from './notes.ts';
 
 /** TCP segments without data. */
 const bare = /^(SYN|ACK|FIN|RST|keep-alive)/;
 
-const slots = ['node', 'peer', 'name', 'about', 'protocol', 'bytes'];
 const data: MessageGlyph = { shape: 'square', hue: 'blue' };
 const segment: MessageGlyph = { shape: 'dot', hue: 'slate', line: 'dotted' };
 const again: MessageGlyph = { shape: 'square', hue: 'orange', line: 'dashed' };
 
-/** How captured packets look, and how heavy the notes are. */
+/** How captured packets look. */
 export const captureAppearance: ProtocolAppearance<Recorded> = {
   title: { en: 'A capture', zh: '抓包记录' },
   recorded: true,
@@ -23,9 +23,5 @@ export const captureAppearance: ProtocolAppearance<Recorded> = {
   glyph: ({ kind, repeats }) => (repeats !== undefined ? again : bare.test(kind) ? segment : data),
   line: ({ about }) => about,
   versionsIn: () => [],
-  notes: {
-    'capture.send': { weight: 50, slots, forms: { about: [], group: ['others'] } },
-    'capture.again': { weight: 82, slots: [...slots, 'first', 'waited'], forms: { unseen: [] } },
-    'capture.get': { weight: 30, slots, forms: { about: [] } },
-  },
+  notes,
 };

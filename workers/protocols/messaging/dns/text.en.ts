@@ -1,3 +1,5 @@
+import type { Captions } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of looking up a name. */
 export const texts = {
   'dns.message.Response': 'DNS answer',
@@ -18,4 +20,4 @@ export const texts = {
   'dns.node.host': 'host',
   'setting.dns.recursion': 'time for a name that is not cached',
   'setting.dns.timeout': 'timeout of a query',
-} as const;
+} as const satisfies Captions<'dns'>;

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对域名解析的说明。 */
 export const texts = {
   'dns.message.Response': 'DNS 应答',
@@ -18,4 +21,4 @@ export const texts = {
   'dns.node.host': '主机',
   'setting.dns.recursion': '未命中缓存时的解析用时',
   'setting.dns.timeout': '查询的超时时间',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,6 +1,6 @@
 /** Who handles messages and who has to wait, on one clock, and how many lie unhandled at their receiver. */
+import { isNote, type Note } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { Span } from '../../shared/charts/spans.ts';
 import { configOf, downedBy } from '../../shared/folds/access.ts';
@@ -19,41 +19,41 @@ type Row = {
 const KEPT = 200;
 
 /** What a node does from a note on; null: nothing more. */
-function doingAfter(key: string, args: NoteArgs): Span['kind'] | null | undefined {
+function doingAfter({ key, args }: Note): Span['kind'] | null | undefined {
   switch (key) {
     case 'grpc.blocked':
       return 'waits';
     case 'grpc.room':
       return null;
     case 'grpc.got':
-      return args['form'] === 'part' ? undefined : 'works';
+      return args.form === 'part' ? undefined : 'works';
     case 'grpc.handled':
-      return args['waiting'] === 0 ? null : 'works';
+      return args.waiting === 0 ? null : 'works';
     case 'grpc.finish':
     case 'grpc.stop':
       return null;
     case 'grpc.end':
-      return args['status'] === 'OK' ? undefined : null;
+      return args.status === 'OK' ? undefined : null;
     default:
       return undefined;
   }
 }
 
 /** How many messages wait to be handled after a note; null: as before. A call that fails leaves none. */
-function waitingAfter(key: string, args: NoteArgs): number | null {
-  if (key === 'grpc.got' || key === 'grpc.handled') return Number(args['waiting']);
-  return key === 'grpc.stop' || (key === 'grpc.end' && args['status'] !== 'OK') ? 0 : null;
+function waitingAfter({ key, args }: Note): number | null {
+  if (key === 'grpc.got' || key === 'grpc.handled') return args.waiting;
+  return key === 'grpc.stop' || (key === 'grpc.end' && args.status !== 'OK') ? 0 : null;
 }
 
-function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
-  const doing = doingAfter(key, args);
+function after(row: Row, note: Note, time: Nanoseconds): Row {
+  const doing = doingAfter(note);
   const last = row.spans.at(-1);
   const goesOn = doing === undefined || (last?.until === null && last.kind === doing);
   const ended = row.spans.map((span) => (span.until === null ? { ...span, until: time } : span));
   const spans = goesOn
     ? row.spans
     : [...ended, ...(doing === null ? [] : [{ kind: doing, from: time, until: null, text: '' }])].slice(-KEPT);
-  const waiting = waitingAfter(key, args);
+  const waiting = waitingAfter(note);
   return {
     ...row,
     spans,
@@ -61,8 +61,8 @@ function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
       waiting === null || waiting === row.points.at(-1)?.[1]
         ? row.points
         : [...row.points, [time, waiting] as const].slice(-KEPT),
-    sent: row.sent + (key === 'grpc.send' ? 1 : 0),
-    handled: row.handled + (key === 'grpc.handled' ? 1 : 0),
+    sent: row.sent + (note.key === 'grpc.send' ? 1 : 0),
+    handled: row.handled + (note.key === 'grpc.handled' ? 1 : 0),
   };
 }
 
@@ -77,7 +77,7 @@ const on = [
   'grpc.finish',
   'grpc.stop',
   'grpc.end',
-];
+] as const;
 
 const activityChart: ChartFold<readonly Row[]> = {
   name: 'grpc.activity',
@@ -90,12 +90,14 @@ const activityChart: ChartFold<readonly Row[]> = {
     let rows =
       down.length === 0
         ? value
-        : value.map((row) => (down.includes(row.node) ? after(row, 'grpc.stop', {}, time) : row));
+        : value.map((row) =>
+            down.includes(row.node) ? after(row, { kind: 'note', key: 'grpc.stop', args: {} } as Note, time) : row,
+          );
     for (const effect of effects) {
-      if (effect.kind !== 'note' || node === null || !on.includes(effect.key)) continue;
+      if (!isNote(effect, on) || node === null) continue;
       const at = rows.findIndex((row) => row.node === node);
       const before = rows[at] ?? { node, spans: [], points: [], sent: 0, handled: 0 };
-      const row = after(before, effect.key, effect.args, time);
+      const row = after(before, effect, time);
       rows = at < 0 ? [...rows, row] : rows.with(at, row);
     }
     return rows;

@@ -1,19 +1,13 @@
-import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { configOf, triedBy } from '../../shared/folds/access.ts';
-import { notesOf } from '../../shared/folds/notes.ts';
+import { notesIn, notesOf } from '../../shared/folds/notes.ts';
 import { grpc } from './protocol.ts';
 import { USUAL_WINDOW } from './settings.ts';
 import { countOf } from './state.ts';
-
-type Noted = { readonly key: string; readonly args: NoteArgs };
-
-function notesIn({ effects }: TapeEvent): readonly Noted[] {
-  return effects.flatMap((effect) => (effect.kind === 'note' && effect.key.startsWith('grpc.') ? [effect] : []));
-}
 
 /** Bytes that each node may still be sent. */
 type Left = { readonly [node: string]: number };
@@ -32,9 +26,9 @@ const inWindow: Invariant<Left> = {
     let left = lookUp(value, node) ?? window;
     for (const { key, args } of notesIn(event)) {
       if (key === 'grpc.call' || key === 'grpc.begin') left = window;
-      if (key === 'grpc.got') left -= Number(args['bytes']);
-      if (key === 'grpc.got' && left < allowed) broken({ node, number: Number(args['number']), over: -left });
-      if (key === 'grpc.update') left += Number(args['increment']);
+      if (key === 'grpc.got') left -= args.bytes;
+      if (key === 'grpc.got' && left < allowed) broken({ node, number: args.number, over: -left });
+      if (key === 'grpc.update') left += args.increment;
     }
     return { ...value, [node]: left };
   },
@@ -50,8 +44,8 @@ const isWhole: Invariant = {
     const { node } = event;
     for (const { key, args } of notesIn(event)) {
       const of = countOf(configOf(grpc, worldView, node!)!, 'server');
-      if (key === 'grpc.end' && args['status'] === 'OK' && Number(args['got']) < of) {
-        broken({ node, got: Number(args['got']), of });
+      if (key === 'grpc.end' && args.status === 'OK' && args.got < of) {
+        broken({ node, got: args.got, of });
       }
     }
     return value;
@@ -70,7 +64,7 @@ const stops: Invariant<readonly string[]> = {
     if (event.input.kind === 'start') return stopped.filter((other) => other !== node);
     for (const { key, args } of notesIn(event)) {
       if (key === 'grpc.begin') stopped = stopped.filter((other) => other !== node);
-      if (key === 'grpc.send' && stopped.includes(node)) broken({ node, number: Number(args['number']) });
+      if (key === 'grpc.send' && stopped.includes(node)) broken({ node, number: args.number });
       if (key === 'grpc.stop') stopped = [...stopped, node];
     }
     return stopped;
@@ -87,14 +81,14 @@ export const grpcInvariants: readonly Invariant[] = [
  * Counts the messages of streams, without the single request or answer of the other side.
  * @param sender the slot of the note that names the message's sender
  */
-function streamed(name: string, key: string, sender: 'node' | 'peer'): Metric<Table<number>> {
+function streamed(name: MetricName, key: 'grpc.send' | 'grpc.handled', sender: 'node' | 'peer'): Metric<Table<number>> {
   return {
     name,
     on: [key],
     initial: emptyTable(),
     step: (counts, event) =>
       notesOf(event, key)
-        .map((args) => String(args[sender]))
+        .map((args) => args[sender]!)
         .reduce((all, node) => tableSet(all, node, (tableGet(all, node) ?? 0) + 1), counts),
     read(counts, worldView) {
       let sum = 0;

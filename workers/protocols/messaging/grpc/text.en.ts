@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of a call with a stream of messages. */
 export const texts = {
   'grpc.message.other': 'Set-up',
@@ -89,4 +91,8 @@ export const texts = {
   'setting.grpc.window': 'window of the stream (bytes)',
   'setting.grpc.deadline': 'deadline of the call (0: none)',
   'setting.grpc.cancelAfter': 'the client cancels after so many messages (0: never)',
-} as const;
+} as const satisfies Captions<'grpc'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

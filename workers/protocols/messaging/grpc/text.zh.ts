@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对带消息流的调用的说明。 */
 export const texts = {
   'grpc.message.other': '连接管理',
@@ -83,4 +86,4 @@ export const texts = {
   'setting.grpc.window': '流的窗口（字节）',
   'setting.grpc.deadline': '调用的截止时间（0：没有）',
   'setting.grpc.cancelAfter': '客户端处理多少条后取消（0：不取消）',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -107,9 +107,9 @@ export function reconnect(
   };
   return open.reduce((before, file) => {
     const isUnknown = file.path === ORDERS && !self.bug('post-repeated');
-    const lost = isUnknown ? { form: 'unknown' } : file.again && { form: 'given-up' };
-    const failure = certificateError === undefined ? lost : { form: 'certificate', error: certificateError };
-    const form = failure ?? (file.path === ORDERS && { form: 'post' });
+    const lost = isUnknown ? ({ form: 'unknown' } as const) : file.again && ({ form: 'given-up' } as const);
+    const failure = certificateError === undefined ? lost : ({ form: 'certificate', error: certificateError } as const);
+    const form = failure ?? (file.path === ORDERS && ({ form: 'post' } as const));
     self.note('http.broken', { node: self.id, server, path: file.path, read: file.read, ...form });
     return failure
       ? askNext(self, { ...before, failed: before.failed + 1 }, connection)
@@ -146,7 +146,7 @@ export function receiveAtBrowser(self: Process, state: BrowserState, from: strin
     reads ? message.to - message.from : 0,
   );
   if (!isWhole) {
-    const form = reads ? (message.chunk ? { form: 'chunk' } : {}) : { form: 'kept' };
+    const form = reads ? (message.chunk ? ({ form: 'chunk' } as const) : {}) : ({ form: 'kept' } as const);
     self.note('http.read', { node: self.id, path: file.path, read: message.to, of, ...form });
     return after;
   }
@@ -158,7 +158,7 @@ export function receiveAtBrowser(self: Process, state: BrowserState, from: strin
     worked: millisecondsOf(worked, 100),
     way: millisecondsOf(took - worked, 100),
   };
-  const lookup = file.path === PAGE && state.lookedUpAt !== undefined && { form: 'looked-up' };
+  const lookup = file.path === PAGE && state.lookedUpAt !== undefined && ({ form: 'looked-up' } as const);
   self.note('http.done', { node: self.id, path: file.path, of, took: millisecondsOf(took, 100), ...lookup, ...parts });
   return outcome ? after : goOn(self, after, file);
 }

@@ -1,4 +1,5 @@
 /** How much of each file the browser can read: lines that stand still together wait for the same gap. */
+import { isNote } from '../../../core/model/note.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
@@ -11,9 +12,9 @@ const readChart: ChartFold<readonly Curve[]> = {
   step(value, { effects, time }) {
     let curves = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || !['http.read', 'http.done', 'http.get'].includes(effect.key)) continue;
-      const read = effect.key === 'http.get' ? 0 : Number(effect.args[effect.key === 'http.done' ? 'of' : 'read']);
-      curves = withPoint(curves, String(effect.args['path']), [time, read]);
+      if (!isNote(effect, ['http.read', 'http.done', 'http.get'])) continue;
+      const read = effect.key === 'http.get' ? 0 : effect.key === 'http.done' ? effect.args.of : effect.args.read;
+      curves = withPoint(curves, effect.args.path, [time, read]);
     }
     return curves;
   },

@@ -1,3 +1,5 @@
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
+import { isNote, type NoteKey, type Notes } from '../../../core/model/note.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
@@ -25,9 +27,7 @@ function forgets({ input, node, process }: TapeEvent, worldView: WorldView): boo
 
 /** What a browser has just asked for. */
 function asked({ effects }: TapeEvent): readonly string[] {
-  return effects.flatMap((effect) =>
-    effect.kind === 'note' && effect.key === 'http.get' ? [String(effect.args['path'])] : [],
-  );
+  return effects.flatMap((effect) => (isNote(effect, 'http.get') ? [effect.args.path] : []));
 }
 
 /** The bytes of each file arrive in order, as TCP promises its user. */
@@ -142,8 +142,8 @@ const once: Invariant<Answered> = {
     const { node, effects } = event;
     let answered = known;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || (effect.key !== 'http.answer' && effect.key !== 'http.broken')) continue;
-      const path = String(effect.args['path']);
+      if (!isNote(effect, ['http.answer', 'http.broken'])) continue;
+      const { path } = effect.args;
       // After a broken connection, an idempotent request may be sent again, to any server (RFC 9110, section 9.2.2).
       const before = answered[path] ?? '';
       const by = effect.key === 'http.answer' ? node! : '';
@@ -167,9 +167,7 @@ const orderedOnce: Invariant<Ordered> = {
     if (forgets(event, worldView)) return { since: event.time, before: null };
     const { since, before } = value;
     const location = event.effects.flatMap((effect) =>
-      effect.kind === 'note' && effect.key === 'http.answer' && effect.args['form'] === 'created'
-        ? [String(effect.args['location'])]
-        : [],
+      isNote(effect, 'http.answer') && effect.args.form === 'created' ? [effect.args.location] : [],
     )[0];
     if (location === undefined || isFromBefore(event, since)) return value;
     if (before !== null) broken({ node: event.node, location, before });
@@ -194,16 +192,12 @@ export const httpInvariants: readonly Invariant[] = [
 ];
 
 /** The newest value of a note's argument. */
-function noted(name: string, key: string, argument: string): Metric<number | null> {
+function noted<Key extends NoteKey>(name: MetricName, key: Key, argument: keyof Notes[Key]): Metric<number | null> {
   return {
     name,
     on: [key],
     initial: null,
-    step: (value, { effects }) =>
-      effects.reduce(
-        (before, effect) => (effect.kind === 'note' && effect.key === key ? Number(effect.args[argument]) : before),
-        value,
-      ),
+    step: (value, event) => notesOf(event, key).reduce((_before, args) => Number(args[argument]), value),
     read: (value) => value,
   };
 }

@@ -16,7 +16,7 @@ export const httpHeadline = timedByNotes({
       if (form === 'refused') work.fail(keyOf(node, path));
       else work.deliver(keyOf(node, path));
       const config = configOf(http, worldView, event.node!)!;
-      for (const file of queuedAfter(config, String(path))) work.request(keyOf(node, file));
+      for (const file of queuedAfter(config, path)) work.request(keyOf(node, file));
     },
     'http.unresolved': (work, { node, path }) => work.fail(keyOf(node, path)),
     'http.broken': (work, { node, path, form }) => {

@@ -1,5 +1,5 @@
 /** An order that a browser posts as JSON, and what becomes of it (RFC 9110, sections 9.3.3 and 15). */
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Notes } from '../../../core/model/note.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { utf8Length } from '../../../wire/kinds/utf8.ts';
 import type { Outcome, Post, Status } from './state.ts';
@@ -50,7 +50,10 @@ export function outcomeOf(request: Post, orders: number): Outcome {
 }
 
 /** What a note says of the answer to a POST. */
-export function told({ status, location }: Outcome): NoteArgs {
+export function told({
+  status,
+  location,
+}: Outcome): Pick<Notes['http.answer'], 'form' | 'status' | 'phrase' | 'location'> {
   return location === undefined ? { form: 'refused', status, phrase: phraseOf(status) } : { form: 'created', location };
 }
 

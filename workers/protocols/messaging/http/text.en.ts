@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of a page that loads. */
 export const texts = {
   'http.message.SETTINGS': 'Set-up',
@@ -194,4 +196,8 @@ export const texts = {
   'setting.version.short': 'HTTP/{value}',
   'setting.goAwayNotice.0.short': 'no notice',
   'setting.goAwayNotice.short': '{value} notice',
-} as const;
+} as const satisfies Captions<'http'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

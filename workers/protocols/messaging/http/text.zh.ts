@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对网页加载过程的说明。 */
 export const texts = {
   'http.message.SETTINGS': '连接管理',
@@ -162,4 +165,4 @@ export const texts = {
   'setting.version.short': 'HTTP/{value} 协议',
   'setting.goAwayNotice.0.short': '不预告',
   'setting.goAwayNotice.short': '提前 {value} 预告',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -2,8 +2,9 @@
  * The browser's waterfall: what each file waited for, and when it arrived. Bytes behind a lost segment have arrived but
  * cannot be read. A browser cannot see that, so it is taken from TCP.
  */
+import { isNote, type Note } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { CarriedMessage, PacketId } from '../../../core/model/packet.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
@@ -171,7 +172,9 @@ function below(value: Value, event: TapeEvent, key: string, time: Nanoseconds): 
   );
 }
 
-function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
+const failed = (row: Row, time: Nanoseconds): Row => ({ ...row, spans: ended(row, time), failed: true });
+
+function after(row: Row, { key, args }: Note<(typeof own)[number]>, time: Nanoseconds): Row {
   switch (key) {
     case 'http.look-up':
       return turned(row, 'waits', time, 'DNS');
@@ -179,8 +182,8 @@ function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
       return turned(
         {
           ...row,
-          server: String(args['server']),
-          connection: Number(args['connection']) - 1,
+          server: args.server,
+          connection: args.connection - 1,
           read: 0,
           stops: null,
           failed: false,
@@ -189,19 +192,19 @@ function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
         time,
       );
     case 'http.stop':
-      return { ...row, stops: Number(args['sent']) };
+      return { ...row, stops: args.sent };
     case 'http.unresolved':
     case 'http.broken':
-      return { ...row, spans: ended(row, time), failed: true };
+      return failed(row, time);
     case 'http.done':
       return {
         ...row,
         spans: ended({ ...turned(row, 'works', time), at: time }, time),
         took: millisecondsOf(time - row.since, 100),
-        ...(args['form'] === 'refused' && { refusal: `${Number(args['status'])} ${args['phrase'] as string}` }),
+        ...(args.form === 'refused' && { refusal: `${args.status} ${args.phrase}` }),
       };
     default: {
-      const read = Number(args['read']);
+      const { read } = args;
       const going = turned(row, 'works', time);
       return { ...(read === row.stops ? turned({ ...going, at: time }, 'pauses', time) : going), read, at: time };
     }
@@ -232,7 +235,7 @@ function pathsOf(worldView: WorldView): readonly string[] {
   return config ? [PAGE, ...filesOf(config), ...(config.posts === '' ? [] : [ORDERS])].slice(0, ROWS_MAX) : [];
 }
 
-const own: readonly string[] = [
+const own = [
   'http.look-up',
   'http.unresolved',
   'http.get',
@@ -240,8 +243,8 @@ const own: readonly string[] = [
   'http.stop',
   'http.broken',
   'http.done',
-];
-const others: readonly string[] = [
+] as const;
+const others = [
   'tcp.connect',
   'tcp.open',
   'tcp.gap',
@@ -250,7 +253,7 @@ const others: readonly string[] = [
   'quic.connect',
   'quic.open',
   'quic.gap',
-];
+] as const;
 
 export const waterfall: ChartFold<Value> = {
   name: 'http.waterfall',
@@ -263,17 +266,16 @@ export const waterfall: ChartFold<Value> = {
     // A browser that starts again loads the page anew.
     if (event.input.kind === 'start' && event.process === 'http' && node === value.browser) value = waterfall.initial;
     if (downedBy(event).includes(value.browser)) {
-      const rows = value.rows.map((row) => (row.took === null ? after(row, 'http.broken', {}, time) : row));
+      const rows = value.rows.map((row) => (row.took === null ? failed(row, time) : row));
       return { ...value, rows };
     }
     for (const effect of effects) {
-      if (effect.kind !== 'note') continue;
+      if (isNote(effect, others) && node === value.browser) value = below(value, event, effect.key, time);
+      if (!isNote(effect, own)) continue;
       const { key, args } = effect;
-      if (others.includes(key) && node === value.browser) value = below(value, event, key, time);
-      if (!own.includes(key)) continue;
-      const path = String(args['path']);
-      if (key === 'http.get') value = { ...value, browser: String(args['node']) };
-      value = withRow(value, path, time, (row) => after(row, key, args, time));
+      const { path } = args;
+      if (key === 'http.get') value = { ...value, browser: args.node };
+      value = withRow(value, path, time, (row) => after(row, effect, time));
       if (key === 'http.get') value = withRow(value, path, time, (row) => behindOpening(value.rows, row, time));
       if (key !== 'http.done') continue;
       for (const file of queuedAfter(configOf(http, worldView, node!)!, path)) {

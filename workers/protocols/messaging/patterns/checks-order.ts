@@ -1,5 +1,7 @@
 /** Checks the order in which receivers handle messages, from their notes rather than from the protocol's own clocks. */
-import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
+import type { Notes } from '../../../core/model/note.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import {
@@ -16,11 +18,6 @@ import { numberKey, streamKey } from '../../shared/streams/message-id.ts';
 import { patterns } from './protocol.ts';
 import type { Config } from './state.ts';
 
-/** Notes of one kind. */
-export function notesOf({ effects }: TapeEvent, ...keys: readonly string[]): readonly NoteArgs[] {
-  return effects.flatMap((effect) => (effect.kind === 'note' && keys.includes(effect.key) ? [effect.args] : []));
-}
-
 export function configAt(worldView: WorldView, { node }: TapeEvent): Config | undefined {
   return node === null ? undefined : configOf(patterns, worldView, node);
 }
@@ -28,7 +25,7 @@ export function configAt(worldView: WorldView, { node }: TapeEvent): Config | un
 /** The last number of each stream. */
 type Counts = Table<number>;
 
-const streamOf = ({ origin, topic }: NoteArgs): string => streamKey(String(origin), String(topic));
+const streamOf = ({ origin, topic }: Notes['patterns.handled']): string => streamKey(origin, topic);
 
 /** By receiver: the last that it handled of each stream. */
 export const fifoOrder: Invariant<Table<Counts>> = {
@@ -43,11 +40,11 @@ export const fifoOrder: Invariant<Table<Counts>> = {
     const order = configAt(worldView, event)?.order;
     if (order !== 'fifo' && order !== 'causal') return all;
     for (const args of notesOf(event, 'patterns.handled')) {
-      const node = String(args['node']);
+      const { node } = args;
       const seen = tableGet(all, node) ?? emptyTable<number>();
       const last = tableGet(seen, streamOf(args)) ?? 0;
-      const number = Number(args['number']);
-      if (number <= last) broken({ node, origin: String(args['origin']), number, last });
+      const { number } = args;
+      if (number <= last) broken({ node, origin: args.origin, number, last });
       all = tableSet(all, node, tableSet(seen, streamOf(args), Math.max(last, number)));
     }
     return all;
@@ -97,11 +94,11 @@ export const causalOrder: Invariant<Causes> = {
     let causes = value;
     if (configAt(worldView, event)?.order !== 'causal') return causes;
     for (const args of notesOf(event, 'patterns.handled')) {
-      const node = String(args['node']);
+      const { node } = args;
       const stream = streamOf(args);
-      const number = Number(args['number']);
+      const { number } = args;
       const passed = tableGet(causes.passed, node) ?? emptyTable<number>();
-      if (number <= (tableGet(passed, stream) ?? 0)) broken({ node, origin: String(args['origin']), number });
+      if (number <= (tableGet(passed, stream) ?? 0)) broken({ node, origin: args.origin, number });
       const before = tableGet(causes.before, `${numberKey(number)} ${stream}`) ?? emptyTable<number>();
       const known = joined(tableGet(causes.known, node) ?? emptyTable<number>(), tableSet(before, stream, number));
       causes = {
@@ -110,8 +107,8 @@ export const causalOrder: Invariant<Causes> = {
         passed: tableSet(causes.passed, node, joined(passed, before)),
       };
     }
-    for (const args of notesOf(event, 'patterns.send', 'patterns.reply')) {
-      causes = sent(causes, String(args['node']), Number(args['number']), String(args['topic']));
+    for (const args of notesOf(event, ['patterns.send', 'patterns.reply'])) {
+      causes = sent(causes, args.node, args.number, args.topic);
     }
     return causes;
   },
@@ -140,12 +137,12 @@ export const totalOrder: Invariant<Places> = {
     const config = configAt(worldView, event);
     if (config?.order !== 'total' || config.pattern === 'point-to-point') return value;
     for (const args of notesOf(event, 'patterns.handled')) {
-      const [node, topic, place] = [String(args['node']), String(args['topic']), Number(args['place'])];
-      const message = `${String(args['origin'])} ${Number(args['number'])}`;
+      const { node, topic, place } = args;
+      const message = `${args.origin} ${args.number}`;
       const key = `${numberKey(place)} ${topic}`;
       const before = tableGet(last, joinNames([node, topic])) ?? 0;
       if (place <= before || (tableGet(messages, key) ?? message) !== message) {
-        broken({ node, origin: String(args['origin']), number: Number(args['number']), place, last: before });
+        broken({ node, origin: args.origin, number: args.number, place, last: before });
       }
       last = tableSet(last, joinNames([node, topic]), Math.max(before, place));
       messages = tableSet(messages, key, message);

@@ -1,10 +1,12 @@
 /** What must hold in every run, and which rules can be turned off to see it fail. */
+import { notesOf } from '../../shared/folds/notes.ts';
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { MessageId } from '../../shared/streams/message-id.ts';
-import { causalOrder, configAt, fifoOrder, notesOf, totalOrder } from './checks-order.ts';
+import { causalOrder, configAt, fifoOrder, totalOrder } from './checks-order.ts';
 import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
 import { onTheWay, tallied, type Tally } from './tally.ts';
 import { isAnswered } from './next-hops.ts';
@@ -35,11 +37,11 @@ const exactlyOnce: Invariant<Table<Table<SeenNumbers>>> = {
     let all = value;
     if (configAt(worldView, event)?.delivery !== 'exactly-once') return all;
     for (const args of notesOf(event, 'patterns.handled')) {
-      const node = String(args['node']);
+      const { node } = args;
       const name: MessageId = {
-        origin: String(args['origin']),
-        topic: String(args['topic']),
-        number: Number(args['number']),
+        origin: args.origin,
+        topic: args.topic,
+        number: args.number,
       };
       const had = tableGet(all, node) ?? emptyTable<SeenNumbers>();
       if (hasSeen(had, name)) broken({ node, origin: name.origin, number: name.number });
@@ -61,8 +63,8 @@ const windowKept: Invariant = {
     if (!config || !isAnswered(config)) return value;
     const most = config.manner === 'synchronous' ? 1 : config.window;
     for (const args of notesOf(event, 'patterns.send')) {
-      if (most > 0 && Number(args['underway']) > most) {
-        broken({ node: event.node, underway: Number(args['underway']), most });
+      if (most > 0 && args.underway > most) {
+        broken({ node: event.node, underway: args.underway, most });
       }
     }
     return value;
@@ -71,7 +73,7 @@ const windowKept: Invariant = {
 
 export const patternsInvariants: readonly Invariant[] = [exactlyOnce, fifoOrder, causalOrder, totalOrder, windowKept];
 
-function metric(name: string, read: (value: Tally, time: number) => number | null): Metric<Tally> {
+function metric(name: MetricName, read: (value: Tally, time: number) => number | null): Metric<Tally> {
   return { name, ...tallied, read: (value, worldView) => read(value, worldView.time) };
 }
 

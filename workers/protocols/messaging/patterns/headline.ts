@@ -2,7 +2,6 @@
  * From when a message is there to be sent to the end of each receiver's work, with the waits at the sender and in the
  * receiver's queue. Each subscriber is a group, so that the quick ones cannot hide a slow one.
  */
-import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -20,7 +19,7 @@ import {
 import { configOf, isEventOf, stateOf, type ProcessEvent } from '../../shared/folds/access.ts';
 import { keyOf, roundTripWith } from '../../shared/folds/headline.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
-import { messageKey, numberKey } from '../../shared/streams/message-id.ts';
+import { type MessageId, messageKey, numberKey } from '../../shared/streams/message-id.ts';
 import { receiversOf, topicAt } from './next-hops.ts';
 import { patterns } from './protocol.ts';
 import { patternsSettings } from './settings.ts';
@@ -33,8 +32,8 @@ type Unsent = readonly string[];
 /** `unsent`: by sender, and by the place in its workload. */
 type Memory = { readonly tally: Tally; readonly unsent: Table<Table<Unsent>> };
 
-const messageIn = (args: NoteArgs, origin: 'node' | 'origin'): string =>
-  messageKey({ origin: String(args[origin]), topic: String(args['topic']), number: Number(args['number']) });
+const messageIn = ({ topic, number }: Pick<MessageId, 'topic' | 'number'>, origin: string): string =>
+  messageKey({ origin, topic, number });
 
 const isForgetful = (worldView: WorldView, node: NodeId): boolean =>
   configOf(patterns, worldView, node)?.delivery === 'at-most-once';
@@ -50,8 +49,8 @@ export const patternsHeadline: Headline<Memory> = {
     const tally = tallied.step(before.tally, event);
     let unsent = isEventOf(patterns, event) ? followSender(work, event, worldView, before.unsent) : before.unsent;
     for (const { key, args } of notesIn(event)) {
-      if (key === 'patterns.lost') loseRest(work, worldView, tally, messageIn(args, 'origin'));
-      else if (key === 'patterns.handled') work.deliver(keyOf(messageIn(args, 'origin'), event.node));
+      if (key === 'patterns.lost') loseRest(work, worldView, tally, messageIn(args, args.origin));
+      else if (key === 'patterns.handled') work.deliver(keyOf(messageIn(args, args.origin), event.node));
     }
     for (const effect of event.effects) {
       if (effect.kind !== 'node' || effect.up || !isForgetful(worldView, effect.node)) continue;
@@ -81,7 +80,7 @@ function followSender(
     if (key !== 'patterns.send' && key !== 'patterns.reply') continue;
     const oldest = key === 'patterns.send' ? tableFirst(unsent) : undefined;
     if (oldest) unsent = tableRemove(unsent, oldest.key);
-    offer(work, copiesOf(worldView, node, messageIn(args, 'node'), String(args['topic'])), oldest?.value);
+    offer(work, copiesOf(worldView, node, messageIn(args, args.node), args.topic), oldest?.value);
   }
   // A sender that has lost its disk has forgotten its workload.
   if (due === begun && unsent.size > 0) {

@@ -1,4 +1,5 @@
 /** What has become of all messages: a record that metrics and charts fold from the tape. */
+import { isNote } from '../../../core/model/note.ts';
 import type { Effect, NoteArgs, TapeEvent, Input } from '../../../core/model/event.ts';
 import type { Fold, WorldView } from '../../../core/model/invariant.ts';
 import { appended } from '../../../core/util/list.ts';
@@ -155,9 +156,9 @@ export function originalOf(data: Data): MessageId {
 }
 
 function leave(draft: Draft, effect: Effect<Message>, event: TapeEvent): void {
-  if (effect.kind === 'note' && (effect.key === 'patterns.send' || effect.key === 'patterns.reply')) {
+  if (isNote(effect, ['patterns.send', 'patterns.reply'])) {
     draft.messages++;
-    draft.wanted += Number(effect.args['receivers']);
+    draft.wanted += effect.args.receivers;
   }
   if (effect.kind !== 'send' && effect.kind !== 'flight') return;
   const { message } = effect;
@@ -173,15 +174,13 @@ function leave(draft: Draft, effect: Effect<Message>, event: TapeEvent): void {
 }
 
 function first({ time, effects }: TapeEvent, { origin, bytes }: Data): Open {
-  const note = effects.find(
-    (effect) => effect.kind === 'note' && (effect.key === 'patterns.send' || effect.key === 'patterns.reply'),
-  );
+  const note = effects.find((effect) => isNote(effect, ['patterns.send', 'patterns.reply']));
   const args: NoteArgs = note?.kind === 'note' ? note.args : {};
   return {
     origin,
     sentAt: time,
     bytes,
-    receivers: Number(args['receivers'] ?? 0),
+    receivers: Number(args.receivers ?? 0),
     got: [],
     packets: 0,
     ways: emptyTable(),
@@ -198,7 +197,7 @@ function arrive(draft: Draft, { node, time, effects }: TapeEvent, input: Receive
   if (message.kind !== 'Message' || node === null) return;
   const key = messageKey(originalOf(message));
   const open = tableGet(draft.open, key);
-  const isTaken = effects.some((effect) => effect.kind === 'note' && takenIn.has(effect.key));
+  const isTaken = effects.some((effect) => isNote(effect) && takenIn.has(effect.key));
   const isDelivered = isTaken && open !== undefined && !open.got.includes(node);
   if (isTaken && !isDelivered) draft.again++;
   if (!open) return;

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said about messages between programs. */
 export const texts = {
   'patterns.message.Graft': 'Send again',
@@ -202,4 +204,8 @@ export const texts = {
   'metric.messageReliability': 'Reliability (delivered ÷ sent)',
   'rule.duplicates-handled': 'A message that has been handled is not handled again',
   'rule.order-ignored': 'A message that comes too early waits for those before it',
-};
+} as const satisfies Captions<'patterns'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 关于程序之间消息的文字。 */
 export const texts = {
   'patterns.message.Graft': '恢复发送',
@@ -190,4 +193,4 @@ export const texts = {
   'metric.messageReliability': '可靠性（送达 ÷ 发出）',
   'rule.duplicates-handled': '处理过的消息不再处理',
   'rule.order-ignored': '来得太早的消息要等前面的消息',
-};
+} as const satisfies Translation<typeof english>;

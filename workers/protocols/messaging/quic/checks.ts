@@ -1,3 +1,4 @@
+import { isNote } from '../../../core/model/note.ts';
 import type { Invariant } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 
@@ -9,9 +10,9 @@ const inOrder: Invariant = {
   initial: null,
   step(value, { node, effects }, _look, broken) {
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'quic.read') continue;
+      if (!isNote(effect, 'quic.read')) continue;
       const { stream, from, expected } = effect.args;
-      if (from !== expected) broken({ node, stream: Number(stream), from: Number(from), expected: Number(expected) });
+      if (from !== expected) broken({ node, stream, from, expected });
     }
     return value;
   },

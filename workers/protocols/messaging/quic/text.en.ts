@@ -1,3 +1,5 @@
+import type { Captions } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of QUIC. */
 export const texts = {
   'quic.message.Reset': 'Reset',
@@ -40,4 +42,4 @@ export const texts = {
     '<n>{node}</n> read byte {from} of stream {stream}, but byte {expected} should have come next.',
   'rule.stream-gap-ignored': 'Nothing beyond a gap in a stream is read',
   'setting.quic.initialWindow': 'initial window (datagrams)',
-} as const;
+} as const satisfies Captions<'quic'>;

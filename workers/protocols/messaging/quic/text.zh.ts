@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对 QUIC 的说明。 */
 export const texts = {
   'quic.message.Reset': '重置',
@@ -37,4 +40,4 @@ export const texts = {
     '<n>{node}</n> 读到了流 {stream} 的第 {from} 字节，而下一个应是第 {expected} 字节。',
   'rule.stream-gap-ignored': '缺口后面的内容不能读',
   'setting.quic.initialWindow': '初始窗口（数据报）',
-} as const;
+} as const satisfies Translation<typeof english>;

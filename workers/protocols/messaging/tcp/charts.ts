@@ -21,12 +21,12 @@ function portOf(event: TapeEvent): number {
 function step(value: Windows, event: TapeEvent): Windows {
   let { curves, connections } = value;
   for (const { node, peer, window } of notesOf(event, 'tcp.window')) {
-    const [pair, port] = [`${String(node)} → ${String(peer)}`, portOf(event)];
+    const [pair, port] = [`${node} → ${peer}`, portOf(event)];
     const ports = connections.flatMap(([its, own]) => (its === pair ? [own] : []));
     const at = ports.includes(port) ? ports.indexOf(port) : ports.length;
     // A further connection gets its curve when its window changes: refused attempts would take all curves.
     if (at > 0 && notesOf(event, 'tcp.connect').length > 0) continue;
-    curves = withPoint(curves, at === 0 ? pair : `${pair} (${at + 1})`, [event.time, Number(window)]);
+    curves = withPoint(curves, at === 0 ? pair : `${pair} (${at + 1})`, [event.time, window]);
     if (curves.length > connections.length) connections = [...connections, [pair, port]];
   }
   return { curves, connections };

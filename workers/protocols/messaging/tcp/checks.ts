@@ -1,4 +1,5 @@
 /** What must hold of every connection. */
+import { isNote } from '../../../core/model/note.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import { appended } from '../../../core/util/list.ts';
@@ -100,10 +101,10 @@ function withMessage(messages: Messages, carried: CarriedMessage): Messages {
 /** The text that a program read, beside the one that the other program wrote. */
 function isAsWritten({ effects }: TapeEvent, worldView: WorldView): boolean {
   return effects.every((effect) => {
-    if (effect.kind !== 'note' || effect.key !== 'tcp.read') return true;
+    if (!isNote(effect, 'tcp.read')) return true;
     const { peer, text, from, until } = effect.args;
-    const config = configOf(tcp, worldView, String(peer));
-    return config === undefined || config.text.slice(Number(from) - 1, Number(until)) === text;
+    const config = configOf(tcp, worldView, peer);
+    return config === undefined || config.text.slice(from - 1, until) === text;
   });
 }
 

@@ -4,7 +4,7 @@ import { lowerThreshold } from './congestion/congestion.ts';
 import { agree, established } from './handshake.ts';
 import { answersEarlier, countedFrom, initialOf, isOfPeer } from './initial.ts';
 import { judge, type Verdict } from './loss.ts';
-import { noteArrival, noteSent, noteVerdict } from './notes.ts';
+import { noteArrival, noteSent, noteVerdict } from './write-notes.ts';
 import { isOpening, keepWaiting, wait } from './timers.ts';
 import { accept, isAcknowledgedAtOnce, readableUntil, type Arrival } from './receiving.ts';
 import { emit, emitAcknowledgement, isAllAcknowledged, isQuiet, transmit } from './sending.ts';

@@ -1,4 +1,4 @@
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NoteKey, Notes } from '../../../core/model/note.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -51,7 +51,7 @@ export class ProcessEffects implements ConnectionEffects {
     this.#self.clearTimer(`${timer}:${this.key}`);
   }
 
-  note(key: string, args: NoteArgs): void {
+  note<Key extends NoteKey>(key: Key, args: Notes[Key]): void {
     this.#self.note(key, args);
   }
 }

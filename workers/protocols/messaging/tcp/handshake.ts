@@ -7,7 +7,7 @@ import { freshCubic } from './congestion/cubic.ts';
 import { draftOf } from './draft.ts';
 import { initialOf } from './initial.ts';
 import { judge } from './loss.ts';
-import { noteWindow } from './notes.ts';
+import { noteWindow } from './write-notes.ts';
 import { wait } from './timers.ts';
 import { emptyReceiving, firstOffer } from './receiving.ts';
 import { emit } from './sending.ts';

@@ -1,187 +1,63 @@
-/** What is said of an event on a connection, with its numbers. */
-import { flyingOf, isSlowStart, windowOf } from './congestion/congestion.ts';
-import { DUPLICATES, type Verdict } from './loss.ts';
-import type { Arrival } from './receiving.ts';
-import { dataIn, type Outcome } from './sending.ts';
-import type { Config, Congestion, Draft, ConnectionEffects, Segment } from './state.ts';
+import type { NoteKinds, NotesOf } from '../../../core/model/note.ts';
 
-/** Each change of the congestion window, for the chart. */
-export function noteWindow({ peer, congestion }: Draft, effects: ConnectionEffects): void {
-  effects.note('tcp.window', {
-    node: effects.node,
-    peer,
-    window: windowOf(congestion),
-    threshold: congestion.threshold,
-    ...(congestion.threshold === null && { form: 'open' }),
-  });
-}
+const ends = ['node', 'peer'] as const;
+const timeout = [...ends, 'seq', 'waited', 'next', 'tries', 'window', 'threshold'] as const;
+const acknowledged = [...ends, 'ack', 'until', 'was', 'window', 'threshold'] as const;
+const reductions = { rounded: [], cubic: [], tahoe: [] } as const;
+const arrived = [...ends, 'seq', 'bytes'] as const;
 
-/** New bytes that left, or why some did not. */
-export function noteSent(draft: Draft, effects: ConnectionEffects, from: number, { fresh, held }: Outcome): void {
-  const { sending, congestion, peer } = draft;
-  const { node } = effects;
-  if (fresh > 0) {
-    const bytes = dataIn(sending, from, sending.next);
-    if (bytes === 0) return effects.note('tcp.finish', { node, peer, bytes: sending.written - 1 });
-    effects.note('tcp.send', {
-      node,
-      peer,
-      from,
-      until: from + bytes - 1,
-      bytes,
-      segments: fresh,
-      flying: flyingOf(draft),
-      window: congestion.window,
-      form: bytes === 1 ? 'byte' : null,
-    });
-  } else if (held === 'small') {
-    effects.note('tcp.small', { node, peer, bytes: sending.written - sending.next, segment: sending.segmentBytes });
-  } else if (held === 'window' && sending.flight.length === 0) {
-    effects.note('tcp.window-closed', { node, peer, left: sending.written - sending.next });
-  }
-}
+export const notes = {
+  'tcp.connect': { weight: 80, slots: ends },
+  'tcp.connect-again': { weight: 84, slots: timeout },
+  'tcp.accept': { weight: 60, slots: [...ends, 'room'] },
+  'tcp.open': { weight: 81, slots: [...ends, 'roundTrip', 'window', 'room'], forms: { unmeasured: [] } },
+  'tcp.refuse': { weight: 82, slots: ends },
+  'tcp.refused': { weight: 86, slots: ends },
+  'tcp.half-open': { weight: 85, slots: ends },
+  'tcp.reset': { weight: 86, slots: ends },
+  'tcp.give-up': { weight: 88, slots: [...ends, 'tries'] },
+  'tcp.send': {
+    weight: 50,
+    slots: [...ends, 'from', 'until', 'bytes', 'segments', 'flying', 'window'],
+    forms: { byte: [] },
+  },
+  'tcp.small': { weight: 70, slots: [...ends, 'bytes', 'segment'] },
+  'tcp.finish': { weight: 72, slots: [...ends, 'bytes'] },
+  'tcp.close-again': { weight: 74, slots: timeout },
+  'tcp.closed': { weight: 80, slots: [...ends, 'sent', 'received'] },
+  'tcp.received': { weight: 30, slots: [...arrived, 'until'] },
+  'tcp.read': { weight: 62, slots: [...ends, 'text', 'from', 'until'] },
+  'tcp.gap': { weight: 58, slots: [...arrived, 'missing', 'beyond', 'messages'] },
+  'tcp.gap-closed': { weight: 83, slots: [...arrived, 'until', 'readable'] },
+  'tcp.twice': { weight: 40, slots: arrived },
+  'tcp.acknowledge-late': { weight: 56, slots: [...ends, 'ack', 'waited'] },
+  'tcp.acknowledged': {
+    weight: 52,
+    slots: acknowledged,
+    forms: { room: ['room'], unused: [], fin: [], recovery: [], threshold: [] },
+  },
+  'tcp.acknowledged-steadily': { weight: 52, slots: acknowledged, forms: { cubic: [] } },
+  'tcp.duplicate': { weight: 66, slots: [...ends, 'ack', 'duplicates', 'needed'], forms: { ignored: [] } },
+  'tcp.fast-retransmit': {
+    weight: 90,
+    slots: [...ends, 'ack', 'seq', 'duplicates', 'needed', 'before', 'threshold', 'segment', 'bytes'],
+    forms: reductions,
+  },
+  'tcp.late-is-lost': { weight: 85, slots: [...ends, 'seq', 'window', 'threshold'], forms: reductions },
+  'tcp.again': { weight: 76, slots: [...ends, 'ack', 'seq', 'window', 'flying'] },
+  'tcp.mended': { weight: 82, slots: [...ends, 'ack', 'window', 'threshold'] },
+  'tcp.undo': { weight: 87, slots: [...ends, 'ack', 'window'] },
+  'tcp.timeout': { weight: 89, slots: timeout },
+  'tcp.tail-probe': { weight: 84, slots: [...ends, 'seq', 'roundTrip'], forms: { new: [] } },
+  'tcp.window-closed': { weight: 83, slots: [...ends, 'left'] },
+  'tcp.window-probe': { weight: 78, slots: [...ends, 'waited', 'next', 'left'] },
+  'tcp.window-opens': { weight: 82, slots: [...ends, 'room'] },
+  'tcp.window': { weight: 5, slots: [...ends, 'window', 'threshold'], forms: { open: [] } },
+} as const satisfies NoteKinds;
 
-/** What a segment's bytes were to their receiver. @param expected the next byte in order before the segment came */
-export function noteArrival(
-  draft: Draft,
-  effects: ConnectionEffects,
-  { seq, length }: Segment,
-  arrival: Arrival,
-  expected: number,
-): void {
-  const { receiving, peer } = draft;
-  const { node } = effects;
-  // A FIN has a sequence number, but is no byte.
-  const dataEnd = receiving.end ?? Infinity;
-  const inOrder = Math.min(receiving.next, dataEnd);
-  const beyond = receiving.beyond.reduce((sum, [from, to]) => sum + Math.min(to, dataEnd) - from, 0);
-  // A segment that was joined from small ones may begin with known bytes.
-  const fresh = seq + length - expected;
-  switch (arrival) {
-    case 'in-order':
-      return fresh <= 0
-        ? undefined
-        : effects.note('tcp.received', { node, peer, seq, bytes: fresh, until: seq + length - 1 });
-    case 'closes-gap':
-      return effects.note('tcp.gap-closed', {
-        node,
-        peer,
-        seq,
-        bytes: fresh,
-        until: inOrder - 1,
-        readable: inOrder - expected,
-      });
-    case 'beyond-gap':
-      return effects.note('tcp.gap', {
-        node,
-        peer,
-        seq,
-        bytes: length,
-        missing: receiving.next,
-        beyond,
-        messages: receiving.pieces.filter(({ parcel }) => parcel).length,
-      });
-    case 'known':
-      return effects.note('tcp.twice', { node, peer, seq, bytes: length });
-  }
-}
-
-/** How the window was reduced, where that is not exactly a half. */
-function reductionForm({ before, threshold }: Congestion, { congestionControl }: Config): string | null {
-  if (congestionControl !== 'reno') return congestionControl;
-  return threshold === before / 2 ? null : 'rounded';
-}
-
-/** A segment is sent again without three duplicates. @param isNoticed whether that reduces the window */
-export function noteLate(draft: Draft, effects: ConnectionEffects, seq: number, isNoticed: boolean): void {
-  const { congestion, sending, peer } = draft;
-  const { node, config } = effects;
-  const { before, threshold, window } = congestion;
-  if (!isNoticed) {
-    return effects.note('tcp.again', { node, peer, ack: sending.una, seq, window, flying: flyingOf(draft) });
-  }
-  effects.note('tcp.late-is-lost', {
-    node,
-    peer,
-    seq,
-    window: before,
-    threshold,
-    form: reductionForm(congestion, config),
-  });
-}
-
-/** What an acknowledgement said, and what follows from it. */
-export function noteVerdict(
-  draft: Draft,
-  effects: ConnectionEffects,
-  { ack = 0 }: Segment,
-  verdict: Verdict,
-  outcome: Outcome,
-): void {
-  const { sending, congestion, peer } = draft;
-  const { node } = effects;
-  const window = windowOf(congestion);
-  const [again] = outcome.again;
-  const threshold = congestion.threshold ?? window;
-  if (verdict.noticed && verdict.duplicates < DUPLICATES) {
-    noteLate(draft, effects, again?.seq ?? ack, true);
-  } else if (verdict.noticed) {
-    effects.note('tcp.fast-retransmit', {
-      node,
-      peer,
-      ack,
-      seq: again?.seq ?? ack,
-      duplicates: verdict.duplicates,
-      needed: DUPLICATES,
-      before: congestion.before,
-      threshold,
-      segment: sending.segmentBytes,
-      bytes: threshold * sending.segmentBytes,
-      form: reductionForm(congestion, effects.config),
-    });
-  } else if (verdict.undone) {
-    effects.note('tcp.undo', { node, peer, ack, window });
-  } else if (again) {
-    noteLate(draft, effects, again.seq, false);
-  } else if (verdict.mended) {
-    effects.note('tcp.mended', { node, peer, ack, window, threshold });
-  } else if (verdict.isDuplicate) {
-    const form = congestion.phase === 'loss' ? 'ignored' : null;
-    effects.note('tcp.duplicate', { node, peer, ack, duplicates: verdict.duplicates, needed: DUPLICATES, form });
-  } else if (verdict.isForward) {
-    noteProgress(draft, effects, ack, verdict, outcome);
-  }
-  if (outcome.fresh > 0) noteSent(draft, effects, verdict.next, outcome);
-}
-
-/** An acknowledgement of new data, and what it did to the congestion window. */
-function noteProgress(
-  { sending, congestion, peer }: Draft,
-  effects: ConnectionEffects,
-  ack: number,
-  verdict: Verdict,
-  outcome: Outcome,
-): void {
-  const { node } = effects;
-  const window = windowOf(congestion);
-  const args = {
-    node,
-    peer,
-    ack,
-    until: Math.min(ack, sending.written) - 1,
-    was: verdict.window,
-    window,
-    threshold: congestion.threshold,
-  };
-  if (args.until === 0) return effects.note('tcp.acknowledged', Object.assign(args, { form: 'fin' }));
-  if (congestion.phase === 'recovery') {
-    return effects.note('tcp.acknowledged', Object.assign(args, { form: 'recovery' }));
-  }
-  if (!verdict.wasSlowStart) {
-    return effects.note('tcp.acknowledged-steadily', Object.assign(args, { form: congestion.cubic ? 'cubic' : null }));
-  }
-  if (!isSlowStart(congestion)) return effects.note('tcp.acknowledged', Object.assign(args, { form: 'threshold' }));
-  if (window > verdict.window) return effects.note('tcp.acknowledged', args);
-  const limit = outcome.held === 'window' ? { form: 'room', room: sending.edge - sending.una } : { form: 'unused' };
-  effects.note('tcp.acknowledged', Object.assign(args, limit));
+declare module '../../../core/model/note.ts' {
+  interface Notes extends NotesOf<
+    typeof notes,
+    { bytes: number; readable: number; from: number; peer: string; until: number; window: number }
+  > {}
 }

@@ -32,7 +32,7 @@ import { connectionKey, LISTENING_PORT } from './connection-key.ts';
 import { hangUp, hear, socketKey, notifyPrograms } from './sockets.ts';
 import { isOpening, losePatience } from './timers.ts';
 import { ProcessEffects, type Process } from './effects.ts';
-import { noteWindow } from './notes.ts';
+import { noteWindow } from './write-notes.ts';
 import { roomIn, takeReadable } from './receiving.ts';
 import { emitAcknowledgement, write } from './sending.ts';
 import { sizeOf } from './size.ts';

@@ -73,30 +73,4 @@ export const pseudocode: Pseudocode = {
       ],
     },
   ],
-  outside: [
-    // Opening and closing.
-    'tcp.connect',
-    'tcp.connect-again',
-    'tcp.accept',
-    'tcp.refuse',
-    'tcp.refused',
-    'tcp.half-open',
-    'tcp.reset',
-    'tcp.give-up',
-    'tcp.finish',
-    'tcp.close-again',
-    'tcp.closed',
-    // The receiver.
-    'tcp.received',
-    'tcp.read',
-    'tcp.gap',
-    'tcp.gap-closed',
-    'tcp.twice',
-    'tcp.acknowledge-late',
-    // Refinements, and the samples for the chart of the window.
-    'tcp.small',
-    'tcp.undo',
-    'tcp.tail-probe',
-    'tcp.window',
-  ],
 };

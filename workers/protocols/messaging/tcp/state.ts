@@ -1,4 +1,4 @@
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NoteKey, Notes } from '../../../core/model/note.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';
@@ -288,5 +288,5 @@ export interface ConnectionEffects {
   emit(segment: Segment, isBackground: boolean): void;
   arm(timer: Timer, delay: Nanoseconds, isBackground: boolean): void;
   disarm(timer: Timer): void;
-  note(key: string, args: NoteArgs): void;
+  note<Key extends NoteKey>(key: Key, args: Notes[Key]): void;
 }

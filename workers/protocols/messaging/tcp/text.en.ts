@@ -1,3 +1,5 @@
+import type { Captions } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of connections. Bytes are counted from the start of each direction. */
 export const texts = {
   'tcp.message.RST': 'Reset (RST)',
@@ -206,4 +208,4 @@ export const texts = {
   'rule.acknowledge-beyond-gap': 'A cumulative ACK does not reach beyond a gap',
   'rule.sequence-numbers-repeated': 'After a restart, connections begin with other sequence numbers than before',
   'tcp.node.host': 'host',
-} as const;
+} as const satisfies Captions<'tcp'>;

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对连接上每一步的说明。字节从每个方向的起点数起。 */
 export const texts = {
   'tcp.message.RST': '重置（RST）',
@@ -175,4 +178,4 @@ export const texts = {
   'rule.acknowledge-beyond-gap': '只确认前面没有缺口的字节',
   'rule.sequence-numbers-repeated': '重启之后，连接的初始序号与以前不同',
   'tcp.node.host': '主机',
-} as const;
+} as const satisfies Translation<typeof english>;

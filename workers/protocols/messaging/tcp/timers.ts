@@ -2,7 +2,7 @@
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { collapse, flyingOf, windowOf } from './congestion/congestion.ts';
 import { lose, loseOvertaken, react } from './loss.ts';
-import { noteLate } from './notes.ts';
+import { noteLate } from './write-notes.ts';
 import {
   dataIn,
   emitAcknowledgement,

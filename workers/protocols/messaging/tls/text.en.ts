@@ -1,3 +1,5 @@
+import type { Captions } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of TLS. */
 export const texts = {
   'tls.message.Alert': 'TLS error',
@@ -42,4 +44,4 @@ export const texts = {
   'setting.tls.clientCertificate.untrusted': 'not trusted',
   'setting.tls.clientCertificate.missing': 'asked for, but missing',
   'tls.node.host': 'host',
-} as const;
+} as const satisfies Captions<'tls'>;

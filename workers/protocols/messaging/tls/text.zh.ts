@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对 TLS 的说明。 */
 export const texts = {
   'tls.message.Alert': 'TLS 告警',
@@ -37,4 +40,4 @@ export const texts = {
   'setting.tls.clientCertificate.untrusted': '不可信',
   'setting.tls.clientCertificate.missing': '要求出示，但没有',
   'tls.node.host': '主机',
-} as const;
+} as const satisfies Translation<typeof english>;

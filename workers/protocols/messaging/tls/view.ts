@@ -1,7 +1,6 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
-
-const ends = ['node', 'peer'];
+import { notes } from './notes.ts';
 
 /** An observer of the link sees records, but not their content. */
 export const tlsAppearance: ProtocolAppearance<Message> = {
@@ -17,14 +16,5 @@ export const tlsAppearance: ProtocolAppearance<Message> = {
   },
   line: ({ kind, ...said }) => (kind === 'Alert' && 'alert' in said ? said.alert : ''),
   versionsIn: () => [],
-  notes: {
-    'tls.hello': { weight: 84, slots: ends },
-    'tls.answer': { weight: 82, slots: ends },
-    'tls.open': { weight: 86, slots: ends },
-    'tls.untrusted': { weight: 94, slots: ends, forms: { silent: [] } },
-    'tls.client': { weight: 87, slots: ends },
-    'tls.no-certificate': { weight: 94, slots: ends },
-    'tls.bad-record': { weight: 95, slots: ends },
-    'tls.alert': { weight: 92, slots: [...ends, 'alert'] },
-  },
+  notes,
 };

@@ -1,3 +1,5 @@
+import type { Captions } from '../../../core/model/presentation/texts.ts';
+
 /** What is said of datagrams. */
 export const texts = {
   'udp.message.Datagram': 'Datagram',
@@ -23,4 +25,4 @@ export const texts = {
   'setting.udp.interval': 'time between two datagrams',
   'setting.udp.lose': 'datagrams to lose',
   'udp.node.host': 'host',
-} as const;
+} as const satisfies Captions<'udp'>;

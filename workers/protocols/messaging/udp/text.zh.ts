@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对数据报的说明。 */
 export const texts = {
   'udp.message.Datagram': '数据报',
@@ -22,4 +25,4 @@ export const texts = {
   'setting.udp.interval': '两个数据报的间隔',
   'setting.udp.lose': '要丢失的数据报',
   'udp.node.host': '主机',
-} as const;
+} as const satisfies Translation<typeof english>;

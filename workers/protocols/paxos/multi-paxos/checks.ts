@@ -1,4 +1,5 @@
 /** The invariants and metrics of Multi-Paxos. */
+import { isNote } from '../../../core/model/note.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -41,10 +42,10 @@ const oneLeaderABallot: Invariant<{ readonly [ballot: string]: NodeId }> = {
   on: ['multi-paxos.leader'],
   initial: {},
   step(owners, { node, effects }, _worldView, broken) {
-    const elected = effects.find((effect) => effect.kind === 'note' && effect.key === 'multi-paxos.leader');
+    const elected = effects.find((effect) => isNote(effect, 'multi-paxos.leader'));
     if (elected?.kind !== 'note' || node === null) return owners;
-    const ballot = String(elected.args['ballot']);
-    if (owners[ballot] !== undefined) broken({ node, other: owners[ballot], ballot: Number(ballot) });
+    const { ballot } = elected.args;
+    if (owners[ballot] !== undefined) broken({ node, other: owners[ballot], ballot });
     return { ...owners, [ballot]: node };
   },
 };

@@ -80,14 +80,4 @@ export const pseudocode: Pseudocode = {
       ],
     },
   ],
-  outside: [
-    // Events without a line of pseudocode: recovery from disk, and catching up.
-    'multi-paxos.recover',
-    'multi-paxos.follow',
-    'multi-paxos.teach',
-    'multi-paxos.learn',
-    // Events without a line of pseudocode: clients' requests.
-    'multi-paxos.propose-refused',
-    'multi-paxos.read',
-  ],
 };

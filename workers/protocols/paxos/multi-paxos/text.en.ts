@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** English captions and labels for Multi-Paxos. */
 export const texts = {
   'multi-paxos.message.other': 'Answer',
@@ -90,4 +92,8 @@ export const texts = {
   'setting.multi-paxos.electionTimeoutMin': 'shortest election timeout',
   'setting.multi-paxos.electionTimeoutMax': 'longest election timeout',
   'setting.multi-paxos.heartbeatInterval': 'heartbeat interval',
-} as const;
+} as const satisfies Captions<'multi-paxos'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** Chinese captions and labels for Multi-Paxos. */
 export const texts = {
   'multi-paxos.message.other': '应答',
@@ -81,4 +84,4 @@ export const texts = {
   'setting.multi-paxos.electionTimeoutMin': '最短选举超时',
   'setting.multi-paxos.electionTimeoutMax': '最长选举超时',
   'setting.multi-paxos.heartbeatInterval': '心跳间隔',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -61,7 +61,7 @@ export function onPrepare(self: Process, state: ServerState, from: NodeId, ballo
     return state;
   }
   const accepted = reportedProposal(self, state);
-  const answer = { ...said, ...(self.bug('no-promise') && { form: 'unbound' }) };
+  const answer = { ...said, ...(self.bug('no-promise') && ({ form: 'unbound' } as const)) };
   const report = accepted && { accepted: accepted.ballot, value: accepted.wish.value };
   if (report) self.note('paxos.promise-accepted', { ...answer, ...report });
   else self.note('paxos.promise', answer);

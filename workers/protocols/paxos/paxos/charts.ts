@@ -2,15 +2,15 @@
  * The chart of promises: each acceptor's highest ballot over time, the Accepts that it refused, and the overlap of two
  * majorities.
  */
+import { isNote, type Notes } from '../../../core/model/note.ts';
 import type { Chart, ChartFold, ChartMark } from '../../../core/model/presentation/chart.ts';
-import type { NoteArgs } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { stateOf } from '../../shared/folds/access.ts';
-import { listIn } from '../../shared/folds/notes.ts';
+import { keysOfReaders, readNote, type NoteReaders } from '../../shared/folds/notes.ts';
 import { paxos } from './protocol.ts';
 
 type Tally = { readonly ballot: number; readonly value: string; readonly by: readonly NodeId[] };
@@ -33,8 +33,8 @@ type Stairs = {
    * Arguments for the chart's captions. `refused` describes the first Accept refused in the highest ballot that had a
    * refusal, and `chosen` each value that was chosen: two, if the run is unsafe.
    */
-  readonly refused: NoteArgs | null;
-  readonly chosen: readonly NoteArgs[];
+  readonly refused: Ballot | null;
+  readonly chosen: readonly Notes['paxos.chosen'][];
 };
 
 const nothing: Stairs = {
@@ -55,42 +55,46 @@ const BALLOTS_SHOWN = 6;
 const MARKS_MAX = 64;
 const TALLIES_MAX = 64;
 
-type Step = (stairs: Stairs, args: NoteArgs, time: Nanoseconds, worldView: WorldView) => Partial<Stairs>;
+/** What all notes of the chart say. */
+type Ballot = { readonly node: NodeId; readonly ballot: number };
+type Step<Args = Ballot> = (stairs: Stairs, args: Args, time: Nanoseconds, worldView: WorldView) => Partial<Stairs>;
 
 function withMark(
   { marks }: Stairs,
   key: string,
-  args: NoteArgs,
+  args: Ballot,
   time: Nanoseconds,
   refused: boolean,
 ): readonly ChartMark[] {
-  return [
-    ...marks,
-    { name: String(args['node']), time, value: Number(args['ballot']), refused, text: { key, args } },
-  ].slice(-MARKS_MAX);
+  return [...marks, { name: args.node, time, value: args.ballot, refused, text: { key, args } }].slice(-MARKS_MAX);
 }
 
 /** A proposer that is also an acceptor promises its own ballot, without any message. */
-const recordBallotStart: Step = ({ ballots, begun, promised }, { node, ballot, majority }, time, worldView) => {
-  const state = stateOf(paxos, worldView, String(node));
+const recordBallotStart: Step<Notes['paxos.prepare' | 'paxos.prepare-again']> = (
+  { ballots, begun, promised },
+  { node, ballot, majority },
+  time,
+  worldView,
+) => {
+  const state = stateOf(paxos, worldView, node);
   const isAcceptor = state?.role === 'server' && state.acceptor;
   return {
     ballots: ballots + 1,
-    majority: Number(majority),
+    majority,
     begun: [...(begun.length < BALLOTS_SHOWN ? begun : begun.slice(BALLOTS_SHOWN / 2)), time],
-    promised: isAcceptor ? withPoint(promised, String(node), [time, Number(ballot)]) : promised,
+    promised: isAcceptor ? withPoint(promised, node, [time, ballot]) : promised,
   };
 };
 
 const promise: Step = (stairs, args, time) => ({
-  promised: withPoint(stairs.promised, String(args['node']), [time, Number(args['ballot'])]),
+  promised: withPoint(stairs.promised, args.node, [time, args.ballot]),
   marks: withMark(stairs, 'paxos.chart.prepares', args, time, false),
 });
 
-const accept: Step = ({ tallies }, args) => {
-  const [ballot, node] = [Number(args['ballot']), String(args['node'])];
+const accept: Step<Ballot & { readonly value: string }> = ({ tallies }, args) => {
+  const { ballot, node } = args;
   const before = tallies.find((tally) => tally.ballot === ballot);
-  const tally = { ballot, value: String(args['value']), by: [...new Set([...(before?.by ?? []), node])] };
+  const tally = { ballot, value: args.value, by: [...new Set([...(before?.by ?? []), node])] };
   return {
     tallies: [...tallies.filter((other) => other !== before), tally]
       .toSorted((a, b) => b.by.length - a.by.length || b.ballot - a.ballot)
@@ -102,44 +106,49 @@ const accept: Step = ({ tallies }, args) => {
  * Records in the chart that a proposer has promises from a majority. If the proposer is itself in that majority, it
  * also accepts its own proposal without any message, so that acceptance is recorded here too.
  */
-const gather: Step = (stairs, args, time, worldView) => {
-  const members = listIn(args, 'from');
+const gather: Step<Ballot & { readonly value: string; readonly from: readonly NodeId[] }> = (
+  stairs,
+  args,
+  time,
+  worldView,
+) => {
+  const members = args.from;
   return {
-    majorities: [...stairs.majorities.slice(-1), { ballot: Number(args['ballot']), members }],
-    ...(members.includes(String(args['node'])) && accept(stairs, args, time, worldView)),
+    majorities: [...stairs.majorities.slice(-1), { ballot: args.ballot, members }],
+    ...(members.includes(args.node) && accept(stairs, args, time, worldView)),
   };
 };
 
 const refuse: Step = (stairs, said, time) => {
   const outdone = stairs.promised
-    .find(({ name }) => name === said['node'])
-    ?.points.find(([, ballot]) => ballot > Number(said['ballot']));
+    .find(({ name }) => name === said.node)
+    ?.points.find(([, ballot]) => ballot > said.ballot);
   // The chart shows no higher promise that would explain this refusal. That happens if the acceptor is also a proposer
   // and is backing off: it refuses all below the ballot that outdid it.
   if (!outdone) return { marks: withMark(stairs, 'paxos.chart.refused', said, time, true) };
   const args = { ...said, promised: outdone[1], late: millisecondsOf(time - outdone[0]) };
-  const isNewer = Number(said['ballot']) > Number(stairs.refused?.['ballot'] ?? 0);
+  const isNewer = said.ballot > (stairs.refused?.ballot ?? 0);
   return {
     marks: withMark(stairs, 'paxos.chart.too-late', args, time, true),
     refused: isNewer ? args : stairs.refused,
   };
 };
 
-const learn: Step = ({ chosen }, args) => ({
-  chosen: chosen.some(({ value }) => value === args['value']) ? chosen : [...chosen, args],
+const learn: Step<Notes['paxos.chosen']> = ({ chosen }, args) => ({
+  chosen: chosen.some(({ value }) => value === args.value) ? chosen : [...chosen, args],
 });
 
-const steps = new Map<string, Step>([
-  ['paxos.prepare', recordBallotStart],
-  ['paxos.prepare-again', recordBallotStart],
-  ['paxos.promise', promise],
-  ['paxos.promise-accepted', promise],
-  ['paxos.ask', gather],
-  ['paxos.adopt', gather],
-  ['paxos.accept', accept],
-  ['paxos.accept-refused', refuse],
-  ['paxos.chosen', learn],
-]);
+const steps: NoteReaders<Stairs, Partial<Stairs>, [Nanoseconds, WorldView]> = {
+  'paxos.prepare': recordBallotStart,
+  'paxos.prepare-again': recordBallotStart,
+  'paxos.promise': promise,
+  'paxos.promise-accepted': promise,
+  'paxos.ask': gather,
+  'paxos.adopt': gather,
+  'paxos.accept': accept,
+  'paxos.accept-refused': refuse,
+  'paxos.chosen': learn,
+};
 
 /** The chart's caption on whether the run's last two majorities intersect, which is what makes Paxos safe. */
 function overlapOf([one, other]: readonly Majority[]): readonly TextRef[] {
@@ -156,13 +165,13 @@ function overlapOf([one, other]: readonly Majority[]): readonly TextRef[] {
 function outcomeOf({ ballots, majority, tallies, refused, chosen }: Stairs): readonly TextRef[] {
   if (chosen.length > 0) {
     const known = chosen.map((args) => {
-      const won = tallies.filter(({ value, by }) => value === args['value'] && by.length >= majority);
-      const ballot = Math.min(Number(args['ballot']), ...won.map((each) => each.ballot));
-      if (ballot === args['ballot']) return { key: 'paxos.chart.chosen', args };
-      return { key: 'paxos.chart.chosen-twice', args: { ...args, ballot, again: Number(args['ballot']) } };
+      const won = tallies.filter(({ value, by }) => value === args.value && by.length >= majority);
+      const ballot = Math.min(args.ballot, ...won.map((each) => each.ballot));
+      if (ballot === args.ballot) return { key: 'paxos.chart.chosen', args };
+      return { key: 'paxos.chart.chosen-twice', args: { ...args, ballot, again: args.ballot } };
     });
     const other = tallies.find(
-      ({ value, by }) => by.length >= majority && chosen.every((args) => args['value'] !== value),
+      ({ value, by }) => by.length >= majority && chosen.every((args) => args.value !== value),
     );
     return other ? [...known, { key: 'paxos.chart.also', args: { value: other.value, ballot: other.ballot } }] : known;
   }
@@ -192,13 +201,13 @@ function chartOf(stairs: Stairs): Chart {
 
 const stairsChart: ChartFold<Stairs> = {
   name: 'paxos.stairs',
-  on: [...steps.keys()],
+  on: keysOfReaders(steps),
   initial: nothing,
   step(value, { effects, time }, worldView) {
     let stairs = value;
     for (const effect of effects) {
-      if (effect.kind === 'note') {
-        stairs = { ...stairs, ...steps.get(effect.key)?.(stairs, effect.args, time, worldView), until: time };
+      if (isNote(effect)) {
+        stairs = { ...stairs, ...readNote(steps, stairs, effect, time, worldView), until: time };
       }
     }
     return stairs;

@@ -1,4 +1,6 @@
 /** The invariants and metrics of Paxos. */
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
+import { isNote } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { ofState, type Invariant, type WorldView, type Metric, type Fold } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
@@ -170,7 +172,7 @@ const counted: Fold<Counts> = {
       if (effect.kind === 'send') {
         messages++;
         bytes += effect.bytes;
-      } else if (effect.kind === 'note') {
+      } else if (isNote(effect)) {
         if (effect.key === 'paxos.prepare' || effect.key === 'paxos.prepare-again') ballots++;
         if (effect.key === 'paxos.prepare-refused' || effect.key === 'paxos.accept-refused') refusals++;
         if (effect.key === 'paxos.chosen') chosenAt ??= event.time;
@@ -180,7 +182,7 @@ const counted: Fold<Counts> = {
   },
 };
 
-function metric(name: string, read: (counts: Counts) => number | null): Metric<Counts> {
+function metric(name: MetricName, read: (counts: Counts) => number | null): Metric<Counts> {
   return { name, ...counted, read };
 }
 

@@ -1,18 +1,21 @@
-import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Observed } from '../../../core/model/headline.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { hasNoLowerLayer, timedByNotes } from '../../shared/folds/headline.ts';
 import { disagreement } from './checks.ts';
 
 /** A value that was forwarded counts at the server that forwarded it. */
-function begin(work: AccountDraft, { node }: NoteArgs, { event: { input } }: Observed): void {
-  if (input.kind !== 'receive' || !work.isOpen(input.from)) work.request(String(node));
+function begin(work: AccountDraft, { node }: { readonly node: string }, { event: { input } }: Observed): void {
+  if (input.kind !== 'receive' || !work.isOpen(input.from)) work.request(node);
   if (!work.agreement) work.agree('decision', null);
 }
 
-function learn(work: AccountDraft, { node, value }: NoteArgs, { worldView }: Observed): void {
-  work.deliver(String(node));
-  work.agree('decision', disagreement(worldView) ? null : String(value));
+function learn(
+  work: AccountDraft,
+  { node, value }: { readonly node: string; readonly value: string },
+  { worldView }: Observed,
+): void {
+  work.deliver(node);
+  work.agree('decision', disagreement(worldView) ? null : value);
 }
 
 /**

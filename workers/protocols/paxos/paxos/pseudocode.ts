@@ -76,25 +76,4 @@ export const pseudocode: Pseudocode = {
       ],
     },
   ],
-  outside: [
-    // Events without a line of pseudocode: a proposer that an exercise steers.
-    'paxos.prepare-given',
-    'paxos.no-majority',
-    'paxos.ask-again',
-    'paxos.refused',
-    // Events without a line of pseudocode: recovery from disk.
-    'paxos.recover',
-    'paxos.recover-chosen',
-    'paxos.recover-ballot',
-    'paxos.recover-blank',
-    // Events without a line of pseudocode: clients, and messages that come after the decision or after their ballot.
-    'paxos.hand-on',
-    'paxos.over',
-    'paxos.tell',
-    'paxos.late',
-    'paxos.read',
-    'paxos.client-asks',
-    'paxos.client-reads',
-    'paxos.client-read',
-  ],
 };

@@ -19,7 +19,7 @@ type Row = {
   cells: readonly string[];
 };
 
-const REFUSALS = ['paxos.prepare-refused', 'paxos.accept-refused', 'paxos.tell'];
+const REFUSALS = ['paxos.prepare-refused', 'paxos.accept-refused', 'paxos.tell'] as const;
 const noMajority = { en: 'no Accept: too few promises', zh: '承诺不足，不发 Accept' };
 const title = { en: 'Each acceptor: promised (accepted ballot, value)', zh: '各接受者：承诺的编号（接受的编号，值）' };
 
@@ -77,7 +77,7 @@ class Ballots implements StepRecorder {
     if (arrived) {
       const last = this.#rows.at(-1);
       const row = last?.proposer === input.from && last.message === arrived ? last : this.#begin(input.from, arrived);
-      (notesIn(event).some(({ key }) => REFUSALS.includes(key)) ? row.refused : row.granted).push(node);
+      (notesIn(event, REFUSALS).length > 0 ? row.refused : row.granted).push(node);
       return row;
     }
     const [sent] = effects.flatMap((effect) => (effect.kind === 'send' && phaseText(effect.message)) || []);

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** English captions and labels for Paxos, in the terms of "Paxos Made Simple". */
 export const texts = {
   'paxos.message.other': 'Answer',
@@ -181,4 +183,8 @@ export const texts = {
   'count.paxos.clients': 'number of clients',
   'setting.backoff.0.short': 'no back-off',
   'setting.backoff.short': 'back-off {value}',
-} as const;
+} as const satisfies Captions<'paxos'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

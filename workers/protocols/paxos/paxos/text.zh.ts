@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** Chinese captions and labels for Paxos, in the terms of "Paxos Made Simple". */
 export const texts = {
   'paxos.message.other': '应答',
@@ -164,4 +167,4 @@ export const texts = {
   'count.paxos.clients': '客户端数量',
   'setting.backoff.0.short': '不退避',
   'setting.backoff.short': '退避 {value}',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,4 +1,5 @@
 /** The invariants and metrics of Viewstamped Replication. */
+import { isNote } from '../../../core/model/note.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
@@ -53,15 +54,15 @@ const committedKept: Invariant<ByIndex<Committed>> = {
     const { log, view } = state;
     let committed = value;
     for (const effect of effects) {
-      if (effect.kind !== 'note') continue;
+      if (!isNote(effect)) continue;
       if (effect.key === words.leads) {
         for (let op = 1, known = valueAt(committed, op); known; known = valueAt(committed, ++op)) {
           if (known.view > view || isSame(known.entry, placeAt(log, op) ?? null)) continue;
           broken({ node, op, view });
           break;
         }
-      } else if (effect.key === words.applies) {
-        const op = Number(effect.args['op']);
+      } else if (effect.key === 'viewstamped.apply') {
+        const { op } = effect.args;
         if (!valueAt(committed, op)) committed = withValue(committed, op, { entry: placeAt(log, op)!, view });
       }
     }
@@ -70,7 +71,7 @@ const committedKept: Invariant<ByIndex<Committed>> = {
 };
 
 function isViewChange(event: TapeEvent): boolean {
-  return notesOf(event, words.leads).some(({ form }) => form !== 'first');
+  return notesOf(event, 'viewstamped.leader').some(({ form }) => form !== 'first');
 }
 
 export const viewstampedInvariants: readonly Invariant[] = [sameOperations, triedBy(isViewChange, committedKept)];

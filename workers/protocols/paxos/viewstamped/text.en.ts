@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** English captions and labels for Viewstamped Replication. */
 export const texts = {
   'viewstamped.message.other': 'Answer',
@@ -110,4 +112,8 @@ export const texts = {
   'setting.viewstamped.electionTimeoutMin': 'shortest timeout before a view change',
   'setting.viewstamped.electionTimeoutMax': 'longest timeout before a view change',
   'setting.viewstamped.heartbeatInterval': 'heartbeat interval',
-} as const;
+} as const satisfies Captions<'viewstamped'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

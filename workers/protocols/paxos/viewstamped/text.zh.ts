@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** Chinese captions and labels for Viewstamped Replication. */
 export const texts = {
   'viewstamped.message.other': '应答',
@@ -99,4 +102,4 @@ export const texts = {
   'setting.viewstamped.electionTimeoutMin': '切换视图前的最短静默时间',
   'setting.viewstamped.electionTimeoutMax': '切换视图前的最长静默时间',
   'setting.viewstamped.heartbeatInterval': '心跳间隔',
-} as const;
+} as const satisfies Translation<typeof english>;

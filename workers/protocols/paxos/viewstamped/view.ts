@@ -1,6 +1,7 @@
 import type { Json } from '../../../core/util/json.ts';
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
+import { notes } from './notes.ts';
 
 function isPropose(request: Json): request is Extract<Request, { kind: 'propose' }> {
   return typeof request === 'object' && request !== null && 'data' in request;
@@ -66,35 +67,5 @@ export const viewstampedAppearance: ProtocolAppearance<Message> = {
   ],
   requestText: (request) =>
     isPropose(request) ? (typeof request.data === 'string' ? request.data : JSON.stringify(request.data)) : '',
-  notes: {
-    'viewstamped.prepare': { weight: 70, slots: ['node', 'op', 'view', 'command', 'majority', 'replicas'] },
-    'viewstamped.accept': { weight: 46, slots: ['node', 'from', 'op', 'view'] },
-    'viewstamped.prepared': { weight: 40, slots: ['node', 'from', 'op'] },
-    'viewstamped.commit': { weight: 79, slots: ['node', 'op', 'view', 'having', 'majority', 'was'] },
-    'viewstamped.apply': { weight: 42, slots: ['node', 'op', 'view', 'command'] },
-    'viewstamped.refused': { weight: 52, slots: ['node', 'leader'] },
-    'viewstamped.view-change': { weight: 86, slots: ['node', 'view', 'was', 'primary', 'majority', 'replicas'] },
-    'viewstamped.join': { weight: 68, slots: ['node', 'from', 'view', 'was', 'primary'] },
-    'viewstamped.agreed': {
-      weight: 72,
-      slots: ['node', 'view', 'primary', 'wanting', 'majority', 'last', 'op'],
-      forms: { own: [] },
-    },
-    'viewstamped.log': { weight: 60, slots: ['node', 'from', 'view', 'logs', 'majority'] },
-    'viewstamped.forgotten': { weight: 83, slots: ['node', 'from', 'view'] },
-    'viewstamped.leader': {
-      leads: true,
-      weight: 95,
-      slots: ['node', 'view', 'from', 'last', 'op', 'logs', 'majority'],
-      forms: { first: [], longest: [] },
-    },
-    'viewstamped.follow': { weight: 50, slots: ['node', 'leader', 'view', 'op', 'was'] },
-    'viewstamped.fetch': { weight: 64, slots: ['node', 'from', 'op', 'view'] },
-    'viewstamped.teach': { weight: 48, slots: ['node', 'from', 'op', 'operations'] },
-    'viewstamped.learn': { weight: 66, slots: ['node', 'from', 'op', 'was', 'view'] },
-    'viewstamped.recover': { weight: 88, slots: ['node', 'majority', 'replicas'] },
-    'viewstamped.respond': { weight: 62, slots: ['node', 'from', 'view', 'op'], forms: { log: [] } },
-    'viewstamped.response': { weight: 61, slots: ['node', 'from', 'view', 'responses', 'majority'] },
-    'viewstamped.recovered': { weight: 90, slots: ['node', 'leader', 'view', 'op', 'responses', 'majority'] },
-  },
+  notes,
 };

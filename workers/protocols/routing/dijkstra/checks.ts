@@ -1,3 +1,4 @@
+import { isNote } from '../../../core/model/note.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
@@ -25,11 +26,11 @@ const settledInOrder: Invariant<Settled> = {
     const others = value.filter(([node]) => node !== process);
     const before = value.find(([node]) => node === process)?.[1] ?? 0;
     for (const effect of event.effects) {
-      if (effect.kind !== 'note') continue;
+      if (!isNote(effect)) continue;
       if (effect.key === 'dijkstra.initialise') return [...others, [process, 0]];
       if (effect.key !== 'dijkstra.settle') continue;
       const distance = distanceOf(effect.args);
-      if (distance < before) broken({ node: effect.args['node'] ?? null, distance, before });
+      if (distance < before) broken({ node: effect.args.node ?? null, distance, before });
       return [...others, [process, distance]];
     }
     return value;

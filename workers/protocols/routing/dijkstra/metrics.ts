@@ -1,3 +1,5 @@
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
+import type { NoteKey } from '../../../core/model/note.ts';
 import type { Metric } from '../../../core/model/invariant.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 
@@ -6,8 +8,7 @@ const BEGINS = 'dijkstra.initialise';
 /**
  * A metric that counts the given kinds of step since the search last restarted; null if no search runs step by step.
  */
-function searchCounter(name: string, steps: readonly string[]): Metric<number | null> {
-  const keys = steps.map((step) => `dijkstra.${step}`);
+function searchCounter(name: MetricName, keys: readonly NoteKey[]): Metric<number | null> {
   return {
     name,
     on: [BEGINS, ...keys],
@@ -19,7 +20,14 @@ function searchCounter(name: string, steps: readonly string[]): Metric<number | 
 }
 
 export const dijkstraMetrics: readonly Metric[] = [
-  searchCounter('nodesSettled', ['settle']),
-  searchCounter('edgesExamined', ['find', 'improve', 'replace', 'equal', 'keep', 'already-settled']),
-  searchCounter('distancesImproved', ['improve']),
+  searchCounter('nodesSettled', ['dijkstra.settle']),
+  searchCounter('edgesExamined', [
+    'dijkstra.find',
+    'dijkstra.improve',
+    'dijkstra.replace',
+    'dijkstra.equal',
+    'dijkstra.keep',
+    'dijkstra.already-settled',
+  ]),
+  searchCounter('distancesImproved', ['dijkstra.improve']),
 ];

@@ -49,9 +49,4 @@ export const pseudocode: Pseudocode = {
       ],
     },
   ],
-  outside: [
-    // Log messages that match no line of the pseudocode: there is no search, or the whole search ran in one step.
-    'dijkstra.no-source',
-    'dijkstra.computed',
-  ],
 };

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** English captions and labels for Dijkstra's algorithm. */
 export const texts = {
   'dijkstra.on-graphs': 'Finds the shortest paths from one node, step by step.',
@@ -73,4 +75,8 @@ export const texts = {
   'metric.edgesExamined': 'Edges examined',
   'metric.distancesImproved': 'Shorter paths found',
   'dijkstra.layer': 'Routing (Dijkstra)',
-} as const;
+} as const satisfies Captions<'dijkstra'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

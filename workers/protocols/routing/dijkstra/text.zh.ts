@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** Chinese captions and labels for Dijkstra's algorithm. */
 export const texts = {
   'dijkstra.on-graphs': '从一个节点出发，逐步求出最短路径。',
@@ -66,4 +69,4 @@ export const texts = {
   'metric.edgesExamined': '已检查的边',
   'metric.distancesImproved': '找到更短路径的次数',
   'dijkstra.layer': '路由（Dijkstra）',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,3 +1,4 @@
+import { isNote } from '../../../core/model/note.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
@@ -9,8 +10,8 @@ export const distanceCharts: ChartFold<readonly Curve[]> = {
   initial: [],
   step(value, { effects, time }) {
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'distance-vector.distance') continue;
-      return withPoint(value, String(effect.args['node']), [time, Number(effect.args['metric'])]);
+      if (!isNote(effect, 'distance-vector.distance')) continue;
+      return withPoint(value, effect.args.node, [time, effect.args.metric]);
     }
     return value;
   },

@@ -41,13 +41,4 @@ export const pseudocode: Pseudocode = {
       ],
     },
   ],
-  outside: [
-    // Housekeeping of the table, and changes that take effect with the next update.
-    'distance-vector.other',
-    'distance-vector.distance',
-    'distance-vector.forgotten',
-    'distance-vector.checked',
-    'distance-vector.carrier-back',
-    'distance-vector.cost-changed',
-  ],
 };

@@ -1,3 +1,5 @@
+import type { Captions } from '../../../core/model/presentation/texts.ts';
+
 /** What is said about each step of distance-vector routing. */
 export const texts = {
   'distance-vector.message.Response': 'Route update',
@@ -80,4 +82,4 @@ export const texts = {
   'setting.splitHorizon.poisoned.how': 'that the distance is infinite',
   'setting.distance-vector.destination': 'destination shown',
   'setting.distance-vector.triggeredUpdates': 'triggered updates',
-} as const;
+} as const satisfies Captions<'distance-vector'>;

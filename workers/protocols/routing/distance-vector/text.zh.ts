@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对距离向量路由每一步的说明。 */
 export const texts = {
   'distance-vector.message.Response': '路由更新',
@@ -69,4 +72,4 @@ export const texts = {
   'setting.splitHorizon.poisoned.how': '距离是无穷大',
   'setting.distance-vector.destination': '显示的目的节点',
   'setting.distance-vector.triggeredUpdates': '触发更新',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -6,7 +6,7 @@ import type { Interface, Routes } from '../../../core/model/protocol.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { LinkId, NodeId, Topology } from '../../../core/model/topology.ts';
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NoteKey, Notes } from '../../../core/model/note.ts';
 import type { DrawKey } from '../../../core/model/protocol.ts';
 import type { Process } from './neighbours.ts';
 import type { Config, Message, Timer } from './state.ts';
@@ -122,7 +122,7 @@ export class AreaProcess implements Process {
   installRoutes(routes: Routes): void {
     this.#install(routes);
   }
-  note(key: string, args: NoteArgs): void {
+  note<Key extends NoteKey>(key: Key, args: Notes[Key]): void {
     this.#self.note(key, args);
   }
 }

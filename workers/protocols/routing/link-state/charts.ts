@@ -2,6 +2,7 @@
  * A chart that splits the convergence time into failure detection, flooding and the SPF delay. Its message count leaves
  * out Hellos.
  */
+import { isNote } from '../../../core/model/note.ts';
 import type { ChartFold, Track } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import { emptyTable, tableRemove, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
@@ -39,7 +40,7 @@ function see(value: Seen, event: TapeEvent): Seen {
   for (const effect of effects) {
     if (effect.kind === 'send' && effect.message.kind !== 'Hello') {
       seen = withMessage(seen, effect.bytes, time);
-    } else if (effect.kind === 'note') seen = withNote(seen, node, effect.key, time);
+    } else if (isNote(effect)) seen = withNote(seen, node, effect.key, time);
     else if (effect.kind === 'routes' && effect.changed > 0) {
       seen = withRoutes(seen, tableGet(value.due, node) ?? time, time);
     }

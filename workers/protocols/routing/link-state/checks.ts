@@ -1,3 +1,4 @@
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import type { Route } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
@@ -151,7 +152,7 @@ export const linkStateInvariants: readonly Invariant[] = [
 ];
 
 /** Counts packets of one kind as they are sent. */
-function sends(name: string, kind: Message['kind']): Metric<number> {
+function sends(name: MetricName, kind: Message['kind']): Metric<number> {
   return {
     name,
     on: ['receive', 'timer', 'link'],

@@ -126,26 +126,4 @@ export const pseudocode: Pseudocode = {
       ],
     },
   ],
-  outside: [
-    'link-state.hello-mismatch',
-    'link-state.shut-down',
-    // Events without a line of pseudocode: multicast on shared segments, and their network-LSAs.
-    'link-state.copied',
-    'link-state.not-for-us',
-    'link-state.network',
-    'link-state.network-flush',
-    // Events without a line of pseudocode: areas.
-    'link-state.summary',
-    'link-state.summary-flush',
-    'link-state.summary-route',
-    'link-state.summary-lost',
-    // Events without a line of pseudocode: ageing, corruption and rate limits.
-    'link-state.refresh',
-    'link-state.flush',
-    'link-state.aged-out',
-    'link-state.corrupted',
-    'link-state.own-newer',
-    'link-state.damaged',
-    'link-state.early',
-  ],
 };

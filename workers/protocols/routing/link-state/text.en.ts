@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** English captions and labels for Link-State routing. */
 export const texts = {
   'link-state.message.LinkStateUpdate': 'Route update',
@@ -324,4 +326,8 @@ export const texts = {
   'link-state.converged.notice': 'until a router announced a change',
   'link-state.converged.tell': 'until the last router to reroute heard of it',
   'link-state.converged.wait': 'until that router had its new routes',
-} as const;
+} as const satisfies Captions<'link-state'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

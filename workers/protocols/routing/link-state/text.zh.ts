@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** Chinese captions and labels for Link-State routing. */
 export const texts = {
   'link-state.message.LinkStateUpdate': '路由更新',
@@ -284,4 +287,4 @@ export const texts = {
   'link-state.converged.notice': '到有路由器通告变化',
   'link-state.converged.tell': '到最后改路由的路由器得知',
   'link-state.converged.wait': '到该路由器算出新路由',
-} as const;
+} as const satisfies Translation<typeof english>;

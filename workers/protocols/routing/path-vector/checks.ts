@@ -1,3 +1,5 @@
+import { notesOf } from '../../shared/folds/notes.ts';
+import { isNote } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { joinNames, splitNames } from '../../../core/util/names.ts';
@@ -20,7 +22,7 @@ type Chosen = Table<number> | null;
 
 const PREFERRED = 'path-vector.choose-preferred';
 /** A session reset withdraws and re-announces routes, which is no oscillation of policies. */
-const sessions = ['path-vector.open', 'path-vector.gap', 'path-vector.hold-expired', 'path-vector.ceased'];
+const sessions = ['path-vector.open', 'path-vector.gap', 'path-vector.hold-expired', 'path-vector.ceased'] as const;
 
 /** Whether some network is, through others, its own provider. */
 function hasProviderCycle(providers: readonly string[]): boolean {
@@ -40,15 +42,12 @@ function mayOscillate(worldView: WorldView): boolean {
   return hasProviderCycle([...new Set(configs.flatMap(({ providers }) => providers))]);
 }
 
-function preferredChoice({ effects }: TapeEvent): NoteArgs | undefined {
-  const note = effects.find((effect) => effect.kind === 'note' && effect.key === PREFERRED);
-  return note?.kind === 'note' ? note.args : undefined;
-}
+const preferredChoice = (event: TapeEvent) => notesOf(event, PREFERRED).at(0);
 
 function countChoice(chosen: Chosen, event: TapeEvent): Chosen {
   if (event.input.kind === 'intervention') return emptyTable<number>();
   if (chosen === null) return null;
-  if (event.effects.some((effect) => effect.kind === 'note' && sessions.includes(effect.key))) {
+  if (event.effects.some((effect) => isNote(effect, sessions))) {
     return emptyTable<number>();
   }
   const choice = preferredChoice(event);
@@ -71,8 +70,8 @@ const settles: Invariant<Chosen> = {
   step(chosen, event, worldView, broken) {
     const next = countChoice(chosen, event);
     if (chosen !== null && next === null && mayOscillate(worldView)) {
-      const { to = null, path } = preferredChoice(event) ?? {};
-      broken({ node: event.node, to, path: String(path), times: RETURNS_MAX });
+      const { to = null, path = null } = preferredChoice(event) ?? {};
+      broken({ node: event.node, to, path, times: RETURNS_MAX });
     }
     return next;
   },

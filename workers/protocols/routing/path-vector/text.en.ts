@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said about each step of path-vector routing. */
 export const texts = {
   'path-vector.message.Update': 'Route update',
@@ -88,4 +90,8 @@ export const texts = {
   'setting.path-vector.destination': 'destination shown',
   'setting.leaks."".short': 'no leak',
   'setting.leaks.short': '{value} leaks',
-} as const;
+} as const satisfies Captions<'path-vector'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对路径向量路由每一步的说明。 */
 export const texts = {
   'path-vector.message.Update': '路由更新',
@@ -79,4 +82,4 @@ export const texts = {
   'setting.path-vector.destination': '显示的目的网络',
   'setting.leaks."".short': '无泄露',
   'setting.leaks.short': '{value} 泄露',
-} as const;
+} as const satisfies Translation<typeof english>;

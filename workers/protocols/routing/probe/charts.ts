@@ -1,4 +1,5 @@
 /** Charts of the probe stream: delays, losses, and the outages without a route. */
+import { notesOf } from '../../shared/folds/notes.ts';
 import type { ChartFold, Track } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import { joinNames } from '../../../core/util/names.ts';
@@ -61,7 +62,7 @@ function seeAll(streams: readonly Seen[], event: TapeEvent): readonly Seen[] {
 }
 
 function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): Seen {
-  const { input, node, time, effects } = event;
+  const { input, node, time } = event;
   if (input.kind === 'intervention') return { ...seen, action: { at: time, number: seen.sent } };
   if (input.kind === 'drop') {
     if (input.to !== seen.to || senderOfPacket(input.packet, isNode) !== seen.from) return seen;
@@ -88,11 +89,9 @@ function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): See
       outages: isBack ? withNewest(seen.outages, [{ from: failing.at, until: time }], OUTAGES) : seen.outages,
     };
   }
-  const sent =
-    node === seen.from &&
-    effects.find((effect) => effect.kind === 'note' && effect.key === 'probe.sent' && effect.args['to'] === seen.to);
-  if (!sent || sent.kind !== 'note') return seen;
-  return { ...seen, sent: seen.sent + 1, earlier: seen.sent + 1 - Number(sent.args['number']) };
+  const sent = node === seen.from && notesOf(event, 'probe.sent').find(({ to }) => to === seen.to);
+  if (!sent) return seen;
+  return { ...seen, sent: seen.sent + 1, earlier: seen.sent + 1 - sent.number };
 }
 
 /** @param isOne it is the only stream, and needs no name */

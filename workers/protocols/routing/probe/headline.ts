@@ -6,7 +6,7 @@ import { isSameJson } from '../../../core/util/canonical.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 
-const ARRIVALS = ['probe.received', 'probe.gap', 'probe.late', 'probe.duplicate'];
+const ARRIVALS = ['probe.received', 'probe.gap', 'probe.late', 'probe.duplicate'] as const;
 /** Drop reasons that can hit a probe on a working route. */
 const MISHAPS: readonly DropReason[] = ['loss', 'queue', 'checksum', 'hand'];
 

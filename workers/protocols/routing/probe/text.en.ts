@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 /** What is said about the probe stream. */
 export const texts = {
   'probe.message.Probe': 'Probe',
@@ -43,4 +45,8 @@ export const texts = {
   'probe.way.last': 'the last interruption of the probes',
   'probe.lane.delay': 'delay',
   'probe.lane.lost': 'lost',
-} as const;
+} as const satisfies Captions<'probe'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

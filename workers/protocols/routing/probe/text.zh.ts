@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** 对探测流的说明。 */
 export const texts = {
   'probe.message.Probe': '探测包',
@@ -40,4 +43,4 @@ export const texts = {
   'probe.way.last': '探测流最近一次中断的时长',
   'probe.lane.delay': '时延',
   'probe.lane.lost': '丢失',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -2,6 +2,7 @@
  * Charts for any protocol with an elected leader and a log: the time without a leader, the commit rate, and the latency
  * of entries.
  */
+import { isNote, type NoteKey } from '../../../core/model/note.ts';
 import type { ChartFold, Lane, Track, Timed, TrackFigure } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { newest, none, newestPairs, withNewest, type Newest } from '../../../core/util/newest.ts';
@@ -13,13 +14,13 @@ import { emptyHistogram, percentile, withSample, type Histogram } from '../../..
 export type Election = {
   readonly name: string;
   /** A server asks for votes (`stands`), wins (`leads`, with the term in the slot `term`), steps down (`leaves`). */
-  readonly stands: readonly string[];
-  readonly leads: string;
+  readonly stands: readonly NoteKey[];
+  readonly leads: NoteKey;
   readonly term: 'term' | 'ballot' | 'view';
-  readonly leaves: readonly string[];
+  readonly leaves: readonly NoteKey[];
   /** An entry is proposed (`proposes`) and applied (`applies`), with its log index in the slot `index`. */
-  readonly proposes: string;
-  readonly applies: string;
+  readonly proposes: NoteKey;
+  readonly applies: NoteKey;
   readonly index: string;
   /** The slot that tells two proposals for one place apart. */
   readonly tells: string;
@@ -136,8 +137,8 @@ function see(value: Seen, { node, time, effects }: TapeEvent, words: Election): 
   const entryOf = (args: NoteArgs): string => `${String(args[words.index])} ${String(args[words.tells])}`;
   for (const effect of effects) {
     if (effect.kind === 'node' && !effect.up && effect.node === seen.leader?.node) seen = leave(seen, time);
-    if (effect.kind !== 'note') continue;
-    const { key, args } = effect;
+    if (!isNote(effect)) continue;
+    const { key, args }: { key: NoteKey; args: NoteArgs } = effect;
     if (words.stands.includes(key)) seen = seen.stoodAt === null ? { ...seen, stoodAt: time } : seen;
     else if (key === words.leads) seen = lead(seen, node!, Number(args[words.term]), time);
     else if (words.leaves.includes(key) && node === seen.leader?.node) seen = leave(seen, time);

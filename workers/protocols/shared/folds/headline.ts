@@ -1,7 +1,10 @@
 /** Headlines of protocols whose notes say when a unit of work begins and ends, and metrics that read their account. */
+import { keysOfReaders, readNote, type NoteReaders } from './notes.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
-import type { Metric } from '../../../core/model/invariant.ts';
+import type { Metric, Trigger } from '../../../core/model/invariant.ts';
+import { isNote } from '../../../core/model/note.ts';
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import { longestRoundTrip, type Scenario } from '../../../core/model/scenario.ts';
 import type { Settings } from '../../../core/model/setting.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -19,25 +22,25 @@ import { joinNames } from '../../../core/util/names.ts';
 
 type Timed = Omit<Headline, 'on' | 'initial' | 'observe'> & {
   /** What each note means. */
-  readonly notes: { readonly [key: string]: (work: AccountDraft, args: NoteArgs, observed: Observed) => void };
+  readonly notes: NoteReaders<AccountDraft, void, [Observed]>;
   /** For what has no notes: the further inputs that `observe` sees, after the notes. */
-  readonly on?: readonly string[];
+  readonly on?: readonly Trigger[];
   readonly observe?: (work: AccountDraft, observed: Observed) => void;
 };
 
 /** The next client in line takes a free lock in less time. */
 export const HANDOVER_MAX = SECOND;
 
-export const processInputs = ['start', 'receive', 'timer', 'request', 'told', 'stop'];
+export const processInputs = ['start', 'receive', 'timer', 'request', 'told', 'stop'] as const;
 
 export function timedByNotes({ notes, on = [], observe, ...subject }: Timed): Headline<null> {
   return {
     ...subject,
-    on: [...Object.keys(notes).sort(), ...on],
+    on: [...keysOfReaders(notes), ...on],
     initial: null,
     observe(work, observed) {
       for (const effect of observed.event.effects) {
-        if (effect.kind === 'note') notes[effect.key]?.(work, effect.args, observed);
+        if (isNote(effect)) readNote(notes, work, effect, observed);
       }
       observe?.(work, observed);
       return null;
@@ -65,7 +68,7 @@ export function roundTripWith(protocol: string, settings: Settings, name: string
 
 /** A metric that reads its protocol's account, and so cannot disagree with the headline. */
 export function workMetric(
-  name: string,
+  name: MetricName,
   read: (outcomes: Outcomes, account: AccountReading) => number | null,
 ): Metric<null> {
   return {
@@ -77,22 +80,22 @@ export function workMetric(
   };
 }
 
-function delayMetric(name: string, read: (delays: DelaySamples) => Nanoseconds): Metric<null> {
+function delayMetric(name: MetricName, read: (delays: DelaySamples) => Nanoseconds): Metric<null> {
   return workMetric(name, (outcomes) => {
     const delays = allDelays(outcomes);
     return delays.histogram.count === 0 ? null : read(delays) / MILLISECOND;
   });
 }
 
-export function meanDelayMetric(name: string): Metric<null> {
+export function meanDelayMetric(name: MetricName): Metric<null> {
   return delayMetric(name, ({ sum, histogram }) => sum / histogram.count);
 }
 
-export function delayPercentileMetric(name: string, percent: number): Metric<null> {
+export function delayPercentileMetric(name: MetricName, percent: number): Metric<null> {
   return delayMetric(name, (delays) => delayAt(delays, percent)!);
 }
 
 /** A figure of the sliding window, as the strip shows it. Rates are left out: they need the window's length. */
-export function recentMetric(name: string, read: (figures: HeadlineFigures) => number | null): Metric<null> {
+export function recentMetric(name: MetricName, read: (figures: HeadlineFigures) => number | null): Metric<null> {
   return workMetric(name, (_outcomes, { groups }) => read(recentFigures(groups, 0)));
 }

@@ -1,4 +1,5 @@
 /** The headline of a cluster that keeps a log: whether it has a leader, and what becomes of proposals. */
+import { isNote, type NoteKey } from '../../../core/model/note.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
@@ -13,7 +14,7 @@ type Cluster = {
   readonly protocol: string;
   readonly words: Election;
   /** The notes by which a server turns a proposal down. */
-  readonly refuses: readonly string[];
+  readonly refuses: readonly NoteKey[];
   /** Where a log's terms never fall, an applied entry dooms the open entries of earlier terms behind it too. */
   readonly hasRisingTerms?: true;
   /**
@@ -22,7 +23,7 @@ type Cluster = {
    */
   readonly voters?: (worldView: WorldView, leader: NodeId) => readonly (readonly (NodeId | null)[])[];
   /** The notes that tell of a change in these sets. */
-  readonly reconfigures?: readonly string[];
+  readonly reconfigures?: readonly NoteKey[];
 };
 
 /** The server of the newest term, for as long as it believes that it leads. */
@@ -54,10 +55,10 @@ function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }
     if (effect.kind !== 'note') continue;
     const term = Number(effect.args[words.term]);
     if (effect.key === words.leads && (term >= leader.term || !leader.node)) leader = { node: event.node, term };
-    else if (words.leaves.includes(effect.key) && event.node === leader.node) leader = { ...leader, node: null };
+    else if (isNote(effect, words.leaves) && event.node === leader.node) leader = { ...leader, node: null };
   }
   if (leader.node !== null && worldView.state(leader.node, protocol) === undefined) leader = { ...leader, node: null };
-  const hasNewVoters = event.effects.some((effect) => effect.kind === 'note' && reconfigures.includes(effect.key));
+  const hasNewVoters = event.effects.some((effect) => isNote(effect, reconfigures));
   if (
     leader !== before ||
     hasNewVoters ||
@@ -98,7 +99,7 @@ function followEntries(
     if (key === words.proposes) {
       work.send(entryIn(args));
       proposer = event.node;
-    } else if (refuses.includes(key) && event.input.kind === 'request') {
+    } else if (isNote(effect, refuses) && event.input.kind === 'request') {
       if (!failIfInVain(work, event.node, before)) proposer ??= event.node;
     } else if (key === words.applies) {
       work.deliver(entryIn(args));

@@ -1,36 +1,55 @@
 /** What checks and metrics read from the notes of an event. */
-import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Metric } from '../../../core/model/invariant.ts';
+import { isNote, type Note, type NoteKey, type Notes } from '../../../core/model/note.ts';
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
 
-/** All notes of an event, in their order. */
-export function notesIn({ effects }: TapeEvent): readonly { readonly key: string; readonly args: NoteArgs }[] {
-  return effects.filter((effect) => effect.kind === 'note');
+/** The notes of an event, in their order: all, or those with these keys. */
+export function notesIn<Key extends NoteKey = NoteKey>({ effects }: TapeEvent, keys?: readonly Key[]): Note<Key>[] {
+  const found: Note<Key>[] = [];
+  for (const effect of effects) if (isNote(effect, keys)) found.push(effect);
+  return found;
 }
 
-/** The arguments of each note with this key. */
-export function notesOf({ effects }: TapeEvent, key: string): readonly NoteArgs[] {
-  const found: NoteArgs[] = [];
-  for (const effect of effects) if (effect.kind === 'note' && effect.key === key) found.push(effect.args);
+/** The arguments of each note with this key, or with one of these. */
+export function notesOf<Key extends NoteKey>({ effects }: TapeEvent, keys: Key | readonly Key[]): Notes[Key][] {
+  const found: Notes[Key][] = [];
+  for (const effect of effects) if (isNote(effect, keys)) found.push(effect.args);
   return found;
 }
 
 /** A metric that counts the notes with this key: all, or those for which `counts` holds. */
-export function counter(name: string, key: string, counts: (args: NoteArgs) => boolean = () => true): Metric<number> {
+export function counter<Key extends NoteKey>(
+  name: MetricName,
+  key: Key,
+  counts: (args: Notes[Key]) => boolean = () => true,
+): Metric<number> {
   return {
     name,
     on: [key],
     initial: 0,
     step(before, { effects }) {
       let count = before;
-      for (const effect of effects) if (effect.kind === 'note' && effect.key === key && counts(effect.args)) count++;
+      for (const effect of effects) if (isNote(effect, key) && counts(effect.args)) count++;
       return count;
     },
     read: (count) => count,
   };
 }
 
-/** The list in a slot of a note; empty where the slot holds no list. */
-export function listIn(args: NoteArgs, slot: string): readonly (string | null)[] {
-  const value = args[slot];
-  return typeof value === 'object' && value !== null ? value : [];
+/** A function for each of some notes. It gets a value, the note's arguments, and `Rest`. */
+export type NoteReaders<Value, Result, Rest extends readonly unknown[] = []> = {
+  readonly [Key in NoteKey]?: (value: Value, args: Notes[Key], ...rest: Rest) => Result;
+};
+
+export const keysOfReaders = (readers: NoteReaders<never, unknown, never>) => Object.keys(readers).sort() as NoteKey[];
+
+/** @returns undefined if the note has no reader */
+export function readNote<Key extends NoteKey, Value, Result, Rest extends readonly unknown[]>(
+  readers: NoteReaders<Value, Result, Rest>,
+  value: Value,
+  { key, args }: Note<Key>,
+  ...rest: Rest
+): Result | undefined {
+  return readers[key]?.(value, args, ...rest);
 }

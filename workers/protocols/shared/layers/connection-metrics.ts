@@ -1,4 +1,5 @@
 /** What is counted of all connections together: TCP's own, and those of reliable messages. */
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import type { Fold, Metric } from '../../../core/model/invariant.ts';
 import type { ConnectionCounts } from '../../../core/model/packet.ts';
 import { SECOND } from '../../../core/model/time.ts';
@@ -14,7 +15,7 @@ const sum = (count: 'segments' | 'timeouts' | 'halvings' | 'read') => (all: read
 
 /** @param ofTcp counts the segments of TCP's processes */
 export function connectionMetrics(ofTcp: Fold<ConnectionCounts | null>): readonly Metric[] {
-  const metric = (name: string, read: typeof throughputMbps): Metric<ConnectionCounts | null> => ({
+  const metric = (name: MetricName, read: typeof throughputMbps): Metric<ConnectionCounts | null> => ({
     name,
     ...ofTcp,
     read: (counts, { connections }) => read([counts ?? [], connections ?? []].flat()),

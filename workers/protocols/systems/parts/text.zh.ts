@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 /** The labels of the parts' settings. */
 export const texts = {
   'system.kind.clients': '客户端',
@@ -142,4 +145,4 @@ export const texts = {
   'system.setting.election-timeout': 'etcd 的 election-timeout（毫秒）',
   'system.setting.preVote': '预投票',
   'system.setting.checkQuorum': '检查多数派',
-} as const;
+} as const satisfies Translation<typeof english>;

@@ -1,5 +1,4 @@
 /** The end of a job: the response to a caller, the acknowledgement of a message, or a user's result. */
-import type { NoteArgs } from '../../../core/model/event.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { extended } from '../../../core/util/json.ts';
 import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
@@ -49,7 +48,7 @@ export function answer(self: Process, instance: Instance, job: Job, outcome: Out
   if (isOk) instance.done++;
   else instance.failed++;
   const took = (self.monotonic - job.arrivedAt) / MILLISECOND;
-  const about: NoteArgs = isOk
+  const about = isOk
     ? { node: self.id, trace: scope.trace, took }
     : { node: self.id, trace: scope.trace, took, form: outcome };
   if (source.kind === 'user') {

@@ -1,4 +1,6 @@
 /** What must hold of the users' requests, and what is measured. */
+import type { MetricName } from '../../../core/model/presentation/texts.ts';
+import { isNote } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, Metric, WorldView } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
@@ -24,8 +26,8 @@ function countUnderway(before: Table<number>, { effects, node }: TapeEvent): Tab
   for (const effect of effects) {
     if ((effect.kind === 'node' && !effect.up) || effect.kind === 'removed-node') {
       underway = tableRemove(underway, effect.node);
-    } else if (effect.kind !== 'note') continue;
-    else if (effect.key === 'service.request' && effect.args['form'] === undefined) change(1);
+    } else if (!isNote(effect)) continue;
+    else if (effect.key === 'service.request' && effect.args.form === undefined) change(1);
     else if (effect.key === 'service.done' || effect.key === 'service.fail') change(-1);
   }
   return underway;
@@ -74,7 +76,7 @@ const onlyStartedWork: Invariant<Table<number>> = {
 
 export const serviceInvariants: readonly Invariant[] = [conservation, onlyStartedWork];
 
-function ofWorld(name: string, read: (worldView: WorldView, time: Nanoseconds) => number | null): Metric<null> {
+function ofWorld(name: MetricName, read: (worldView: WorldView, time: Nanoseconds) => number | null): Metric<null> {
   return {
     name,
     on: [],

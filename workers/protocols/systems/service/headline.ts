@@ -37,16 +37,15 @@ export const serviceHeadline = timedByNotes({
   startsAtOnce: ({ processes }) => !processes.some(({ protocol }) => ['kv', 'link-state'].includes(protocol)),
   notes: {
     'service.request'(work, { trace, part, form }) {
-      if (form === undefined) work.request(String(trace), String(part));
+      if (form === undefined) work.request(trace, part);
     },
-    'service.endpoint': (work, { node, call, endpoint }) => work.request(keyOf(node, call), String(endpoint)),
+    'service.endpoint': (work, { node, call, endpoint }) => work.request(keyOf(node, call), endpoint),
     'service.endpoint-end'(work, { node, call, form }) {
       if (form === undefined) work.deliver(keyOf(node, call));
       else if (form === 'timeout') work.timeOut(keyOf(node, call));
       else work.fail(keyOf(node, call));
     },
-    'service.done': (work, { trace }) => work.deliver(String(trace)),
-    'service.fail': (work, { trace, form }) =>
-      form === 'timeout' ? work.timeOut(String(trace)) : work.fail(String(trace)),
+    'service.done': (work, { trace }) => work.deliver(trace),
+    'service.fail': (work, { trace, form }) => (form === 'timeout' ? work.timeOut(trace) : work.fail(trace)),
   },
 });

@@ -1,4 +1,5 @@
 /** Second by second: how the users' requests end, how long they take, and how many calls each part gets. */
+import { isNote } from '../../../core/model/note.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Chart, ChartFold, ChartLine } from '../../../core/model/presentation/chart.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -52,12 +53,11 @@ function sampled(all: Table<Series>, measure: Measure, part: string, time: Nanos
 function followed(before: Table<Series>, { effects, time }: TapeEvent): Table<Series> {
   let all = before;
   for (const effect of effects) {
-    if (effect.kind !== 'note') continue;
-    const part = String(effect.args['part']);
-    if (effect.key === 'service.call') all = sampled(all, 'calls', part, time);
+    if (!isNote(effect)) continue;
+    if (effect.key === 'service.call') all = sampled(all, 'calls', effect.args.part, time);
     else if (effect.key === 'service.fail') all = sampled(all, 'failed', '', time);
     else if (effect.key === 'service.done') {
-      all = sampled(sampled(all, 'done', '', time), 'delay', part, time, durationInNote(effect.args, 'took'));
+      all = sampled(sampled(all, 'done', '', time), 'delay', effect.args.part, time, durationInNote(effect.args.took));
     }
   }
   return all;

@@ -1,3 +1,5 @@
+import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
+
 import { texts as balancerTexts } from '../../balancing/balance/text.en.ts';
 import { texts as policyTexts } from '../../balancing/text.en.ts';
 
@@ -207,4 +209,8 @@ export const texts = {
   'metric.cacheHitRatio': 'Cache hit ratio',
   'metric.bottleneckPercent': 'Busiest node (%)',
   'metric.bottleneckPercent.how': 'The utilisation of the busiest running node, over the last 60 s at most. ',
-};
+} as const satisfies Captions<'connection' | 'service'>;
+
+declare module '../../../core/model/presentation/texts.ts' {
+  interface MetricLabels extends LabelsIn<typeof texts> {}
+}

@@ -1,3 +1,6 @@
+import type { Translation } from '../../../core/model/presentation/texts.ts';
+import type { texts as english } from './text.en.ts';
+
 import { texts as balancerTexts } from '../../balancing/balance/text.zh.ts';
 import { texts as policyTexts } from '../../balancing/text.zh.ts';
 
@@ -192,4 +195,4 @@ export const texts = {
   'metric.cacheHitRatio': '缓存命中率',
   'metric.bottleneckPercent': '最高利用率（%）',
   'metric.bottleneckPercent.how': '运行中最忙节点的利用率，至多统计最近 60 秒。',
-};
+} as const satisfies Translation<typeof english>;

@@ -1,9 +1,7 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { balanceAppearance } from '../../balancing/balance/view.ts';
 import type { Message } from './state.ts';
-
-const failures = { timeout: [], overload: [], 'rate-limit': [], error: [], connection: [], breaker: [] };
-const ended = ['node', 'trace', 'took'];
+import { notes } from './notes.ts';
 
 export const serviceAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Services', zh: '服务' },
@@ -38,59 +36,5 @@ export const serviceAppearance: ProtocolAppearance<Message> = {
     'ejectTime',
     'slowStart',
   ],
-  notes: {
-    ...balanceAppearance.notes,
-    'service.request': {
-      weight: 50,
-      slots: ['node', 'part', 'trace', 'key'],
-      about: ['trace'],
-      forms: { publishes: [] },
-    },
-    'service.call': {
-      weight: 45,
-      slots: ['node', 'to', 'part', 'trace', 'span', 'parent', 'attempt'],
-      forms: { again: [], hedge: [] },
-    },
-    'service.return': {
-      weight: 36,
-      slots: [...ended, 'part', 'span'],
-      forms: { ...failures, miss: [], cancelled: [] },
-    },
-    'service.endpoint': { weight: 4, slots: ['node', 'endpoint', 'call'] },
-    'service.endpoint-end': { weight: 3, slots: ['node', 'endpoint', 'call'], forms: { timeout: [], error: [] } },
-    'service.fallback': { weight: 69, slots: ['node', 'part', 'trace', 'instead'] },
-    'service.without': { weight: 68, slots: ['node', 'part', 'trace'] },
-    'service.pool-wait': { weight: 47, slots: ['node', 'part', 'trace', 'pool', 'waiting'] },
-    'service.pool': { weight: 43, slots: ['node', 'part', 'trace', 'parent', 'waited'], forms: { timeout: [] } },
-    'service.no-connection': { weight: 78, slots: ['node', 'caller', 'limit'] },
-    'service.scale': {
-      weight: 88,
-      slots: ['node', 'from', 'to', 'load', 'target', 'desired', 'startup'],
-      forms: { out: [], in: [] },
-    },
-    'service.register': { weight: 85, slots: ['node', 'instance'] },
-    'service.deregister': { weight: 86, slots: ['node', 'instance'] },
-    'service.late': { weight: 34, slots: ['node'] },
-    'service.queue': { weight: 46, slots: ['node', 'trace', 'waiting'] },
-    'service.work': { weight: 44, slots: ['node', 'part', 'trace', 'parent', 'waited', 'takes'] },
-    'service.cache': {
-      weight: 54,
-      slots: ['node', 'trace', 'key', 'hits', 'misses'],
-      forms: { hit: [], miss: [], absent: [], joined: [] },
-    },
-    'service.answer': { weight: 48, slots: ended },
-    'service.refuse': { weight: 70, slots: ended, forms: failures },
-    'service.skip': { weight: 71, slots: ended },
-    'service.done': { weight: 58, slots: [...ended, 'part'], about: ['trace'] },
-    'service.fail': { weight: 74, slots: [...ended, 'part'], about: ['trace'], forms: failures },
-    'service.retry': { weight: 67, slots: ['node', 'part', 'attempt', 'attempts', 'delay'] },
-    'service.budget': { weight: 75, slots: ['node', 'part', 'retries', 'allowed'] },
-    'service.breaker-opens': { weight: 84, slots: ['node', 'part', 'failures', 'time'] },
-    'service.breaker-closes': { weight: 82, slots: ['node', 'part'] },
-    'service.breaker-refuses': { weight: 60, slots: ['node', 'part', 'trace'] },
-    'connection.send': { weight: 62, slots: ['node', 'peer', 'messages'], forms: { waited: [], gap: [], timeout: [] } },
-    'connection.arrive': { weight: 33, slots: ['node', 'peer'], forms: { early: [], duplicate: [], stale: [] } },
-    'connection.reset': { weight: 77, slots: ['node', 'peer'] },
-    'service.load': { weight: 5, slots: ['node', 'part', 'percent', 'waiting'] },
-  },
+  notes: { ...balanceAppearance.notes, ...notes },
 };

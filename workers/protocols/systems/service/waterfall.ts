@@ -1,5 +1,6 @@
 /** Single requests, followed through all parts: a recent one, the slowest, and the last that failed. */
-import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import { isNote, type Note, type Notes } from '../../../core/model/note.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
 import type { ChartFold, Waterfall, WaterfallSpan } from '../../../core/model/presentation/chart.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
@@ -76,10 +77,10 @@ function ended(before: Traces, name: string, time: Nanoseconds, hasFailed: boole
   return isSame ? forgotten(value, name) : [name, recent, slowest, failed].reduce(forgotten, { ...value, chosen });
 }
 
-function worked(value: Traces, args: NoteArgs, time: Nanoseconds): Traces {
-  const message = tableGet(value.messages, String(args['trace']));
-  const [name, parent] = [String(args['node']), String(args['parent'])];
-  const arrived = time - durationInNote(args, 'waited');
+function worked(value: Traces, args: Notes['service.work'], time: Nanoseconds): Traces {
+  const message = tableGet(value.messages, args.trace);
+  const [name, parent] = [args.node, args.parent];
+  const arrived = time - durationInNote(args.waited);
   const leaf = (kind: Span['kind'], from: Nanoseconds, until: Nanoseconds): Span => ({
     id: 'leaf',
     parent,
@@ -89,9 +90,9 @@ function worked(value: Traces, args: NoteArgs, time: Nanoseconds): Traces {
     until,
     failed: false,
   });
-  const work = leaf('work', time, time + durationInNote(args, 'takes'));
+  const work = leaf('work', time, time + durationInNote(args.takes));
   const own = arrived < time ? [leaf('queue', arrived, time), work] : [work];
-  if (!message) return withSpans(value, String(args['trace']), ...own);
+  if (!message) return withSpans(value, args.trace, ...own);
   const carried: Span = {
     id: parent,
     parent: message.parent,
@@ -104,20 +105,30 @@ function worked(value: Traces, args: NoteArgs, time: Nanoseconds): Traces {
   return withSpans(value, message.trace, carried, ...own);
 }
 
-function published(value: Traces, args: NoteArgs, { input, time }: TapeEvent): Traces {
+function published(value: Traces, args: Notes['broker.publish'], { input, time }: TapeEvent): Traces {
   if (input.kind !== 'told' || input.layer !== 'service') return value;
   const { trace: said, parent, to } = input.data as Publish;
   const name = tableGet(value.messages, said)?.trace ?? said;
   const trace = tableGet(value.traces, name);
   if (!trace || trace.messages.length >= SPANS_MAX) return value;
-  const id = messageTrace(String(args['node']), Number(args['number']));
+  const id = messageTrace(args.node, args.number);
   const traces = tableSet(value.traces, name, { ...trace, messages: [...trace.messages, id] });
   return { ...value, traces, messages: tableSet(value.messages, id, { trace: name, parent, to, at: time }) };
 }
 
-function noted(value: Traces, key: string, args: NoteArgs, event: TapeEvent): Traces {
+const spanNotes = [
+  'service.request',
+  'service.call',
+  'service.return',
+  'service.work',
+  'service.pool',
+  'service.done',
+  'service.fail',
+] as const;
+
+function noted(value: Traces, { key, args }: Note<(typeof spanNotes)[number]>, event: TapeEvent): Traces {
   const { time } = event;
-  const said = String(args['trace']);
+  const said = args.trace;
   const name = tableGet(value.messages, said)?.trace ?? said;
   switch (key) {
     case 'service.request': {
@@ -125,20 +136,20 @@ function noted(value: Traces, key: string, args: NoteArgs, event: TapeEvent): Tr
       const root: Span = {
         id: '',
         parent: 'none',
-        name: String(args['node']),
+        name: args.node,
         kind: 'request',
         from: time,
         until: null,
         failed: false,
       };
       const begun = withTrace(value, name, { spans: [root], messages: [], omitted: 0 });
-      return args['form'] === 'publishes' ? ended(begun, name, time, false) : begun;
+      return args.form === 'publishes' ? ended(begun, name, time, false) : begun;
     }
     case 'service.call': {
       const [id, parent, to] = [
-        String(args['span']),
-        String(args['parent']),
-        args['endpoint'] === undefined ? String(args['to']) : `${String(args['to'])} ${String(args['endpoint'])}`,
+        args.span,
+        args.parent,
+        args.endpoint === undefined ? args.to : `${args.to} ${args.endpoint}`,
       ];
       return withSpans(value, name, { id, parent, name: to, kind: 'call', from: time, until: null, failed: false });
     }
@@ -146,20 +157,20 @@ function noted(value: Traces, key: string, args: NoteArgs, event: TapeEvent): Tr
       return closed(
         value,
         name,
-        String(args['span']),
+        args.span,
         time,
-        args['form'] !== undefined && args['form'] !== 'miss' && args['form'] !== 'cancelled',
+        args.form !== undefined && args.form !== 'miss' && args.form !== 'cancelled',
       );
     case 'service.pool': {
-      const [parent, from] = [String(args['parent']), time - durationInNote(args, 'waited')];
+      const [parent, from] = [args.parent, time - durationInNote(args.waited)];
       return withSpans(value, name, {
         id: 'leaf',
         parent,
-        name: `${String(args['node'])} → ${String(args['part'])}`,
+        name: `${args.node} → ${args.part}`,
         kind: 'queue',
         from,
         until: time,
-        failed: args['form'] !== undefined,
+        failed: args.form !== undefined,
       });
     }
     case 'service.work':
@@ -167,10 +178,6 @@ function noted(value: Traces, key: string, args: NoteArgs, event: TapeEvent): Tr
     case 'service.done':
     case 'service.fail':
       return ended(value, name, time, key === 'service.fail');
-    case 'broker.publish':
-      return published(value, args, event);
-    default:
-      return value;
   }
 }
 
@@ -195,21 +202,12 @@ function ordered(spans: readonly Span[], parent: string, depth: number): readonl
 
 export const waterfallChart: ChartFold<Traces> = {
   name: 'service.waterfalls',
-  on: [
-    'service.request',
-    'service.call',
-    'service.return',
-    'service.work',
-    'service.pool',
-    'service.done',
-    'service.fail',
-    'broker.publish',
-    'intervention',
-  ],
+  on: [...spanNotes, 'broker.publish', 'intervention'],
   initial: { traces: emptyTable(), messages: emptyTable(), chosen: { recent: null, slowest: null, failed: null } },
   step: (before, event) =>
     event.effects.reduce((value, effect) => {
-      if (effect.kind === 'note') return noted(value, effect.key, effect.args, event);
+      if (isNote(effect, spanNotes)) return noted(value, effect, event);
+      if (isNote(effect, 'broker.publish')) return published(value, effect.args, event);
       return effect.kind === 'node' && !effect.up ? abandoned(value, effect.node) : value;
     }, before),
   read({ traces, chosen }) {

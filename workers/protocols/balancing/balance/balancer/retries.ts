@@ -57,7 +57,7 @@ export function failedAt(self: Process, before: BalancerState, asked: ForwardedR
   // nginx counts an error response as a server failure only if nginx does not pass that response on to the client.
   const state = countAttempt(self, before, asked.server, rule === null || !isResponse);
   if (rule !== null) {
-    const args = { node: self.id, client, request, target, status, attempts, form: rule };
+    const args = { node: self.id, client, request, target, status, attempts, form: rule } as const;
     if (attempts > 1) self.note('balance.final', traced(args, asked));
     return replyToClient(self, state, asked, status, target, queue);
   }

@@ -1,6 +1,7 @@
 /** Charts of the whole system: requests offered and answered a second, and requests in flight. */
+import { isNote, type Note } from '../../../../core/model/note.ts';
 import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
-import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
+import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Fold } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { slicesAt, slicesOf, type Slices } from './slices.ts';
@@ -27,12 +28,12 @@ function merged(a: Slice, b: Slice): Slice {
 function see(value: Flow, event: TapeEvent): Flow {
   let flow = value;
   for (const effect of event.effects) {
-    if (effect.kind === 'note') flow = noted(flow, event.time, effect.key, effect.args);
+    if (isNote(effect)) flow = noted(flow, event.time, effect);
   }
   return flow;
 }
 
-function noted(flow: Flow, time: Nanoseconds, key: string, args: NoteArgs): Flow {
+function noted(flow: Flow, time: Nanoseconds, { key, args }: Note): Flow {
   switch (key) {
     case 'balance.arrive':
       return counted(flow, time, 1, 0, 0);
@@ -41,7 +42,7 @@ function noted(flow: Flow, time: Nanoseconds, key: string, args: NoteArgs): Flow
     case 'balance.fail':
       return counted(flow, time, 0, 0, 1);
     case 'balance.forgotten':
-      return counted(flow, time, 0, 0, Number(args['requests']));
+      return counted(flow, time, 0, 0, args.requests);
     default:
       return flow;
   }

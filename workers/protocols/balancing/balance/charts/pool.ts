@@ -1,4 +1,5 @@
 /** A chart of autoscaling: how many servers are wanted, and how many of them are ready. */
+import { isNote } from '../../../../core/model/note.ts';
 import type { ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
@@ -19,16 +20,16 @@ function now({ slices }: NonNullable<Seen>, time: Nanoseconds): Slices<Pool> {
 function see(value: Seen, event: TapeEvent): Seen {
   let seen = value;
   for (const effect of event.effects) {
-    if (effect.kind !== 'note') continue;
+    if (!isNote(effect)) continue;
     const { key, args } = effect;
     if (key === 'balance.scale') {
-      const from = Number(args['from']);
-      const wanted = Number(args['to']);
+      const { from } = args;
+      const wanted = args.to;
       const { step, past, current } = now(seen ?? { slices: slicesOf({ wanted: from, ready: from }) }, event.time);
       seen = { slices: { step, past, current: { wanted, ready: Math.min(current.ready, wanted) } } };
     } else if (key === 'balance.ready' && seen) {
       const { step, past, current } = now(seen, event.time);
-      seen = { slices: { step, past, current: { wanted: current.wanted, ready: Number(args['ready']) } } };
+      seen = { slices: { step, past, current: { wanted: current.wanted, ready: args.ready } } };
     }
   }
   return seen;

@@ -1,6 +1,7 @@
 /** Charts by server: queue length, share of the requests, and overload. */
+import { isNote, type Note } from '../../../../core/model/note.ts';
 import type { Chart, ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
-import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
+import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView, Fold } from '../../../../core/model/invariant.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -60,23 +61,22 @@ function slicesNow({ names, waiting, slices }: Seen, time: Nanoseconds): Slices<
 function see(value: Seen, event: TapeEvent): Seen {
   let seen = event.input.kind === 'intervention' ? { ...value, changedAt: event.time } : value;
   for (const effect of event.effects) {
-    if (effect.kind === 'note') seen = noted(seen, event.time, effect.key, effect.args);
+    if (isNote(effect)) seen = noted(seen, event.time, effect);
     else if (effect.kind === 'node' && !effect.up) seen = emptied(seen, event.time, effect.node);
     else if (effect.kind === 'removed-node') seen = emptied(seen, event.time, effect.node);
   }
   return seen;
 }
 
-function noted(seen: Seen, time: Nanoseconds, key: string, args: NoteArgs): Seen {
-  const index = Number(args['server']);
+function noted(seen: Seen, time: Nanoseconds, { key, args }: Note): Seen {
   switch (key) {
     case 'balance.pick':
-      return picked(called(seen, index, String(args['target'])), time, index);
+      return picked(called(seen, args.server, args.target), time, args.server);
     case 'balance.queue':
     case 'balance.serve':
     case 'balance.check':
     case 'balance.checked':
-      return waitingAt(called(seen, index, String(args['node'])), time, index, Number(args['waiting']));
+      return waitingAt(called(seen, args.server, args.node), time, args.server, args.waiting);
     default:
       return seen;
   }

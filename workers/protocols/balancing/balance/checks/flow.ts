@@ -1,4 +1,5 @@
 /** Invariants of any queueing system: flow conservation and Little's law. */
+import { isNote } from '../../../../core/model/note.ts';
 import { numberMapValues } from '../../../../core/util/number-map.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
@@ -19,7 +20,7 @@ type Flow = {
 };
 
 const noFlow: Flow = { arrived: 0, done: 0, dropped: 0, inSystem: 0, waiting: emptyTable<number>() };
-const flowNotes = ['balance.arrive', 'balance.done', 'balance.fail', 'balance.forgotten'];
+const flowNotes = ['balance.arrive', 'balance.done', 'balance.fail', 'balance.forgotten'] as const;
 
 /** The invariant that every request is accounted for: it is done, dropped, or its client still waits for it. */
 export const conservation: Invariant<Flow> = {
@@ -65,13 +66,13 @@ type FlowNotes = {
 function countsOf({ effects }: TapeEvent): FlowNotes {
   let [arrived, done, failed, forgotten, took] = [0, 0, 0, 0, 0];
   for (const effect of effects) {
-    if (effect.kind !== 'note') continue;
+    if (!isNote(effect)) continue;
     const { key, args } = effect;
     if (key === 'balance.arrive') arrived += 1;
-    else if (key === 'balance.forgotten') forgotten += Number(args['requests']);
+    else if (key === 'balance.forgotten') forgotten += args.requests;
     else if (key === 'balance.done') done += 1;
     else if (key === 'balance.fail') failed += 1;
-    if (key === 'balance.done' || key === 'balance.fail') took += Math.round(Number(args['took']) * MILLISECOND);
+    if (key === 'balance.done' || key === 'balance.fail') took += Math.round(args.took * MILLISECOND);
   }
   return { arrived, done, failed, forgotten, took };
 }

@@ -1,4 +1,5 @@
 /** Checks of consistent hashing: a key moves only from a server that leaves, or to a server that joins. */
+import { isNote } from '../../../../core/model/note.ts';
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
@@ -71,13 +72,13 @@ function follower(
       const state = stateAt(worldView, node);
       if (state?.role !== 'balancer') return all;
       for (const effect of event.effects) {
-        if (effect.kind !== 'note' || effect.key !== 'balance.pick') continue;
+        if (!isNote(effect, 'balance.pick')) continue;
         const layout = isPolicyAlone(config) ? follow(config) : null;
         if (layout === null) return tableRemove(all, node);
         const placed = placedAt(tableGet(all, node), state, config, layout, event.event);
-        const { after, move } = moved(placed, String(effect.args['key']), Number(effect.args['server']), event.event);
+        const { after, move } = moved(placed, effect.args.key, effect.args.server, event.event);
         const wrong = move ? judge(after, move) : null;
-        if (wrong) broken({ ...wrong, node, target: effect.args['target'] ?? null });
+        if (wrong) broken({ ...wrong, node, target: effect.args.target ?? null });
         all = tableSet(all, node, after);
       }
       return all;

@@ -1,4 +1,6 @@
 /** The metrics of a run: throughput, latency, and the servers' shares. */
+import type { MetricName } from '../../../../core/model/presentation/texts.ts';
+import { isNote } from '../../../../core/model/note.ts';
 import { numberMapGet, numberMapValues } from '../../../../core/util/number-map.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
@@ -49,13 +51,12 @@ function inSystem(requests: Requests): number {
   return requests.arrived - requests.done - dropped(requests);
 }
 
-export const durationInNote = (args: NoteArgs, slot: string): Nanoseconds =>
-  Math.round(Number(args[slot]) * MILLISECOND);
+export const durationInNote = (milliseconds: number): Nanoseconds => Math.round(milliseconds * MILLISECOND);
 
 function followed(before: Requests, event: TapeEvent): Requests {
   let { arrived, done, drops, retries } = before;
   for (const effect of event.effects) {
-    if (effect.kind !== 'note') continue;
+    if (!isNote(effect)) continue;
     switch (effect.key) {
       case 'balance.arrive':
         arrived += 1;
@@ -64,10 +65,10 @@ function followed(before: Requests, event: TapeEvent): Requests {
         done += 1;
         break;
       case 'balance.fail':
-        drops = failed(drops, effect.args['reason']);
+        drops = failed(drops, effect.args.reason);
         break;
       case 'balance.forgotten':
-        drops = { ...drops, forgotten: drops.forgotten + Number(effect.args['requests']) };
+        drops = { ...drops, forgotten: drops.forgotten + effect.args.requests };
         break;
       case 'balance.retry':
         retries += 1;
@@ -121,19 +122,19 @@ const hashing = ['source-hash', 'ring-hash', 'maglev'];
 function worked(before: Work, event: TapeEvent): Work {
   let { picks, served, waitSum, busySum, places, moved } = before;
   for (const effect of event.effects) {
-    if (effect.kind !== 'note') continue;
+    if (!isNote(effect)) continue;
     const { key, args } = effect;
     if (key === 'balance.served') {
       served += 1;
-      waitSum += durationInNote(args, 'waited');
-      busySum += durationInNote(args, 'busy');
+      waitSum += durationInNote(args.waited);
+      busySum += durationInNote(args.busy);
     } else if (key === 'balance.pick') {
-      const server = Number(args['server']);
+      const { server } = args;
       picks = withCount(picks, server, countAt(picks, server) + 1);
-      if (!hashing.includes(String(args['policy']))) continue;
-      const place = tableGet(places, String(args['key']));
+      if (!hashing.includes(args.policy)) continue;
+      const place = tableGet(places, args.key);
       if (place !== undefined && place !== server) moved += 1;
-      places = tableSet(places, String(args['key']), server);
+      places = tableSet(places, args.key, server);
     }
   }
   return { picks, served, waitSum, busySum, places, moved, firstAt: before.firstAt ?? event.time, lastAt: event.time };
@@ -207,11 +208,11 @@ const workRecord: Fold<Work> = {
   step: worked,
 };
 
-function ofRequests(name: string, read: (requests: Requests) => number | null): Metric<Requests> {
+function ofRequests(name: MetricName, read: (requests: Requests) => number | null): Metric<Requests> {
   return { name, ...requestsRecord, read };
 }
 
-function ofWork(name: string, read: (work: Work, worldView: WorldView) => number | null): Metric<Work> {
+function ofWork(name: MetricName, read: (work: Work, worldView: WorldView) => number | null): Metric<Work> {
   return { name, ...workRecord, read };
 }
 

@@ -1,4 +1,5 @@
 /** The number of requests waiting at all servers together: now, and on average since the first one waited. */
+import { isNote } from '../../../../core/model/note.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Fold, Metric } from '../../../../core/model/invariant.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
@@ -14,7 +15,7 @@ type Queues = {
   readonly at: Nanoseconds;
 };
 
-const queueNotes = ['balance.queue', 'balance.serve', 'balance.check', 'balance.checked'];
+const queueNotes = ['balance.queue', 'balance.serve', 'balance.check', 'balance.checked'] as const;
 
 function areaAt({ waiting, area, at }: Queues, time: Nanoseconds): number {
   return area + waiting * (time - at);
@@ -35,8 +36,8 @@ function withQueue(queues: Queues, time: Nanoseconds, server: NodeId, length: nu
 function followQueues(before: Queues, { effects, time, node }: TapeEvent): Queues {
   let queues = before;
   for (const effect of effects) {
-    if (effect.kind === 'note' && queueNotes.includes(effect.key)) {
-      queues = withQueue(queues, time, node!, Number(effect.args['waiting']));
+    if (isNote(effect, queueNotes)) {
+      queues = withQueue(queues, time, node!, effect.args.waiting);
     } else if ((effect.kind === 'node' && !effect.up) || effect.kind === 'removed-node') {
       queues = withQueue(queues, time, effect.node, 0);
     }

@@ -76,7 +76,7 @@ function restarted({ policy, open, weights, cycle }: Cycle): Cycle {
 }
 
 function picksOf(event: TapeEvent): readonly number[] {
-  return notesOf(event, 'balance.pick').map((args) => Number(args['server']));
+  return notesOf(event, 'balance.pick').map((args) => args.server);
 }
 
 function chosen({ policy, open, weights, cycle, made, counts }: Cycle, server: number): Cycle {

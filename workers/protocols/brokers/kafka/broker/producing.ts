@@ -127,7 +127,7 @@ function noteUnconfirmed(self: Process, { entries }: Batch, { partition, error, 
   if (error !== 'NONE') return noteLost(self, entries, readersOf(self, topicOf(partition)), form);
   for (const { origin, number, delta } of entries) {
     const named = { node: self.id, origin: origin!, number: number!, group: '' };
-    self.note('broker.store', { ...named, offset: offset + delta, form: 'log' });
+    self.note('broker.store', { ...named, offset: offset + delta, lasting: null, waiting: null, form: 'log' });
   }
 }
 

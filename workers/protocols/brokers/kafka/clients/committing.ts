@@ -75,6 +75,7 @@ export function noteCommitted(
     if (offset < told(partition) && entry.origin !== undefined) {
       self.note('broker.settle', {
         node: self.id,
+        waiting: null,
         form: 'log',
         origin: entry.origin,
         number: entry.number!,

@@ -1,5 +1,5 @@
 /** A consumer fetches records ahead of its program, and tracks its position in each partition. */
-import type { NoteArgs } from '../../../../core/model/event.ts';
+import type { Notes } from '../../../../core/model/note.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { clientWith, consumerWith } from './changes.ts';
@@ -119,6 +119,8 @@ export function fetchedFrom(
         partition,
         offset,
         ...causeOf(entry),
+        attempt: null,
+        waiting: null,
         form: 'log',
       });
     }
@@ -148,7 +150,7 @@ function withoutDiverged(state: ClientState): ClientState {
 }
 
 /** The note's arguments that name the input message for which a message was produced. */
-export function causeOf({ cause }: Entry): NoteArgs {
+export function causeOf({ cause }: Entry): Pick<Notes['broker.deliver'], 'causeOrigin' | 'causeNumber' | 'causeGroup'> {
   return cause ? { causeOrigin: cause.origin, causeNumber: cause.number, causeGroup: cause.group } : {};
 }
 

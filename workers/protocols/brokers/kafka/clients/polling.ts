@@ -79,6 +79,7 @@ function work(self: Process, before: ClientState): ClientState {
     }
     self.note('broker.work', {
       node: self.id,
+      attempt: null,
       origin: next.entry.origin!,
       number: next.entry.number!,
       group: self.config['group.id'],
@@ -105,6 +106,7 @@ function done(self: Process, state: ClientState, taken: Taken): ClientState {
   if (entry.origin === undefined) return after;
   self.note('broker.handle', {
     node: self.id,
+    attempt: null,
     origin: entry.origin,
     number: entry.number!,
     group: self.config['group.id'],

@@ -7,7 +7,6 @@ import { hashOfKey, partitionOfKey } from './murmur2.ts';
 import { estimatedBytes } from '../records.ts';
 import { noteLost, readersOf } from '../readers.ts';
 import type { ClientState, Process } from '../state.ts';
-import type { NoteArgs } from '../../../../core/model/event.ts';
 import { withProducer } from './producer-state.ts';
 import { appendToBatch, partitionCount } from './accumulator.ts';
 import { requestProducerId, sendReadyBatches } from './sender.ts';
@@ -65,9 +64,9 @@ function send(
   const to = size > limit ? topic : after.produces!.queue.at(-1)!.partition;
   const readers = readersOf(self, topic);
   const groups = readers.map(({ group }) => group);
-  const placed = key === '' ? { form: 'batched' } : hashed(key, partitionCount(self, counted, topic));
+  const placed = key === '' ? ({ form: 'batched' } as const) : hashed(key, partitionCount(self, counted, topic));
   const choice = size > limit ? keyed(key) : placed;
-  self.note('broker.publish', { node: self.id, number, to, bytes: bytes ?? 0, groups, ...choice });
+  self.note('broker.publish', { node: self.id, number, to, bytes: bytes ?? 0, sure: null, groups, ...choice });
   if (bytes === null) self.note('kafka.tombstone', { node: self.id, partition: to, number, key });
   if (size > limit) {
     // `KafkaProducer.ensureValidRecordSize` throws `RecordTooLargeException`.
@@ -78,6 +77,6 @@ function send(
 }
 
 /** What `broker.publish` says of how a key picks its partition. */
-function hashed(key: string, partitions: number): NoteArgs {
-  return { form: 'hashed', key, hash: hashOfKey(key), partitions, index: partitionOfKey(key, partitions) };
+function hashed(key: string, partitions: number) {
+  return { form: 'hashed', key, hash: hashOfKey(key), partitions, index: partitionOfKey(key, partitions) } as const;
 }

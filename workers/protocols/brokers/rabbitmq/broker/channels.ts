@@ -41,7 +41,7 @@ function noteUnacknowledged(self: Process, { queues }: BrokerState, { peer, unac
     const held = tableGet(queues, queue)?.held;
     return (held && tableGet(held, place)?.item.number.toString()) ?? [];
   });
-  const form = numbers.length === 0 && { form: 'elsewhere' };
+  const form = numbers.length === 0 && ({ form: 'elsewhere' } as const);
   if (numbers.length < places.length) numbers.push('…');
   self.note('rabbitmq.gone', { node: self.id, from: peer, messages: places.length, numbers, ...form });
 }

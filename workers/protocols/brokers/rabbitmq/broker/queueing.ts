@@ -2,7 +2,7 @@
  * What a queue does with a command: it stores, delivers, requeues and drops. A pure function, since every replica of a
  * quorum queue runs it.
  */
-import type { NoteArgs } from '../../../../core/model/event.ts';
+import type { Note, Notes } from '../../../../core/model/note.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { extended } from '../../../../core/util/json.ts';
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
@@ -30,7 +30,7 @@ import {
 /** What a command causes outside the queue. `from`: the program that gave the message up. */
 export type Outcome =
   | { readonly kind: 'reply'; readonly to: ChannelId; readonly reply: Reply }
-  | { readonly kind: 'note'; readonly key: string; readonly args: NoteArgs }
+  | Note<QueueNoteKey>
   | { readonly kind: 'dead'; readonly item: Item; readonly reason: Reason; readonly from: string | null };
 
 export type Context = {
@@ -60,8 +60,19 @@ function reply({ outcomes }: Context, { node, channel }: ChannelId, said: Reply)
   outcomes.push({ kind: 'reply', to: { node, channel }, reply: said });
 }
 
-function note({ outcomes, node, rules }: Context, key: string, { origin, number }: Content, more: NoteArgs): void {
-  outcomes.push({ kind: 'note', key, args: { node, origin, number, group: rules.name, ...more } });
+type QueueNoteKey = 'broker.store' | 'broker.lose' | 'broker.settle' | 'broker.return';
+
+function note<Key extends QueueNoteKey>(
+  { outcomes, node, rules }: Context,
+  key: Key,
+  { origin, number }: Content,
+  more: Omit<Notes[Key], 'node' | 'origin' | 'number' | 'group'>,
+): void {
+  outcomes.push({
+    kind: 'note',
+    key,
+    args: { node, origin, number, group: rules.name, ...more },
+  } as Note<QueueNoteKey>);
 }
 
 function kill({ outcomes }: Context, item: Item, reason: Reason, by?: ChannelId): void {

@@ -1,4 +1,5 @@
 /** The invariants of logs and committed entries. */
+import { isNote } from '../../../../core/model/note.ts';
 import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { stateOf, triedBy } from '../../../shared/folds/access.ts';
@@ -103,7 +104,7 @@ const leaderCompleteness: Invariant<Completeness> = {
         return broken({ node: led.node, term: led.term, index, entryTerm: term });
       }
     };
-    const elected = event.effects.some((effect) => effect.kind === 'note' && effect.key === 'raft.leader');
+    const elected = event.effects.some((effect) => isNote(effect, 'raft.leader'));
     // Check a newly elected leader's log before recording what it commits. The leader may commit its no-op entry in
     // this same event, and that entry must not count as committed before the election.
     if (elected && (leader === null || state.currentTerm > leader.term)) {
@@ -150,8 +151,8 @@ const stateMachineSafety: Invariant<ByIndex<Applied>> = {
     if (!state) return value;
     let applied = value;
     for (const effect of event.effects) {
-      if (effect.kind !== 'note' || effect.key !== 'raft.apply') continue;
-      const index = Number(effect.args['index']);
+      if (!isNote(effect, 'raft.apply')) continue;
+      const { index } = effect.args;
       const entry = entryAt(state.log, index);
       const before = valueAt(applied, index);
       if (!entry) continue;

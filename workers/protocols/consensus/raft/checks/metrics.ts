@@ -1,9 +1,10 @@
 /** The metrics of a Raft run. */
+import { notesOf } from '../../../shared/folds/notes.ts';
+import { isNote } from '../../../../core/model/note.ts';
 import type { Metric, Fold } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { isEventOf } from '../../../shared/folds/access.ts';
-import { notesOf } from '../../../shared/folds/notes.ts';
 import { raft } from '../protocol.ts';
 import { nobody, ofServer, withServer, type ByServer } from './seen.ts';
 import type { Message } from '../state.ts';
@@ -81,7 +82,7 @@ const elections: Fold<Elections> = {
   step(value, event) {
     let seen = value;
     for (const effect of event.effects) {
-      if (effect.kind === 'note') seen = elect(seen, event.node!, effect.key, event.time);
+      if (isNote(effect)) seen = elect(seen, event.node!, effect.key, event.time);
     }
     return seen;
   },
@@ -111,7 +112,7 @@ function elect({ since, won, total }: Elections, server: NodeId, note: string, n
 const commits: Fold<number> = {
   on: ['raft.commit'],
   initial: 0,
-  step: (before, event) => Math.max(before, ...notesOf(event, 'raft.commit').map(({ index }) => Number(index))),
+  step: (before, event) => Math.max(before, ...notesOf(event, 'raft.commit').map(({ index }) => index)),
 };
 
 const electionMetrics: readonly Metric<Elections>[] = [

@@ -2,6 +2,7 @@
  * Changes of membership: single servers (Ongaro's dissertation, sections 4.1 to 4.2), or any number by joint consensus
  * (Raft paper, section 6). A server uses a configuration from the moment it is in its log.
  */
+import type { NoteKey } from '../../../../core/model/note.ts';
 import { millisecondsOf } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { becomeFollower } from '../follower.ts';
@@ -66,7 +67,11 @@ function goalOf({ voters, learners }: Configuration, change: Change): Configurat
 }
 
 /** Why a membership change is refused now, as the key of an event-log message; null if the change may begin. */
-function whyNot(self: Process, state: State, goal: Configuration): string | null {
+function whyNot(
+  self: Process,
+  state: State,
+  goal: Configuration,
+): Extract<NoteKey, `raft.change-refused-${string}`> | null {
   const { configuration, configurationIndex, commitIndex, currentTerm, log } = state;
   if (state.role !== 'leader') return 'raft.change-refused-follower';
   // A change may begin only when the previous one has been committed (Ongaro's dissertation, 4.1).
@@ -190,7 +195,7 @@ function appendConfiguration(self: Process, state: State, configuration: Configu
     voters,
     servers: voters.length,
     majority: majoritySize(self, voters),
-    ...(usesAtOnce ? {} : { form: 'later' }),
+    ...(usesAtOnce ? {} : ({ form: 'later' } as const)),
   };
   if (votersOld.length > 0) {
     self.note('raft.joint', {

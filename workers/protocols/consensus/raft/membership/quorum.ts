@@ -2,7 +2,7 @@
  * Quorums. A joint configuration (C_old,new) needs a majority of both the old and the new voters (Raft paper, section
  * 6).
  */
-import type { NoteArgs } from '../../../../core/model/event.ts';
+import type { Mutable } from '../../../../core/util/json.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Process } from '../persistence.ts';
 import type { Configuration, State } from '../state.ts';
@@ -97,12 +97,13 @@ export function tallyOf(
  * Adds a count of voters to an event-log message's arguments in place, because object spread is slow and this runs for
  * every entry and every read.
  */
-export function withTally(args: { [slot: string]: NoteArgs[string] }, tally: Tally): NoteArgs {
+export function withTally<Args extends object>(args: Args, tally: Tally): Args & Tally {
   if (tally.form) return { ...args, ...tally };
-  args['count'] = tally.count;
-  args['majority'] = tally.majority;
-  args['servers'] = tally.servers;
-  return args;
+  const counted = args as Args & Mutable<Tally>;
+  counted.count = tally.count;
+  counted.majority = tally.majority;
+  counted.servers = tally.servers;
+  return counted;
 }
 
 /** A count of voters in which only this server agrees, for an event-log message that says how many are needed. */

@@ -1,6 +1,7 @@
 /** What senders and receivers do over time: who waits, who works, and what gets lost. */
+import { isNote, type Note } from '../../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../../core/model/presentation/chart.ts';
-import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
+import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import { appended } from '../../../../core/util/list.ts';
 import { joinNames, splitNames } from '../../../../core/util/names.ts';
@@ -90,19 +91,21 @@ function lose(doings: Draft, time: Nanoseconds, text: string): void {
   doings.marks = appended(doings.marks, { kind: 'lost', at: time, text });
 }
 
-function countWaiting(doings: Draft, time: Nanoseconds, args: NoteArgs): void {
-  const value = Number(args['waiting']);
-  doings.room = Number(args['room'] ?? doings.room);
+function countWaiting(
+  doings: Draft,
+  time: Nanoseconds,
+  { waiting: value, room }: { readonly waiting: number; readonly room?: number },
+): void {
+  doings.room = room ?? doings.room;
   if (doings.points.at(-1)?.[1] !== value) doings.points = appended(doings.points, [time, value]);
 }
 
 /** Applies a note to the record of the node that wrote it. @returns whether the note concerns the chart */
-function hear(doings: Draft, key: string, args: NoteArgs, time: Nanoseconds): boolean {
-  const text = String(args['message'] ?? '');
+function hear(doings: Draft, { key, args }: Note, time: Nanoseconds): boolean {
   switch (key) {
     case 'patterns.reply':
     case 'patterns.send':
-      send(doings, time, text, args['waits'] === true);
+      send(doings, time, args.message, args.waits === true);
       return true;
     case 'patterns.hold':
     case 'patterns.blocked':
@@ -114,11 +117,11 @@ function hear(doings: Draft, key: string, args: NoteArgs, time: Nanoseconds): bo
       return true;
     case 'patterns.lost':
       stop(doings, time);
-      lose(doings, time, text);
+      lose(doings, time, args.message);
       return true;
     case 'patterns.handle':
     case 'patterns.next':
-      begin(doings, 'works', time, joinNames([String(args['origin']), text]));
+      begin(doings, 'works', time, joinNames([args.origin, args.message]));
       countWaiting(doings, time, args);
       return true;
     case 'patterns.wait':
@@ -126,7 +129,7 @@ function hear(doings: Draft, key: string, args: NoteArgs, time: Nanoseconds): bo
       return true;
     case 'patterns.full':
       countWaiting(doings, time, args);
-      lose(doings, time, text);
+      lose(doings, time, args.message);
       return true;
     default:
       return false;
@@ -195,7 +198,7 @@ function allAfter(before: Table<Doings>, event: TapeEvent): Table<Doings> {
   const doings = draftOf(tableGet(all, event.node) ?? nothing);
   let heard = false;
   for (const effect of event.effects) {
-    if (effect.kind === 'note' && hear(doings, effect.key, effect.args, event.time)) heard = true;
+    if (isNote(effect) && hear(doings, effect, event.time)) heard = true;
   }
   if (!heard) return all;
   trim(doings, all.size + 1);

@@ -1,10 +1,10 @@
 import type { ChartFold } from '../../../../core/model/presentation/chart.ts';
-import { notesIn } from '../../../shared/folds/notes.ts';
+import { notesOf } from '../../../shared/folds/notes.ts';
 
 /** The messages whose handling has begun, and the sum of their times in a receiver's queue (ms). */
 type Waits = { readonly begun: number; readonly sum: number };
 
-const begins = ['patterns.handle', 'patterns.next'];
+const begins = ['patterns.handle', 'patterns.next'] as const;
 
 const round = (number: number): number => Math.round(number * 100) / 100;
 
@@ -15,9 +15,7 @@ export const patternsWaiting: ChartFold<Waits> = {
   on: begins,
   initial: { begun: 0, sum: 0 },
   step: (waits, event) =>
-    notesIn(event)
-      .filter(({ key }) => begins.includes(key))
-      .reduce(({ begun, sum }, { args }) => ({ begun: begun + 1, sum: sum + Number(args['waited']) }), waits),
+    notesOf(event, begins).reduce(({ begun, sum }, { waited }) => ({ begun: begun + 1, sum: sum + waited }), waits),
   read({ begun, sum }) {
     const args = { mean: round(sum / Math.max(1, begun)) };
     return { charts: [], warnings: [], sums: sum === 0 ? [] : [{ key: 'patterns.sum.waiting', args }] };

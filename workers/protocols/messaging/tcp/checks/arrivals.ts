@@ -1,4 +1,5 @@
 /** The bytes received in each direction of each connection, from the tape rather than from the connection's state. */
+import { isNote } from '../../../../core/model/note.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import { escapedName } from '../../../../core/util/names.ts';
 import { tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
@@ -12,7 +13,7 @@ import { joined } from '../receiving.ts';
 import type { Range, Segment } from '../state.ts';
 
 /** Events in which segments come or leave. */
-export const onSegments = ['receive', 'timer', 'told', 'request'];
+export const onSegments = ['receive', 'timer', 'told', 'request'] as const;
 
 /** A segment and who is at the other end. */
 export type Passing = { readonly peer: NodeId; readonly segment: Segment };
@@ -54,7 +55,7 @@ export function endOf(node: NodeId | null, { peer, segment }: Passing, way: 'cam
 /** Ranges of bytes by the end at which they came. */
 export type Arrivals = Table<readonly Range[]>;
 
-const OPENINGS = ['tcp.accept', 'tcp.open'];
+const OPENINGS = ['tcp.accept', 'tcp.open'] as const;
 
 export const withArrival = sharedStep((arrivals: Arrivals, event): Arrivals => {
   const came = received(event);
@@ -62,7 +63,7 @@ export const withArrival = sharedStep((arrivals: Arrivals, event): Arrivals => {
   const { seq, length, flags } = came.segment;
   const isSyn = flags.includes('SYN');
   // A SYN that arrives late begins no new connection, even where the first byte of data is still missing.
-  const isFirst = isSyn && event.effects.some((effect) => effect.kind === 'note' && OPENINGS.includes(effect.key));
+  const isFirst = isSyn && event.effects.some((effect) => isNote(effect, OPENINGS));
   const until = seq + length + (isSyn || flags.includes('FIN') ? 1 : 0);
   if (until === seq || flags.includes('RST')) return arrivals;
   const end = endOf(event.node, came, 'came');

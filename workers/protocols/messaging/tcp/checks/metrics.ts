@@ -1,4 +1,5 @@
 /** What is counted of all connections together. */
+import { isNote } from '../../../../core/model/note.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Fold } from '../../../../core/model/invariant.ts';
 import type { ConnectionCounts as Counts } from '../../../../core/model/packet.ts';
@@ -17,11 +18,11 @@ function count({ segments, timeouts, halvings, read, firstAt, lastAt }: Counts, 
       after.segments++;
       after.firstAt ??= event.time;
     }
-    if (effect.kind !== 'note') continue;
+    if (!isNote(effect)) continue;
     if (effect.key === 'tcp.timeout') after.timeouts++;
     if (effect.key === 'tcp.fast-retransmit' || effect.key === 'tcp.late-is-lost') after.halvings++;
     if (effect.key === 'tcp.received' || effect.key === 'tcp.gap-closed') {
-      after.read += Number(effect.args['readable'] ?? effect.args['bytes']);
+      after.read += effect.key === 'tcp.gap-closed' ? effect.args.readable : effect.args.bytes;
       after.lastAt = event.time;
     }
   }

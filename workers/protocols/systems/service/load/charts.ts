@@ -33,7 +33,7 @@ function curvesBefore(reports: Reports, second: number): readonly Curve[] {
 
 function reported(parts: Table<Reports>, event: TapeEvent): Table<Reports> {
   const { part, percent, waiting } = notesOf(event, 'service.load')[0]!;
-  const [name, second] = [String(part), Math.max(1, Math.floor(event.time / SECOND))];
+  const [name, second] = [part, Math.max(1, Math.floor(event.time / SECOND))];
   const before = tableGet(parts, name);
   const now =
     before?.second === second
@@ -42,8 +42,8 @@ function reported(parts: Table<Reports>, event: TapeEvent): Table<Reports> {
   return tableSet(parts, name, {
     ...now,
     count: now.count + 1,
-    busy: now.busy + Number(percent) / 100,
-    waiting: now.waiting + Number(waiting),
+    busy: now.busy + percent / 100,
+    waiting: now.waiting + waiting,
   });
 }
 

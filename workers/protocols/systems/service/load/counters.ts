@@ -1,4 +1,6 @@
 /** What each instance has done, counted from the notes, so that the counts outlast a restart. */
+import { keysOfReaders, readNote, type NoteReaders } from '../../../shared/folds/notes.ts';
+import { isNote, type NoteKey } from '../../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { Traffic, WorldView } from '../../../../core/model/invariant.ts';
 import type { SystemTimes } from '../../../../core/model/presentation/system.ts';
@@ -61,28 +63,25 @@ export function copyCounters({ nodes, snapshots, charges }: Counters): Counters 
 
 const SNAPSHOTS_A_WINDOW = 4;
 
-type Change = (counts: Mutable<NodeCounts>, args: NoteArgs) => void;
+const changes: NoteReaders<Mutable<NodeCounts>, unknown> = {
+  'service.answer': (counts) => counts.done++,
+  'broker.handle': (counts) => counts.done++,
+  'service.skip': (counts) => {
+    // The broker's client reports a message that was skipped as handled too.
+    counts.done--;
+    counts.failed++;
+  },
+  'service.refuse': (counts) => counts.failed++,
+  'service.load': (counts, { percent }) => (counts.peak = Math.max(counts.peak, percent / 100)),
+};
 
-const changes = new Map<string, Change>([
-  ['service.answer', (counts) => counts.done++],
-  ['broker.handle', (counts) => counts.done++],
-  [
-    'service.skip',
-    (counts) => {
-      // The broker's client reports a message that was skipped as handled too.
-      counts.done--;
-      counts.failed++;
-    },
-  ],
-  ['service.refuse', (counts) => counts.failed++],
-  ['service.load', (counts, { percent }) => (counts.peak = Math.max(counts.peak, Number(percent) / 100))],
-]);
-
-export const countedNotes = [...new Set([...changes.keys(), 'service.call', 'balance.pick', ...failureNotes])];
+export const countedNotes = [
+  ...new Set<NoteKey>([...keysOfReaders(changes), 'service.call', 'balance.pick', ...failureNotes]),
+];
 
 function countsOfCall(ofNode: OfNode, from: string, args: NoteArgs): Mutable<CallCounts> {
   // A service tells of a failure by the part that it called, a balancer by the instance.
-  const to = String(args['to'] ?? args['target'] ?? args['part']);
+  const to = String(args.to ?? args.target ?? args.part);
   let counts = tableGet(ofNode.calls, to);
   if (!counts) ofNode.calls = tableSet(ofNode.calls, to, (counts = { from, to, calls: 0, retries: 0, failed: 0 }));
   return counts;
@@ -95,14 +94,14 @@ function countNotes(counters: Counters, { node, effects }: TapeEvent): void {
     counters.nodes = tableSet(counters.nodes, node!, ofNode);
   }
   for (const effect of effects) {
-    if (effect.kind !== 'note') continue;
+    if (!isNote(effect)) continue;
     const { key, args } = effect;
     if (key === 'service.call' || key === 'balance.pick') {
       const counts = countsOfCall(ofNode, node!, args);
       counts.calls++;
-      if (Number(args['attempt']) > 1) counts.retries++;
+      if (Number(args.attempt) > 1) counts.retries++;
     } else if (isFailedCall(effect)) countsOfCall(ofNode, node!, args).failed++;
-    else changes.get(key)?.(ofNode.own, args);
+    else readNote(changes, ofNode.own, effect);
   }
 }
 

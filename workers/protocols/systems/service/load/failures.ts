@@ -1,4 +1,5 @@
 /** Traces a failure to its origin. A node that fails an answer keeps the cause, and its caller takes that over. */
+import { isNote, type NoteKey } from '../../../../core/model/note.ts';
 import type { Effect, NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -15,16 +16,16 @@ import type { Locator, Place } from './locate.ts';
 /** The last cause for each node and subject, such as its answers or its calls to one part. */
 export type Causes = Table<{ readonly place: Place; readonly at: Nanoseconds }>;
 
-const ATTEMPTS = ['service.return', 'service.pool', 'balance.bad', 'balance.timeout'];
+const ATTEMPTS: readonly NoteKey[] = ['service.return', 'service.pool', 'balance.bad', 'balance.timeout'];
 /** The caller does not even try, because of the attempts that failed before. */
-const UNTRIED = ['service.breaker-refuses', 'balance.nobody'];
-const ANSWERS = ['service.refuse', 'balance.reply'];
-export const failureNotes = new Set([...ATTEMPTS, ...UNTRIED, ...ANSWERS, 'service.fail', 'service.skip']);
+const UNTRIED: readonly NoteKey[] = ['service.breaker-refuses', 'balance.nobody'];
+const ANSWERS: readonly NoteKey[] = ['service.refuse', 'balance.reply'];
+export const failureNotes = new Set<NoteKey>([...ATTEMPTS, ...UNTRIED, ...ANSWERS, 'service.fail', 'service.skip']);
 /** These are written for a success too. */
-const ENDS = ['service.return', 'service.pool', 'balance.reply'];
+const ENDS: readonly NoteKey[] = ['service.return', 'service.pool', 'balance.reply'];
 
-export function isFailure(effect: Effect): effect is Extract<Effect, { kind: 'note' }> {
-  if (effect.kind !== 'note' || !failureNotes.has(effect.key)) return false;
+export function isFailure(effect: Effect): effect is Effect & { readonly key: NoteKey; readonly args: NoteArgs } {
+  if (!isNote(effect) || !failureNotes.has(effect.key)) return false;
   const { form } = effect.args;
   return form === undefined ? !ENDS.includes(effect.key) : form !== 'miss' && form !== 'cancelled';
 }
@@ -55,7 +56,7 @@ export class FailureTracer {
     const origins: Place[] = [];
     let cause: Place | undefined;
     for (const { key, args } of this.#event.effects.filter(isFailure)) {
-      const calls = `calls ${String(args['part'])}`;
+      const calls = `calls ${args.part}`;
       if (ATTEMPTS.includes(key)) cause = this.#keep(calls, this.#ofAttempt(key, args));
       else if (UNTRIED.includes(key)) cause = this.#recall(calls)?.place ?? this.#stoppedServer();
       else if (ANSWERS.includes(key)) this.#keep('answers', cause ?? this.#ofOwn(args));
@@ -94,8 +95,8 @@ export class FailureTracer {
 
   #ofAttempt(key: string, args: NoteArgs): Place {
     const [locator, node, { input, time }] = [this.#locator, this.#node, this.#event];
-    const target = configOf(service, locator.worldView, node)!.calls.find(({ part }) => part === args['part']);
-    const nodes = target?.nodes ?? [String(args['target'])];
+    const target = configOf(service, locator.worldView, node)!.calls.find(({ part }) => part === args.part);
+    const nodes = target?.nodes ?? [String(args.target)];
     if (target?.route === 'kv') return { ...locator.place(nodes[0]!, 'slow'), part: target.part };
     if (key === 'service.pool') return this.#search('pool', () => locator.behindPool(node, nodes, time));
     if (input.kind === 'timer') return this.#search(`timeout ${nodes[0]!}`, () => this.#ofTimeout(nodes, args));
@@ -110,14 +111,14 @@ export class FailureTracer {
   /** The call is gone from its caller's state, so the instance that it went to is known only by what is left. */
   #ofTimeout(nodes: readonly NodeId[], args: NoteArgs): Place {
     const [locator, from] = [this.#locator, this.#node];
-    const client = String(args['client'] ?? from);
-    const request = Number(args['request'] ?? String(args['span']).slice(from.length + 1));
+    const client = String(args.client ?? from);
+    const request = Number(args.request ?? String(args.span).slice(from.length + 1));
     const to =
       nodes.find((node) => locator.contents(node).bySpan.has(spanOf(client, request))) ??
       locator.contents(from).calls.find(({ node }) => nodes.includes(node!))?.node ??
       nodes.find((node) => locator.stopped(node)) ??
       nodes[0]!;
-    const at = locator.time - durationInNote(args, 'took' in args ? 'took' : 'waited');
+    const at = locator.time - durationInNote(Number(args.took ?? args.waited));
     return locator.ofRequest(from, to, { client, request, at });
   }
 }

@@ -1,0 +1,13 @@
+import type { NoteKinds, NotesOf } from '../../../core/model/note.ts';
+
+const slots = ['node', 'peer', 'name', 'about', 'protocol', 'bytes'] as const;
+
+export const notes = {
+  'capture.send': { weight: 50, slots, forms: { about: [], group: ['others'] } },
+  'capture.again': { weight: 82, slots: [...slots, 'first', 'waited'], forms: { unseen: [] } },
+  'capture.get': { weight: 30, slots, forms: { about: [] } },
+} as const satisfies NoteKinds;
+
+declare module '../../../core/model/note.ts' {
+  interface Notes extends NotesOf<typeof notes> {}
+}
