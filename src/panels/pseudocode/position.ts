@@ -18,7 +18,8 @@ export function listingsOf({ listings, defaults }: Pseudocode, settings: JsonObj
 
 function lineOf(pseudocode: Pseudocode, settings: JsonObject, note: Note): CodeLine | undefined {
   const lines = listingsOf(pseudocode, settings, note).flatMap((listing) => listing.lines);
-  const lineWith = (name: string): CodeLine | undefined => lines.find(({ notes }) => notes?.includes(name));
+  const lineWith = (name: string): CodeLine | undefined =>
+    lines.find(({ notes }) => notes?.some((key) => key === name));
   const { form } = note.args;
   return (typeof form === 'string' ? lineWith(`${note.key}:${form}`) : undefined) ?? lineWith(note.key);
 }

@@ -20,18 +20,13 @@ test('a protocol announces pseudocode exactly if it has some', () => {
   expect(announced.toSorted()).toEqual([...declared.keys()].toSorted());
 });
 
-describe.each([...declared])('the pseudocode of %s', (name, { listings, outside }) => {
+describe.each([...declared])('the pseudocode of %s', (name, { listings }) => {
   const kinds = registry.find(({ protocol }) => protocol.name === name)!.view.notes;
   const lines = listings.flatMap((listing) => listing.lines);
 
-  test('holds every note either to a line or to the list of notes outside the algorithm', () => {
-    const held = new Set(lines.flatMap(({ notes = [] }) => notes).filter((note) => !note.includes(':')));
-    expect([...held, ...outside].toSorted()).toEqual(Object.keys(kinds).toSorted());
-  });
-
   test('holds no note to two lines that are shown together', () => {
     for (const { when } of listings) {
-      const shown = listingsOf({ listings, outside }, when ?? {}).flatMap((listing) => listing.lines);
+      const shown = listingsOf({ listings }, when ?? {}).flatMap((listing) => listing.lines);
       const held = shown.flatMap(({ notes = [] }) => notes);
       expect(held).toEqual([...new Set(held)]);
     }

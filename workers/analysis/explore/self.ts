@@ -84,6 +84,9 @@ export class ExploringSelf implements Self<Json, Json, string> {
   send(to: NodeId, message: Json, _link?: LinkId): void {
     this.sent.push({ to, message });
   }
+  sendInBackground(to: NodeId, message: Json): void {
+    this.send(to, message);
+  }
   setTimer(timer: string): void {
     this.timers.add(timer);
   }

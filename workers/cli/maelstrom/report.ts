@@ -6,7 +6,7 @@ import { SECOND } from '../../core/model/time.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { Figure } from '../../protocols/maelstrom/challenges.ts';
 import { withLongs } from '../../protocols/maelstrom/longs.ts';
-import { listIn, notesOf } from '../../protocols/shared/folds/notes.ts';
+import { notesOf } from '../../protocols/shared/folds/notes.ts';
 import { oneLine, table } from '../system/terminal.ts';
 import type { MaelstromOptions } from './options.ts';
 
@@ -169,7 +169,7 @@ export const logLine = (time: number, line: string): string => `${seconds(time)}
 export function logLines(event: TapeEvent, { logStderr, logNetSend, logNetRecv }: MaelstromOptions): readonly string[] {
   if (!logStderr && !logNetSend && !logNetRecv) return [];
   const { input, effects, node, time } = event;
-  const logged = logStderr ? notesOf(event, 'maelstrom.step').flatMap((args) => listIn(args, 'log')) : [];
+  const logged = logStderr ? notesOf(event, 'maelstrom.step').flatMap(({ log }) => log) : [];
   const sent = logNetSend ? effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : [])) : [];
   const lines = [
     ...(logNetRecv && input.kind === 'receive' ? [`recv ${withLongs(JSON.stringify(input.message))}`] : []),

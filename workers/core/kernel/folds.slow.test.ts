@@ -1,6 +1,7 @@
 // Invariants, metrics, quiescence, deadlines, and runs that stop themselves.
+import type { MetricName } from '../model/presentation/texts.ts';
 import { describe, expect, test } from 'vitest';
-import type { Invariant, Metric } from '../model/invariant.ts';
+import type { Invariant, Metric, Trigger } from '../model/invariant.ts';
 import type { Json } from '../util/json.ts';
 import type { ProtocolEntry } from '../model/protocol.ts';
 import type { WorkloadRequest } from '../model/scenario.ts';
@@ -52,8 +53,8 @@ const timer = (time: number, delay: number, background: boolean): WorkloadReques
 
 describe('folds', () => {
   test('see the kinds and notes that they ask for, each event once', () => {
-    const counting = (on: readonly string[]): Metric => ({
-      name: on.join(),
+    const counting = (on: readonly Trigger[]): Metric => ({
+      name: on.join() as MetricName,
       on,
       initial: 0,
       step: (value) => (value as number) + 1,
@@ -67,7 +68,7 @@ describe('folds', () => {
   test('one that changes in place changes no value that a keyframe, a branch or a reader has', () => {
     const read: Json[] = [];
     const times: Metric<number[]> = {
-      name: 'requests',
+      name: 'requests' as MetricName,
       on: ['request'],
       initial: [],
       copy: (value) => value.slice(),
@@ -92,10 +93,10 @@ describe('folds', () => {
   });
 
   test('an event that is asked for by its input and by several of its notes is seen once', () => {
-    const on = ['timer', 'chatter.asked', 'chatter.impatient', 'start', 'chatter.started'];
+    const on = ['timer', 'chatter.asked', 'chatter.impatient', 'start', 'chatter.started'] as const;
     const seen: number[] = [];
     const metric: Metric = {
-      name: 'seen',
+      name: 'seen' as MetricName,
       on,
       initial: 0,
       step: (value, event) => (seen.push(event.event), value),
@@ -113,10 +114,14 @@ describe('folds', () => {
 
   test('metrics that read one record fold it once', () => {
     let steps = 0;
-    const record = { on: ['receive'], initial: 0, step: (value: Json): Json => (steps++, (value as number) + 1) };
+    const record = {
+      on: ['receive'] as const,
+      initial: 0,
+      step: (value: Json): Json => (steps++, (value as number) + 1),
+    };
     const metrics: Metric[] = [
-      { ...record, name: 'count', read: (value) => value as number },
-      { ...record, name: 'double', read: (value) => 2 * (value as number) },
+      { ...record, name: 'count' as MetricName, read: (value) => value as number },
+      { ...record, name: 'double' as MetricName, read: (value) => 2 * (value as number) },
     ];
     const kernel = run({ metrics }, [send(0), send(1)]);
     expect(kernel.folds.metricValues(kernel.world)).toEqual({ count: 2, double: 4 });
@@ -138,7 +143,7 @@ describe('folds', () => {
   test('values stand in the world: a kernel that goes on from a copy goes on with them', () => {
     const metrics: Metric[] = [
       {
-        name: 'received',
+        name: 'received' as MetricName,
         on: ['receive'],
         initial: 0,
         step: (value) => (value as number) + 1,

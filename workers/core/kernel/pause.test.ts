@@ -1,3 +1,4 @@
+import type { NoteArgs } from '../model/event.ts';
 import { expect, test } from 'vitest';
 import { courierEntry } from '../../dev/testing/courier.ts';
 import { actions, eventsOf, lineOf, scenarioOf } from '../../dev/testing/small.ts';
@@ -5,6 +6,10 @@ import type { Intervention } from '../model/intervention.ts';
 import type { AnyProtocol } from '../model/protocol.ts';
 import { MILLISECOND as MS, type Nanoseconds } from '../model/time.ts';
 import { Kernel } from './kernel.ts';
+
+declare module '../model/note.ts' {
+  interface Notes extends Record<'input', NoteArgs> {}
+}
 
 /** `a` sends `b` a number every 100 ms, five in all. `b` has one timer, at 250 ms, and notes each input. */
 const counter: AnyProtocol = {

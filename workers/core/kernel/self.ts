@@ -201,6 +201,10 @@ export class ProcessSelf implements Self<Json, Json, string> {
     else this.#depart(packet, to, destination < 0 ? null : routeFrom(world, this.#key, packet.source, packet));
   }
 
+  sendInBackground(to: NodeId, message: Json): void {
+    this.send(to, message, undefined, true);
+  }
+
   #packet(destination: number, message: Json, bytes: number, background: boolean, place: Place | null): Packet {
     const { entry, sentTo, node: source, name: process } = this.#process;
     const number = entry.protocol.identity?.(message) ? null : (sentTo.get(destination) ?? 0) + 1;

@@ -1,3 +1,4 @@
+import type { NoteArgs } from '../model/event.ts';
 import { expect, test } from 'vitest';
 import type { AnyProtocol, ProtocolEntry } from '../model/protocol.ts';
 import type { Intervention } from '../model/intervention.ts';
@@ -6,6 +7,10 @@ import { courierEntry } from '../../dev/testing/courier.ts';
 import { actions, lineOf, scenarioOf, eventsOf } from '../../dev/testing/small.ts';
 import { Kernel } from './kernel.ts';
 import { GRACE_PERIOD } from './shutdown.ts';
+
+declare module '../model/note.ts' {
+  interface Notes extends Record<'started', NoteArgs> {}
+}
 
 /** A layer that needs so long to stop, and writes to its disk without a flush when it starts. */
 function layer(name: string, takes: Nanoseconds): ProtocolEntry {

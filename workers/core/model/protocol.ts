@@ -8,7 +8,8 @@ import type { Headline } from './headline.ts';
 import type { NoteKey, Notes } from './note.ts';
 import type { Json, JsonObject } from '../util/json.ts';
 import type { Invariant, Metric } from './invariant.ts';
-import type { CarriedMessage, DropReason } from './packet.ts';
+import type { CarriedMessage } from './packet.ts';
+import type { NetworkRules, OverTransport, Shutdown, Transport } from './protocol-extras.ts';
 import type { Placement } from './placement.ts';
 import type { ConfigOf, RequestOf, Requests, Settings } from './setting.ts';
 import type { SizeLimit } from './size-limit.ts';
@@ -101,11 +102,10 @@ export interface Self<Config, Message, Timer extends string> {
    * attempt). The same key always gives the same number, whatever else is drawn.
    */
   draw(of: DrawKey, below: number): number;
-  /**
-   * Sends a message to any node: over `link` if given (one of `links`), otherwise by the node's forwarding table.
-   * Background traffic (hellos, refreshes, streams) does not keep a run from being quiescent.
-   */
+  /** Sends a message to any node: over `link` if given (one of `links`), otherwise by the node's forwarding table. */
   send(to: NodeId, message: Message, link?: LinkId, background?: boolean): void;
+  /** Sends background traffic, such as a hello or a health check, which does not keep a run from being quiescent. */
+  sendInBackground(to: NodeId, message: Message): void;
   /** Sets or moves the named timer. The delay is measured by the node's own clock. */
   setTimer(timer: Timer, delay: Nanoseconds, background?: boolean): void;
   clearTimer(timer: Timer): void;
@@ -144,9 +144,14 @@ export interface Self<Config, Message, Timer extends string> {
 /**
  * A protocol as a state machine: pure functions from a state and an input to the next state, with all effects through
  * `self`. A handler returns a new state that shares the unchanged parts. States, messages, timers and requests are
- * JSON.
+ * JSON. Most protocols need only the members below; `protocol-extras.ts` has the rare ones.
  */
-export interface Protocol<Config, State, Message, Timer extends string, Request> {
+export interface Protocol<Config, State, Message, Timer extends string, Request>
+  extends
+    Transport<Config, State>,
+    OverTransport<Message>,
+    NetworkRules<Config, Message>,
+    Shutdown<Config, State, Message, Timer> {
   readonly name: string;
   /**
    * The version of the protocol's behaviour. Increase it whenever a change makes the same scenario produce different
@@ -159,65 +164,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    * How long nothing but background traffic, such as heartbeats, must happen before the run counts as quiescent (ns).
    */
   readonly settling: (config: Config) => Nanoseconds;
-  /**
-   * The protocol is centralised: `linkChanged` is called at once for every link that changes, anywhere in the network.
-   */
-  readonly seesMap?: true;
   /** Exact length of the message's encoding in bytes. */
   readonly size: (message: Message) => number;
-  /**
-   * A stable key for a message, such as (client, request, attempt, leg of the route), which seeds the network's random
-   * decisions about it, such as loss. Those decisions then do not depend on how many other messages used the link
-   * before. Default: the packet's sequence number from this sender to this receiver.
-   */
-  readonly identity?: (message: Message) => DrawKey | null;
-  /**
-   * Makes this protocol a transport, like TCP, and names the protocols on the same node whose messages it carries. Each
-   * message that they send goes to the transport's `told` handler, and the transport on the receiving node passes it up
-   * with `self.deliver`. The carried protocols need no change. A message that is sent over an explicit link bypasses
-   * the transport.
-   */
-  readonly carriedProtocols?: (config: Config) => readonly string[];
-  /** The protocol is part of the operating system, like TCP, so it runs on while its node is paused. */
-  readonly isOperatingSystem?: true;
-  /** For a transport such as TCP: the higher protocols' messages in its send and receive buffers. */
-  readonly buffered?: (state: State) => readonly CarriedMessage[];
-  /**
-   * For a protocol that runs over a transport such as TCP: which connection a message uses, if there are several to the
-   * same node. Default: 0.
-   */
-  readonly connection?: (message: Message) => number;
-  /**
-   * For a transport such as QUIC: each stream of a connection is ordered independently. The protocol above then assigns
-   * each message to a stream with its `stream` function.
-   */
-  readonly hasStreams?: true;
-  readonly stream?: (message: Message) => number;
-  /**
-   * For a protocol that runs over a transport such as TCP: asks to be notified, through its `told` handler, when one of
-   * its connections ends.
-   */
-  readonly followsConnections?: true;
-  /**
-   * The protocol can use the built-in reliable transport (`transport: 'messages'`), because its `receive` handles the
-   * `RESET` message that signals a broken connection.
-   */
-  readonly takesResets?: true;
-  /**
-   * For a protocol that only approximates TCP between neighbours, without acknowledgements: how long the sender takes
-   * to notice that a message was lost (null: never). The kernel then notifies the sender by calling `Protocol.told`
-   * with the layer name `connection` and a `Loss`.
-   */
-  readonly noticesLossAfter?: (message: Message, reason: DropReason, roundTrip: Nanoseconds) => Nanoseconds | null;
-  /** For scripted losses: whether the sender's settings say that this message is to be dropped on its first link. */
-  readonly shouldDrop?: (message: Message, config: Config, sender: NodeId) => boolean;
-  /**
-   * Draws a latency for one packet, which replaces the link's latency. Such packets can overtake each other.
-   * @param mean the link's latency
-   * @param fraction draws uniformly from [0, 1)
-   * @returns null for the link's own latency
-   */
-  readonly latencyOf?: (config: Config, mean: Nanoseconds, fraction: () => number) => Nanoseconds | null;
   /**
    * Starts the process, and returns its initial state.
    * @param disk the contents last written by `self.persist`, if any
@@ -239,31 +187,6 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   readonly expire?: (self: Self<Config, Message, Timer>, state: State, timer: Timer) => State;
   readonly request?: (self: Self<Config, Message, Timer>, state: State, request: Request) => State;
   readonly told?: (self: Self<Config, Message, Timer>, state: State, layer: string, data: Json) => State;
-  /**
-   * Begins a graceful stop, as SIGTERM does. The process runs on, with the layers below it, until it calls `self.exit`
-   * or is killed 30 s later. Without this handler the process exits at once.
-   */
-  readonly stop?: (self: Self<Config, Message, Timer>, state: State) => State;
-  /**
-   * Whether a graceful stop needs the `stop` handler in this state. If not, the process exits at once. Default: true.
-   */
-  readonly needsStop?: (state: State, config: Config) => boolean;
-  /**
-   * Sends what the operating system still sends after a process crash while the machine keeps running (`DiskFate`
-   * 'kept'), such as TCP resets.
-   * @param state the process's last state
-   */
-  readonly onCrash?: (self: Self<Config, Message, Timer>, state: State) => void;
-  /**
-   * Answers a message for a crashed process as its operating system would, such as with a TCP reset, until the node
-   * restarts.
-   */
-  readonly receiveAfterCrash?: (self: Self<Config, Message, Timer>, from: NodeId, message: Message) => void;
-  /**
-   * Selects the data that survives even when a node loses its disk. Meant for the simulation's own bookkeeping, such as
-   * a workload's message counter. Default: nothing survives.
-   */
-  readonly afterDiskLoss?: (disk: Json) => Json | undefined;
   readonly linkChanged?: (self: Self<Config, Message, Timer>, state: State, link: LinkId, up: boolean) => State;
 }
 

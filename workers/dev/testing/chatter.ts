@@ -3,6 +3,8 @@
  * to random peers over several hops and their answers, background beats, a disk, and a second process above it on each
  * node.
  */
+import type { NoteArgs } from '../../core/model/event.ts';
+import type { MetricName } from '../../core/model/presentation/texts.ts';
 import type { Metric } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
 import { defineEntry, type Protocol, type Registry, type Route, type Self } from '../../core/model/protocol.ts';
@@ -13,6 +15,10 @@ import { otherEnd, type NodeId, type Topology } from '../../core/model/topology.
 import type { ProtocolView } from '../../core/model/presentation/appearance.ts';
 import { isEventOf } from '../../protocols/shared/folds/access.ts';
 import { scenarioOf } from './small.ts';
+
+declare module '../../core/model/note.ts' {
+  interface Notes extends Record<'chatter.asked' | 'chatter.started' | 'chatter.impatient' | 'chatter.down', NoteArgs> {}
+}
 
 type Config = { readonly rounds: number; readonly pause: number; readonly size: number };
 type Message =
@@ -153,7 +159,7 @@ const echoView: ProtocolView<{ readonly heard: number }, never> = {
 };
 
 const answers: Metric<number> = {
-  name: 'answers',
+  name: 'answers' as MetricName,
   on: ['receive'],
   initial: 0,
   step: (count, event) =>

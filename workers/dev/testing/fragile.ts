@@ -3,6 +3,7 @@
  * neighbour each 10 ms. Its rule breaks when a node hears an older number after a newer one, which needs a packet that
  * is held; and when two nodes are down at once.
  */
+import type { NoteArgs } from '../../core/model/event.ts';
 import type { Invariant } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
 import { defineEntry, type Protocol, type Registry } from '../../core/model/protocol.ts';
@@ -10,6 +11,10 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { ProtocolView } from '../../core/model/presentation/appearance.ts';
 import { linkOf, nodeOf, scenarioOf } from './small.ts';
+
+declare module '../../core/model/note.ts' {
+  interface Notes extends Record<'fragile.older', NoteArgs> {}
+}
 
 type Message = { readonly kind: 'Number'; readonly number: number };
 type State = { readonly said: number; readonly heard: readonly { readonly from: string; readonly number: number }[] };

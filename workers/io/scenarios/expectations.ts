@@ -19,7 +19,7 @@ export function checkExpectation(text: string, scenario: Scenario, registry: Reg
     entry.metrics.map(({ name }) => name),
   );
   const { group, figure, bound } = expectation;
-  if (metrics.includes(expectation.name)) return;
+  if (metrics.some((name) => name === expectation.name)) return;
   const known: readonly string[] = [...summaryFields, ...(group === null ? ['outages', ...metrics] : partFields)];
   if (!known.includes(figure)) {
     const meant = nearest(figure, known);

@@ -1,4 +1,5 @@
 /** A case in Netsplit: the importer reads its configuration, and only the load and the faults are added. */
+import type { NoteKey } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Intervention } from '../../../core/model/intervention.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -87,12 +88,12 @@ export function requestsFor(draft: ProxyCase): readonly CaseRequest[] {
 }
 
 function outcomeIn(given: ProxyCase, events: readonly TapeEvent[]): Outcome {
-  const noted = (key: string) =>
+  const noted = <Key extends NoteKey>(key: Key) =>
     events.flatMap((event) => notesOf(event, key).map((args) => ({ args, at: Math.round(event.time / MILLISECOND) })));
   const [picks, replies] = [noted('balance.pick'), noted('balance.reply')];
   const answers = arrivalsIn(events).map(({ request }): Answer => {
     const isAbout = ({ args }: { args: NoteArgs }): boolean => args['request'] === request;
-    const tried = picks.filter(isAbout).map(({ args }) => Number(args['server']));
+    const tried = picks.filter(isAbout).map(({ args }) => args.server);
     const reply = replies.find(isAbout);
     if (!reply) return { status: 0, server: -1, at: 0, tried: [] };
     const status = Number(reply.args['status']);
@@ -101,7 +102,7 @@ function outcomeIn(given: ProxyCase, events: readonly TapeEvent[]): Outcome {
     return { status, server, at: reply.at, tried: given.program === 'nginx' ? tried : [] };
   });
   const changes = [true, false].flatMap((up) =>
-    noted(up ? 'balance.up' : 'balance.down').map(({ args, at }) => ({ server: Number(args['server']), up, at })),
+    noted(up ? 'balance.up' : 'balance.down').map(({ args, at }) => ({ server: args.server, up, at })),
   );
   return { answers, changes: changes.toSorted((a, b) => a.at - b.at) };
 }

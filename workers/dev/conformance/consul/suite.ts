@@ -7,7 +7,6 @@ import type { Command } from '../../../protocols/coordination/consul/state.ts';
 import { cutsAround, registryScenario } from '../../../protocols/coordination/scenarios/consul-build.ts';
 import { registry } from '../../../protocols/registry.ts';
 import { at, notes, received, type Run } from '../../../protocols/routing/testing/run.ts';
-import { listIn } from '../../../protocols/shared/folds/notes.ts';
 import { runBare } from '../run.ts';
 import { installCondaPackages, installDebianPackage } from '../programs.ts';
 import type { Simulated, Suite } from '../suite.ts';
@@ -69,7 +68,7 @@ type Change = { readonly time: number; readonly value: string };
 function readsOf(done: Run, mode: string): Change[] {
   return notes(done, 'consul.found')
     .filter(({ args }) => args['mode'] === mode)
-    .map(({ time, args }) => ({ time, value: args['form'] ? 'error' : listIn(args, 'nodes').join() }));
+    .map(({ time, args }) => ({ time, value: args['form'] ? 'error' : [args['nodes']].flat().join() }));
 }
 
 function holdersOf(done: Run, { steps }: Case, starts: readonly number[]): Change[] {

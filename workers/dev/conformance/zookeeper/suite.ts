@@ -6,7 +6,7 @@ import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
 import { zookeeperScenario } from '../../../protocols/coordination/scenarios/zookeeper-build.ts';
 import { registry } from '../../../protocols/registry.ts';
 import { at } from '../../../protocols/routing/testing/run.ts';
-import { listIn, notesIn } from '../../../protocols/shared/folds/notes.ts';
+import { notesIn } from '../../../protocols/shared/folds/notes.ts';
 import { numbered } from '../../../protocols/shared/scenarios/topology.ts';
 import { runBare } from '../run.ts';
 import { installDebianPackage } from '../programs.ts';
@@ -65,12 +65,12 @@ function scenarioFor(given: Case, starts: readonly number[]): Scenario {
 /** What a client is told in an event, in the words of Driver.java. */
 function linesOf(event: TapeEvent): string[] {
   return notesIn(event).flatMap(({ key, args }) => {
-    const { asked, error, path, data, version, type, timeout, form } = args;
-    if (key === 'zookeeper.told') return [[type, path].join(' ')];
+    if (key === 'zookeeper.told') return [[args.type, args.path].join(' ')];
     if (key === 'zookeeper.session-over') return ['expired'];
-    if (key === 'zookeeper.connected' && form !== 'resumed') return [`session ${Number(timeout) * 1000}`];
-    if (key !== 'zookeeper.answer' || asked === 'closeSession') return [];
-    const lists = [...listIn(args, 'children').map(String).toSorted(), ...listIn(args, 'results')].join();
+    if (key === 'zookeeper.connected' && args.form !== 'resumed') return [`session ${Number(args.timeout) * 1000}`];
+    if (key !== 'zookeeper.answer' || args.asked === 'closeSession') return [];
+    const { asked, error, path, data, version, children, results } = args;
+    const lists = [...(children ?? []).toSorted(), ...(results ?? [])].join();
     const parts = [asked, error, error === 'OK' ? path : null, data, version === null ? null : `v${Number(version)}`];
     return [[...parts.filter((part) => part !== null), lists].join(' ').trim()];
   });

@@ -26,7 +26,7 @@ export const weather: Protocol<ConfigOf<typeof weatherSettings>, State, Reading,
   expire(self, { degrees: was }) {
     const degrees = was + self.random(3) - 1;
     self.note('weather.measure', { node: self.id, degrees, was });
-    self.send(self.config.display, { kind: 'Reading', degrees }, undefined, true);
+    self.sendInBackground(self.config.display, { kind: 'Reading', degrees });
     self.setTimer('measure', self.config.interval, true);
     return { measures: true, degrees };
   },

@@ -17,7 +17,7 @@ const othersOf = (self: Process): readonly NodeId[] => self.config.servers.filte
 
 /** Anti-entropy: sends this server's vector clock. A server with newer changes replies with its cart. */
 export function compare(self: Process, state: ServerState): ServerState {
-  for (const other of othersOf(self)) self.send(other, { kind: 'Compare', clock: state.cart.clock }, undefined, true);
+  for (const other of othersOf(self)) self.sendInBackground(other, { kind: 'Compare', clock: state.cart.clock });
   self.setTimer('compare', self.config.antiEntropy, true);
   return state;
 }

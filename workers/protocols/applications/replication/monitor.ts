@@ -12,7 +12,7 @@ export function check(self: Process, state: MonitorState): MonitorState {
     self.note('replication.stop-again', { node: self.id });
     return askToStop(self, state);
   }
-  self.send(primary, { kind: 'Check' }, undefined, true);
+  self.sendInBackground(primary, { kind: 'Check' });
   if (state.missed < self.config.misses) return { ...state, missed: state.missed + 1 };
   self.note('replication.suspect', {
     node: self.id,

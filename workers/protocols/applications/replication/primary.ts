@@ -114,12 +114,7 @@ export function keepAlive(self: Process, state: ServerState): ServerState {
   const { log, timeline } = state;
   for (const server of self.config.servers) {
     if (server !== self.id) {
-      self.send(
-        server,
-        { kind: 'Log', timeline, after: placeOf(log), entries: [], length: log.length },
-        undefined,
-        true,
-      );
+      self.sendInBackground(server, { kind: 'Log', timeline, after: placeOf(log), entries: [], length: log.length });
     }
   }
   self.setTimer('keepalive', self.config.keepalive, true);

@@ -112,7 +112,7 @@ function receiveAtServer(self: Process, state: ServerState, from: string, messag
     case 'Diverged':
       return part(self, state, from, message);
     case 'Check':
-      self.send(from, { kind: 'Alive', primary: state.role === 'primary', timeline: state.timeline }, undefined, true);
+      self.sendInBackground(from, { kind: 'Alive', primary: state.role === 'primary', timeline: state.timeline });
       return state;
     case 'Stop':
       return stop(self, state, from, message.timeline);

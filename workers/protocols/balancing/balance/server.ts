@@ -123,7 +123,7 @@ function checked(self: Process, state: ServerState, from: NodeId, number: number
       check: number,
     });
   }
-  self.send(from, { kind: 'HealthReply', number, queue: requestsAtServer(state) }, undefined, true);
+  self.sendInBackground(from, { kind: 'HealthReply', number, queue: requestsAtServer(state) });
   return state;
 }
 
@@ -207,7 +207,7 @@ function startQueuedJobs(self: Process, state: ServerState): ServerState {
 
 function finish(self: Process, state: ServerState, job: Job, startedAt: Nanoseconds): void {
   if (job.check > 0) {
-    self.send(job.from, { kind: 'HealthReply', number: job.check, queue: requestsAtServer(state) }, undefined, true);
+    self.sendInBackground(job.from, { kind: 'HealthReply', number: job.check, queue: requestsAtServer(state) });
     return;
   }
   const { client, request } = job;

@@ -69,7 +69,11 @@ export const notes = {
 } as const satisfies NoteKinds;
 
 type SlotTypes = Record<'before' | 'change' | 'client' | 'path' | 'server', string> &
-  Record<'number' | 'token' | 'value', number> & { zxid: string; 'zookeeper.answer': object; 'zookeeper.wait': object };
+  Record<'number' | 'token' | 'value', number> & {
+    zxid: string;
+    'zookeeper.answer': Record<'children' | 'results', readonly string[] | null>;
+    'zookeeper.wait': object;
+  };
 
 declare module '../../../core/model/note.ts' {
   interface Notes extends NotesOf<typeof notes, SlotTypes> {}

@@ -29,7 +29,7 @@ function invoke(self: Me, state: ClientsState, client: number, phase: Phase, req
   const [id, src, node] = [state.clients[client]!.sent + 1, `c${client}`, nodeOf(state, client)];
   const worker = workerOf(state, client);
   self.note('maelstrom.invoke', { client: src, worker, node, phase, request: summaryOf(request) });
-  self.send(node, { src, dest: node, body: Object.assign({}, request, { msg_id: id }) }, undefined, true);
+  self.sendInBackground(node, { src, dest: node, body: Object.assign({}, request, { msg_id: id }) });
   self.setTimer(`timeout:${client}`, state.phase === 'init' ? INIT_TIMEOUT : timeoutOf(self.config));
   return { ...state, clients: state.clients.with(client, { sent: id, open: { id, phase, request }, isDone: false }) };
 }

@@ -30,7 +30,7 @@ function sendAll(self: Me, messages: readonly Message[]): Failure | null {
     if (message.src !== self.id && receiverOf(self, message.src) === null) {
       return { kind: 'unknown-node', what: message.src };
     }
-    self.send(to, message, undefined, true);
+    self.sendInBackground(to, message);
   }
   return null;
 }

@@ -44,7 +44,7 @@ export const notes = {
   'maelstrom.end': { weight: 90, slots: ['workload'] },
 } as const satisfies NoteKinds;
 
-type SlotTypes = { client: string; worker: number; from: string | null };
+type SlotTypes = { client: string; worker: number; from: string | null; log: readonly string[] };
 
 declare module '../../../core/model/note.ts' {
   interface Notes extends NotesOf<typeof notes, SlotTypes> {}

@@ -34,7 +34,7 @@ function receiveAtService(self: Me, state: ServiceState, from: string, { src, bo
   self.note('maelstrom.service', { form, node: self.id, from: src, input: summaryOf(body), answer });
   if (!done) return state;
   const reply = Object.assign({}, done.answer, { in_reply_to: body['msg_id'] ?? null });
-  self.send(from, { src: self.id, dest: src, body: reply }, undefined, true);
+  self.sendInBackground(from, { src: self.id, dest: src, body: reply });
   return { ...state, data: done.state, requests: state.requests + 1 };
 }
 

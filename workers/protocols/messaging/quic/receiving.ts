@@ -17,7 +17,7 @@ function withNumber(ranges: readonly Range[], number: number): readonly Range[] 
 
 export function tell(self: Process, connection: Connection): Connection {
   self.clearTimer(`acknowledge:${connection.id}`);
-  self.send(connection.peer, { id: connection.id, kind: 'ACK', ranges: connection.seen }, undefined, true);
+  self.sendInBackground(connection.peer, { id: connection.id, kind: 'ACK', ranges: connection.seen });
   return { ...connection, owed: 0 };
 }
 

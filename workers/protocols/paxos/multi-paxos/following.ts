@@ -35,7 +35,7 @@ export function onHeartbeat(
 ): State {
   const follower = followOrRefuse(self, state, from, ballot);
   if (!follower) return state;
-  self.send(from, { kind: 'HeartbeatReply', ballot, round }, undefined, true);
+  self.sendInBackground(from, { kind: 'HeartbeatReply', ballot, round });
   return learnChosenSlots(self, follower, from, chosen);
 }
 

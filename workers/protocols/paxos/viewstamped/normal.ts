@@ -88,7 +88,7 @@ export function sendHeartbeat(self: Process, state: State): State {
     if (peer === self.id) continue;
     const has = state.prepared.find(({ node }) => node === peer)?.op ?? 0;
     if (entry && reminded > commit && has < reminded) self.send(peer, { kind: 'Prepare', view, op, entry, commit });
-    else self.send(peer, { kind: 'Commit', view, commit }, undefined, true);
+    else self.sendInBackground(peer, { kind: 'Commit', view, commit });
   }
   return reminded === op ? state : { ...state, reminded: op };
 }

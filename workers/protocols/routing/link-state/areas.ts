@@ -92,6 +92,9 @@ export class AreaProcess implements Process {
   send(to: NodeId, message: Message, link?: LinkId, background?: boolean): void {
     this.#self.send(to, message, link, background);
   }
+  sendInBackground(to: NodeId, message: Message): void {
+    this.send(to, message, undefined, true);
+  }
   setTimer(timer: Timer, delay: number, background?: boolean): void {
     this.#self.setTimer(this.#own(timer), delay, background);
   }

@@ -11,7 +11,7 @@ const MISSING_MAX = 64;
 function send(self: Process, state: State): State {
   const { to, size, interval, count } = self.config;
   const number = state.sent + 1;
-  self.send(to, { kind: 'Probe', number, size }, undefined, true);
+  self.sendInBackground(to, { kind: 'Probe', number, size });
   self.note('probe.sent', { node: self.id, to, number, size });
   if (count === 0 || number < count) self.setTimer('next', interval, true);
   return { ...state, sent: number };

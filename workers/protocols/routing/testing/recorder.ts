@@ -58,6 +58,9 @@ export class Recorder<Config, Message, Timer extends string> implements Self<Con
   send(to: string, message: Message, link?: string, background = false): void {
     this.sent.push({ to, message, link: link ?? null, background });
   }
+  sendInBackground(to: string, message: Message): void {
+    this.send(to, message, undefined, true);
+  }
   setTimer(timer: Timer, delay: number): void {
     this.timers.set(timer, this.now + delay);
   }

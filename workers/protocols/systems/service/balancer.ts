@@ -49,7 +49,7 @@ export function receiveAtBalancerPart(
     case 'Reset':
       return receiveAtBalancer(self, state, from, message);
     case 'HealthCheck':
-      self.send(from, { kind: 'HealthReply', number: message.number, queue: state.underway.size }, undefined, true);
+      self.sendInBackground(from, { kind: 'HealthReply', number: message.number, queue: state.underway.size });
       return state;
     case 'Members': {
       const others = listAbsent(self, state).filter((node) => !message.instances.includes(node));

@@ -56,7 +56,7 @@ function tellCallers(self: Process, before: Control, after: Control): Control {
     self.note(isAbsent ? 'service.deregister' : 'service.register', { node: self.id, instance });
   }
   const fallback = absent.length === instances.length && { lastResort: instances.slice(0, after.replicas.ready) };
-  for (const caller of callers) self.send(caller, { kind: 'Members', instances, absent, ...fallback }, undefined, true);
+  for (const caller of callers) self.sendInBackground(caller, { kind: 'Members', instances, absent, ...fallback });
   return { ...after, absent };
 }
 
@@ -65,9 +65,7 @@ export function probeInstances(self: Process, before: Control): Control {
   const isDue = autoscaling !== null && self.monotonic - before.decidedAt >= autoscaling.period;
   const scaled = isDue ? scale(self, before, autoscaling) : before;
   const control = { ...scaled, replicas: finishStartups(scaled.replicas, self.monotonic) };
-  instances.forEach((node, index) =>
-    self.send(node, { kind: 'Probe', phase: phaseAt(control, index) }, undefined, true),
-  );
+  instances.forEach((node, index) => self.sendInBackground(node, { kind: 'Probe', phase: phaseAt(control, index) }));
   self.setTimer('probe', PROBE_INTERVAL, true);
   return tellCallers(self, before, control);
 }

@@ -143,7 +143,7 @@ export function receiveAtInstance(self: Process, instance: Instance, from: NodeI
     case 'HealthCheck': {
       const queue = instance.waiting.size + instance.busy.size;
       if (!instance.isStopping) {
-        self.send(from, { kind: 'HealthReply', number: message.number, queue }, undefined, true);
+        self.sendInBackground(from, { kind: 'HealthReply', number: message.number, queue });
       }
       return;
     }
@@ -163,7 +163,7 @@ function enterPhase(self: Process, instance: Instance, phase: Phase): void {
 }
 
 function report(self: Process, { load, done, failed, isStopping }: Instance, to: NodeId): void {
-  self.send(to, { kind: 'Report', busy: Math.round(load.total), requests: done + failed, isStopping }, undefined, true);
+  self.sendInBackground(to, { kind: 'Report', busy: Math.round(load.total), requests: done + failed, isStopping });
 }
 
 function requested(self: Process, instance: Instance, from: NodeId, message: HttpRequest): void {

@@ -65,7 +65,7 @@ export function checkAll(self: Process, state: BalancerState): BalancerState {
     index >= ready ? known : { ...(known.checked > 0 ? failed(self, known, index) : known), checked: number },
   );
   for (const server of self.config.servers.slice(0, ready)) {
-    self.send(server, { kind: 'HealthCheck', number }, undefined, true);
+    self.sendInBackground(server, { kind: 'HealthCheck', number });
   }
   planChecks(self, self.now, servers);
   return updateAvailableServers(self, state, { ...state, servers, checks: number, checkedAt: self.now });
@@ -89,7 +89,7 @@ export function checkOne(self: Process, state: BalancerState, index: number): Ba
   planCheck(self, begun);
   const handshake = isRunning ? handshakeWith(self, index) : 'unanswered';
   if (handshake === 'unanswered') return after;
-  self.send(known.server, { kind: 'HealthCheck', number }, undefined, true);
+  self.sendInBackground(known.server, { kind: 'HealthCheck', number });
   const isPassed = handshake === 'accepted' && self.config.healthCheck === 'tcp';
   return isPassed ? checkAnswered(self, after, index, number, known.queue) : after;
 }

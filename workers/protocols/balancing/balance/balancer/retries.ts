@@ -83,7 +83,7 @@ export function failedAt(self: Process, before: BalancerState, asked: ForwardedR
         delay: (again.due - self.now) / MILLISECOND,
         retries: retries + 1,
         allowed: allowed === Infinity ? '∞' : allowed,
-        ...(config.like !== 'generic' && { form: isResponse ? 'status' : failure }),
+        ...(config.like !== 'generic' && { form: connectionFailures.find((each) => each === failure) ?? 'status' }),
       },
       asked,
     ),

@@ -177,7 +177,7 @@ function giveMetadata(
 ): BrokerState {
   const brokers = state.metadata.brokers.length;
   const leaders = leadersIn(state, topics);
-  self.send(from, { kind: 'MetadataResponse', id, brokers, leaders }, undefined, true);
+  self.sendInBackground(from, { kind: 'MetadataResponse', id, brokers, leaders });
   if (!self.config['auto.create.topics.enable']) return state;
   const missing = topics.filter((topic) => !hasTopic(state.metadata, topic));
   return missing.reduce((before, topic) => createTopic(self, before, topic), state);
@@ -221,7 +221,7 @@ function listOffsets(
       error: leads(state, partition) ? ('NONE' as const) : ('NOT_LEADER_OR_FOLLOWER' as const),
     };
   });
-  self.send(from, { kind: 'ListOffsetsResponse', id, offsets }, undefined, true);
+  self.sendInBackground(from, { kind: 'ListOffsetsResponse', id, offsets });
   return state;
 }
 
@@ -233,12 +233,13 @@ function findCoordinator(
   { key, of }: Extract<RequestBody, { kind: 'FindCoordinator' }>,
 ): BrokerState {
   const node = tableGet(state.metadata.partitions, coordinatorPartition(of, key, self.config))?.leader ?? null;
-  self.send(
-    from,
-    { kind: 'FindCoordinatorResponse', id, error: node === null ? 'NOT_COORDINATOR' : 'NONE', node, of },
-    undefined,
-    true,
-  );
+  self.sendInBackground(from, {
+    kind: 'FindCoordinatorResponse',
+    id,
+    error: node === null ? 'NOT_COORDINATOR' : 'NONE',
+    node,
+    of,
+  });
   return of === 'transaction' && !hasTopic(state.metadata, TRANSACTIONS)
     ? createTopic(self, state, TRANSACTIONS)
     : state;

@@ -22,12 +22,14 @@ export function consumerGroupHeartbeat(
   const { group: name, member, generation: epoch } = asked;
   const interval = self.config['group.consumer.heartbeat.interval.ms'] * MILLISECOND;
   const answer = (error: ErrorName, generation = epoch, partitions: readonly string[] = []): void =>
-    self.send(
-      from,
-      { kind: 'ConsumerGroupHeartbeatResponse', id, error, generation, interval, partitions },
-      undefined,
-      true,
-    );
+    self.sendInBackground(from, {
+      kind: 'ConsumerGroupHeartbeatResponse',
+      id,
+      error,
+      generation,
+      interval,
+      partitions,
+    });
   const before = groupOf(state, name);
   const error = joinRefusal(self, state, name, 'consumer', asked.topics) ?? memberRefusal(before, asked);
   if (error !== 'NONE' || epoch === LEAVES) {

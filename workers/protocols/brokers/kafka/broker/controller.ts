@@ -92,7 +92,7 @@ function speak(self: Process, state: BrokerState): BrokerState {
 function tellController(self: Process, state: BrokerState, asked: RequestBody): BrokerState {
   if (state.controller === null) return state;
   const [lines, id] = nextRequest(self, state.lines, state.controller);
-  self.send(state.controller, { ...asked, id }, undefined, true);
+  self.sendInBackground(state.controller, { ...asked, id });
   return { ...state, lines };
 }
 

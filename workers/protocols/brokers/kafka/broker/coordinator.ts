@@ -67,14 +67,14 @@ function answerJoin(
   answer: JoinAnswer,
 ): void {
   const usual = { error: 'NONE', member, strategy, members: [], partitions: [] } as const;
-  self.send(node, { ...usual, ...answer, kind: 'JoinGroupResponse', id: joining! }, undefined, true);
+  self.sendInBackground(node, { ...usual, ...answer, kind: 'JoinGroupResponse', id: joining! });
 }
 
 function refuseWaiting(self: Process, member: Joined, error: ErrorName): void {
   const { node, joining, syncing } = member;
   if (joining !== null) answerJoin(self, member, { error, generation: -1, leader: '' });
   if (syncing !== null) {
-    self.send(node, { kind: 'SyncGroupResponse', id: syncing, error, partitions: [] }, undefined, true);
+    self.sendInBackground(node, { kind: 'SyncGroupResponse', id: syncing, error, partitions: [] });
   }
 }
 
@@ -267,7 +267,7 @@ export function sync(self: Process, state: BrokerState, from: NodeId, id: number
   const error = orRebalancing(refusal(self, state, asked), group);
   const refused = error === 'NONE' && !isWritable(self, state, name) ? 'COORDINATOR_NOT_AVAILABLE' : error;
   if (refused !== 'NONE') {
-    self.send(from, { kind: 'SyncGroupResponse', id, error: refused, partitions: [] }, undefined, true);
+    self.sendInBackground(from, { kind: 'SyncGroupResponse', id, error: refused, partitions: [] });
     return state;
   }
   const waiting = {
@@ -278,7 +278,7 @@ export function sync(self: Process, state: BrokerState, from: NodeId, id: number
   const shared = group.phase === 'Stable' ? waiting : assigned(waiting, assignments);
   for (const { node, syncing, partitions } of shared.members) {
     if (syncing !== null) {
-      self.send(node, { kind: 'SyncGroupResponse', id: syncing, error: 'NONE', partitions }, undefined, true);
+      self.sendInBackground(node, { kind: 'SyncGroupResponse', id: syncing, error: 'NONE', partitions });
     }
   }
   const after = withGroup(state, name, {
@@ -305,7 +305,7 @@ export function heartbeat(
 ): BrokerState {
   const group = groupOf(state, asked.group);
   const error = refusal(self, state, asked);
-  self.send(from, { kind: 'HeartbeatResponse', id, error: orRebalancing(error, group) }, undefined, true);
+  self.sendInBackground(from, { kind: 'HeartbeatResponse', id, error: orRebalancing(error, group) });
   if (error !== 'NONE') return state;
   return withGroup(state, asked.group, {
     ...group,
@@ -325,7 +325,7 @@ export function leave(
   { group: name, member }: Of<'LeaveGroup'>,
 ): BrokerState {
   const error = refusal(self, state, { group: name, member, generation: groupOf(state, name).generation });
-  self.send(from, { kind: 'LeaveGroupResponse', id, error }, undefined, true);
+  self.sendInBackground(from, { kind: 'LeaveGroupResponse', id, error });
   return error === 'NONE' ? without(self, state, name, [member], 'left') : state;
 }
 

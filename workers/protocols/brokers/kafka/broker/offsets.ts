@@ -52,7 +52,7 @@ export function commitOffsets(
   const kind = asked.kind === 'OffsetCommit' ? 'OffsetCommitResponse' : 'TxnOffsetCommitResponse';
   const error = commitRefusal(self, state, asked);
   if (error !== 'NONE') {
-    self.send(from, { kind, id, error, partitions: about }, undefined, true);
+    self.sendInBackground(from, { kind, id, error, partitions: about });
     return state;
   }
   const partition = coordinatorPartition('group', group, self.config);
@@ -118,7 +118,7 @@ export function fetchOffsets(
     partition,
     ...(tableGet(state.offsets, keys[at]!) ?? { offset: -1 }),
   }));
-  self.send(from, { kind: 'OffsetFetchResponse', id, error, offsets }, undefined, true);
+  self.sendInBackground(from, { kind: 'OffsetFetchResponse', id, error, offsets });
   return state;
 }
 

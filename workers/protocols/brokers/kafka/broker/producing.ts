@@ -225,12 +225,11 @@ function outcome(self: Process, state: BrokerState, { until }: WaitingProduce, r
 
 function answer(self: Process, { from, id, instead }: WaitingProduce, results: readonly Result[]): void {
   if (instead) {
-    self.send(
-      from,
-      { ...instead, id, error: results.find(({ error }) => error !== 'NONE')?.error ?? 'NONE' },
-      undefined,
-      true,
-    );
+    self.sendInBackground(from, {
+      ...instead,
+      id,
+      error: results.find(({ error }) => error !== 'NONE')?.error ?? 'NONE',
+    });
   } else {
     self.send(from, {
       kind: 'ProduceResponse',

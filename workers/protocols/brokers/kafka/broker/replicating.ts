@@ -40,12 +40,16 @@ export function follow(self: Process, state: BrokerState): BrokerState {
     if (fetchers.some((fetcher) => fetcher.leader === leader)) continue;
     const [next, id] = nextRequest(self, lines, leader);
     lines = next;
-    self.send(
-      leader,
-      { kind: 'Fetch', id, replica: self.id, wait, minBytes: 1, maxBytes: RESPONSE_MAX, committed: false, partitions },
-      undefined,
-      true,
-    );
+    self.sendInBackground(leader, {
+      kind: 'Fetch',
+      id,
+      replica: self.id,
+      wait,
+      minBytes: 1,
+      maxBytes: RESPONSE_MAX,
+      committed: false,
+      partitions,
+    });
     fetchers.push({ leader, id, until: self.monotonic + self.config['request.timeout.ms'] * MILLISECOND });
   }
   return lines === state.lines && fetchers.length === state.fetchers.length ? state : { ...state, lines, fetchers };
@@ -163,7 +167,7 @@ export function updateIsr(self: Process, state: BrokerState, mayShrink: boolean)
     });
     const [more, id] = nextRequest(self, lines, state.controller);
     lines = more;
-    self.send(state.controller, { kind: 'AlterPartition', id, partition, version, isr: next }, undefined, true);
+    self.sendInBackground(state.controller, { kind: 'AlterPartition', id, partition, version, isr: next });
     replicas = tableSet(replicas, partition, { ...replica, asked: { isr: next, at: self.monotonic } });
   });
   return lines === state.lines ? state : { ...state, lines, replicas };

@@ -75,6 +75,9 @@ class Surroundings implements Self<Config, Message, Timer> {
   send(to: NodeId, message: Message): void {
     this.#cluster.sent(this.id, to, message);
   }
+  sendInBackground(to: NodeId, message: Message): void {
+    this.send(to, message);
+  }
   setTimer(timer: Timer, delay: Nanoseconds): void {
     this.timers.set(timer, { at: this.now + delay, order: this.#cluster.nextOrder() });
   }
