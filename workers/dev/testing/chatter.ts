@@ -17,7 +17,10 @@ import { isEventOf } from '../../protocols/shared/folds/access.ts';
 import { scenarioOf } from './small.ts';
 
 declare module '../../core/model/note.ts' {
-  interface Notes extends Record<'chatter.asked' | 'chatter.started' | 'chatter.impatient' | 'chatter.down', NoteArgs> {}
+  interface Notes extends Record<
+    'chatter.asked' | 'chatter.started' | 'chatter.impatient' | 'chatter.down',
+    NoteArgs
+  > {}
 }
 
 type Config = { readonly rounds: number; readonly pause: number; readonly size: number };
