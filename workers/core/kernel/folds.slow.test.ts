@@ -52,6 +52,20 @@ const timer = (time: number, delay: number, background: boolean): WorkloadReques
   errand(time, 'a', { do: 'timer', name: 't', delay, background } satisfies Errand);
 
 describe('folds', () => {
+  test('a check that rests while it is off sees only the events after a setting has turned it on', () => {
+    const check = invariant({
+      on: ['request'],
+      initial: 0,
+      restsWhileOff: true,
+      isOff: (worldView) => (worldView.config('a', 'courier') as { settling: number }).settling === SETTLING,
+      step: (count) => (count as number) + 1,
+    });
+    const requests = [1, 2, 4].map((time) => send(time * SECOND));
+    const turnOn: Action = [3 * SECOND, { kind: 'configure', process: 'courier', node: 'a', set: { settling: 1 } }];
+    expect(run({ invariants: [check] }, requests).world.folds[0]).toBe(0);
+    expect(run({ invariants: [check] }, requests, [turnOn]).world.folds[0]).toBe(1);
+  });
+
   test('see the kinds and notes that they ask for, each event once', () => {
     const counting = (on: readonly Trigger[]): Metric => ({
       name: on.join() as MetricName,

@@ -197,6 +197,8 @@ export class Folds {
    */
   readonly #seen: number[];
   #steps = 0;
+  /** For each invariant, whether it is off and rests. Only an intervention changes that. */
+  #resting: readonly boolean[] | null = null;
   /** For each invariant, the callback that records a violation at the current event. */
   readonly #broken: readonly Broken[];
   #now: { readonly world: World; readonly event: TapeEvent; readonly worldView: WorldView } | null = null;
@@ -273,6 +275,9 @@ export class Folds {
     this.#steps++;
     this.#now = { world, event, worldView };
     const { kind } = event.input;
+    if (this.#resting === null || kind === 'intervention') {
+      this.#resting = this.invariants.map((check) => check.restsWhileOff === true && check.isOff!(worldView));
+    }
     this.#show(world, kind === 'exit' || kind === 'resume' ? 'intervention' : kind, event, worldView);
     for (const effect of event.effects) {
       if (effect.kind === 'note') this.#show(world, effect.key, event, worldView);
@@ -299,7 +304,9 @@ export class Folds {
     const invariant = this.invariants[index];
     if (invariant) {
       try {
-        world.folds[index] = invariant.step(value, event, worldView, this.#broken[index]!);
+        world.folds[index] = this.#resting![index]
+          ? invariant.initial
+          : invariant.step(value, event, worldView, this.#broken[index]!);
       } catch (error) {
         haltAtMistake(world, error);
       }

@@ -138,6 +138,8 @@ export interface Invariant<Value extends Json = Json> {
   lapsedAt?(value: Value): number | null;
   /** Whether the current settings leave the check nothing to judge, so that "holds" would claim too much. */
   isOff?(worldView: WorldView): boolean;
+  /** `step` is not called while the check is off, and begins with `initial` when a setting turns the check on. */
+  readonly restsWhileOff?: true;
   /** Whether the case that the check is about, such as a change of leader, has not occurred so far. */
   isUntried?(value: Value): boolean;
   /** For a check that is judged once, such as at the end of a test: when that was; null before. */

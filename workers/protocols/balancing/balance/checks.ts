@@ -88,6 +88,7 @@ const outlierEjected: Invariant<Streaks> = {
   source: 'Envoy, outlier detection, consecutive_5xx and max_ejection_percent',
   sense: 'always',
   isOff: offUnless(balance, ({ ejectAfter }) => ejectAfter > 0),
+  restsWhileOff: true,
   on: ['balance.bad', 'balance.reply', 'balance.eject', 'balance.spare', 'start'],
   initial: emptyTable<number>(),
   step(value, event, worldView, broken) {

@@ -58,9 +58,10 @@ function follower(
   policy: string,
   follow: Follow,
   judge: (placed: Placed, move: Move) => NoteArgs | null,
-): Pick<Invariant<Table<Placed>>, 'isOff' | 'on' | 'initial' | 'step'> {
+): Pick<Invariant<Table<Placed>>, 'isOff' | 'restsWhileOff' | 'on' | 'initial' | 'step'> {
   return {
     isOff: offUnless(balance, (config) => config.policy === policy && isPolicyAlone(config) && follow(config) !== null),
+    restsWhileOff: true,
     on: ['start', 'balance.pick'],
     initial: emptyTable<Placed>(),
     step(value, event, worldView, broken) {

@@ -37,6 +37,7 @@ export const weightedCounts: Invariant<Table<Cycle>> = {
     'Linux IPVS, nginx and Envoy, weighted round-robin: in a cycle each server is chosen as often as its weight says',
   sense: 'always',
   isOff: offUnless(balance, (config) => weighted.includes(config.policy) && isPolicyAlone(config)),
+  restsWhileOff: true,
   // Health events are watched too: a server may leave and return between two choices, which restarts the policy's
   // cycle.
   on: ['start', 'balance.pick', 'balance.down', 'balance.up', 'balance.eject', 'balance.readmit', 'balance.return'],
