@@ -16,6 +16,13 @@ test.each(scenarios)('a scenario in $file runs', async ({ text }) => {
   expect({ status, error }).toEqual({ status: 0, error: '' });
 });
 
+test('the first example of docs/metrics.md prints what stands below it', async () => {
+  const [scenario, printed] = ['yaml', 'text'].map(
+    (language) => blocksOf(language).find(({ file }) => file === 'docs/metrics.md')!.text,
+  );
+  expect((await say(['run', temporaryFile('outage.yaml', scenario!)])).out).toContain(printed);
+});
+
 test('every link between documents leads to a file, and to a heading that the file has', () => {
   const rendered = (text: string): string => new Marked(gfmHeadingId()).parse(text, { async: false });
   const broken = filesUnder('.', /\.md$/).flatMap(({ path: file, text }) =>
