@@ -16,16 +16,22 @@ export function Warnings({ warnings, predict }: Props): ReactNode {
   if (unread.length === 0) return null;
   const flows = unread.filter(({ key }) => key === 'warning.compared');
   const endpoints = unread.filter(({ key }) => key === 'warning.compared-endpoint');
-  const others = unread.filter(({ key }) => !key.startsWith('warning.compared'));
+  const miss = unread.find(({ key }) => key === 'warning.model-misses');
+  const others = unread.filter((warning) => warning !== miss && !warning.key.startsWith('warning.compared'));
   const sentences = [...new Set(others.map(({ key, args }) => text(runtimeKey(key), args)))];
   return (
     <div className="trouble" role="alert">
       <Icon name="warning" />
-      {flows.length > 0 ? (
-        <div className="flows">
-          {endpoints.length > 0 ? <EndpointComparison endpoints={endpoints} /> : <Comparison flows={flows} />}
-          <p>{sentences.join(' ')}</p>
-        </div>
+      {endpoints.length > 0 ? (
+        <details>
+          <summary>
+            {text(runtimeKey(miss?.key ?? 'compared.matches'), miss?.args)}{' '}
+            <u>{text(runtimeKey('compared.more'), { count: sentences.length })}</u>
+          </summary>
+          <Compared flows={flows} endpoints={endpoints} sentences={sentences} />
+        </details>
+      ) : flows.length > 0 ? (
+        <Compared flows={flows} endpoints={endpoints} sentences={sentences} />
       ) : (
         <Sentences sentences={sentences} />
       )}
@@ -35,6 +41,17 @@ export function Warnings({ warnings, predict }: Props): ReactNode {
         </button>
       ) : null}
       <IconButton icon="close" name={text('kit.close')} onClick={() => setRead([...read, ...unread.map(kindOf)])} />
+    </div>
+  );
+}
+
+type ComparedProps = Record<'flows' | 'endpoints', readonly Problem[]> & { readonly sentences: readonly string[] };
+
+function Compared({ flows, endpoints, sentences }: ComparedProps): ReactNode {
+  return (
+    <div className="flows">
+      {endpoints.length > 0 ? <EndpointComparison endpoints={endpoints} /> : <Comparison flows={flows} />}
+      <p>{sentences.join(' ')}</p>
     </div>
   );
 }

@@ -58,7 +58,8 @@ export function isStacked({ store }: Session): boolean {
 
 /** The drawer's first page: activity, streams, or charts (also for two compared runs), or else the diagram. */
 export function firstPage(session: Session): 'activity' | 'streams' | 'charts' | 'spacetime' {
-  const { activity = false, charts = false, scenario } = session.store.getState().info;
+  const { activity = false, charts = false, isCapture, scenario } = session.store.getState().info;
+  if (isCapture && charts) return 'charts';
   if (activity && !scenario.processes.some(({ protocol }) => appearanceOf(protocol)?.opensAtCharts)) return 'activity';
   if (hasStreams(session)) return 'streams';
   return charts || scenario.opening.beside ? 'charts' : 'spacetime';

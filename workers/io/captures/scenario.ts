@@ -23,6 +23,8 @@ export type CapturedRun = {
   readonly requests?: Config['requests'];
   /** Stands in the scenario in place of the packets and requests. */
   readonly attachment?: IndexedCapture;
+  /** Of traces, whose nodes are services: the words about their requests, and how these are played. */
+  readonly overview?: Pick<Scenario, 'text' | 'opening'>;
   /** What was understood, left out and estimated. The page and the command line say them whenever the run opens. */
   readonly warnings: readonly Warning[];
 };
@@ -83,7 +85,7 @@ export const DAYS_MAX = 100;
 
 /** @throws InputError where there are more hosts or days than can be shown */
 export function scenarioOf(story: CapturedRun): Scenario {
-  const { title, nodes, links, packets, requests, attachment, warnings } = story;
+  const { title, nodes, links, packets, requests, attachment, overview, warnings } = story;
   if (nodes.length > NODES_MAX || links.length > LINKS_MAX) {
     throw fileError('capture.hosts', {
       count: nodes.length,
@@ -126,6 +128,7 @@ export function scenarioOf(story: CapturedRun): Scenario {
         config: {
           ...(attachment ? { attachment: asJson(attachment) } : { packets, ...(requests && { requests }) }),
           ...(warnings.length > 0 && { warnings }),
+          ...(overview && { services: nodes.map(({ id }) => id) }),
           ...partsOf(
             nodes.map(({ id }) => id),
             packets,
@@ -140,5 +143,6 @@ export function scenarioOf(story: CapturedRun): Scenario {
     ttl: 64,
     horizon,
     opening: { time: packets[0]?.time ?? 0, speed: 'even' },
+    ...overview,
   };
 }

@@ -57,6 +57,8 @@ export const texts = {
   'explore.one-protocol': 'explore takes scenarios of one protocol; {id} has {names}',
   'file.empty': 'The file is empty.',
   'compared.name': 'Endpoint: recorded | simulated',
+  'compared.matches': 'At the recorded load the model matches the recording, within 20% or within chance.',
+  'compared.more': 'Table and notes ({count})',
   'compared.predict': 'Compare and predict',
   'compared.count': 'Requests',
   'compared.failed': 'Failed',

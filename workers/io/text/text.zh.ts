@@ -50,6 +50,8 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'explore.one-protocol': 'explore 只接受单一协议的场景；{id} 有 {names}',
   'file.empty': '文件是空的。',
   'compared.name': '接口：记录 | 模拟',
+  'compared.matches': '在记录的负载下，模型与记录相差不超过 20%，或在随机波动范围之内。',
+  'compared.more': '对比表和 {count} 条说明',
   'compared.predict': '对比与预测',
   'compared.count': '请求数',
   'compared.failed': '失败数',

@@ -1,5 +1,8 @@
 // One trace in three formats: a shop is asked, and asks a stock service, which queries a database.
 import { expect, test } from 'vitest';
+import { measure } from '../../analysis/sweep/measure.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import { setupOf } from '../../dev/testing/small.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import type { Config } from '../../protocols/messaging/capture/state.ts';
 import { registry } from '../../protocols/registry.ts';
@@ -151,5 +154,39 @@ test('a query has waited for the connection that its caller asked for just befor
     undefined,
     5 * MILLISECOND,
     undefined,
+  ]);
+});
+
+/** Ten requests of 100 ms, 200 ms, …; the third fails. Each calls the stock service. */
+const tenRequests = Array.from({ length: 10 }, (_, at) => {
+  const span = { traceId: `c0ffee${at}`, name: 'GET /', kind: 'SERVER', timestamp: 1e15 + 1e6 * at };
+  const tags = at === 2 ? { error: '' } : {};
+  return [
+    { ...span, id: 'a', duration: 1e5 * (at + 1), localEndpoint: { serviceName: 'shop' }, tags },
+    { ...span, id: 'b', parentId: 'a', duration: 5e4, localEndpoint: { serviceName: 'stock' } },
+  ];
+});
+
+test('the services stand in the order in which requests reach them', async () => {
+  const { nodes } = (await opened(zipkin(0))).topology;
+  expect(nodes.map(({ id, column }) => `${column} ${id}`)).toEqual(['0 clients', '1 shop', '2 stock', '3 mysql']);
+});
+
+test('a replay of traces is measured by its requests, and has the waterfalls of the slowest and of a failed one', async () => {
+  const scenario = await opened(JSON.stringify(tenRequests));
+  expect(scenario.text.en.watch).toBe('10 requests in 10 s, of which 1 failed. Delay: p50 500 ms, p99 1000 ms.');
+  const { metrics } = measure(scenario, registry, { until: null, warmUp: { share: 0 } });
+  expect(metrics['reliability']).toBeCloseTo(0.9);
+  expect(metrics['delayP99Ms']).toBeCloseTo(1000, -2);
+  const kernel = new Kernel(setupOf(scenario, registry, []));
+  const { waterfalls = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView);
+  expect(waterfalls.map(({ which, name }) => `${which} ${name}`)).toEqual([
+    'recent c0ffee0',
+    'slowest c0ffee9',
+    'failed c0ffee2',
+  ]);
+  expect(waterfalls[2]!.spans.map(({ depth, name, failed }) => [depth, name, failed])).toEqual([
+    [0, 'shop GET /', true],
+    [1, 'stock GET /', false],
   ]);
 });

@@ -10,6 +10,7 @@ import type { Warning } from '../scenarios/warnings.ts';
 import { fileError } from '../text/file-error.ts';
 import { callsOf, findCauses, nameEndpoint, statusOf, type SpanCall } from './calls.ts';
 import type { TraceFormat } from './detect.ts';
+import { columnsOf, describeRequests } from './overview.ts';
 import { spansIn, type Span } from './spans.ts';
 import { forestOf, type Forest, type Placed } from './tree.ts';
 
@@ -28,23 +29,25 @@ function latenciesOf(calls: readonly SpanCall[]): (call: SpanCall) => Nanosecond
 
 const outcomeOf = ({ span }: Placed): string => statusOf(span) ?? (span.failed ? 'error' : 'OK');
 
-function packetsOf({ from, to, arrow, topic, at, duration }: SpanCall, latency: Nanoseconds): readonly Sighting[] {
-  const { span, start } = at;
+/** @param request its number, if the call begins a trace. Then a message has an answer too, which ends the request. */
+function packetsOf(call: SpanCall, latency: Nanoseconds, request: number | null): readonly Sighting[] {
+  const { from, to, arrow, topic, at, duration, failed } = call;
+  const [sender, receiver] = arrow === 'consumes' ? [idOf(to), idOf(from)] : [idOf(from), idOf(to)];
   const there = {
     protocol: 'span',
     length: 0,
-    time: start,
-    from: idOf(from),
-    to: [idOf(to)],
-    name: span.name,
-    about: topic ?? `trace ${span.trace.slice(0, 32)}`,
-  };
-  const back = { ...there, from: idOf(to), to: [idOf(from)] };
-  if (arrow !== 'calls') return [arrow === 'publishes' ? there : back];
-  return [
-    there,
-    { ...back, time: start + Math.max(0, Math.round(duration) - latency), name: outcomeOf(at), about: span.name },
-  ];
+    time: at.start,
+    from: sender,
+    to: [receiver],
+    name: nameEndpoint(call),
+    about: topic ?? `trace ${at.span.trace.slice(0, 32)}`,
+    step: arrow === 'calls' ? 'call' : 'message',
+    ...(request !== null && { request }),
+  } as const;
+  if (arrow !== 'calls' && request === null) return [there];
+  const time = at.start + Math.max(0, Math.round(duration) - latency);
+  const back = { from: receiver, to: [sender], time, name: outcomeOf(at), about: there.name };
+  return [there, { ...there, ...back, step: failed ? 'failure' : 'answer' }];
 }
 
 /** A row of the waterfall for each span, and for each further call that a span stands for. */
@@ -74,7 +77,12 @@ function requestsOf({ spans }: Forest, calls: readonly SpanCall[]): Config['requ
         ...(served && call.arrow === 'calls' && { duration: Math.round(served.span.duration) }),
         ...(checkout && { waited: at.start - checkout.start }),
       };
-      return { ...rowOf(at, duration, failed), call: { ...call, from: idOf(call.from), to: idOf(call.to), span } };
+      const trace = cause === null && { trace: at.span.trace.slice(0, 32) };
+      return {
+        ...rowOf(at, duration, failed),
+        ...trace,
+        call: { ...call, from: idOf(call.from), to: idOf(call.to), span },
+      };
     }),
     ...spans.filter((one) => !called.has(one)).map((one) => rowOf(one, one.span.duration, one.span.failed)),
   ].toSorted((a, b) => a.start - b.start);
@@ -109,16 +117,21 @@ export function replaySpans(all: readonly Span[], format: string, title: string)
   const forest = forestOf(all.filter(({ start }) => Number.isFinite(start)));
   if (forest.spans.length === 0) throw fileError('spans.empty', { format });
   const calls = callsOf(forest.spans);
-  const latencyOf = latenciesOf(calls);
+  const [latencyOf, causes] = [latenciesOf(calls), findCauses(calls)];
+  const columns = columnsOf(calls, causes);
+  const requests = calls.filter((_call, id) => causes[id] === null);
+  const packets = calls.flatMap((call, id) => packetsOf(call, latencyOf(call), causes[id] === null ? id : null));
   const services = [...calls.flatMap(({ from, to }) => [from, to]), ...forest.spans.map(({ span }) => span.service)];
+  const nodes = nodesOf([...new Map(services.map((service) => [idOf(service), service])).values()], new Map());
   return withoutLongPauses({
     title,
-    nodes: nodesOf([...new Map(services.map((service) => [idOf(service), service])).values()], new Map()),
+    nodes: nodes.map((node) => ({ ...node, column: columns.get(node.label) ?? 0 })),
     links: [...new Map(calls.map((call) => [pairOf(call), call])).values()].map((call) =>
       linkOf(call.from, call.to, latencyOf(call)),
     ),
-    packets: calls.flatMap((call) => packetsOf(call, latencyOf(call))).toSorted((a, b) => a.time - b.time),
+    packets: packets.toSorted((a, b) => a.time - b.time),
     requests: requestsOf(forest, calls),
+    overview: describeRequests(title, requests),
     warnings: reportOf(format, all.length, forest, calls.length),
   });
 }

@@ -17,11 +17,13 @@ type Props = {
   readonly children: ReactNode;
 };
 
-/** Where the model's values come from, with a field for each number of workers. */
+/** Where the model's values come from, with a field for each limit. */
 export function Assumptions({ document, p99, limit, submit, setBlocking, children }: Props): ReactNode {
   const text = useText();
   const [typedP99, setTypedP99] = useState(String(p99));
   const [typed, setTyped] = useState<ReadonlyMap<string, string>>(new Map());
+  // Where no thread waits, there is no such number to ask for.
+  const asked = listPoolSizes(document).filter(({ kind, value }) => kind !== 'requests' || value !== null);
   const givingWay = [limit, limit?.band?.fewest].map((each) => each?.beyond?.bottleneck);
   const send = (): void => {
     const sizes = [...typed].flatMap(([name, size]) => (size === '' ? [] : [[name, Number(size)] as const]));
@@ -43,7 +45,7 @@ export function Assumptions({ document, p99, limit, submit, setBlocking, childre
       </label>
       <fieldset>
         <legend>{text('prediction.pools')}</legend>
-        {listPoolSizes(document).map((size) => (
+        {asked.map((size) => (
           <Fragment key={size.name}>
             <PoolSizeField
               size={size}
@@ -73,6 +75,8 @@ export function Assumptions({ document, p99, limit, submit, setBlocking, childre
   );
 }
 
+const MAXIMA: { readonly [kind in PoolSize['kind']]?: number } = { cores: 1024, partitions: 64 };
+
 type FieldProps = {
   readonly size: PoolSize;
   readonly matters: boolean;
@@ -82,21 +86,22 @@ type FieldProps = {
 
 function PoolSizeField({ size, matters, typed, type }: FieldProps): ReactNode {
   const text = useText();
-  const { name, value, origin, atLeast, isBlocking } = size;
+  const { name, kind, value, origin, atLeast, isBlocking } = size;
   const tooFew = isBlocking === null ? 'prediction.too-few' : 'prediction.too-few-to-block';
   return (
     <label className={matters ? 'pick predictionpool matters' : 'pick predictionpool'}>
-      <b>{name}</b>
+      <b title={name}>{text(`prediction.field.${kind}`, { part: splitSettingName(name)[0] })}</b>
       <input
         type="number"
         min={1}
-        max={100_000}
+        max={MAXIMA[kind] ?? 100_000}
         placeholder={String(value ?? '∞')}
         value={typed}
         onChange={({ target }) => type(target.value)}
       />
       <span className={`origin ${origin}`}>
-        {origin === 'assumed' ? text('prediction.at-least', { atLeast }) : text(`prediction.origin.${origin}`)}
+        {text(`prediction.origin.${origin}`)}
+        {atLeast !== null && origin !== 'given' ? text('prediction.at-least', { atLeast }) : null}
       </span>
       {atLeast !== null && value !== null && value < atLeast ? <span>{text(tooFew, { atLeast })}</span> : null}
       {matters ? <span>{text('prediction.matters')}</span> : null}

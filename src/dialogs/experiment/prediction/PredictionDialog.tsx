@@ -1,6 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { findSlowestP99 } from '../../../../workers/analysis/sweep/report/prediction.ts';
+import { predict } from '../../../../workers/core/model/prediction.ts';
 import { withPartSettings, withPoolSize } from '../../../../workers/core/model/recorded.ts';
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
 import { MILLISECOND } from '../../../../workers/core/model/time.ts';
@@ -13,6 +14,7 @@ import type { Session } from '../../../run/state/types.ts';
 import { experimentAddress, experiments, startLimitSearch, stopExperiment } from '../experiment.ts';
 import { Results } from '../Results.tsx';
 import { Assumptions, type Answers } from './Assumptions.tsx';
+import { Limits } from './Limits.tsx';
 import { RecordedBesideSimulated } from './RecordedBesideSimulated.tsx';
 import './prediction.css';
 
@@ -50,20 +52,23 @@ export function PredictionDialog({ session, open, close }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const scenario = useStore(session.store, (state) => state.info.scenario);
-  const experiment = useStore(experiments, (all) => all.get(experimentAddress()));
+  const latest = useStore(experiments, (all) => all.get(experimentAddress()));
   // A new object starts the search again, also with the same limit.
   const [limit, setLimit] = useState(() => ({ p99: suggestLimit(scenario) }));
   const [refused, refuse] = useState<Problem | null>(null);
+  const source = scenario.source!;
+  const prediction = predict(source.document);
+  const hasLimit = prediction?.limit !== null;
+  const experiment = hasLimit ? latest : undefined;
   useEffect(() => {
     let isStale = false;
     session.player.pause();
-    void searchHighestLoad(session, scenario, limit.p99, () => isStale).then(refuse);
+    if (hasLimit) void searchHighestLoad(session, scenario, limit.p99, () => isStale).then(refuse);
     return () => {
       isStale = true;
       stopExperiment();
     };
-  }, [session, scenario, limit]);
-  const source = scenario.source!;
+  }, [session, scenario, limit, hasLimit]);
   const edit = (document: JsonObject): void =>
     void session.edit({ kind: 'draw', do: { kind: 'source', source: { ...source, document } } });
   const predictAgain = ({ p99, sizes }: Answers): void => {
@@ -79,8 +84,10 @@ export function PredictionDialog({ session, open, close }: Props): ReactNode {
       className="experiment"
     >
       <div className="predictionparts">
-        <RecordedBesideSimulated document={source.document} />
-        {experiment ? <Results experiment={experiment} open={(request) => (close(), open(request))} /> : <div />}
+        <div className="predictionanswer">
+          {prediction ? <Limits prediction={prediction} /> : null}
+          {experiment ? <Results experiment={experiment} open={(request) => (close(), open(request))} /> : null}
+        </div>
         <Assumptions
           document={source.document}
           p99={limit.p99}
@@ -93,6 +100,7 @@ export function PredictionDialog({ session, open, close }: Props): ReactNode {
             <progress max={experiment.total} value={experiment.runs.length} aria-label={text('experiment.progress')} />
           ) : null}
         </Assumptions>
+        <RecordedBesideSimulated document={source.document} />
       </div>
     </Dialog>
   );

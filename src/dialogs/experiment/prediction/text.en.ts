@@ -2,7 +2,7 @@
 export const texts = {
   'prediction.title': 'Prediction: {scenario}',
   'prediction.comparison': 'Recorded and simulated',
-  'prediction.matches': 'As it was fitted, the model matches its recording within 20%.',
+  'prediction.matches': 'As it was fitted, the model matches its recording, within 20% or within chance.',
   'prediction.short': 'The recording has fewer than 100 requests for each endpoint: too few to check the model’s p99.',
   'prediction.misses': 'The model misses its recording by more than 20% at {names}. Do not rely on it there.',
   'prediction.unanswered':
@@ -19,12 +19,19 @@ export const texts = {
   'prediction.delay': 'Delay (ms)',
   'prediction.at-recorded-load': 'at the recorded load',
   'prediction.p99': 'Highest acceptable p99 (ms)',
-  'prediction.pools': 'Workers and connections per instance',
-  'prediction.at-least': 'assumed; at least {atLeast}',
+  'prediction.pools': 'The limits of each instance',
+  'prediction.field.threads': '{part}: threads or processes',
+  'prediction.field.requests': '{part}: requests at once',
+  'prediction.field.cores': '{part}: cores',
+  'prediction.field.pool': '{part}: size of the connection pool',
+  'prediction.field.connections': '{part}: connections',
+  'prediction.field.queries': '{part}: queries at once',
+  'prediction.field.partitions': '{part}: partitions',
+  'prediction.at-least': '; at least {atLeast}',
   'prediction.too-few': 'The recording shows {atLeast} requests at once.',
   'prediction.too-few-to-block':
     'The recording shows {atLeast} requests at once. Fewer workers can serve them only if they do not block in calls.',
-  'prediction.blocking': '{part} blocks in calls (off for Node.js or Go)',
+  'prediction.blocking': '{part} blocks in calls',
   'prediction.matters': 'The limit depends on this. What is the real number?',
   'prediction.origin.measured': 'measured',
   'prediction.origin.inferred': 'inferred',
@@ -33,9 +40,9 @@ export const texts = {
   'prediction.origin.given': 'set by you',
   'prediction.values.measured': 'Rates, endpoints, shares of calls, times of work, errors, instances.',
   'prediction.values.inferred':
-    'Order of calls, parallel calls, balancing policies, and workers where requests queued.',
+    'Order of calls, parallel calls, balancing policies, and limits at which requests queued.',
   'prediction.values.assumed':
-    'Other workers, which wait for their calls; timeouts; failover. No contention for CPU or locks. Every request was recorded.',
+    'Timeouts and failover. No contention for locks. Every request was recorded, unless the traces say otherwise.',
   'prediction.again': 'Predict again',
 } as const;
 

@@ -361,7 +361,7 @@ export const texts = {
   'warning.log-lines': 'Lines that belong to no event are left out ({count}).',
   'warning.log-missing': 'Clocks count events that the log lacks ({count}), so messages may be missing.',
   'warning.spans-read':
-    'Read from the {format} file: spans {spans}, traces {traces}, calls and messages between services {calls}. A delay is estimated from the spans of caller and callee, and is 0 without both. Sampled traces show only a part of the load.',
+    'Read from the {format} file: spans {spans}, traces {traces}, calls and messages between services {calls}. Sampled traces show only a part of the load.',
   'warning.spans-latest':
     'At most {maximum} spans are read: these are the latest traces that fit. Earlier ones are left out ({count}).',
   'warning.spans-left-out':

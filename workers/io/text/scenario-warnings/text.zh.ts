@@ -295,7 +295,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.log-lines': '不属于任何事件的行已略去（{count} 行）。',
   'warning.log-missing': '时钟里计入了日志中没有的事件（{count} 个），因此可能缺少一些消息。',
   'warning.spans-read':
-    '从 {format} 文件读到 {spans} 个 span、{traces} 条 trace，服务之间的调用和消息共 {calls} 次。时延根据调用方和被调方的 span 估算，缺少一方时按 0 计。经过采样的 trace 只反映部分负载。',
+    '从 {format} 文件读到 {spans} 个 span、{traces} 条 trace，服务之间的调用和消息共 {calls} 次。经过采样的 trace 只反映部分负载。',
   'warning.spans-latest': '最多读取 {maximum} 个 span，因此只保留了最新的 trace，更早的 {count} 条已略去。',
   'warning.spans-left-out': '重复的、没有时间的或以自己为祖先的 span 已略去（{count} 个）。',
   'warning.spans-masked':

@@ -3,6 +3,7 @@ import { captureBytes } from './bytes.ts';
 import { captureView } from './panels.ts';
 import { capture } from './protocol.ts';
 import { captureSettings } from './settings.ts';
+import { traceHeadline, traceWaterfalls } from './traces.ts';
 import { captureWaterfall } from './waterfall.ts';
 
 export const captureDefinition = defineEntry({
@@ -11,7 +12,8 @@ export const captureDefinition = defineEntry({
   settings: captureSettings,
   invariants: [],
   metrics: [],
-  charts: [captureWaterfall],
+  charts: [captureWaterfall, traceWaterfalls],
+  headline: traceHeadline,
   bugs: [],
   bytes: captureBytes,
   limit: { nodes: 5_000 },

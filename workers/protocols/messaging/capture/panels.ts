@@ -29,23 +29,29 @@ function rowOf({ name, messages }: Queue): Row {
   };
 }
 
+function rowOfCalls(open: number): Row {
+  const cells = Array.from({ length: Math.min(open, CELLS_MAX) }, (): QueueCell => ({ text: '', state: 'held' }));
+  return { name: '', cells, length: open, says: { key: 'capture.says.calls', args: { open } } };
+}
+
 export const captureView: ProtocolView<State, Recorded> = {
   ...captureAppearance,
-  project({ part, queues, sent, received }) {
+  project({ part, queues, open, sent, received }) {
     const numbers = { sent: sent.packets, received: received.packets };
-    return { glyph: part, ...(queues.length > 0 && { queues: queues.map(rowOf) }), numbers };
+    const rows = open === undefined ? queues.map(rowOf) : [rowOfCalls(Math.max(0, open))];
+    return { glyph: part, ...(rows.length > 0 && { queues: rows }), numbers };
   },
-  panels: ({ sent, received }) => [
+  panels: ({ part, sent, received }) => [
     {
       kind: 'fields',
       id: 'packets',
-      title: { key: 'capture.panel.packets' },
+      title: { key: part === 'service' ? 'capture.panel.calls' : 'capture.panel.packets' },
       fields: [
         { name: 'capture.field.sent', value: String(sent.packets) },
         { name: 'capture.field.bytes-sent', value: String(sent.bytes) },
         { name: 'capture.field.received', value: String(received.packets) },
         { name: 'capture.field.bytes-received', value: String(received.bytes) },
-      ],
+      ].filter(({ name }) => part !== 'service' || !name.includes('bytes')),
     },
   ],
 };

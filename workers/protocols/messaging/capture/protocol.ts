@@ -20,11 +20,14 @@ function waitBehind(self: Node, number: number): number | null {
   return next;
 }
 
-function noteSent(
-  self: Node,
-  { to, protocol, name, about = '', length, repeats, time }: Sighting,
-  number: number,
-): void {
+function noteSpan(self: Node, key: 'capture.span-sent' | 'capture.span-got', packet: Sighting): void {
+  const { from, to, name, about = '', step = 'call', request = null } = packet;
+  self.note(key, { from, to: to[0] ?? null, name, about, request, form: step });
+}
+
+function noteSent(self: Node, packet: Sighting, number: number): void {
+  if (packet.step) return noteSpan(self, 'capture.span-sent', packet);
+  const { to, protocol, name, about = '', length, repeats, time } = packet;
   const args = { node: self.id, peer: to[0] ?? null, name, about, protocol, bytes: length, others: to.length };
   if (repeats === undefined) {
     return self.note('capture.send', {
@@ -41,7 +44,10 @@ function noteSent(
   });
 }
 
-function partOf({ brokers, publishers, consumers }: Config, node: NodeId): State['part'] {
+const countOpen = ({ open = 0 }: State, change: number) => change !== 0 && { open: open + change };
+
+function partOf({ brokers, publishers, consumers, services }: Config, node: NodeId): State['part'] {
+  if (services.includes(node)) return 'service';
   if (brokers.includes(node)) return 'broker';
   if (publishers.includes(node)) return 'publisher';
   return consumers.includes(node) ? 'consumer' : 'host';
@@ -75,24 +81,20 @@ export const capture: Protocol<Config, State, Recorded, 'next', never> = {
     return {
       ...state,
       queues: after(state.queues, packet, true),
+      ...countOpen(state, packet.step === 'answer' || packet.step === 'failure' ? -1 : 0),
       next: waitBehind(self, number),
       sent: more(sent, length),
     };
   },
   receive(self, state, from, { kind: name, about, protocol, length, number }) {
-    self.note('capture.get', {
-      node: self.id,
-      peer: from,
-      name,
-      about,
-      protocol,
-      bytes: length,
-      ...(about !== '' && { form: 'about' }),
-    });
     const packet = packetAt(self.config, number);
+    const args = { node: self.id, peer: from, name, about, protocol, bytes: length };
+    if (packet?.step) noteSpan(self, 'capture.span-got', packet);
+    else self.note('capture.get', { ...args, ...(about !== '' && { form: 'about' }) });
     return {
       ...state,
       ...(packet && { queues: after(state.queues, packet, false) }),
+      ...countOpen(state, packet?.step === 'call' || (packet?.step === 'message' && 'request' in packet) ? 1 : 0),
       received: more(state.received, length),
       heard: { from, number },
     };

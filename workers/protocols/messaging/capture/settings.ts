@@ -17,6 +17,9 @@ const sighting = {
   length: { type: 'integer', minimum: 0 },
   /** The number of the packet that it retransmits; its own if the original was not captured. */
   repeats: { type: 'integer', minimum: 1, optional: true },
+  /** Of a trace: what it is, and the number of the request that it begins or ends. */
+  step: { type: 'text', choices: ['call', 'message', 'answer', 'failure'], optional: true },
+  request: { type: 'integer', minimum: 0, optional: true },
   /** It did not arrive. */
   lost: { type: 'boolean', optional: true },
   /**
@@ -55,6 +58,8 @@ const request = {
   status: { type: 'integer', minimum: 0 },
   /** Shown in place of the status, where a span has none. */
   outcome: { type: 'text', optional: true },
+  /** The id of the trace that it begins. */
+  trace: { type: 'text', optional: true },
   start: { type: 'duration', maximum: TIME_MAX },
   /** Queued, DNS, TCP, TLS, sending and waiting, receiving. */
   phases: { type: 'duration', list: true, maximum: TIME_MAX },
@@ -115,6 +120,8 @@ export const captureSettings = {
   brokers: { type: 'node', list: true, default: [], fixed: true },
   publishers: { type: 'node', list: true, default: [], fixed: true },
   consumers: { type: 'node', list: true, default: [], fixed: true },
+  /** The nodes of traces. */
+  services: { type: 'node', list: true, default: [], fixed: true, isAdded: true },
   packets: { type: 'object', list: true, fields: sighting, default: [], fixed: true },
   requests: { type: 'object', list: true, fields: request, default: [], fixed: true },
   /** In place of `packets` and `requests`. */

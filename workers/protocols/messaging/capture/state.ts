@@ -28,9 +28,11 @@ export type Kept = { readonly attempts: number; readonly held: boolean };
 export type Queue = { readonly name: string; /** By their numbers, in their order. */ readonly messages: Table<Kept> };
 
 export type State = {
-  readonly part: 'host' | 'publisher' | 'broker' | 'consumer';
+  readonly part: 'host' | 'service' | 'publisher' | 'broker' | 'consumer';
   /** Of a broker. */
   readonly queues: readonly Queue[];
+  /** Of a service: the calls that it has got and not yet answered. */
+  readonly open?: number;
   /** The number of its next packet; null after the last. */
   readonly next: number | null;
   readonly sent: Count;

@@ -1,0 +1,105 @@
+/** A replay of traces is measured by its requests, and shows one of them as a waterfall. */
+import type { ChartFold, Waterfall, WaterfallSpan } from '../../../core/model/presentation/chart.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { configOf } from '../../shared/folds/access.ts';
+import { timedByNotes } from '../../shared/folds/headline.ts';
+import { contentsOf } from './contents.ts';
+import { capture } from './protocol.ts';
+import type { Config } from './state.ts';
+
+type Row = Config['requests'][number];
+
+/** The calls that begin a trace, by their start and by their delay; the others by the number of their cause. */
+type Calls = {
+  readonly roots: readonly Row[];
+  readonly byDelay: readonly Row[];
+  readonly caused: ReadonlyMap<number, readonly Row[]>;
+};
+
+const SPANS_MAX = 120;
+
+const delayOf = ({ phases }: Row): Nanoseconds => phases.at(-1) ?? 0;
+const hasFailed = ({ status }: Row): boolean => status >= 500;
+const hasServices = ({ services = [] }: Partial<Config>): boolean => services.length > 0;
+
+const known = new WeakMap<readonly Row[], Calls>();
+
+function callsIn(config: Partial<Config>): Calls {
+  const { requests = [] } = contentsOf(config);
+  if (known.has(requests)) return known.get(requests)!;
+  const [roots, caused]: [Row[], Map<number, Row[]>] = [[], new Map()];
+  for (const row of requests.filter(({ call }) => call?.span)) {
+    const { cause } = row.call!.span!;
+    if (cause === undefined) roots.push(row);
+    else if (!caused.get(cause)?.push(row)) caused.set(cause, [row]);
+  }
+  known.set(requests, { roots, byDelay: roots.toSorted((a, b) => delayOf(a) - delayOf(b)), caused });
+  return known.get(requests)!;
+}
+
+/** A call, after its wait for a connection where that would be seen beside it. */
+function spansOf(row: Row, depth: number): readonly WaterfallSpan[] {
+  const { from, arrow = 'calls', to, span } = row.call!;
+  const { endpoint, waited = 0 } = span!;
+  const kind = arrow === 'calls' ? 'call' : arrow === 'consumes' ? 'work' : 'message';
+  const name = `${arrow === 'consumes' ? from : to} ${endpoint}`;
+  const own = { kind, name, depth, from: row.start, until: row.start + delayOf(row), failed: hasFailed(row) } as const;
+  const wait = { ...own, name: `${from} → ${to}`, from: row.start - waited, until: row.start, failed: false };
+  return waited > delayOf(row) / 10 ? [{ ...wait, kind: 'queue' }, own] : [own];
+}
+
+function waterfallOf(which: Waterfall['which'], root: Row, { caused }: Calls): Waterfall {
+  const spans: WaterfallSpan[] = [];
+  // A file may give two calls the same number, so each is followed once.
+  const seen = new Set<number>();
+  for (const stack = [{ row: root, depth: 0 }]; stack.length > 0;) {
+    const { row, depth } = stack.pop()!;
+    const { id } = row.call!.span!;
+    spans.push(...spansOf(row, depth));
+    if (seen.has(id)) continue;
+    seen.add(id);
+    for (const child of (caused.get(id) ?? []).toReversed()) stack.push({ row: child, depth: depth + 1 });
+  }
+  const omitted = Math.max(0, spans.length - SPANS_MAX);
+  return { which, name: root.trace ?? '', spans: spans.slice(0, SPANS_MAX), omitted };
+}
+
+/** The recent request stays for a second, so that it can be read. The others are those of the whole recording. */
+export const traceWaterfalls: ChartFold<null, Config> = {
+  name: 'capture.traces',
+  concerns: hasServices,
+  on: [],
+  initial: null,
+  step: (value) => value,
+  read(_value, time, worldView) {
+    const config: Partial<Config> = configOf(capture, worldView, worldView.nodes[0] ?? '') ?? {};
+    const calls = callsIn(hasServices(config) ? config : {});
+    const { roots, byDelay } = calls;
+    const chosen = [
+      ['recent', roots.findLast(({ start }) => start <= time - (time % SECOND)) ?? roots[0]],
+      ['slowest', byDelay.at(-1)],
+      ['failed', roots.find(hasFailed)],
+    ] as const;
+    const waterfalls = chosen.flatMap(([which, root]) => (root ? waterfallOf(which, root, calls) : []));
+    return { charts: [], warnings: [], waterfalls };
+  },
+};
+
+export const traceHeadline = timedByNotes({
+  unit: 'requests',
+  concerns: ({ processes }) => processes.some(({ config }) => hasServices(config)),
+  needs({ processes }) {
+    const { byDelay } = callsIn(processes[0]!.config);
+    return byDelay.length === 0 ? 0 : delayOf(byDelay[Math.floor(0.95 * byDelay.length)]!);
+  },
+  startsAtOnce: () => true,
+  notes: {
+    'capture.span-sent'(work, { form, request }) {
+      if (request !== null && (form === 'call' || form === 'message')) work.request(String(request));
+    },
+    'capture.span-got'(work, { form, request }) {
+      if (request !== null && form === 'answer') work.deliver(String(request));
+      if (request !== null && form === 'failure') work.fail(String(request));
+    },
+  },
+});
