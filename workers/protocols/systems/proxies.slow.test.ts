@@ -91,10 +91,12 @@ describe('Envoy, by its documents', () => {
   ] as const;
 
   test('panics with less than half of the servers healthy, and answers 503 for a refused connection', () => {
-    const { failed, statuses } = run({ like: 'envoy' }, { events });
+    const { failed, statuses } = run({ like: 'envoy', healthInterval: SECOND }, { events });
     expect(statuses).toEqual([503]);
     expect(failed.at(-1)!.second).toBeGreaterThan(19);
-    expect(run({ like: 'envoy', panicThreshold: 0 }, { events }).failed.at(-1)!.second).toBeLessThan(6);
+    expect(
+      run({ like: 'envoy', healthInterval: SECOND, panicThreshold: 0 }, { events }).failed.at(-1)!.second,
+    ).toBeLessThan(6);
   });
 
   test('has at most three retries under way', () => {

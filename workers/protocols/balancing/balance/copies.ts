@@ -88,5 +88,6 @@ export function copyBalancer(state: BalancerState): Draft<BalancerState> {
     spare: state.spare,
     out: state.out,
     panic: state.panic,
+    spill: state.spill,
   };
 }

@@ -63,5 +63,6 @@ export const programDefaults = {
     retryTime: 15 * SECOND,
     retryBudget: 0,
     retriesMax: 3,
+    healthInterval: 0,
   },
 } as const;

@@ -32,7 +32,7 @@ import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
  */
 export const balance: Protocol<Config, State, Message, Timer, Request> = {
   name: 'balance',
-  behaviour: 5,
+  behaviour: 6,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: () => 0,
   size: balanceMessageSize,

@@ -237,6 +237,8 @@ export type BalancerState = {
   readonly spare: readonly number[];
   readonly out: LaneChoice['out'];
   readonly panic: boolean;
+  /** Like Envoy: the backups that get `percent` of the requests, with a state of the policy of their own once it is used. */
+  readonly spill: (Pick<BalancerState, 'open' | 'panic' | 'memory'> & { readonly percent: number }) | null;
 };
 
 /** A request, or a health check, at a server. */
@@ -288,7 +290,7 @@ export type Timer =
   | 'boot'
   | 'done'
   | 'backlog'
-  | `${'check' | 'resume' | 'connect'}:${number}`;
+  | `${'check' | 'resume' | 'connect' | 'timeout'}:${number}`;
 export type Request = RequestOf<typeof balanceRequests>;
 /**
  * What a client persists: the number of requests begun, so that no request number is reused after a restart, and how

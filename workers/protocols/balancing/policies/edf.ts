@@ -11,7 +11,7 @@ function isBefore(a: Due, b: Due): boolean {
  * The earliest-deadline-first schedule: each server's deadline, by server index. It is unsorted, because a linear scan
  * costs less than keeping it sorted. `size` counts the scheduled servers.
  */
-type Line = {
+export type Line = {
   readonly now: number;
   readonly joined: number;
   readonly size: number;

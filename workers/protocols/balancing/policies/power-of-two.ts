@@ -1,3 +1,4 @@
+import { edf, type Line } from './edf.ts';
 import { leastOf, loadOf, tellEach, tellLoad, type Candidate, type Policy } from './policy.ts';
 import { drawnByWeight } from './weighted-random.ts';
 
@@ -25,14 +26,20 @@ function drawnOf(
 
 /**
  * Power of d choices: of d random candidates, picks the one with the fewest active requests, and the first drawn on a
- * tie. Weights apply to both the draw and the comparison.
+ * tie. Weights apply to both the draw and the comparison. With unequal weights Envoy draws nothing: it takes turns by
+ * weight ÷ (active requests + 1).
  */
-export const powerOfTwo: Policy<null> = {
+export const powerOfTwo: Policy<Line | null> = {
   id: 'power-of-two',
   source:
     'Envoy LEAST_REQUEST (choice_count), with weights HAProxy `balance random(d)`; Mitzenmacher: "The Power of Two Choices in Randomized Load Balancing", 2001',
   initial: () => null,
-  pick(state, candidates, _asked, draw, { choices, like }) {
+  pick(state, candidates, asked, draw, settings) {
+    const { choices, like } = settings;
+    if (like === 'envoy' && candidates.some(({ weight }) => weight !== candidates[0]!.weight)) {
+      const loaded = candidates.map((one) => ({ ...one, weight: one.weight / (one.active + 1) }));
+      return edf.pick(state ?? edf.initial((asked.pool?.all ?? candidates).length), loaded, asked, draw, settings);
+    }
     const drawn = (like === 'nginx' ? drawnApart : drawnOf)(candidates, Math.max(1, choices), draw);
     const least = leastOf(drawn, loadOf);
     return {

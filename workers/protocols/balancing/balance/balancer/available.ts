@@ -38,32 +38,49 @@ export function isEjected({ ejectedUntil }: Known): boolean {
   return ejectedUntil > 0;
 }
 
+/** The primary servers or the backups, which are Envoy's priority levels. `health` is in per cent. */
+function measureLevel(lanes: readonly Lane[], isBackup: boolean) {
+  const members = lanes.filter(({ known, why }) => known.isBackup === isBackup && (!why || isIgnoredInPanic(why)));
+  const well = members.filter(({ why }) => why === null);
+  return { members, well, health: Math.floor((OVERPROVISIONING * well.length) / Math.max(1, members.length)) };
+}
+
 /**
- * The servers that may get requests now, and the reason for each that may not. In panic mode, servers that are down or
- * ejected get requests too.
+ * Envoy's "Priority levels" and "Panic threshold": the backups get the share of the requests that the primaries' health
+ * lacks. Only if both together fall short of 100% does a level panic, and use its unhealthy servers too.
  */
+function shareByPriority(lanes: readonly Lane[], threshold: number) {
+  const levels = [measureLevel(lanes, false), measureLevel(lanes, true)] as const;
+  const health = Math.min(100, levels[0].health + levels[1].health);
+  const [primaries, backups] = levels.map(({ members, well }) => {
+    const panic = health < 100 && well.length * 100 < members.length * threshold;
+    return { panic, open: (panic ? members : well).map(({ known }) => known.index) };
+  });
+  const bySize = primaries!.open.length / (primaries!.open.length + backups!.open.length);
+  const kept = primaries!.panic && backups!.panic ? bySize : levels[0].health / Math.max(1, health);
+  const percent = backups!.open.length === 0 ? 0 : Math.max(0, 100 - Math.round(100 * kept));
+  return { primaries: primaries!, backups: { ...backups!, percent } };
+}
+
+/** The servers that may get requests now, and the reason for each that may not. */
 export function availability(
   { config }: Pick<Process, 'config'>,
   { servers, scale }: Pick<BalancerState, 'servers' | 'scale'>,
-): Pick<BalancerState, 'open' | 'spare' | 'out' | 'panic'> {
-  const all = servers.map((known) => ({ known, why: whyOut(config, scale, known) }));
-  const backups = all.flatMap(({ known, why }) => (known.isBackup && why === null ? [known.index] : []));
-  const needsBackups = backups.length > 0 && all.every(({ known, why }) => known.isBackup || why !== null);
-  const spare = backups.slice(needsBackups ? (config.allBackups ? backups.length : 1) : 0);
-  const lanes = all.map((lane) => (spare.includes(lane.known.index) ? { ...lane, why: 'standby' as const } : lane));
-  const members = lanes.filter(({ known, why }) => !known.isBackup && (why === null || isIgnoredInPanic(why))).length;
-  const well = lanes.filter(({ why }) => why === null).length;
-  // Envoy does not enter panic mode, whatever the threshold, while healthy servers × 1.4 ≥ all servers.
-  const isWhole = Math.floor((OVERPROVISIONING * well) / Math.max(1, members)) >= 100;
-  const panic = !needsBackups && !isWhole && well * 100 < members * config.panicThreshold;
-  const isOpen = (known: Known, why: Why | null): boolean =>
-    why === null || (panic && !known.isBackup && isIgnoredInPanic(why));
-  return {
-    open: lanes.flatMap(({ known, why }) => (isOpen(known, why) ? [known.index] : [])),
-    spare,
-    out: lanes.flatMap(({ known, why }) => (why === null || isOpen(known, why) ? [] : [{ node: known.server, why }])),
-    panic,
-  };
+): Pick<BalancerState, 'open' | 'spare' | 'out' | 'panic' | 'spill'> {
+  const lanes = servers.map((known) => ({ known, why: whyOut(config, scale, known) }));
+  const hasPriorities = config.like === 'envoy';
+  const ranked = hasPriorities ? lanes : lanes.filter(({ known }) => !known.isBackup);
+  const { primaries, backups } = shareByPriority(ranked, config.panicThreshold);
+  // Other balancers turn to their backups only when no primary server is left.
+  const standing = hasPriorities ? [] : measureLevel(lanes, true).well.map(({ known }) => known.index);
+  const isDown = measureLevel(lanes, false).well.length === 0;
+  const called = standing.slice(0, isDown ? (config.allBackups ? standing.length : 1) : 0);
+  const { open, panic } = called.length > 0 ? { open: called, panic: false } : primaries;
+  const spill = backups.percent > 0 ? { ...backups, memory: null } : null;
+  const out = lanes
+    .filter(({ known }) => !open.includes(known.index) && !spill?.open.includes(known.index))
+    .map(({ known, why }) => ({ node: known.server, why: why ?? 'standby' }));
+  return { open, spare: standing.slice(called.length), out, panic, spill };
 }
 
 /** Updates the available servers. If the servers or their weights have changed, some policies restart their round. */
@@ -89,6 +106,7 @@ export function syncPolicyMembers(state: BalancerState): BalancerState {
 }
 
 type Why = LaneChoice['out'][number]['why'];
+type Lane = { readonly known: Known; readonly why: Why | null };
 
 /** Whether panic mode ignores this reason to exclude a server. */
 function isIgnoredInPanic(why: Why): boolean {

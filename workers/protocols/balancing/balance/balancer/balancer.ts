@@ -24,7 +24,7 @@ import { failedAt, sendDueRetries } from './retries.ts';
 import { failures, ownStatuses, type ConnectionFailure } from '../programs.ts';
 import { policyIn } from './choosing.ts';
 import { copyBalancer, copyKnown, knownWith } from '../copies.ts';
-import { admitByTokenBucket, admitWaiting, armTimeout, replyToClient, sendRequest } from './forwarding.ts';
+import { admitByTokenBucket, admitWaiting, armTimeout, replyToClient, sendRequest, watchRetry } from './forwarding.ts';
 import { checkAll, checkAnswered, checkFailed, checkOne, knowsNothing, planChecks } from './health.ts';
 import { recordServerResult, planSweep, sweepOutliers } from './outliers.ts';
 import { reconfigureKeyAssignment, startKeyAssignment } from './key-assignment.ts';
@@ -152,6 +152,7 @@ function expireNumbered(self: Process, state: BalancerState, timer: Timer): Bala
   const [name, number] = timer.split(':');
   if (name === 'check') return closeDownConnections(self, state, checkOne(self, state, Number(number)));
   if (name === 'resume') return reviewFails(self, state, Number(number));
+  if (name === 'timeout') return expireRetryTime(self, state, Number(number));
   return name === 'connect' ? connectAgain(self, state, numberMapGet(state.connecting, Number(number))!) : state;
 }
 
@@ -175,6 +176,7 @@ function connectAgain(self: Process, state: BalancerState, asked: ForwardedReque
   const history = asked.history ?? { tried: [], since: asked.at };
   const sent = { ...asked, stream, at: self.now, history, isRefused: handshake === 'refused' };
   sendRequest(self, sent);
+  watchRetry(self, sent);
   const connecting = numberMapRemove(state.connecting, asked.stream);
   const after = { ...state, streams: stream, connecting, underway: numberMapSet(state.underway, stream, sent) };
   armTimeout(self, after);
@@ -194,17 +196,24 @@ function expireBacklogs(self: Process, state: BalancerState): BalancerState {
 }
 
 function overdue(self: Process, state: BalancerState): BalancerState {
-  const { attemptTimeout, servers } = self.config;
-  const giveUp = (before: BalancerState, asked: ForwardedRequest): BalancerState => {
-    const { client, request, attempt, server, at } = asked;
-    const waited = (self.now - at) / MILLISECOND;
-    self.note(
-      'balance.timeout',
-      traced({ node: self.id, client, request, attempt, server, target: servers[server]!, waited }, asked),
-    );
-    return failedWithoutResponse(self, before, asked, 'timeout');
-  };
-  return timeOutCalls(self, attemptTimeout, state, ({ underway }) => underway, giveUp);
+  const giveUp = (before: BalancerState, asked: ForwardedRequest): BalancerState => timeOut(self, before, asked);
+  return timeOutCalls(self, self.config.attemptTimeout, state, ({ underway }) => underway, giveUp);
+}
+
+function timeOut(self: Process, state: BalancerState, asked: ForwardedRequest): BalancerState {
+  const { client, request, attempt, server, at } = asked;
+  const [target, waited] = [self.config.servers[server]!, (self.now - at) / MILLISECOND];
+  self.note('balance.timeout', traced({ node: self.id, client, request, attempt, server, target, waited }, asked));
+  return failedWithoutResponse(self, state, asked, 'timeout');
+}
+
+function expireRetryTime(self: Process, state: BalancerState, stream: number): BalancerState {
+  const asked = numberMapGet(state.underway, stream) ?? numberMapGet(state.connecting, stream);
+  if (!asked) return state;
+  self.clearTimer(`connect:${stream}`);
+  const after = timeOut(self, state, asked);
+  armTimeout(self, after);
+  return after;
 }
 
 /**

@@ -9,9 +9,9 @@ import { withDecayedLatency } from '../../policies/peak-ewma.ts';
 import { policyOf } from '../../policies/policies.ts';
 import type { Explanation } from '../../policies/policy.ts';
 import { ownStatuses } from '../programs.ts';
-import { serverHasRoom } from './available.ts';
+import { serverHasRoom, syncPolicyMembers } from './available.ts';
 import { addToBacklog, ANY_SERVER, nextInBacklogs, planBacklogTimeout, takeFromBacklog } from './backlog.ts';
-import { chooseServer, eligibleServers, type Chosen } from './choosing.ts';
+import { chooseServer, eligibleServers, goesByKey, type Chosen } from './choosing.ts';
 import { beginConnecting, handshakeWith } from './connecting.ts';
 import { countChoice } from './fails.ts';
 import { balancerWith, copyBalancer, copyKnown, knownWith } from '../copies.ts';
@@ -102,8 +102,20 @@ function serveBacklogs(self: Process, state: BalancerState): BalancerState {
   return after;
 }
 
-/** Chooses a server, and sends the request there or lets it wait for room. */
+/** Chooses between the primary servers and the backups that share their load. A hashed key keeps its choice. */
 function sendOn(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
+  const { spill, open, panic, memory } = state;
+  if (!spill) return sendToLevel(self, state, asked);
+  const of = goesByKey(state.policy) ? [asked.key] : [asked.client, asked.request, asked.attempt];
+  if (self.draw(['priority', ...of], 100) >= spill.percent) return sendToLevel(self, state, asked);
+  const own = spill.memory ?? policyOf(state.policy).initial(state.servers.length);
+  const backups = syncPolicyMembers(balancerWith(state, { open: spill.open, panic: spill.panic, memory: own }));
+  const after = sendToLevel(self, backups, asked);
+  return balancerWith(after, { open, panic, memory, spill: { ...spill, memory: after.memory } });
+}
+
+/** Chooses one of the open servers, and sends the request there or lets it wait for room. */
+function sendToLevel(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { config } = self;
   const { staysAt } = asked;
   if (staysAt !== undefined) {
@@ -173,6 +185,7 @@ function forward(
   const isOpen = handshake !== 'unanswered';
   if (isOpen) sendRequest(self, underway);
   else beginConnecting(self, underway);
+  watchRetry(self, underway);
   const after = copyBalancer(state);
   after.memory = choice.state;
   after.streams = stream;
@@ -276,6 +289,13 @@ function withDecayedLatencies(
 
 export function armTimeout(self: Process, { underway }: BalancerState): void {
   watchTimeout(self, self.config.attemptTimeout, underway);
+}
+
+/** Envoy's route timeout covers all attempts, so it also ends a retry that is under way. */
+export function watchRetry(self: Process, { stream, attempt, history }: ForwardedRequest): void {
+  const { like, retryTime } = self.config;
+  if (attempt === 1 || like !== 'envoy' || retryTime === 0) return;
+  self.setTimer(`timeout:${stream}`, Math.max(0, history!.since + retryTime - self.now), true);
 }
 
 export function replyToClient(
