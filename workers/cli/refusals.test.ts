@@ -66,7 +66,7 @@ spec: { scaleTargetRef: { name: web }, maxReplicas: 500, targetCPUUtilizationPer
   test.each([
     ['“web: replicas” can be at most 200', [deployment('web', 300)]],
     ['“web: maxReplicas” can be at most 200', [deployment('web'), autoscaler]],
-    ['“web: averageUtilization” can be at most 100', [deployment('web'), autoscaler]],
+    ['“web: targetCPUUtilizationPercentage” can be at most 100', [deployment('web'), autoscaler]],
     ['“workloads” can be at most 60', repeated(300, (at) => deployment(`web${at}`))],
     ['“upstream” can be at most 12', [`http {\n${upstreams.join('\n')}\n}`]],
   ])('%s', async (warning, documents) => {

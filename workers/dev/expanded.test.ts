@@ -17,6 +17,7 @@ const inGalleryOrder = [
   'connection-pool',
   'late-autoscaler',
   'scale-out',
+  'grpc-one-pod',
   'raft-regions',
 ];
 

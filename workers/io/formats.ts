@@ -210,7 +210,7 @@ export const formats: readonly Format[] = [
       json: (file) => file.holds((document) => 'apiVersion' in document && 'kind' in document),
       text: ({ text }) => isKubernetes(text) && !/^(parts|run|services)[ \t]*:/m.test(text),
     },
-    read: config(async () => (await import('./configs/kubernetes.ts')).importKubernetes),
+    read: config(async () => (await import('./configs/kubernetes/manifests.ts')).importKubernetes),
   },
   {
     name: 'containerlab',

@@ -72,6 +72,7 @@ export function inputWeight({ input }: TapeEvent): number {
     case 'intervention':
       return 100;
     case 'exit':
+    case 'supervise':
     case 'resume':
       return 90;
     case 'link':

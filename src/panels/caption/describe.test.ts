@@ -137,6 +137,10 @@ function intervention(action: Intervention, applied = true): Input {
 }
 
 const inputs: { readonly [Kind in Input['kind']]: readonly Input[] } = {
+  supervise: [
+    { kind: 'supervise', action: 'stop' },
+    { kind: 'supervise', action: 'restart' },
+  ],
   start: [
     { kind: 'start', reason: 'boot' },
     { kind: 'start', reason: 'restart' },

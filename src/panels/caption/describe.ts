@@ -123,6 +123,8 @@ function describeInput(event: TapeEvent, scene: CaptionContext): Said {
       return { sentence: { key: 'caption.stop', args }, why: null };
     case 'exit':
       return { sentence: { key: input.killed ? 'caption.exit.killed' : 'caption.exit', args }, why: null };
+    case 'supervise':
+      return { sentence: { key: `caption.supervise.${input.action}`, args }, why: null };
     case 'wait':
       return { sentence: { key: `caption.wait.${input.what}`, args }, why: null };
     case 'resume':
@@ -168,6 +170,7 @@ function inputArgs({ process, input }: TapeEvent, scene: CaptionContext): NoteAr
     case 'stop':
       return { process: named };
     case 'exit':
+    case 'supervise':
     case 'wait':
     case 'resume':
     case 'intervention':

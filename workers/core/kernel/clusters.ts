@@ -135,7 +135,7 @@ type Check = readonly [Invariant, Cluster];
 function joinChecks(checks: readonly Check[]): Invariant<readonly Json[]> {
   const { name, source, sense, deadline } = checks[0]![0];
   const isAskedFor = ({ on }: Invariant, { input, effects }: TapeEvent): boolean =>
-    on.includes(input.kind === 'exit' ? 'intervention' : input.kind) ||
+    on.includes(input.kind === 'exit' || input.kind === 'supervise' ? 'intervention' : input.kind) ||
     effects.some((effect) => on.some((trigger) => trigger === (isNote(effect) ? effect.key : effect.kind)));
   return {
     name,

@@ -278,7 +278,8 @@ export class Folds {
     if (this.#resting === null || kind === 'intervention') {
       this.#resting = this.invariants.map((check) => check.restsWhileOff === true && check.isOff!(worldView));
     }
-    this.#show(world, kind === 'exit' || kind === 'resume' ? 'intervention' : kind, event, worldView);
+    const changesNode = kind === 'exit' || kind === 'supervise' || kind === 'resume';
+    this.#show(world, changesNode ? 'intervention' : kind, event, worldView);
     for (const effect of event.effects) {
       if (effect.kind === 'note') this.#show(world, effect.key, event, worldView);
       else if (effect.kind === 'persist') this.#show(world, effect.kind, event, worldView);

@@ -77,6 +77,7 @@ export class Handlers {
         return this.#drop(work.packet, work.reason, work.node, work.link, work.position);
       case 'carrier':
       case 'exit':
+      case 'supervise':
       case 'resume':
         throw new Error(`No process handles ${work.kind}`);
     }

@@ -49,10 +49,10 @@ export class InterventionRunner {
   readonly effects: Effect[] = [];
   readonly #world: World;
   readonly #setup: Setup;
-  readonly #by: string;
+  readonly #by: string | null;
   readonly #handlers: Handlers;
 
-  constructor(world: World, setup: Setup, by: string, handlers: Handlers) {
+  constructor(world: World, setup: Setup, by: string | null, handlers: Handlers) {
     this.#handlers = handlers;
     this.#world = world;
     this.#setup = setup;

@@ -169,6 +169,7 @@ export class Kernel {
       case 'carried':
       case 'drop':
       case 'exit':
+      case 'supervise':
       case 'resume':
         return false;
       case 'timer':
@@ -289,8 +290,7 @@ export class Kernel {
       world.requests--;
       this.#disturbed();
     }
-    const { work } = entry;
-    const handled = work.kind === 'exit' ? this.#exit(work.node) : this.#withHeld(this.#handlers.handle(work));
+    const handled = this.#handle(entry);
     this.#countAtInstant(entry, handled);
     sweepTimers(world);
     if (world.eventQueue.size > EVENT_QUEUE_MAX) {
@@ -343,6 +343,16 @@ export class Kernel {
     const { steps } = this.world;
     this.layer = layer;
     if (layer !== null) steps[layer] = (steps[layer] ?? 0) + 1;
+  }
+
+  #handle({ work }: QueueEntry): Handled {
+    if (work.kind === 'exit') return this.#exit(work.node);
+    if (work.kind !== 'supervise') return this.#withHeld(this.#handlers.handle(work));
+    const node = this.world.nodes[work.node]!.spec.id;
+    const runner = new InterventionRunner(this.world, this.setup, null, this.#handlers);
+    runner.do({ kind: work.action, node });
+    this.#disturbed();
+    return { node, process: null, input: { kind: work.kind, action: work.action }, effects: runner.effects };
   }
 
   /** Ends a node's graceful stop. */

@@ -125,7 +125,7 @@ export function putMessage(world: World, packet: PacketId, given: Json): Effect 
  * Damages a packet, so that the next node discards the packet.
  * @returns the effect; null if the packet is not on a link, or is already damaged
  */
-export function damage(world: World, packet: PacketId, by: string): Effect | null {
+export function damage(world: World, packet: PacketId, by: string | null): Effect | null {
   const found = find(world, packet);
   if (!found || found.transit.damaged) return null;
   const damaged = transitWith(found.transit, { damaged: true });
@@ -137,7 +137,7 @@ export function damage(world: World, packet: PacketId, by: string): Effect | nul
  * Duplicates a packet at its current position.
  * @returns the effect; null if the packet is not on a link
  */
-export function duplicate(world: World, packet: PacketId, by: string): Effect | null {
+export function duplicate(world: World, packet: PacketId, by: string | null): Effect | null {
   const found = find(world, packet);
   if (!found) return null;
   const copies = found.transit.copies + 1;
@@ -155,7 +155,7 @@ export function duplicate(world: World, packet: PacketId, by: string): Effect | 
 }
 
 /** Drops the packets on a link that was removed. */
-export function endOnLink(world: World, link: number, by: string): void {
+export function endOnLink(world: World, link: number, by: string | null): void {
   world.eventQueue.rewrite((entry) => {
     if (entry.work.kind !== 'transit' || entry.work.direction >> 1 !== link) return entry;
     const transit = entry.work;
@@ -164,7 +164,7 @@ export function endOnLink(world: World, link: number, by: string): void {
 }
 
 /** Drops the packets that a crashed node had not finished transmitting, and frees its transmitters. */
-export function silence(world: World, node: number, by: string): void {
+export function silence(world: World, node: number, by: string | null): void {
   for (const index of world.nodes[node]!.links) {
     const link = world.links[index]!;
     for (const side of [0, 1] as const) {
@@ -243,7 +243,7 @@ function dropped(
   reason: DropReason,
   node: number | null,
   position: number,
-  by: string,
+  by: string | null,
 ): QueueEntry {
   const link = transit.direction >> 1;
   return replacementEntry(

@@ -29,7 +29,7 @@ const WAITING = TIME_MAX + 1;
 const FIRST = -TIME_MAX;
 
 /** Pauses a node for `span`. The scheduled resume is foreground work, so the run is not quiescent during the pause. */
-export function beginPause(world: World, node: number, span: Nanoseconds, by: string): void {
+export function beginPause(world: World, node: number, span: Nanoseconds, by: string | null): void {
   world.nodes[node]!.isPaused = true;
   world.pausedNodes++;
   schedule(world, world.time + span, { kind: 'resume', node }, world.event, false, by);

@@ -164,6 +164,21 @@ export class ProcessSelf implements Self<Json, Json, string> {
     return up && !shutdown ? 'accepted' : 'refused';
   }
 
+  supervise(id: NodeId, action: 'stop' | 'restart'): void {
+    const world = this.#world;
+    const node = findNode(world, id);
+    if (node >= 0) schedule(world, world.time, { kind: 'supervise', node, action }, world.event, false, null);
+  }
+
+  backlog(protocol: string, consumer: NodeId): number | null {
+    const { processes, nodes } = this.#world;
+    const own = processes.find(({ name, node }) => name === protocol && nodes[node]!.spec.id === consumer);
+    const states = processes.flatMap(({ name, cluster, state }) =>
+      name === protocol && cluster === own?.cluster && state !== undefined ? [state] : [],
+    );
+    return own?.entry.backlog?.(states, own.config) ?? null;
+  }
+
   reconnect(node: NodeId): void {
     const socket = this.#process.sockets?.get(findNode(this.#world, node));
     if (socket) renewSocket(this.#world, socket);

@@ -10,9 +10,11 @@ import { createQueueEntry, schedule, type QueueEntry, type World } from './world
 /** The time between SIGTERM and SIGKILL: the default of Kubernetes' `terminationGracePeriodSeconds`. */
 export const GRACE_PERIOD = 30 * SECOND;
 
-export function beginShutdown(world: World, node: number, by: string): void {
+export function beginShutdown(world: World, node: number, by: string | null): void {
+  const top = world.processes[world.nodes[node]!.processes.at(-1) ?? -1];
+  const grace = top?.entry.protocol.gracePeriod?.(top.config) ?? GRACE_PERIOD;
   world.nodes[node]!.shutdown = { by, restarts: false };
-  schedule(world, world.time + GRACE_PERIOD, { kind: 'exit', node }, world.event, false, by);
+  schedule(world, world.time + grace, { kind: 'exit', node }, world.event, false, by);
   stopNext(world, node, by);
 }
 

@@ -148,6 +148,7 @@ export type Work =
   | { readonly kind: 'stop'; readonly process: number }
   /** The end of a node's graceful stop. */
   | { readonly kind: 'exit'; readonly node: number }
+  | { readonly kind: 'supervise'; readonly node: number; readonly action: 'stop' | 'restart' }
   /** The end of a node's pause. */
   | { readonly kind: 'resume'; readonly node: number }
   | Transit
@@ -217,7 +218,7 @@ export type NodeRecord = {
    */
   lastRoutes: Routes | null;
   /** During a graceful stop: the intervention that began it, and whether the node is to start again afterwards. */
-  shutdown: { readonly by: string; readonly restarts: boolean } | null;
+  shutdown: { readonly by: string | null; readonly restarts: boolean } | null;
   isPaused: boolean;
   clock: Clock;
   removed: boolean;

@@ -54,6 +54,8 @@ export type Input<Message = Json, Request = Json> =
   | { readonly kind: 'stop' }
   /** A graceful stop has ended, and the node is down. `killed`: a process had not exited in time. */
   | { readonly kind: 'exit'; readonly killed: boolean }
+  /** The supervisor on the node's machine, such as the kubelet, stops or restarts it. */
+  | { readonly kind: 'supervise'; readonly action: 'stop' | 'restart' }
   /** A message, timer or other input has reached a paused node, and waits until the node resumes. */
   | { readonly kind: 'wait'; readonly what: 'message' | 'timer' | 'other' }
   /** A pause with a fixed duration has ended, and the node resumes. */

@@ -70,9 +70,11 @@ export interface NetworkRules<Config, Message> {
 export interface Shutdown<Config, State, Message, Timer extends string> {
   /**
    * Begins a graceful stop, as SIGTERM does. The process runs on, with the layers below it, until it calls `self.exit`
-   * or is killed 30 s later. Without this handler the process exits at once.
+   * or is killed after `gracePeriod`. Without this handler the process exits at once.
    */
   readonly stop?: (self: Self<Config, Message, Timer>, state: State) => State;
+  /** The time from SIGTERM to SIGKILL, if this is the node's highest layer. Default: 30 s. */
+  readonly gracePeriod?: (config: Config) => Nanoseconds;
   /**
    * Whether a graceful stop needs the `stop` handler in this state. If not, the process exits at once. Default: true.
    */

@@ -91,6 +91,10 @@ export interface Self<Config, Message, Timer extends string> {
   handshake?(node: NodeId): Handshake;
   /** Makes the next reliable message to a node open a new connection, whatever the state of the old connection. */
   reconnect?(node: NodeId): void;
+  /** Has a node stopped gracefully or restarted, in an event of its own. Not available during `explore`. */
+  supervise?(node: NodeId, action: 'stop' | 'restart'): void;
+  /** The messages that wait for a consumer at the running brokers of a protocol; no packets are simulated. */
+  backlog?(protocol: string, consumer: NodeId): number | null;
   /** Whether the user has switched on the deliberate bug of this name. */
   bug(name: string): boolean;
   /**
@@ -230,6 +234,8 @@ export interface ProtocolEntry {
   atLoad?(config: JsonObject, load: number): JsonObject | null;
   /** For a system of services: the reducer that measures each component's load and finds the bottleneck. */
   readonly system?: SystemFold;
+  /** For `Self.backlog`, from the states of a cluster's running processes and a consumer's configuration; null: unknown. */
+  backlog?(states: readonly Json[], consumer: Json): number | null;
   readonly charts?: readonly ChartFold[];
   /** The tables of `--steps`, and of the view "Steps" on the page. */
   readonly steps?: StepRecorderOf;

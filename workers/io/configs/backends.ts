@@ -6,7 +6,7 @@ import type { Json, JsonObject } from '../../core/util/json.ts';
 import { partKinds } from '../../protocols/systems/parts/kinds.ts';
 import { writtenValue } from '../scenarios/short/values.ts';
 import { fileError } from '../text/file-error.ts';
-import { freeName, type Imported } from './imported.ts';
+import { freeName, type Imported, type Omission } from './imported.ts';
 
 /** A setting of the balancer part, with the name that the file has for it. Null: the value could not be read. */
 export type Mapped = readonly [setting: string, value: Json, written: string];
@@ -60,13 +60,13 @@ export function serverLimits(limits: readonly (number | null)[], written: string
 }
 
 /** The policy, and what else differs from the program's defaults. */
-function balancerSettings({ name, like, settings }: Backend, leftOut: string[]): JsonObject {
+export function balancerSettings({ name, like, settings }: Omit<Backend, 'servers'>, leftOut: Omission[]): JsonObject {
   const declared = partKinds.balancer.settings;
   const defaults = defaultsOf(declared, { like });
   const entries = settings.flatMap(([key, value, written]) => {
     const setting = declared[key]!;
     if (value === null || validateSetting(setting, value, key, null)) {
-      leftOut.push(`${name}: ${written}`);
+      leftOut.push({ name: written, owner: name });
       return [];
     }
     return key !== 'policy' && isSameJson(value, defaults[key])
@@ -97,7 +97,7 @@ function rateFor(servers: readonly Server[]): number {
 }
 
 /** @param block what the proxy calls a group of servers */
-export function importBackends(all: readonly Backend[], block: string, others: readonly string[]): Imported {
+export function importBackends(all: readonly Backend[], block: string, others: readonly Omission[]): Imported {
   const fits = ({ servers }: Backend): boolean =>
     servers.some(({ role }) => role !== 'draining') && servers.length <= SERVERS_MAX;
   const backends = all.filter(fits).slice(0, BACKENDS_MAX);
@@ -106,7 +106,7 @@ export function importBackends(all: readonly Backend[], block: string, others: r
     ...(all.filter(fits).length > BACKENDS_MAX ? [{ name: block, maximum: BACKENDS_MAX }] : []),
     ...(all.some(({ servers }) => servers.length > SERVERS_MAX) ? [{ name: 'server', maximum: SERVERS_MAX }] : []),
   ];
-  const leftOut = all.filter((backend) => !backends.includes(backend)).map(({ name }) => `${block} ${name}`);
+  const leftOut: Omission[] = all.flatMap((one) => (backends.includes(one) ? [] : { name: block, owner: one.name }));
   const taken = new Set<string>();
   const parts = backends.flatMap((backend) => {
     const { name, servers } = backend;

@@ -1,13 +1,17 @@
 /** A Compose file (compose-spec.io): its services become parts, and `depends_on` says who calls whom. */
-import type { Json, JsonObject } from '../../core/util/json.ts';
+import type { JsonObject } from '../../core/util/json.ts';
+import { SECOND } from '../../core/model/time.ts';
 import { parseYaml } from '../scenarios/short/yaml.ts';
-import { fieldsOf, findHosts, importContainers, ROLE_LABEL, type Container } from './containers.ts';
-import { wholeNumberOf, type Imported } from './imported.ts';
+import type { Variable } from './addresses.ts';
+import { proxyTime } from './backends.ts';
+import { importContainers, type Container } from './containers.ts';
+import { Field, wholeNumberOf } from './field.ts';
+import { SECONDS_MAX, type Imported } from './imported.ts';
+import { ROLE_LABEL } from './roles.ts';
 
-const READ_KEYS = ['image', 'build', 'depends_on', 'links', 'ports', 'scale', 'container_name'];
-
-const textsOf = (value: Json | undefined): readonly string[] =>
-  Array.isArray(value) ? value.filter((item) => typeof item === 'string') : Object.keys(fieldsOf(value));
+/** How a container is built, named, reached, stored and confined. */
+const HARMLESS =
+  /^(version|name|x-.*|build|develop|platform|pull_policy|ports|networks|volumes|tmpfs|secrets|logging|user|working_dir|cap_(add|drop)|security_opt|read_only|privileged|init|stop_signal|tty|stdin_open|deploy\.labels)$/;
 
 /** `${REPLICAS:-3}` is 3: the environment is not known. */
 const withDefaults = (text: string): string => text.replace(/\$\{\w+:?-([^}]*)\}/g, '$1');
@@ -16,49 +20,71 @@ const withDefaults = (text: string): string => text.replace(/\$\{\w+:?-([^}]*)\}
 const withoutTags = (text: string): string =>
   text.replace(/(?<=\s)!(reset|override)\b/g, (tag) => ' '.repeat(tag.length));
 
-/** Variables and labels are a mapping, or a list of `NAME=VALUE`. */
-function listPairs(written: Json | undefined): readonly (readonly [name: string, value: string])[] {
-  const pairs = Array.isArray(written)
-    ? textsOf(written).map((pair) => [pair.split('=')[0]!, pair.replace(/^[^=]*=?/, '')] as const)
-    : Object.entries(fieldsOf(written));
-  return pairs.flatMap(([name, value]) => (typeof value === 'string' ? [[name, withDefaults(value)] as const] : []));
+const listTexts = (service: Field, ...path: readonly string[]): readonly string[] =>
+  service.list(...path).flatMap((item) => item.parse(withDefaults) ?? []);
+
+/** Variables, labels and dependencies are a mapping, or a list of `NAME=VALUE`. */
+function listPairs(field: Field): readonly Variable[] {
+  return field.read().children.map((item) => {
+    const text = item.parse(withDefaults);
+    const [, name = '', value] = /^([^=]*)(?:=(.*))?$/s.exec(text ?? '') ?? [];
+    return item.name === '' ? [name, value] : [item.name, text];
+  });
 }
 
-function readContainer(name: string, fields: JsonObject, listed: JsonObject): Container {
-  const { image, deploy, scale, labels, profiles, links, environment } = fields;
-  const replicas = fieldsOf(deploy)['replicas'] ?? scale ?? 1;
-  // A service with `profiles` runs only when one of them is asked for (compose-spec, "Profiles").
-  const usualRole = textsOf(profiles).length > 0 ? 'none' : undefined;
-  const hosts = listPairs(environment).flatMap(([variable, value]) => findHosts(variable, value));
+/** Docker's back-off between restarts begins at 100 ms. */
+function readLifecycle(service: Field): JsonObject {
+  const policies = [...listTexts(service, 'restart'), ...listTexts(service, 'deploy', 'restart_policy', 'condition')];
+  const seconds = (text?: string) => (proxyTime(text, 's') ?? Number.NaN) / SECOND || null;
+  const grace = service.at('stop_grace_period').count(SECONDS_MAX, seconds);
   return {
-    name,
-    place: `services.${name}`,
-    image: typeof image === 'string' ? withDefaults(image).replace(/^\$\{(\w+)_IMAGE\}$/, '$1') : undefined,
-    role: new Map(listPairs(labels)).get(ROLE_LABEL) ?? usualRole,
-    replicas: typeof replicas === 'object' ? null : wholeNumberOf(withDefaults(String(replicas))),
-    isPublic: 'ports' in fields,
-    dependsOn: [...textsOf(fields['depends_on']), ...textsOf(links).map((link) => link.split(':')[0]!)],
-    addresses: hosts.filter((host) => Object.hasOwn(listed, host)),
+    ...(/^(always|unless-stopped|on-failure|any)/.test(policies[0] ?? '') && { restartBackOff: '100ms' }),
+    ...(grace && { gracePeriod: `${grace}s` }),
   };
 }
 
+function readContainer(service: Field, hosts: ReadonlyMap<string, string>, jobs: readonly string[]): Container {
+  const { name } = service;
+  // A service with `profiles` runs only when one of them is asked for (compose-spec, "Profiles").
+  const isOff = listTexts(service, 'profiles').length > 0 || jobs.includes(name);
+  const readCount = (field: Field) => field.parse((text) => wholeNumberOf(withDefaults(text)));
+  const words = [...listTexts(service, 'command'), ...listTexts(service, 'entrypoint')];
+  const links = listTexts(service, 'links').map((link) => link.split(':')[0]!);
+  const published = [...listTexts(service, 'ports'), ...listTexts(service, 'ports', 'target')];
+  return {
+    name,
+    is: 'service',
+    image: listTexts(service, 'image')[0]?.replace(/^\$\{(\w+)_IMAGE\}$/, '$1'),
+    role: new Map(listPairs(service.at('labels'))).get(ROLE_LABEL) ?? (isOff ? 'none' : undefined),
+    replicas: readCount(service.at('deploy', 'replicas')) ?? readCount(service.at('scale')) ?? 1,
+    // Of `8080:80/tcp`, the port inside the container is 80.
+    ports: [...published, ...listTexts(service, 'expose')].map((port) => Number.parseInt(port.split(':').at(-1)!, 10)),
+    isPublic: published.length > 0,
+    dependsOn: [...listPairs(service.at('depends_on')).map(([other]) => other), ...links],
+    variables: [...listPairs(service.at('environment')), ...words.map((word) => ['', word] as const)],
+    resolve: (host) => hosts.get(host),
+    readSettings({ kind }, leftOut) {
+      const settings = kind === 'service' || kind === 'cache' ? readLifecycle(service) : {};
+      leftOut.push(...service.listUnread(HARMLESS, name));
+      return settings;
+    },
+  };
+}
+
+/** The names under which the others reach a service. */
+function listHostNames(service: Field): readonly string[] {
+  const aliases = service.at('networks').children.flatMap((network) => listTexts(network, 'aliases'));
+  return [service.name, ...listTexts(service, 'container_name'), ...listTexts(service, 'hostname'), ...aliases];
+}
+
 export function importCompose(text: string): Imported {
-  const file = fieldsOf(parseYaml(withoutTags(text)).value);
-  const listed = fieldsOf(file['services']);
-  const imported = importContainers(
-    Object.entries(listed).map(([name, fields]) => readContainer(name, fieldsOf(fields), listed)),
+  const file = new Field('', parseYaml(withoutTags(text)).value);
+  const services = file.at('services').read().children;
+  const hosts = new Map(services.flatMap((service) => listHostNames(service).map((host) => [host, service.name])));
+  const needed = services.flatMap((service) => service.at('depends_on').children);
+  const jobs = needed.flatMap((one) =>
+    one.at('condition').value === 'service_completed_successfully' ? one.name : [],
   );
-  const running = Object.keys(listed).filter((name) => !imported.leftOut.includes(`services.${name}`));
-  const keys = running.flatMap((name) => {
-    const { deploy, ...fields } = fieldsOf(listed[name]);
-    const ofDeploy = Object.keys(fieldsOf(deploy)).filter((key) => key !== 'replicas');
-    return [
-      ...Object.keys(fields).filter((key) => !READ_KEYS.includes(key)),
-      ...ofDeploy.map((key) => `deploy.${key}`),
-    ];
-  });
-  const sections = Object.keys(file).filter((key) => !/^(services|version|name|x-.*)$/.test(key));
-  // A variable that is indented too little becomes a key.
-  const others = [...keys, ...sections].map((key) => (/^[a-z][a-z_.]*$/.test(key) ? key : '…'));
-  return { ...imported, leftOut: [...imported.leftOut, ...others] };
+  const imported = importContainers(services.map((service) => readContainer(service, hosts, jobs)));
+  return { ...imported, leftOut: [...imported.leftOut, ...file.listUnread(HARMLESS)] };
 }

@@ -8,9 +8,15 @@ import { placedError } from '../text/placed-error.ts';
 import { graphOf, type FoundNode, type Graph } from '../graphs/graph.ts';
 import type { FoundLink } from '../graphs/links.ts';
 import { attributesOf, isList } from '../graphs/objects.ts';
+import { Field } from './field.ts';
+import { listNames } from './imported.ts';
 
 /** Ends of links that are not listed among the nodes. */
 const OUTSIDE = ['host', 'mgmt-net', 'macvlan', 'vxlan', 'vxlan-stitch'];
+
+/** What only the lab's machine needs, addresses, and what `linksOf` reads. */
+const HARMLESS =
+  /(^|\.)(endpoints?|links\.vars|prefix|mgmt[\w-]*|kind|image|type|license|labels|group|position|ports|mac|ipv[46])$/;
 
 /** `r1:eth1`, or `{ node: r1, interface: eth1 }`. */
 function nodeOf(end: Json | undefined): string | undefined {
@@ -32,15 +38,21 @@ function linksOf(written: Json, path: string): FoundLink[] {
 export function readContainerlab(text: string, fallbackName: string): Graph {
   const template = text.split('\n').findIndex((line) => line.trimStart().startsWith('{{'));
   if (template >= 0) throw fileError('containerlab.template', { line: template + 1 });
-  const { name, topology } = objectOf(parseYaml(text).value);
-  const { nodes: listed, links: written } = objectOf(topology);
-  const links = (isList(written) ? written : []).flatMap((link, at) => linksOf(link, `topology.links[${at}]`));
-  const ids = new Set([...Object.keys(objectOf(listed)), ...OUTSIDE]);
+  const file = new Field('', parseYaml(text).value);
+  const listed = file.at('topology', 'nodes').read();
+  const links = file
+    .list('topology', 'links')
+    .flatMap(({ value }, at) => (value ? linksOf(value, `topology.links[${at}]`) : []));
+  const ids = new Set([...Object.keys(objectOf(listed.value)), ...OUTSIDE]);
   const nodes = [...ids].map((id): FoundNode => ({
     id,
     attributes: new Map(),
     place: { path: `topology.nodes.${id}` },
-    frame: !Object.hasOwn(objectOf(listed), id),
+    frame: !Object.hasOwn(objectOf(listed.value), id),
   }));
-  return graphOf({ name: typeof name === 'string' ? name : fallbackName, nodes, links, downwards: true });
+  const graph = graphOf({ name: file.at('name').text() ?? fallbackName, nodes, links, downwards: true });
+  const ofNodes = listed.children.flatMap((node) => node.listUnread(HARMLESS, node.name));
+  const names = listNames([...ofNodes, ...file.listUnread(HARMLESS)]);
+  const note = { key: 'warning.left-out', args: { from: 'containerlab', names, count: names.length } } as const;
+  return names.length === 0 ? graph : { ...graph, notes: [note, ...graph.notes] };
 }

@@ -1,7 +1,8 @@
 /** The `backend` and `listen` sections of an HAProxy configuration (docs.haproxy.org, "Configuration Manual"). */
 import { failures } from '../../protocols/balancing/public.ts';
 import { common, importBackends, proxyTime, serverLimits, type Backend, type Mapped, type Server } from './backends.ts';
-import { wholeNumberOf, type Imported } from './imported.ts';
+import { Field, wholeNumberOf } from './field.ts';
+import type { Imported, Omission } from './imported.ts';
 
 type Line = readonly string[];
 /** `lines` begin with those that the section inherits from its `defaults`. */
@@ -29,10 +30,34 @@ function sectionsOf(text: string): readonly Section[] {
   return sections;
 }
 
-/** The word after the last such keyword. */
-const after = (words: Line, keyword: string): string | undefined =>
-  words.includes(keyword) ? words[words.lastIndexOf(keyword) + 1] : undefined;
-const isOn = (words: Line, on: string, off: string): boolean => words.lastIndexOf(on) > words.lastIndexOf(off);
+/** The options of a server that have no value after them. */
+const FLAG =
+  /^(no-.*|force-.*|send-proxy.*|check(-ssl|-send-proxy|-via-socks4)?|agent-check|backup|disabled|enabled|ssl(-reuse)?|(non-)?stick|tfo|tls-tickets|allow-0rtt)$/;
+
+/** Addresses, logs, statistics, headers, certificates, and the process's own set-up. */
+const HARMLESS =
+  /^(bind|mode|description|id|log.*|stats|errorfile|option (\w+log|dontlognull|forwardfor)|cookie|stick-table|default_backend|daemon|user|group|chroot|pidfile|ssl-.*|c(a|rt)-(base|file)|crt)$/;
+
+const asKeyword = (word: string): string => (/^[a-z.][a-z ._-]{1,40}(-v2)?$/.test(word) ? word : '…');
+
+function optionsOf(words: Line): Field {
+  const options: Field[] = [];
+  for (let at = 0; at < words.length; at++) {
+    const name = words[at]!;
+    options.push(new Field(asKeyword(name), FLAG.test(name) ? '' : (words[++at] ?? '')));
+  }
+  return Field.group(options);
+}
+
+/** Reads the fields of these names. The last one overrides those before it, such as the defaults. */
+function readLast(outer: Field, ...names: readonly string[]): Field | undefined {
+  const found = outer.children.filter(({ name }) => names.includes(name));
+  for (const field of found) field.read();
+  return found.at(-1);
+}
+
+const after = (server: Field, option: string): string | undefined => readLast(server, option)?.text();
+const isOn = (server: Field, on: string, off: string): boolean => readLast(server, on, off)?.name === on;
 
 const TEMPLATE_MAX = 1000;
 
@@ -89,10 +114,12 @@ const conditions = new Map([
   ['all-retryable-errors', failures.filter((failure) => failure !== '429')],
 ]);
 
-function retrySettings(said: Said): readonly Mapped[] {
+function retrySettings(said: Said, leftOut: Omission[]): readonly Mapped[] {
   const retries = wholeNumberOf(said('retries')?.[1] ?? '3');
   if (retries === 0) return [['retries', 0, '']];
   const named = (said('retry-on')?.slice(1) ?? ['conn-failure']).flatMap((word) => conditions.get(word) ?? word);
+  const unknown = named.filter((word) => word !== 'none' && failures.every((failure) => failure !== word));
+  leftOut.push(...unknown.map((word) => ({ name: `retry-on ${/^\d{3}$/.test(word) ? word : asKeyword(word)}` })));
   const [interval = '-1'] = optionIn(said, 'redispatch') ?? ['0'];
   const redispatch: readonly Mapped[] = [
     ['retryAt', 'other', ''],
@@ -109,7 +136,7 @@ function timeoutSetting(said: Said, setting: string, name: string): Mapped {
   return [setting, proxyTime(said(`timeout ${name}`)?.[2] ?? '0', 'ms'), `timeout ${name}`];
 }
 
-function checkSettings(said: Said, servers: readonly Line[]): readonly Mapped[] {
+function checkSettings(said: Said, servers: readonly Field[]): readonly Mapped[] {
   const checked = servers.filter((words) => isOn(words, 'check', 'no-check'));
   if (checked.length === 0) return [['healthInterval', 0, '']];
   const values = (key: string, usual: string) => checked.map((words) => after(words, key) ?? usual);
@@ -126,56 +153,55 @@ function checkSettings(said: Said, servers: readonly Line[]): readonly Mapped[] 
   ];
 }
 
-/** Options of a server that bear on its requests. The other words of its line may be secrets, and are not named. */
-const UNREAD_OPTIONS =
-  /^(ssl|agent-check|observe|on-error|on-marked-up|minconn|maxqueue|fastinter|downinter|track|send-proxy(-v2)?|resolvers)$/;
-const READ_KEYWORDS =
-  /^(server|server-template|default-server|balance|hash-type|hash-balance-factor|retries|retry-on|timeout (server|connect|queue|check)|cookie|stick|stick-table|mode|option (httpchk|redispatch|allbackups))$/;
-
 /** `no option NAME` has the keyword of `option NAME`. */
 function keywordOf(line: Line): string {
   const [first = '', second = ''] = line[0] === 'no' ? line.slice(1) : line;
-  const keyword = first === 'option' || first === 'timeout' ? `${first} ${second}` : first;
-  return /^[a-z.][a-z .-]{1,40}$/.test(keyword) ? keyword : '…';
+  return asKeyword(first === 'option' || first === 'timeout' ? `${first} ${second}` : first);
 }
 
-function serverFrom(words: Line): Server {
-  const weight = wholeNumberOf(after(words, 'weight')) ?? 1;
-  if (weight === 0 || isOn(words, 'disabled', 'enabled')) return { weight: weight || 1, role: 'draining' };
-  return { weight, role: isOn(words, 'backup', 'no-backup') ? 'backup' : 'primary' };
+/** A field's value is the place of its line. */
+function fieldOf({ lines }: Section): Field {
+  return Field.group(lines.map((line, at) => new Field(keywordOf(line), at)));
 }
 
-function backendOf({ name, lines }: Section, leftOut: string[]): Backend {
-  const said: Said = (keyword) => lines.findLast((line) => keywordOf(line) === keyword);
-  const servers = serversOf(lines);
-  const counts = (key: string, usual: string) => servers.map((words) => wholeNumberOf(after(words, key) ?? usual));
-  const unread = [
-    ...servers.flat().filter((word) => UNREAD_OPTIONS.test(word)),
-    ...(counts('weight', '1').includes(null) ? ['weight'] : []),
-  ];
-  leftOut.push(...unread.map((word) => `${name}: ${word}`));
+function serverFrom(options: Field): Server {
+  const weight = wholeNumberOf(after(options, 'weight') ?? '1');
+  const [isDisabled, isBackup] = [isOn(options, 'disabled', 'enabled'), isOn(options, 'backup', 'no-backup')];
+  return { weight: weight || 1, role: weight === 0 || isDisabled ? 'draining' : isBackup ? 'backup' : 'primary' };
+}
+
+function backendOf(section: Section, leftOut: Omission[]): Backend {
+  const { name, lines } = section;
+  const field = fieldOf(section);
+  const said: Said = (keyword) => lines[readLast(field, keyword)?.count() ?? -1];
+  readLast(field, 'server', 'server-template', 'default-server');
+  const servers = serversOf(lines).map(optionsOf);
+  const counts = (key: string, usual: string) => servers.map((options) => wholeNumberOf(after(options, key) ?? usual));
+  if (counts('weight', '1').includes(null)) leftOut.push({ name: 'weight', owner: name });
   const settings: readonly Mapped[] = [
     ...policySettings(said),
     timeoutSetting(said, 'timeout', 'server'),
     timeoutSetting(said, 'connectTimeout', 'connect'),
-    ...retrySettings(said),
+    ...retrySettings(said, leftOut),
     ...checkSettings(said, servers),
-    ['slowStart', common(servers.map((words) => proxyTime(after(words, 'slowstart') ?? '0', 'ms'))), 'slowstart'],
+    ['slowStart', common(servers.map((options) => proxyTime(after(options, 'slowstart') ?? '0', 'ms'))), 'slowstart'],
     ['allBackups', optionIn(said, 'allbackups') !== undefined, ''],
     serverLimits(counts('maxconn', '0'), 'maxconn'),
     timeoutSetting(said, 'queueTimeout', 'queue'),
   ];
-  return { name, like: 'haproxy', servers: servers.map(serverFrom), settings };
+  const backend: Backend = { name, like: 'haproxy', servers: servers.map(serverFrom), settings };
+  leftOut.push(...[field, ...servers].flatMap((each) => each.listUnread(HARMLESS, name)));
+  return backend;
 }
 
 export function importHaproxy(text: string): Imported {
-  const sections = sectionsOf(text);
-  const proxies = sections.filter(({ kind }) => kind === 'backend' || kind === 'listen');
-  const leftOut: string[] = [];
-  const backends = proxies.map((section) => backendOf(section, leftOut));
-  const keywords = proxies
-    .flatMap(({ lines }) => lines.map(keywordOf))
-    .filter((keyword) => !READ_KEYWORDS.test(keyword));
-  const others = sections.map(({ kind }) => kind).filter((kind) => !['backend', 'listen', 'defaults'].includes(kind));
-  return importBackends(backends, 'backend', [...leftOut, ...keywords, ...others]);
+  const leftOut: Omission[] = [];
+  const backends = sectionsOf(text).flatMap((section) => {
+    const { kind, name } = section;
+    if (kind === 'backend' || kind === 'listen') return backendOf(section, leftOut);
+    if (kind === 'global' || kind === 'frontend') leftOut.push(...fieldOf(section).listUnread(HARMLESS, name || kind));
+    else if (kind !== 'defaults') leftOut.push({ name: kind });
+    return [];
+  });
+  return importBackends(backends, 'backend', leftOut);
 }

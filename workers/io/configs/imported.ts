@@ -5,8 +5,10 @@
 import type { JsonObject } from '../../core/util/json.ts';
 import { RESERVED_NAMES } from '../text/validate.ts';
 
-/** The name of something that is left out, or of a number that is cut down to a limit. */
-export type Omission = string | { readonly name: string; readonly maximum: number };
+/** Something that is left out, with what it belongs to, or a number that is cut down to a limit. */
+export type Omission =
+  | { readonly name: string; readonly owner?: string }
+  | { readonly name: string; readonly maximum: number };
 
 export type Imported = {
   /** A scenario in the short form, without its texts. */
@@ -23,12 +25,15 @@ export function limitTo(maximum: number, value: number, name: string, leftOut: O
   return Math.min(value, maximum);
 }
 
-/** A name for a part or a node that none of the others has. Instances add `-1`, `-2` to it. */
+/** The longest time in a part's settings, in seconds. */
+export const SECONDS_MAX = 3600;
+
+/** A name for a part or a node that none of the others has. Instances add `-1`, `-2` to it, and a control plane `-control`. */
 export function freeName(wanted: string, taken: Set<string>): string {
   const plain =
     wanted
       .replace(/[^\p{L}\p{N}_-]+/gu, '_')
-      .replace(/-(\d+)$/, '_$1')
+      .replace(/-(\d+|control)$/, '_$1')
       .slice(0, 60) || '_';
   let name = plain;
   for (let number = 2; taken.has(name) || RESERVED_NAMES.includes(name); number++) name = `${plain}_${number}`;
@@ -36,7 +41,25 @@ export function freeName(wanted: string, taken: Set<string>): string {
   return name;
 }
 
-/** Null for anything but digits. */
-export function wholeNumberOf(text: string | undefined): number | null {
-  return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : null;
+const NAMES_MAX = 500;
+const OWNERS_MAX = 12;
+const NAME_LENGTH_MAX = 100;
+
+export const shortened = (name: string): string => name.slice(0, NAME_LENGTH_MAX);
+
+const firstOf = (names: readonly string[], most: number): readonly string[] =>
+  names.length > most ? [...names.slice(0, most), `… +${names.length - most}`] : names;
+
+/** Each name once, with its owners: `resources (web, api)`. */
+export function listNames(leftOut: readonly Omission[]): readonly string[] {
+  const owners = new Map<string, Set<string>>();
+  for (const one of leftOut) {
+    if ('maximum' in one) continue;
+    const known = owners.get(shortened(one.name)) ?? new Set<string>();
+    owners.set(shortened(one.name), one.owner ? known.add(shortened(one.owner)) : known);
+  }
+  const names = [...owners].map(([name, of]) =>
+    of.size === 0 ? name : `${name} (${firstOf([...of], OWNERS_MAX).join(', ')})`,
+  );
+  return firstOf(names, NAMES_MAX);
 }

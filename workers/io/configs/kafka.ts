@@ -5,12 +5,17 @@ import type { Json } from '../../core/util/json.ts';
 import { kafkaSettings } from '../../protocols/brokers/public.ts';
 import { partKinds } from '../../protocols/systems/parts/kinds.ts';
 import { fileError } from '../text/file-error.ts';
-import { wholeNumberOf, limitTo, type Imported, type Omission } from './imported.ts';
+import { Field, wholeNumberOf } from './field.ts';
+import { limitTo, type Imported, type Omission } from './imported.ts';
 
 type Properties = Map<string, string>;
 
 /** Anything else is not named: a line of a secret that lacks its backslash is read as a key. */
 const KEY = /^[a-z][a-z\d_-]*(\.[\w-]+)+$|^(acks|retries|listeners)$/;
+
+/** Identities, addresses, paths and credentials. */
+const HARMLESS =
+  /^((broker|node|client)\.id|process\.roles|log\.dirs?|(advertised\.)?listeners|[\w.]*listener\.[\w.]+|bootstrap\.servers|controller\.quorum\.voters|(key|value)\.(de)?serializer|sasl\..*|ssl\.(key|trust)store\..*)$/;
 
 const BROKERS_USUAL = 3;
 const BROKERS_MAX = 9;
@@ -71,10 +76,9 @@ function brokersOf(properties: Properties, settings: ReadonlyMap<string, Json>, 
 
 /** Where the part's defaults are not Kafka's, the side that the file configures gets Kafka's. */
 function addKafkaDefaults(settings: Map<string, Json>, isBroker: boolean, isConsumer: boolean): void {
+  const ofBroker = ['default.replication.factor', 'min.insync.replicas', 'offsets.topic.num.partitions'] as const;
   const keys = [
-    ...(isBroker
-      ? (['default.replication.factor', 'min.insync.replicas', 'group.initial.rebalance.delay.ms'] as const)
-      : []),
+    ...(isBroker ? ([...ofBroker, 'group.initial.rebalance.delay.ms'] as const) : []),
     ...(isConsumer ? (['auto.offset.reset'] as const) : []),
   ];
   for (const key of keys) if (!settings.has(key)) settings.set(key, kafkaSettings[key].default);
@@ -88,16 +92,17 @@ export function importKafka(text: string): Imported {
   const pairs = parseLines(text).filter((line) => typeof line !== 'string');
   const properties: Properties = new Map(pairs.map(([key = '', value = '']) => [kafkaName(key), value.trim()]));
   normalise(properties);
+  const fields = [...properties].map(([key, value]) => new Field(KEY.test(key) ? key : '…', value));
+  const file = Field.group(fields);
+  const group = file.at('group.id').parse((name) => /^[\w.-]{1,100}$/.exec(name)?.[0]);
   const settings = new Map<string, Json>();
-  const leftOut: Omission[] = [];
-  const group = /^[\w.-]{1,100}$/.exec(properties.get('group.id') ?? '')?.[0];
-  for (const [key, written] of properties) {
-    const name = key === 'num.partitions' ? 'partitions' : key;
-    const setting = Object.hasOwn(kafkaSettings, key) ? partKinds.kafka.settings[name] : undefined;
-    const value = setting ? valueOf(setting, written) : null;
-    if (value !== null) settings.set(name, value);
-    else if (key !== 'group.id' || !group) leftOut.push(KEY.test(key) ? key : '…');
+  for (const field of fields) {
+    const name = field.name === 'num.partitions' ? 'partitions' : field.name;
+    const setting = Object.hasOwn(kafkaSettings, field.name) ? partKinds.kafka.settings[name] : undefined;
+    const value = setting && field.parse((written) => valueOf(setting, written));
+    if (value !== undefined) settings.set(name, value);
   }
+  const leftOut: Omission[] = [...file.listUnread(HARMLESS)];
   const has = (...keys: readonly string[]): boolean => keys.some((key) => properties.has(key));
   const isBroker = has('log.dirs', 'log.dir', 'process.roles', 'broker.id', 'node.id', 'listeners', 'num.partitions');
   const isKafka = settings.size > 0 || isBroker || has('bootstrap.servers', 'group.id');

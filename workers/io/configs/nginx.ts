@@ -12,13 +12,20 @@ import {
   type Mapped,
   type Server,
 } from './backends.ts';
-import { wholeNumberOf, type Imported } from './imported.ts';
+import { Field, wholeNumberOf } from './field.ts';
+import { limitTo, type Imported, type Omission } from './imported.ts';
 
-type Directive = { readonly name: string; readonly args: readonly string[]; readonly block: Directive[] };
+type Directive = Readonly<{ name: string; args: readonly string[]; block: Directive[]; field: Field }>;
 
 /** A comment, a quoted text, punctuation, or a word, which may hold `${NAME}`. */
 const TOKEN = /#.*|"[^"\\]*(?:\\[^][^"\\]*)*"|'[^'\\]*(?:\\[^][^'\\]*)*'|[{};]|(?:\$\{\w+\}|[^\s{};])+/g;
 const DEPTH_MAX = 50;
+
+/** Names, addresses, files, logs and headers. */
+const HARMLESS =
+  /^(listen|server_name|server_tokens|user|pid|\w*log\w*|(default_)?types?\w*|charset|root|index|ssl_certificate\w*|\w+_header|fastcgi_param|zone)$/;
+
+const asKeyword = (word: string): string => (/^([a-z][a-z_]{1,40}|http_?\d{1,3})$/.test(word) ? word : '…');
 
 function parse(text: string): readonly Directive[] {
   const open: Directive[][] = [[]];
@@ -26,7 +33,8 @@ function parse(text: string): readonly Directive[] {
   const wrong = (offset: number) => fileError('config.nginx-syntax', placesIn(text)(offset));
   for (const { 0: token, index } of text.matchAll(TOKEN)) {
     if (token === ';' || token === '{') {
-      const directive = { name: words[0] ?? '', args: words.slice(1), block: [] };
+      const [name = '', ...args] = words;
+      const directive = { name, args, block: [], field: new Field(asKeyword(name), '') };
       open.at(-1)!.push(directive);
       if (token === '{' && open.push(directive.block) > DEPTH_MAX) throw wrong(index);
       words = [];
@@ -64,10 +72,8 @@ function policyOf({ name, args }: Directive): string | undefined {
   return undefined;
 }
 
-const SERVER_PARAMETERS = ['weight', 'max_fails', 'fail_timeout', 'max_conns', 'slow_start', 'backup', 'down'];
 /** Each of the modules that pass requests on has these directives, with its own name before them. */
 const MODULE = /^(proxy|fastcgi|uwsgi|scgi|grpc)_/;
-const MODULE_DIRECTIVES = /^(pass|(read|connect|next_upstream)_timeout|next_upstream(_tries)?)$/;
 
 const TRIES_MAX = 100;
 
@@ -78,29 +84,30 @@ const conditions = new Map([
   ['on', ['refused', 'connect-timeout']],
 ]);
 
-function parametersOf({ args }: Directive): ReadonlyMap<string, string> {
-  return new Map(args.slice(1).map((word) => [word.replace(/=.*/s, ''), word.replace(/^[^=]*=?/, '')]));
-}
-
-/** What holds where requests are first passed to the upstream. */
-function proxySettings(upstream: string, all: readonly Placed[]): readonly Mapped[] {
-  const pass = all.find(
-    ({ directive: { name, args } }) =>
-      name.replace(MODULE, '') === 'pass' && args[0]?.replace(/^\w+:\/\//, '').split(/[/$]/)[0] === upstream,
-  );
-  const prefix = pass?.directive.name.replace(/pass$/, '') ?? 'proxy_';
-  const said = (key: string) => pass?.around.flat().findLast(({ name }) => name === prefix + key)?.args;
+/**
+ * Timeouts and retries.
+ * @param said reads the words after a directive, which is named without its module's `prefix`
+ */
+export function failoverSettings(
+  said: (key: string) => readonly string[] | undefined,
+  prefix: string,
+  leftOut: Omission[],
+): readonly Mapped[] {
   const time = (setting: string, key: string, usual: string): Mapped => [
     setting,
     proxyTime(said(key)?.[0] ?? usual, 's'),
     prefix + key,
   ];
   const words = said('next_upstream') ?? ['error', 'timeout'];
-  const named = words.flatMap((word) => conditions.get(word) ?? word.replace(/^http_/, ''));
+  const causes = (word: string) =>
+    failures.filter((one) => conditions.get(word)?.includes(one) ?? word === `http_${one}`);
+  const unknown = words.filter((word) => causes(word).length === 0 && word !== 'off' && word !== 'non_idempotent');
+  leftOut.push(...unknown.map((word) => ({ name: `${prefix}next_upstream`, owner: asKeyword(word) })));
+  const triesName = `${prefix}next_upstream_tries`;
   const tries = wholeNumberOf(said('next_upstream_tries')?.[0] ?? '0');
   const retrying: readonly Mapped[] = [
-    ['retries', tries === null ? null : Math.min(tries || TRIES_MAX, TRIES_MAX) - 1, `${prefix}next_upstream_tries`],
-    ['retryOn', failures.filter((failure) => named.includes(failure)), ''],
+    ['retries', tries === null ? null : limitTo(TRIES_MAX, tries || TRIES_MAX, triesName, leftOut) - 1, triesName],
+    ['retryOn', failures.filter((failure) => words.flatMap(causes).includes(failure)), ''],
     ['retryWrites', words.includes('non_idempotent'), ''],
     time('retryTime', 'next_upstream_timeout', '0'),
   ];
@@ -111,42 +118,64 @@ function proxySettings(upstream: string, all: readonly Placed[]): readonly Mappe
   ];
 }
 
-function serverFrom(parameters: ReadonlyMap<string, string>): Server {
-  const role = parameters.has('down') ? 'draining' : parameters.has('backup') ? 'backup' : 'primary';
-  return { weight: wholeNumberOf(parameters.get('weight')) || 1, role };
+/** What holds where requests are first passed to the upstream. */
+function proxySettings(upstream: string, all: readonly Placed[], leftOut: Omission[]): readonly Mapped[] {
+  const pass = all.find(
+    ({ directive: { name, args } }) =>
+      name.replace(MODULE, '') === 'pass' && args[0]?.replace(/^\w+:\/\//, '').split(/[/$]/)[0] === upstream,
+  );
+  pass?.directive.field.read();
+  const prefix = pass?.directive.name.replace(/pass$/, '') ?? 'proxy_';
+  const said = (key: string) => {
+    const found = pass?.around.flat().filter(({ name }) => name === prefix + key) ?? [];
+    for (const { field } of found) field.read();
+    return found.at(-1)?.args;
+  };
+  return failoverSettings(said, prefix, leftOut);
 }
 
-function backendOf({ args: [name = ''], block }: Directive, all: readonly Placed[], leftOut: string[]): Backend {
+function parametersOf({ args }: Directive): Field {
+  const pairs = args.slice(1).map((word) => word.split('='));
+  return Field.group(pairs.map(([key = '', value = '']) => new Field(asKeyword(key), value)));
+}
+
+function serverFrom(parameters: Field): Server {
+  const [isDown, isBackup] = ['down', 'backup'].map((flag) => parameters.at(flag).text() !== undefined);
+  const weight = parameters.at('weight').parse((text) => wholeNumberOf(text) || null) ?? 1;
+  return { weight, role: isDown ? 'draining' : isBackup ? 'backup' : 'primary' };
+}
+
+function backendOf({ args: [name = ''], block }: Directive, all: readonly Placed[], leftOut: Omission[]): Backend {
   const servers = block.filter((directive) => directive.name === 'server').map(parametersOf);
-  if (servers.some((server) => server.has('server'))) throw fileError('config.nginx-semicolon', { name });
-  const unread = [
-    ...servers.flatMap((server) => [...server.keys()].filter((key) => !SERVER_PARAMETERS.includes(key))),
-    ...block.filter((directive) => directive.name !== 'server' && !policyOf(directive)).map((each) => each.name),
-    ...servers.flatMap((server) => (wholeNumberOf(server.get('weight') ?? '1') ? [] : ['weight'])),
-  ];
-  leftOut.push(...unread.filter(isKeyword).map((word) => `${name}: ${word}`));
-  const counts = (key: string, usual: string) => servers.map((server) => wholeNumberOf(server.get(key) ?? usual));
-  const times = (key: string, usual: string) => servers.map((server) => proxyTime(server.get(key) ?? usual, 's'));
+  if (servers.some((server) => server.at('server').value !== undefined)) {
+    throw fileError('config.nginx-semicolon', { name });
+  }
+  const values = (key: string, usual: string) => servers.map((server) => server.at(key).text() ?? usual);
+  const counts = (key: string, usual: string) => values(key, usual).map(wholeNumberOf);
+  const times = (key: string, usual: string) => values(key, usual).map((time) => proxyTime(time, 's'));
   const settings: readonly Mapped[] = [
     ['policy', block.map(policyOf).findLast(Boolean) ?? 'smooth-wrr', ''],
     ['maxFails', perServer(counts('max_fails', '1')), 'max_fails'],
     ['failTimeout', perServer(times('fail_timeout', '10s')), 'fail_timeout'],
     serverLimits(counts('max_conns', '0'), 'max_conns'),
     ['slowStart', common(times('slow_start', '0')), 'slow_start'],
-    ...proxySettings(name, all),
+    ...proxySettings(name, all, leftOut),
   ];
-  return { name, like: 'nginx', servers: servers.map(serverFrom), settings };
+  const backend: Backend = { name, like: 'nginx', servers: servers.map(serverFrom), settings };
+  const others = block.filter((directive) => directive.name !== 'server' && !policyOf(directive));
+  leftOut.push(...servers.flatMap((server) => server.listUnread(HARMLESS, name)), ...listUnread(others, name));
+  return backend;
 }
 
-const isKeyword = (word: string): boolean => /^[a-z][a-z_]{1,40}2?$/.test(word);
+function listUnread(directives: readonly Directive[], owner?: string): readonly Omission[] {
+  return Field.group(directives.map(({ field }) => field)).listUnread(HARMLESS, owner);
+}
 
 export function importNginx(text: string): Imported {
   const all = flattened(parse(text));
   const directives = all.map(({ directive }) => directive);
-  const leftOut: string[] = [];
+  const leftOut: Omission[] = [];
   const backends = directives.filter(({ name }) => name === 'upstream').map((each) => backendOf(each, all, leftOut));
-  const isRead = (name: string): boolean =>
-    [...CONTEXTS, 'upstream'].includes(name) || MODULE_DIRECTIVES.test(name.replace(MODULE, ''));
-  const others = directives.map(({ name }) => name).filter((name) => isKeyword(name) && !isRead(name));
-  return importBackends(backends, 'upstream', [...leftOut, ...others]);
+  const others = directives.filter(({ name }) => name === 'if' || ![...CONTEXTS, 'upstream'].includes(name));
+  return importBackends(backends, 'upstream', [...leftOut, ...listUnread(others)]);
 }

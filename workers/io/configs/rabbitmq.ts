@@ -4,6 +4,7 @@ import { fieldsOf, listOf, nameOf, textOf, vhostOf } from '../../protocols/broke
 import { isOperatorPolicy } from '../../protocols/brokers/rabbitmq/definitions/policies.ts';
 import { fileError } from '../text/file-error.ts';
 import { parseJson } from '../text/json-text.ts';
+import { Field } from './field.ts';
 import { limitTo, type Imported, type Omission } from './imported.ts';
 
 /** The fields that bear on messages. Users, permissions, shovels and federation hold passwords. */
@@ -17,6 +18,9 @@ const keptFields = {
 } as const;
 type Definitions = { readonly [list in keyof typeof keptFields]: readonly JsonObject[] };
 
+const HARMLESS =
+  /^(rabbit(mq)?_version|product_\w+|rabbitmq_definition_format|original_\w+|explanation|users|vhosts\.(description|tags))$/;
+
 const CONSUMERS_MAX = 12;
 const KEYS_MAX = 24;
 
@@ -28,7 +32,7 @@ function withoutSecrets(value: Json, leftOut: Omission[]): Json {
   if (!isObject(value)) return value;
   const entries = Object.entries(value).flatMap(([key, inner]) => {
     const isSecret = SECRET_NAME.test(key) || (!isObject(inner) && /:\/\/[^"]*@/.test(JSON.stringify(inner)));
-    if (isSecret) leftOut.push(key);
+    if (isSecret) leftOut.push({ name: key });
     return isSecret ? [] : [[key, withoutSecrets(inner, leftOut)] as const];
   });
   return Object.fromEntries(entries);
@@ -40,31 +44,36 @@ function isUsual(key: string, value: Json): boolean {
   return key === 'vhost' ? value === '/' : isObject(value) && Object.keys(value).length === 0;
 }
 
-function keptOf(file: JsonObject, leftOut: Omission[]): Definitions {
-  const isFilled = (value: Json): boolean => Array.isArray(value) && value.length > 0;
-  leftOut.push(...Object.keys(file).filter((key) => isFilled(file[key]!) && !Object.hasOwn(keptFields, key)));
-  const parameters = listOf(file['parameters']);
-  leftOut.push(
-    ...parameters
-      .filter((entry) => !isOperatorPolicy(entry))
-      .map((entry) => textOf(entry['component']) ?? 'parameters'),
-  );
-  const kept = (list: keyof Definitions, entries = listOf(file[list])): readonly JsonObject[] => {
-    if (file[list] !== undefined && !Array.isArray(file[list])) leftOut.push(list);
-    const fields: readonly string[] = keptFields[list];
-    const picked = entries.map((entry) =>
-      Object.fromEntries(Object.entries(entry).filter(([key, value]) => fields.includes(key) && !isUsual(key, value))),
-    );
+function keptOf(written: JsonObject, leftOut: Omission[]): Definitions {
+  const file = new Field('', written);
+  const kept = (list: keyof Definitions): readonly JsonObject[] => {
+    const entries = Array.isArray(written[list]) ? file.list(list) : [];
+    const picked = entries.flatMap((entry) => {
+      const all = entry.value;
+      if (!isObject(all)) return [];
+      if (list === 'parameters' && !isOperatorPolicy(all)) {
+        leftOut.push({ name: textOf(all['component']) ?? list });
+        entry.read();
+        return [];
+      }
+      const fields: readonly string[] = keptFields[list];
+      for (const key of fields) entry.at(key).read();
+      return [
+        Object.fromEntries(Object.entries(all).filter(([key, value]) => fields.includes(key) && !isUsual(key, value))),
+      ];
+    });
     return listOf(withoutSecrets(picked, leftOut));
   };
-  return {
+  const definitions = {
     vhosts: kept('vhosts'),
     exchanges: kept('exchanges'),
     queues: kept('queues'),
     bindings: kept('bindings'),
     policies: kept('policies'),
-    parameters: kept('parameters', parameters.filter(isOperatorPolicy)),
+    parameters: kept('parameters'),
   };
+  leftOut.push(...file.listUnread(HARMLESS));
+  return definitions;
 }
 
 /** The value that occurs most often; of equals, the first. */
@@ -140,8 +149,8 @@ export function importRabbitmq(text: string): Imported {
   leftOut.push(
     ...definitions.queues
       .filter((queue) => vhostOf(queue) !== vhost)
-      .map((queue) => `clients(vhost ${vhostOf(queue)})`),
-    ...worked.slice(CONSUMERS_MAX).map((queue) => `consumer(${nameOf(queue)})`),
+      .map((queue) => ({ name: 'vhost', owner: vhostOf(queue) })),
+    ...worked.slice(CONSUMERS_MAX).map((queue) => ({ name: 'consumer', owner: nameOf(queue) })),
   );
   const consumers = consume.map((_, index) => `worker${index + 1}`);
   const rabbitmq = {

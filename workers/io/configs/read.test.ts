@@ -131,12 +131,12 @@ spec:
 ].join('\n---\n');
 
 describe.each([
-  ['shop.yaml', manifests, 'Secret, resources'],
-  ['definitions.json', definitions, 'users, global_parameters, shovel'],
-  ['producer.properties', producer, 'batch.size, bootstrap.servers, sasl.jaas.config'],
-  ['nginx.conf', nginx, 'api: keepalive, map, proxy_set_header'],
-  ['haproxy.cfg', haproxy, 'stats, userlist'],
-  ['compose.yaml', compose, 'services.pgadmin, environment, command'],
+  ['shop.yaml', manifests, 'containers.envFrom.secretRef (web), Secret (keys)'],
+  ['definitions.json', definitions, 'shovel, global_parameters'],
+  ['producer.properties', producer, '2 in all: batch.size, …'],
+  ['nginx.conf', nginx, '2 in all: keepalive (api), map'],
+  ['haproxy.cfg', haproxy, '1 in all: userlist'],
+  ['compose.yaml', compose, '1 in all: service (pgadmin)'],
 ])('%s', (name, text, leftOut) => {
   test('runs, and delivers what is sent', async () => {
     const { metrics, violation } = measure(await open(name, text), registry, {
@@ -178,7 +178,7 @@ test.each([
   [producer, { acks: '1', 'linger.ms': 20, 'enable.idempotence': false, brokers: 3 }],
   [
     'node.id=1\nlog.retention.hours=2\noffsets.topic.replication.factor=1',
-    { 'log.retention.ms': 7_200_000, brokers: 1, partitions: 1 },
+    { 'log.retention.ms': 7_200_000, brokers: 1, partitions: 1, 'offsets.topic.num.partitions': 50 },
   ],
   [
     'spring.kafka.consumer.max-poll-records=7\nspring.kafka.consumer.group-id=a',
@@ -231,11 +231,12 @@ test('the services of a Compose file become parts by their images', async () => 
 });
 
 test('workloads become parts, which call the Services that their variables and ConfigMaps name', async () => {
+  const pod = { is: 'service', restartBackOff: '10s' };
   expect((await documentOf('shop.yaml', manifests))?.['parts']).toEqual({
     users: { is: 'clients', rate: '20/s', calls: 'web-svc-ingress' },
-    'web-svc-ingress': { is: 'balancer', like: 'nginx', calls: 'web' },
-    web: { is: 'service', count: { min: 2, max: 6, target: '60%' }, calls: 'api' },
-    api: { is: 'service', count: 3, deregisterAfter: '6s', calls: 'db' },
+    'web-svc-ingress': { is: 'balancer', like: 'nginx', connectTimeout: '5s', retries: 2, calls: 'web' },
+    web: { ...pod, count: { min: 2, max: 6, target: '60%' }, deregisterAfter: '50s', calls: 'api' },
+    api: { ...pod, count: 3, deregisterAfter: '6s', calls: 'db' },
     db: { is: 'database' },
   });
 });

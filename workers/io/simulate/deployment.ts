@@ -38,10 +38,8 @@ export function withDeployment(fitted: Scenario, imported: Scenario, registry: R
     const workload = findWorkload(name, objectIn(deployment['parts']));
     (workload ? deployed : notDeployed).push(name);
     if (!workload) return [name, part];
-    const { count = 1, deregisterAfter } = workload;
-    // A consumer can have no autoscaler.
-    if ('consumes' in part) return [name, { ...part, count: objectIn(count)['min'] ?? count }];
-    return [name, { ...part, count, ...(deregisterAfter && { deregisterAfter }) }];
+    const { is: _is, calls: _calls, publishes: _publishes, consumes: _consumes, ...deployedAs } = workload;
+    return [name, { ...part, count: 1, ...deployedAs }];
   });
   const recorded = { ...objectIn(model['recorded']), deployed, notDeployed };
   return expandShort({ ...model, parts: Object.fromEntries(parts), recorded }, registry).scenario;

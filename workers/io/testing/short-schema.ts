@@ -1,5 +1,5 @@
 /** The JSON Schema of the short form, made of the declarations by which that form is read. */
-import { ROLLING_RESTART, rollingRestartSettings } from '../scenarios/short/rolling-restart.ts';
+import { ROLLING_RESTART, ROLLING_UPDATE, rollingRestartSettings } from '../scenarios/short/rolling-restart.ts';
 import { clientKeys } from '../scenarios/short/clients.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Fields, Settings, Shape } from '../../core/model/setting.ts';
@@ -120,7 +120,14 @@ function event(): JsonObject {
   const rolling = objectOf({ ...common, [ROLLING_RESTART]: names, ...propertiesOf(rollingRestartSettings) }, [
     ROLLING_RESTART,
   ]);
-  return { anyOf: [...ofKinds, rolling, objectOf({ ...common, do: { type: 'object' } }, ['do'])] };
+  return {
+    anyOf: [
+      ...ofKinds,
+      rolling,
+      objectOf({ ...common, [ROLLING_UPDATE]: names }, [ROLLING_UPDATE]),
+      objectOf({ ...common, do: { type: 'object' } }, ['do']),
+    ],
+  };
 }
 
 function suggestion(label: JsonObject): JsonObject {

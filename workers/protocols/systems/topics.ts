@@ -32,6 +32,11 @@ export const topics: readonly Topic[] = [
     scenarios: ['system-late-autoscaler', 'system-scale-out'],
   },
   {
+    name: { en: 'Kubernetes', zh: 'Kubernetes' },
+    aliases: 'k8s, kube-proxy, ClusterIP, gRPC load balancing, service mesh, uneven load, 长连接, 负载不均, 服务网格',
+    scenarios: ['system-grpc-one-pod', 'system-late-autoscaler'],
+  },
+  {
     name: { en: 'Fan-out', zh: '扇出' },
     aliases: 'scatter-gather, tail at scale, straggler, 长尾',
     scenarios: ['system-fan-out'],
@@ -51,6 +56,6 @@ export const topics: readonly Topic[] = [
 export const variants = [
   ['system-checkout', 'system-chain-or-queue'],
   ['system-metastable', 'system-retry-amplification', 'system-cache-stampede'],
-  ['system-late-autoscaler', 'system-scale-out'],
+  ['system-late-autoscaler', 'system-scale-out', 'system-grpc-one-pod'],
   ['system-fan-out', 'system-connection-pool', 'system-raft-regions'],
 ];

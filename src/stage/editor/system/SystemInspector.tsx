@@ -210,8 +210,8 @@ function Instances({ editing, form, names }: SelectionProps): ReactNode {
   const ids = form.instances.flatMap(({ id, part }) => (names.includes(part) ? [id] : []));
   const nodes = useFrame(session)?.nodes.filter(({ spec }) => ids.includes(spec.id)) ?? [];
   // A rolling restart is many interventions, so it is added to the scenario's events, at the next whole second.
-  const restartInTurn = (how: JsonObject): void => {
-    const event = { at: `${Math.floor(session.player.playhead.time / SECOND) + 1}s`, 'rolling-restart': names, ...how };
+  const addEvent = (what: JsonObject): void => {
+    const event = { at: `${Math.floor(session.player.playhead.time / SECOND) + 1}s`, ...what };
     editing.change((before) => ({ ...before, events: [...listOf(before['events']), event] }));
   };
   if (nodes.length === 0) return null;
@@ -232,13 +232,18 @@ function Instances({ editing, form, names }: SelectionProps): ReactNode {
       ))}
       {nodes.length > 1 ? (
         <div className="acts">
-          <button type="button" className="act-b" onClick={() => restartInTurn({ drain: '2s' })}>
+          <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-restart': names, drain: '2s' })}>
             {text('system.rolling-restart')}
           </button>
-          <button type="button" className="act-b" onClick={() => restartInTurn({})}>
+          <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-restart': names })}>
             {text('system.rolling-restart.abrupt')}
           </button>
         </div>
+      ) : null}
+      {names.every((name) => kindOf(form.document, name, form.kinds)?.autoscaling) ? (
+        <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-update': names })}>
+          {text('system.rolling-update')}
+        </button>
       ) : null}
     </Section>
   );

@@ -47,6 +47,7 @@ export const texts = {
   'system.mix': 'Mix of requests',
   'system.mix.of': 'Share of {name}',
   'system.mix.how': 'A share is from 0% to 100%.',
+  'system.rolling-update': 'Rolling update',
   'system.rolling-restart': 'Rolling restart',
   'system.rolling-restart.abrupt': 'Without draining',
   'system.busy': '{percent}% busy',

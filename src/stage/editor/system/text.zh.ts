@@ -45,6 +45,7 @@ export const texts = {
   'system.mix': '请求比例',
   'system.mix.of': '{name} 的比例',
   'system.mix.how': '比例须在 0% 到 100% 之间。',
+  'system.rolling-update': '滚动更新',
   'system.rolling-restart': '滚动重启',
   'system.rolling-restart.abrupt': '不排空就重启',
   'system.busy': '利用率 {percent}%',

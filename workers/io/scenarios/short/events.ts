@@ -1,5 +1,5 @@
 /** The keys `events` and `workload`: what happens to a run, and when. */
-import { readRollingRestart, ROLLING_RESTART } from './rolling-restart.ts';
+import { readRollingRestart, readRollingUpdate, ROLLING_RESTART, ROLLING_UPDATE } from './rolling-restart.ts';
 import { instancesOf } from '../../../protocols/systems/parts/part.ts';
 import { DRIFT_MAX, DRIFT_MIN } from '../../../core/model/clock.ts';
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
@@ -246,7 +246,7 @@ export const eventKinds: { readonly [kind in Intervention['kind']]: Kind } = {
 };
 
 const COMMON_KEYS = ['at', 'id', 'done', 'order'];
-const KINDS = [...Object.keys(eventKinds), ROLLING_RESTART, 'do'];
+const KINDS = [...Object.keys(eventKinds), ROLLING_RESTART, ROLLING_UPDATE, 'do'];
 const isKind = (key: string): key is Intervention['kind'] => Object.hasOwn(eventKinds, key);
 
 /** What an intervention in the full form adds may be named by later events. */
@@ -309,7 +309,8 @@ export function readEvents(
   const timed = itemsOf(value, ['events']).flatMap(([item, path], index) => {
     if (!isObject(item)) return reader.report(path, 'short.object', { found: shown(item) }) ?? [];
     const time = readTime(reader, item, path);
-    if (!(ROLLING_RESTART in item)) return [{ write: () => item, path, index, time, suffix: '' }];
+    const plain = ROLLING_UPDATE in item ? readRollingUpdate(item, path, context, index + 1) : item;
+    if (!(ROLLING_RESTART in plain)) return [{ write: () => plain, path, index, time, suffix: '' }];
     return readRollingRestart(item, path, context).map(({ after, write }, at) => ({
       write,
       path,

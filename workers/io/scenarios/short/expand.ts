@@ -149,9 +149,9 @@ function mentionedNodes(document: JsonObject, registry: Registry): readonly stri
 /** Fills `names` from `parts`, `nodes` and `regions`, or else from what the document mentions. */
 function readNames(reader: Reader, document: JsonObject, names: Names, registry: Registry): System | undefined {
   const { parts, nodes, regions } = document;
-  const system = parts === undefined ? undefined : readParts(reader, parts, names, transportOf(document, registry));
+  const system = parts === undefined ? undefined : readParts(reader, document, names, transportOf(document, registry));
   readNodes(reader, nodes, names);
-  readPartRegions(reader, document, names);
+  readPartRegions(reader, document, names, system);
   const isListed = nodes !== undefined || parts !== undefined;
   readRegions(reader, regions, names, !isListed);
   if (isListed || names.nodes.length > 0) return system;
@@ -201,7 +201,7 @@ function importWarnings({ imported }: JsonObject): ProtocolWarning[] {
   });
   return [
     { key: 'warning.imported', args: { from } },
-    ...(names.length > 0 ? [{ key: 'warning.left-out', args: { from, names } } as const] : []),
+    ...(names.length > 0 ? [{ key: 'warning.left-out', args: { from, names, count: names.length } } as const] : []),
     ...limits.map((limit) => ({ key: 'warning.import-limit', args: { from, ...limit } }) as const),
     ...(imported['guessesRoles'] === true ? [{ key: 'warning.guessed-roles', args: {} } as const] : []),
   ];

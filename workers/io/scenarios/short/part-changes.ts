@@ -121,9 +121,8 @@ export class PartChanges {
   /** What a change of a part makes of the processes; undefined after an error. */
   #between(reader: Reader, part: Part, forms: readonly JsonObject[], keys: readonly string[], path: Path) {
     const errors = reader.findings.length;
-    const [before, after] = forms.map((form) =>
-      this.#parts.with(this.names.indexOf(part.name), readPart(reader, part.name, form, this.names, path) ?? part),
-    );
+    const read = forms.map((form) => ({ ...part, ...readPart(reader, part.name, form, this.names, path) }));
+    const [before, after] = read.map((each) => this.#parts.with(this.names.indexOf(part.name), each));
     if (reader.findings.length > errors) return undefined;
     const [from, to] = [before!, after!].map((parts) => compose(parts, this.#system.transport));
     const isFixed = keys.includes('is') || keys.includes('region');

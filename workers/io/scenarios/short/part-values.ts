@@ -4,7 +4,7 @@ import { readQuantity } from '../../../core/model/units.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { defaultsOf, type Range } from '../../../core/model/setting.ts';
 import { meanOfPercentiles, type Percentile } from '../../../protocols/shared/measured-times.ts';
-import { autoscalingSettings, partKinds } from '../../../protocols/systems/parts/kinds.ts';
+import { autoscalingSettings, basicScalingSettings, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 import { itemsOf, omitted, type Path, type Reader } from './reader.ts';
 import { readNumber, readSettings } from './values.ts';
 
@@ -104,7 +104,7 @@ export function readAutoscaling(reader: Reader, value: JsonObject, path: Path): 
   const rate = typeof target === 'string' ? readQuantity(target, 'rate') : null;
   const isRate = rate !== null && rate > 0;
   const given = readSettings(reader, autoscalingSettings, isRate ? omitted(value, ['target']) : value, path, null);
-  const rules = { ...defaultsOf(autoscalingSettings), ...given, ...(isRate && { target: rate }), isRate };
+  const rules = { ...defaultsOf(basicScalingSettings), ...given, ...(isRate && { target: rate }), isRate };
   if (!('max' in value)) reader.report([...path, 'max'], 'value.missing');
   else if (rules.max < rules.min) {
     reader.report([...path, 'max'], 'settings.minimum', { found: rules.max, minimum: rules.min });

@@ -7,12 +7,13 @@ import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts
 import { listCallsInSteps } from '../../../protocols/systems/parts/calls.ts';
 import { compose, type Composition, type Transport } from '../../../protocols/systems/parts/compose.ts';
 import { kindNames, partKinds, type KindName } from '../../../protocols/systems/parts/kinds.ts';
-import { endOf, type Part } from '../../../protocols/systems/parts/part.ts';
+import { endOf, instancesOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { NODES_MAX } from '../../graphs/limits.ts';
 import { readEndpoints, readMix, type ReadEnd } from './endpoints.ts';
 import { placeInRegion, type Names } from './nodes.ts';
 import { readAutoscaling, readCurve, readRequests, readWork } from './part-values.ts';
 import { isList, itemsOf, objectOf, type Path, type Reader } from './reader.ts';
+import { listUpdated } from './rolling-restart.ts';
 import { checkBounds, readSettings } from './values.ts';
 
 export const PARTS_MAX = 100;
@@ -102,14 +103,16 @@ export function readPart(
  * Reads the parts, and adds their nodes to `names`.
  * @returns undefined after an error; then each part's name still stands for a node, so that no further errors follow
  */
-export function readParts(reader: Reader, value: Json, names: Names, transport: Transport): System | undefined {
+export function readParts(reader: Reader, form: JsonObject, names: Names, transport: Transport): System | undefined {
+  const [value, updated] = [form['parts'], listUpdated(form['events'])];
   const errors = reader.findings.length;
   const written = Object.entries(reader.object(value, ['parts']));
   if (written.length > PARTS_MAX) {
     return reader.report(['parts'], 'value.too-many', { count: written.length, maximum: PARTS_MAX });
   }
   const known = written.map(([name]) => name);
-  const parts = written.flatMap(([name, given]) => readPart(reader, name, given, known) ?? []);
+  const read = written.flatMap(([name, given]) => readPart(reader, name, given, known) ?? []);
+  const parts = read.map((part) => (updated.includes(part.name) ? { ...part, isUpdated: true } : part));
   const composed = reader.findings.length === errors ? compose(parts, transport) : { problems: [] };
   if ('problems' in composed) {
     for (const { part, at, key, args } of composed.problems) {
@@ -124,7 +127,11 @@ export function readParts(reader: Reader, value: Json, names: Names, transport: 
     return reader.report(['parts'], 'value.too-many', { count: composed.nodes.length, maximum: NODES_MAX });
   }
   for (const { id, part } of composed.nodes) names.add({ id, label: id }, ['parts', part]);
-  for (const name of known) names.addGroup(name, nodesOf(composed, name), ['parts', name]);
+  for (const part of parts) {
+    // A fault of a whole part spares the control plane that is to restart it.
+    const nodes = part.settings['restartBackOff'] ? instancesOf(part) : nodesOf(composed, part.name);
+    if (!nodes.includes(part.name)) names.addGroup(part.name, nodes, ['parts', part.name]);
+  }
   return { ...composed, parts, written: objectOf(value), transport };
 }
 
@@ -132,7 +139,7 @@ const nodesOf = ({ nodes }: Composition, name: string): readonly NodeId[] =>
   nodes.flatMap(({ id, part }) => (part === name ? [id] : []));
 
 /** `region: eu`, or a list of regions over which the instances are spread in turn. */
-export function readPartRegions(reader: Reader, document: JsonObject, names: Names): void {
+export function readPartRegions(reader: Reader, document: JsonObject, names: Names, system?: System): void {
   const declared = Object.keys(objectOf(document['regions']));
   for (const [name, part] of Object.entries(objectOf(document['parts']))) {
     const path = ['parts', name, 'region'];
@@ -142,7 +149,8 @@ export function readPartRegions(reader: Reader, document: JsonObject, names: Nam
       return (isUnknown ? reader.unknownName(region, at, declared) : region) ?? [];
     });
     if (regions.length === 0) continue;
-    names.list(name, path).forEach((id, at) => placeInRegion(reader, names, regions[at % regions.length]!, [id], path));
+    const nodes = system ? nodesOf(system, name) : names.list(name, path);
+    nodes.forEach((id, at) => placeInRegion(reader, names, regions[at % regions.length]!, [id], path));
   }
 }
 

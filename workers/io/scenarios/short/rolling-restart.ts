@@ -1,13 +1,16 @@
-/** The event `rolling-restart`: one node after the other goes down and comes back. */
+/** The events `rolling-restart`, which keeps to a timetable, and `rolling-update`, which a control plane paces. */
 import { defaultsOf, type Settings } from '../../../core/model/setting.ts';
 import { DAY, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { controlPlaneOf } from '../../../protocols/systems/parts/part.ts';
 import type { Names } from './nodes.ts';
 import type { PartChanges } from './part-changes.ts';
-import { picked, type Path, type Reader } from './reader.ts';
+import { itemsOf, objectOf, picked, type Path, type Reader } from './reader.ts';
 import { readSettings } from './values.ts';
 
 export const ROLLING_RESTART = 'rolling-restart';
+
+export const ROLLING_UPDATE = 'rolling-update';
 
 export const rollingRestartSettings = {
   /** How long each node is down. */
@@ -49,4 +52,21 @@ export function readRollingRestart(
       ...draining(stopping + down, false),
     ];
   }).flat();
+}
+
+/** The names of the parts that events update. */
+export function listUpdated(events: Json | undefined): readonly Json[] {
+  return itemsOf(events, []).flatMap(([event]) => objectOf(event)[ROLLING_UPDATE] ?? []);
+}
+
+/** @returns the plain event that gives the parts' control planes a new revision */
+export function readRollingUpdate(given: JsonObject, path: Path, context: Context, revision: number): JsonObject {
+  const { reader, names, parts } = context;
+  reader.fields(given, path, ['at', 'id', ROLLING_UPDATE]);
+  const known = parts?.names.filter((name) => ['service', 'cache'].includes(parts.find(name)!.is)) ?? [];
+  const items = names.isIncomplete ? [] : itemsOf(given[ROLLING_UPDATE], [...path, ROLLING_UPDATE]);
+  const updated = items.flatMap(([item, at]) => reader.choice(item, at, known) ?? []);
+  const nodes = updated.map((name) => controlPlaneOf(parts!.find(name)!));
+  const changes = nodes.map((node) => ({ kind: 'configure', node, process: 'service', set: { revision } }));
+  return { ...picked(given, ['id']), do: changes };
 }

@@ -123,13 +123,13 @@ export function parseYaml(text: string): { readonly document: Document; readonly
   return { document, value: readDocument(document, text) };
 }
 
-/** The documents between the lines `---`. @throws InputError */
+/** The documents between the lines `---`. Of repeated keys, as Helm prints them, the last counts. @throws InputError */
 export function parseYamlDocuments(written: string): readonly Json[] {
   const text = withPlainSpaces(written);
-  return parseAllDocuments(checkLength(text), PARSING).map((document) => readDocument(document, text));
+  return parseAllDocuments(checkLength(text), PARSING).map((document) => readDocument(document, text, []));
 }
 
-function readDocument(document: Document, text: string): Json {
+function readDocument(document: Document, text: string, repeated = repeatedKeys(document)): Json {
   const syntax = (message: string, from: number, to: number): Located => ({
     // After a colon the library quotes the text, which may be a password that begins with `*`, `!` or `>`.
     error: new ShortError('short.syntax', { message: message.replace(/(?<=\S): .*/s, '') }),
@@ -139,7 +139,7 @@ function readDocument(document: Document, text: string): Json {
   const errors = [...document.errors, ...document.warnings].map(({ code, message, pos: [from, to] }) =>
     code === 'MULTIPLE_DOCS' ? { error: new ShortError('short.documents'), from, to } : syntax(message, from, to),
   );
-  for (const [from, to] of repeatedKeys(document)) errors.push(syntax('Map keys must be unique', from, to));
+  for (const [from, to] of repeated) errors.push(syntax('Map keys must be unique', from, to));
   for (const [from, to] of circularAliases(document)) {
     errors.push({ error: new ShortError('short.circular'), from, to });
   }

@@ -41,7 +41,7 @@ export const texts = {
   'warning.compared':
     '{from} → {to}: recorded {rate} and {latency}; first simulated {simulatedRate} and {simulatedLatency}.',
   'warning.not-simulated': 'Recorded but not simulated: {names}.',
-  'warning.left-out': 'Left out of the {from} file: {names}.',
+  'warning.left-out': 'Left out of the {from} file, {count} in all: {names}.',
   'warning.many-nodes':
     '{what} runs well on up to {maximum} nodes, and here it runs on {count}: the run may take minutes and much memory.',
   'warning.many-links':
@@ -106,7 +106,7 @@ export const texts = {
   'warning.guessed-workers':
     'Guessed: each server has enough workers for the recorded load. The load at which it saturates is not known.',
   'warning.guessed-roles':
-    'What each container is was guessed from its image and name. To correct that, give it the label “netsplit.role”: service, balancer, cache, database, kafka, rabbitmq, mqtt or none.',
+    'What each container is, and who uses a store that nobody names, was guessed from images, names, ports and variables. Calls that the file does not show are missing: draw them on the page, or write them under “calls”. To correct a role, give the container the label “netsplit.role”: service, balancer, cache, database, kafka, rabbitmq, mqtt or none.',
   'warning.guessed-proxy':
     'Guessed: calls over loopback that lie within the requests to another program are that program’s calls.',
   'warning.guessed-causes':

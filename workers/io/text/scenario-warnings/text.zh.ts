@@ -35,7 +35,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.guessed-sampling': '负载按记录下来的链路计算。如果采样率是十分之一，请把“scale”设为 10。',
   'warning.compared': '{from} → {to}：记录中为 {rate}、{latency}；最初的模拟为 {simulatedRate}、{simulatedLatency}。',
   'warning.not-simulated': '记录中有、但没有模拟的：{names}。',
-  'warning.left-out': '{from} 文件里的这些内容没有采用：{names}。',
+  'warning.left-out': '{from} 文件里有 {count} 项没有采用：{names}。',
   'warning.many-nodes': '{what} 在 {maximum} 个节点以内运行流畅，这里有 {count} 个，可能要算好几分钟，并占用大量内存。',
   'warning.many-links':
     '{what} 在 {nodes} 个节点上，链路不超过 {maximum} 条时运行流畅，这里有 {count} 条，可能要算好几分钟，并占用大量内存。',
@@ -93,7 +93,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.late-events': '运行在 {until} 结束（"until"），有 {count} 项干预排在这之后。',
   'warning.guessed-workers': '推测：每台服务器的工作线程都足以应付记录中的负载；它在多大负载下饱和无从得知。',
   'warning.guessed-roles':
-    '各容器的角色是根据镜像和名称推测的。如需更正，请给它加上标签“netsplit.role”，取值为 service、balancer、cache、database、kafka、rabbitmq、mqtt 或 none。',
+    '各容器的角色，以及没人提到的存储归谁使用，是根据镜像、名称、端口和环境变量推测的。文件里看不出的调用需要补上：在页面上连线，或写在 calls 下。要更正角色，请给容器加上标签 netsplit.role，取值为 service、balancer、cache、database、kafka、rabbitmq、mqtt 或 none。',
   'warning.guessed-proxy': '推测：发生在另一个程序处理请求期间的回环调用，是由那个程序发出的。',
   'warning.guessed-causes': '推测：每次调用由哪个请求引起。数据包里没有这项信息，只有请求很少重叠时才能凭时间判断。',
   'warning.deployed': '实例数取自部署清单：{names}。',

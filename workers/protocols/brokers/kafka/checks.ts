@@ -23,7 +23,7 @@ import { subscriptionOf, topicOf, topicSetting } from './topics.ts';
 import type { Message } from './messages.ts';
 import { isIdempotent } from './clients/producer-state.ts';
 import { kafka } from './protocol.ts';
-import type { BrokerState } from './state.ts';
+import type { BrokerState, Config, State } from './state.ts';
 
 export function brokerAt(worldView: WorldView, node: NodeId): BrokerState | undefined {
   const state = stateOf(kafka, worldView, node);
@@ -295,6 +295,13 @@ export function lagsIn(worldView: WorldView): readonly Lag[] | null {
       lag: lagOf(brokers, group, partition),
     })),
   );
+}
+
+/** The lag of one consumer's group, by which KEDA scales it. */
+export function lagOfGroup(states: readonly State[], config: Config): number | null {
+  const brokers = states.filter((state) => state.role === 'broker');
+  const partitions = brokers[0] && partitionsIn(brokers[0].metadata, subscriptionOf(config));
+  return partitions?.reduce((sum, partition) => sum + lagOf(brokers, config['group.id'], partition), 0) ?? null;
 }
 
 export const consumerLag: Metric = {

@@ -5,7 +5,7 @@ import { kafkaUnsimulated } from '../unsimulated.ts';
 import { kafkaBytes } from './bytes.ts';
 import { kafkaBugs } from './bugs.ts';
 import { kafkaLag, leaderless, underReplicated } from './charts.ts';
-import { consumerLag, kafkaInvariants } from './checks.ts';
+import { consumerLag, kafkaInvariants, lagOfGroup } from './checks.ts';
 import { kafkaHoldings } from './holdings.ts';
 import { kafkaView } from './panels.ts';
 import { kafka } from './protocol.ts';
@@ -29,6 +29,7 @@ export const kafkaDefinition = defineEntry({
   charts: [leaderless, kafkaLag, handledRate, accounts.deliveries, ...surpriseWarnings, underReplicated],
   headline: accounts.headline,
   keyMetric: 'consumerLag',
+  backlog: lagOfGroup,
   bugs: kafkaBugs,
   // By Kafka's defaults a new group waits 3 s, and then skips what was published in the meantime.
   shortDefaults: { 'auto.offset.reset': 'earliest', 'group.initial.rebalance.delay.ms': 100 },

@@ -1,4 +1,5 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
+import { tableGet } from '../../../core/util/table.ts';
 import { accounting } from '../delivery/accounting.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { rabbitmqUnsimulated } from '../unsimulated.ts';
@@ -9,10 +10,17 @@ import { rabbitmqView } from './panels.ts';
 import { hasNoConsumer } from './unread.ts';
 import { rabbitmq } from './protocol.ts';
 import { rabbitmqRequests, rabbitmqSettings } from './settings.ts';
+import type { Config, State } from './state.ts';
 import { rabbitmqWarnings } from './warnings/warnings.ts';
 import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
 
 const { metrics, invariant, deliveries, headline } = accounting(rabbitmqHoldings);
+
+/** The ready and unacknowledged messages of a consumer's queue. Several brokers have copies of a quorum queue. */
+function queueLength(states: readonly State[], { consume: [name = ''] }: Config): number | null {
+  const copies = states.flatMap((state) => (state.role === 'broker' && tableGet(state.queues, name)) || []);
+  return copies.length === 0 ? null : Math.max(...copies.map(({ ready, held }) => ready.size + held.size));
+}
 
 export const rabbitmqDefinition = defineEntry({
   protocol: rabbitmq,
@@ -26,6 +34,7 @@ export const rabbitmqDefinition = defineEntry({
   charts: [deliveries, publishedRate, handledRate],
   headline: { ...headline, isUnread: hasNoConsumer },
   keyMetric: 'messagesStored',
+  backlog: queueLength,
   bugs: rabbitmqBugs,
   warnings: rabbitmqWarnings,
   lowerLayers: ({ brokers }, nodes) => [

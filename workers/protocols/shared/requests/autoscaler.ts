@@ -14,19 +14,35 @@ export type Replicas = {
   readonly changes: readonly Counted[];
 };
 
+/** Within `period` the count may change by so many instances and per cent. Of several policies, the freest holds. */
+type ScalingPolicy = { readonly instances?: number; readonly percent?: number; readonly period: Nanoseconds };
+
 export type ScalingRules = {
   readonly min: number;
   readonly max: number;
   readonly stabilisation: Nanoseconds;
+  readonly upStabilisation?: Nanoseconds;
   readonly startup: Nanoseconds;
+  readonly scaleUp?: readonly ScalingPolicy[];
+  readonly scaleDown?: readonly ScalingPolicy[];
 };
 
-/** The defaults of `behavior.scaleUp`: within 15 s the count at most doubles, or grows by four. It may fall at once. */
-const GROWTH_PERIOD = 15 * SECOND;
-const GROWTH_MIN = 4;
+/** What `behavior.scaleUp` is where a `behavior` does not state it. */
+export const usualScaleUp = [
+  { instances: 4, period: 15 * SECOND },
+  { percent: 100, period: 15 * SECOND },
+] as const;
+
+/** Without policies, one decision at most doubles the count, or raises it to this. */
+const GROWTH_LIMIT_MIN = 4;
 
 export function firstReplicas(ready: number, now: Nanoseconds): Replicas {
   return { ready, starting: [], proposals: [{ at: now, count: ready }], changes: [] };
+}
+
+/** An autoscaler begins with the count that it finds, within its limits. */
+export function countFirst({ min, max, initial = 0 }: { min: number; max: number; initial?: number }): number {
+  return Math.min(max, Math.max(min, initial));
 }
 
 export const countReplicas = ({ ready, starting }: Replicas): number => ready + starting.length;
@@ -43,20 +59,33 @@ export function desiredReplicas(replicas: Replicas, reporting: number, load: num
   return 1 - atTarget / replicas.ready <= tolerance ? current : Math.ceil(atTarget);
 }
 
+/** The count up to which (`sign` 1) or down to which (−1) each policy lets an autoscaler go now. */
+function listLimits(before: Replicas, policies: readonly ScalingPolicy[], sign: 1 | -1, now: Nanoseconds) {
+  return policies.map(({ instances = 0, percent = 0, period }) => {
+    const recent = before.changes.filter(({ at }) => at > now - period);
+    const earlier = recent.reduce((count, change) => count - change.count, countReplicas(before));
+    return earlier + sign * (instances + Math.ceil((earlier * percent) / 100));
+  });
+}
+
 /** Starts or removes instances, as far as the limits allow. `least` and `most` are those limits. */
 export function rescale(before: Replicas, desired: number, rules: ScalingRules, now: Nanoseconds) {
+  const { min, max, stabilisation, upStabilisation = 0, scaleUp = [], scaleDown = [] } = rules;
   const current = countReplicas(before);
+  const within = (all: readonly Counted[], time: Nanoseconds) => all.filter(({ at }) => at > now - time);
+  const proposed = (time: Nanoseconds) => [desired, ...within(before.proposals, time).map(({ count }) => count)];
   const proposals = [
-    ...before.proposals.filter(({ at }) => at > now - rules.stabilisation),
+    ...within(before.proposals, Math.max(stabilisation, upStabilisation)),
     { at: now, count: desired },
   ];
-  const changes = before.changes.filter(({ at }) => at > now - GROWTH_PERIOD);
-  const earlier = changes.reduce((count, change) => count - change.count, current);
-  const most = Math.min(rules.max, Math.max(current, rules.min, 2 * earlier, earlier + GROWTH_MIN));
-  // The highest recent proposal counts, so that a short lull does not scale down.
-  const highest = proposals.reduce((count, proposal) => Math.max(count, proposal.count), 1);
-  const least = Math.min(most, Math.max(rules.min, Math.min(current, highest)));
-  const count = Math.min(most, Math.max(least, desired));
+  const changes = within(before.changes, Math.max(0, ...[...scaleUp, ...scaleDown].map(({ period }) => period)));
+  const ceilings = scaleUp.length > 0 ? listLimits(before, scaleUp, 1, now) : [2 * current, GROWTH_LIMIT_MIN];
+  const floors = scaleDown.length > 0 ? listLimits(before, scaleDown, -1, now) : [1];
+  const most = Math.min(max, Math.max(current, min, ...ceilings));
+  // The highest recent proposal counts on the way down and the lowest on the way up, so that a short swing does nothing.
+  const highest = Math.max(Math.min(...floors), ...proposed(stabilisation));
+  const least = Math.min(most, Math.max(1, min, Math.min(current, highest)));
+  const count = Math.min(most, Math.max(least, Math.min(...proposed(upStabilisation))));
   const added = Array.from({ length: Math.max(0, count - current) }, () => now + rules.startup);
   const replicas: Replicas = {
     ready: Math.min(before.ready, count),

@@ -63,13 +63,18 @@ export function slotsOf(parts: readonly Part[], part: Part): number {
   if (broker.is === 'rabbitmq') return Math.min(workers, numberOf(broker, 'prefetch') || Infinity);
   const members = parts
     .filter((other) => brokerOf(parts, other) === broker && groupOf(other) === groupOf(part))
-    .flatMap(instancesOf).length;
+    .reduce((sum, other) => sum + countFewest(other), 0);
   const partitions = (topic: string): number =>
     Number(
       listed(broker, 'topics').find(({ name }) => name === topic)?.['partitions'] ?? numberOf(broker, 'partitions'),
     );
   const assigned = consumedBy(broker, part).reduce((sum, topic) => sum + Math.ceil(partitions(topic) / members), 0);
   return Math.min(workers, assigned);
+}
+
+function countFewest(part: Part): number {
+  const { autoscaling } = part.settings;
+  return isObject(autoscaling) ? Number(autoscaling['min']) : numberOf(part, 'count');
 }
 
 /** What all processes of the broker's protocol share, and what the client of one part adds. */

@@ -52,6 +52,7 @@ export function listEndpointNames(parts: readonly Part[], called: Part): readonl
 function routeTo(parts: readonly Part[], caller: Part, part: Part): JsonObject {
   const target = { part: part.name, nodes: instancesOf(part) };
   if (part.is === 'cache') return { ...target, route: 'key', ...ownKeys(parts, part) };
+  if (settingOf(part, 'perConnection')) return { ...target, route: 'random', perConnection: true };
   if (part.is !== 'database') return { ...target, route: part.is === 'raft' ? 'kv' : 'random' };
   const [shards, pool] = [numberOf(part, 'shards'), numberOf(caller, 'pool')];
   return { ...target, route: settingOf(part, 'readFrom')!, ...(shards > 1 && { shards }), ...(pool > 0 && { pool }) };

@@ -27,6 +27,7 @@ function needsRun(parts: readonly Part[], part: Part): boolean {
   return (
     (calls.length > 0 && (is === 'cache' || settingOf(part, 'blocking') === true)) ||
     part.endpoints !== undefined ||
+    Boolean(part.isUpdated || settingOf(part, 'perConnection')) ||
     ['curve', 'trace', 'autoscaling'].some((name) => name in part.settings) ||
     ['users', 'hedge', 'pool', 'cores'].some((name) => numberOf(part, name) > 0) ||
     numberOf(part, 'shards') > 1 ||

@@ -68,6 +68,7 @@ function commonRules(parts: readonly Part[], part: Part): readonly Rule[] {
   const hasShape = ['log-normal', 'pareto'].some((name) => name === settingOf(part, 'distribution'));
   const hasPool = numberOf(part, 'pool') > 0 || listCalls(part).some(({ options }) => 'pool' in options);
   const isAside = parts.flatMap(listCalls).some(({ to, otherwise }) => to === part.name && otherwise);
+  const isRestarted = numberOf(part, 'restartBackOff') > 0;
   const isOpenLoop = !(numberOf(part, 'users') > 0);
   return [
     [['timeout', 'retries', 'breaker', 'parallel', 'async', 'blocking', 'hedge', 'preferLocal'], 'calls', hasCalls],
@@ -84,6 +85,8 @@ function commonRules(parts: readonly Part[], part: Part): readonly Rule[] {
     [['burst'], 'arrivals: bursty', settingOf(part, 'arrivals') === 'bursty'],
     [['think'], 'users', numberOf(part, 'users') > 0],
     [['rate', 'arrivals', 'trace'], 'users: 0', isOpenLoop],
+    [['killAfter'], 'restartBackOff', isRestarted],
+    [['readyAfter'], 'restartBackOff', isRestarted || 'isUpdated' in part || 'autoscaling' in part.settings],
     [['coldFactor'], 'warmUp', numberOf(part, 'warmUp') > 0],
     [['shape'], 'distribution: log-normal | pareto', hasShape],
     [['group'], 'consumes', (part.consumes ?? []).length > 0],

@@ -1,5 +1,5 @@
 /** The kinds of parts that a system is made of: what can be set of each, and which arrows may leave it. */
-import { pickSettings, type Fields, type Settings } from '../../../core/model/setting.ts';
+import { pickSettings, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { programDefaults } from '../../balancing/public.ts';
@@ -40,7 +40,7 @@ export type PartKind = {
   readonly arrows: { readonly [arrow in Arrow]?: readonly KindName[] };
 };
 
-const INSTANCES_MAX = 200;
+export const INSTANCES_MAX = 200;
 const count = (usual: number, maximum = INSTANCES_MAX) =>
   ({ type: 'integer', default: usual, minimum: 1, maximum }) as const;
 
@@ -76,23 +76,23 @@ const calling = {
   ...pickSettings(service, ['poolMin', 'poolTimeout']),
 } as const;
 
-const { timeout, retries, optional, share, write, async, hedge, fanOut, pool, hold } = targetFields;
+const { timeout, retries, optional, share, write, async, hedge, fanOut, pool, hold, perConnection } = targetFields;
+const failureOptions = { timeout, retries, optional };
 /** What a step may say of its call. Without them, the caller's settings hold. */
-export const callOptions = {
-  timeout,
-  retries,
-  optional,
-  share,
-  write,
-  async,
-  hedge,
-  fanOut,
-  pool,
-  hold,
-} satisfies Fields;
+export const callOptions = { ...failureOptions, share, write, async, hedge, fanOut, pool, hold, perConnection };
+
+/** What a part's control plane does with its instances. */
+export const supervisionSettings = pickSettings(service, [
+  'restartBackOff',
+  'killAfter',
+  'readyAfter',
+  'maxSurge',
+  'maxUnavailable',
+]);
+const lifecycle = { ...pickSettings(service, ['deregisterAfter', 'gracePeriod']), ...supervisionSettings } as const;
 
 /** `count` of a service with an autoscaler. The defaults are those of Kubernetes, which has none for `startup`. */
-export const autoscalingSettings = {
+export const basicScalingSettings = {
   min: count(1),
   max: count(10),
   /** The utilisation of the workers, or a rate for each instance, such as `100/s`. */
@@ -101,6 +101,16 @@ export const autoscalingSettings = {
   period: { ...autoscalingFields.period, default: 15 * SECOND },
   tolerance: { ...autoscalingFields.tolerance, default: 0.1 },
   stabilisation: { ...autoscalingFields.stabilisation, default: 300 * SECOND },
+} as const satisfies Settings;
+
+export const autoscalingSettings = {
+  ...basicScalingSettings,
+  /** The count at the beginning; 0: `min`. */
+  initial: { type: 'integer', default: 0, minimum: 0, maximum: INSTANCES_MAX },
+  backlog: { ...autoscalingFields.backlog, default: 0 },
+  upStabilisation: { ...autoscalingFields.upStabilisation, default: 0 },
+  scaleUp: { ...autoscalingFields.scaleUp, default: [] },
+  scaleDown: { ...autoscalingFields.scaleDown, default: [] },
 } as const satisfies Settings;
 
 /** The settings of a broker that the page has names for, except those of the workload: services make the messages. */
@@ -196,7 +206,9 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       ...pickSettings(service, ['cores', 'parallel', 'async', 'blocking', 'fanOut']),
       callShares,
       ...calling,
-      deregisterAfter: service.deregisterAfter,
+      /** The default of the calls to this service. A balancer chooses for each request in any case. */
+      perConnection: { type: 'boolean', default: false },
+      ...lifecycle,
       /** The consumer group; empty: the part's name. */
       group: { type: 'text', default: '' },
     },
@@ -216,7 +228,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       workers: { ...service.workers, default: 1 },
       work: { ...service.work, default: MILLISECOND / 10 },
       ...calling,
-      deregisterAfter: service.deregisterAfter,
+      ...lifecycle,
     },
     arrows: { calls: called },
   },

@@ -1,7 +1,8 @@
 /** A part of a system as somebody has described it, and what follows from that alone. */
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { countFirst } from '../../shared/requests/autoscaler.ts';
 import { numbered } from '../../shared/scenarios/topology.ts';
 import { partKinds, type Arrow, type KindName } from './kinds.ts';
 
@@ -27,6 +28,8 @@ export type Part = {
   readonly is: KindName;
   readonly settings: JsonObject;
   readonly endpoints?: readonly PartEndpoint[];
+  /** An event updates the part, so it has a control plane, and `maxSurge` spare nodes. */
+  readonly isUpdated?: boolean;
 } & { readonly [arrow in Arrow]?: readonly string[] };
 
 /** Something about a part. `at` is the arrow or setting concerned, and `key` a text in `workers/io/text/`. */
@@ -70,7 +73,8 @@ const numberedIfSeveral = (name: string, count: number): readonly string[] =>
 export function listShards(part: Part): readonly { readonly name: string; readonly servers: readonly NodeId[] }[] {
   const count = Number(settingOf(part, 'count') ?? settingOf(part, 'brokers') ?? 1);
   const names = numberedIfSeveral(part.name, Number(settingOf(part, 'shards') ?? 1));
-  return names.map((name) => ({ name, servers: numberedIfSeveral(name, count) }));
+  const spare = part.isUpdated ? numbered(`${part.name}-`, count + (numberOf(part, 'maxSurge') || 0)).slice(count) : [];
+  return names.map((name) => ({ name, servers: [...numberedIfSeveral(name, count), ...spare] }));
 }
 
 export function instancesOf(part: Part): readonly NodeId[] {
@@ -90,15 +94,17 @@ export function listClusters(part: Part): readonly (readonly NodeId[])[] {
   return listShards(part).map(({ name, servers }) => servers.concat(monitorOf(part, name) ?? []));
 }
 
-/** A part has a control plane if it has an autoscaler, or if its callers are told of dead instances. */
+/** A part has a control plane if its instances are scaled, restarted, updated, or taken out when they are dead. */
 export function controlPlaneOf(part: Part): NodeId | null {
-  return 'autoscaling' in part.settings || numberOf(part, 'deregisterAfter') > 0 ? `${part.name}-control` : null;
+  const isWatched = ['deregisterAfter', 'restartBackOff'].some((name) => numberOf(part, name) > 0);
+  return 'autoscaling' in part.settings || isWatched || part.isUpdated ? `${part.name}-control` : null;
 }
 
-/** The instances beyond an autoscaler's minimum. */
+/** The instances that do not run at the beginning. */
 export function listStandby(part: Part): readonly NodeId[] {
-  const { autoscaling } = part.settings;
-  return isObject(autoscaling) ? instancesOf(part).slice(Number(autoscaling['min'])) : [];
+  const { autoscaling } = part.settings as { readonly autoscaling?: Parameters<typeof countFirst>[0] };
+  if (!autoscaling && !part.isUpdated) return [];
+  return instancesOf(part).slice(autoscaling ? countFirst(autoscaling) : numberOf(part, 'count'));
 }
 
 export function nodesOfPart(part: Part): readonly NodeId[] {

@@ -17,7 +17,7 @@ export type Problem = Remark<`parts.${
   | 'cycle'
   | 'endpoint'
   | 'which-endpoint'
-  | 'scaled-consumer'
+  | 'no-backlog'
   | 'one-client'
   | 'one-pool'
   | 'one-source'
@@ -82,12 +82,7 @@ function partProblems(parts: readonly Part[], part: Part): readonly Problem[] {
     ...remarkIf(/[/#+*]/.test(part.name), part, null, 'parts.name'),
     ...remarkIf(twice !== undefined, part, null, 'parts.node-twice', { node: twice ?? null }),
     ...remarkIf(callsItself(parts, part), part, 'calls', 'parts.cycle'),
-    ...remarkIf(
-      'autoscaling' in part.settings && Boolean(part.consumes?.length),
-      part,
-      'count',
-      'parts.scaled-consumer',
-    ),
+    ...remarkIf(lacksBacklog(parts, part), part, 'count', 'parts.no-backlog'),
     ...remarkIf(part.is === 'balancer' && servers === 0, part, null, 'parts.no-servers'),
     ...unknownServers(parts, part),
     ...remarkIf(weighed !== servers, part, 'weights', 'parts.weights', { weights: weighed, servers }),
@@ -99,6 +94,12 @@ function partProblems(parts: readonly Part[], part: Part): readonly Problem[] {
     ),
     ...remarkIf(part.is !== 'router' && routers.length > 1, part, null, 'parts.two-routers', { routers }),
   ];
+}
+
+/** MQTT has no queue whose length an autoscaler could follow. */
+function lacksBacklog(parts: readonly Part[], part: Part): boolean {
+  const { autoscaling } = part.settings;
+  return isObject(autoscaling) && Boolean(autoscaling['backlog']) && (brokerOf(parts, part)?.is ?? 'mqtt') === 'mqtt';
 }
 
 /** Whether a request to one of a part's endpoints leads to another request to that endpoint. */

@@ -1,5 +1,6 @@
 /** The processes of clients, balancers, services, caches, databases and Raft clusters. */
 import { consumerKeys, requestKeys } from './keys.ts';
+import { supervisionSettings } from './kinds.ts';
 import { callSettings } from './calls.ts';
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
@@ -163,12 +164,17 @@ const DEREGISTER_USUAL = 10 * SECOND;
 function controlPlaneProcesses(parts: readonly Part[], part: Part): readonly ProcessSpec[] {
   const node = controlPlaneOf(part);
   if (node === null) return [];
+  const { autoscaling = null, deregisterAfter = DEREGISTER_USUAL } = part.settings;
+  const broker = brokerOf(parts, part);
   const config = {
+    ...(part.isUpdated && { standby: listStandby(part) }),
+    ...(broker && (autoscaling || part.isUpdated) && { broker: broker.is }),
     part: node,
     instances: instancesOf(part),
     callers: callersOf(parts, part).flatMap(instancesOf),
-    deregisterAfter: part.settings['deregisterAfter'] ?? DEREGISTER_USUAL,
-    autoscaling: part.settings['autoscaling'] ?? null,
+    deregisterAfter,
+    autoscaling,
+    ...settingsFor(part, supervisionSettings),
   };
   return [{ protocol: 'service', nodes: [node], config }];
 }

@@ -67,7 +67,7 @@ const onlyStartedWork: Invariant<Table<number>> = {
     if (!state || state.role === 'balancer' || state.phase === 'ready') return most;
     const { controlPlane, standby } = configOf(service, worldView, node)!;
     const plane = stateOf(service, worldView, controlPlane);
-    if (plane?.role !== 'control' || !standby.includes(node)) return most;
+    if (plane?.role !== 'control' || !standby.includes(node) || plane.control!.rollout.revision > 0) return most;
     const started = Math.max(plane.control!.replicas.ready, tableGet(most, controlPlane) ?? 0);
     if (configOf(service, worldView, controlPlane)!.instances.indexOf(node) >= started) broken({ node });
     return most;

@@ -1,36 +1,50 @@
 /**
  * The control plane of a part: it probes the instances each second, tells the callers which of them to call, and starts
- * and removes instances by their load. It is a node of its own, so it can crash or be cut off.
+ * and removes, restarts and replaces instances. It is a node of its own, so it can crash or be cut off.
  */
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import {
+  countFirst,
   countReplicas,
   desiredReplicas,
   finishStartups,
   firstReplicas,
   rescale,
 } from '../../shared/requests/autoscaler.ts';
+import { advanceRollout } from './rollout.ts';
 import type { Config, Control, ControlMessage, Disk, Phase, Process, Watched } from './state.ts';
+import { markDead, supervise } from './supervisor.ts';
+
+type Rules = NonNullable<Config['autoscaling']>;
 
 const PROBE_INTERVAL = SECOND;
 
 export function startControl(self: Process, disk: Disk | undefined): Control {
-  const { instances, autoscaling } = self.config;
+  const { instances, autoscaling, standby } = self.config;
   const now = self.monotonic;
-  const { ready = Math.min(instances.length, autoscaling?.min ?? Infinity), starting = [] } = disk?.replicas ?? {};
+  const first = Math.min(instances.length - standby.length, autoscaling ? countFirst(autoscaling) : Infinity);
+  const { ready = first, starting = [] } = disk?.replicas ?? {};
   const replicas = finishStartups({ ...firstReplicas(ready + starting.length, now), ready, starting }, now);
+  const rollout = disk?.rollout ?? { revision: 0, count: 0, outdated: [], order: instances };
+  const watched = instances.map((node): Watched => {
+    const status = isWanted(self, { replicas, rollout }, node) ? 'running' : 'leaving';
+    return { heardAt: now, isStopping: false, last: null, counted: null, status, due: now, crashes: 0 };
+  });
   self.setTimer('probe', 0, true);
-  return {
-    replicas,
-    decidedAt: now,
-    absent: instances.slice(replicas.ready),
-    watched: instances.map(() => ({ heardAt: now, isStopping: false, last: null, counted: null })),
-  };
+  return { replicas, rollout, decidedAt: now, absent: rollout.order.slice(replicas.ready), watched };
 }
 
-function phaseAt({ replicas }: Control, index: number): Phase {
-  return index < replicas.ready ? 'ready' : index < countReplicas(replicas) ? 'starting' : 'standby';
+/** A consumer takes messages as long as it runs, so it stands by as a stopped node. */
+function isWanted({ config }: Process, { replicas, rollout }: Pick<Control, 'replicas' | 'rollout'>, node: NodeId) {
+  return config.broker === '' || rollout.order.indexOf(node) < replicas.ready;
+}
+
+function phaseAt(self: Process, { replicas, rollout, watched }: Control, index: number): Phase {
+  const place = rollout.order.indexOf(self.config.instances[index]!);
+  const { status, due } = watched[index]!;
+  if (place >= countReplicas(replicas) || status === 'leaving' || status === 'stopping') return 'standby';
+  return place < replicas.ready && status === 'running' && due <= self.monotonic ? 'ready' : 'starting';
 }
 
 /** An instance is missed from the first probe that it leaves unanswered. */
@@ -42,7 +56,7 @@ function isSilent(self: Process, { heardAt }: Watched): boolean {
 function listAbsent(self: Process, control: Control): readonly NodeId[] {
   return self.config.instances.filter((_node, index) => {
     const watched = control.watched[index]!;
-    return phaseAt(control, index) !== 'ready' || watched.isStopping || isSilent(self, watched);
+    return phaseAt(self, control, index) !== 'ready' || watched.isStopping || isSilent(self, watched);
   });
 }
 
@@ -55,19 +69,34 @@ function tellCallers(self: Process, before: Control, after: Control): Control {
     if (isAbsent === before.absent.includes(instance)) continue;
     self.note(isAbsent ? 'service.deregister' : 'service.register', { node: self.id, instance });
   }
-  const fallback = absent.length === instances.length && { lastResort: instances.slice(0, after.replicas.ready) };
+  const started = after.rollout.order.slice(0, after.replicas.ready);
+  const fallback = absent.length === instances.length && { lastResort: started };
   for (const caller of callers) self.sendInBackground(caller, { kind: 'Members', instances, absent, ...fallback });
   return { ...after, absent };
 }
 
 export function probeInstances(self: Process, before: Control): Control {
   const { instances, autoscaling } = self.config;
-  const isDue = autoscaling !== null && self.monotonic - before.decidedAt >= autoscaling.period;
-  const scaled = isDue ? scale(self, before, autoscaling) : before;
-  const control = { ...scaled, replicas: finishStartups(scaled.replicas, self.monotonic) };
-  instances.forEach((node, index) => self.sendInBackground(node, { kind: 'Probe', phase: phaseAt(control, index) }));
+  const now = self.monotonic;
+  const isDue = autoscaling !== null && now - before.decidedAt >= autoscaling.period;
+  const scaled = isDue && before.rollout.outdated.length === 0 ? scale(self, before, autoscaling) : before;
+  const started = { ...scaled, replicas: finishStartups(scaled.replicas, now) };
+  const watched = instances.map((node, at) =>
+    supervise(self, node, started.watched[at]!, isWanted(self, started, node)),
+  );
+  const supervised = { ...started, watched };
+  const control = advanceRollout(self, { ...supervised, absent: listAbsent(self, supervised) });
+  if (control.rollout !== before.rollout) save(self, control);
+  instances.forEach((node, index) => {
+    const isAtRest = control.watched[index]!.status === 'dead' && !isWanted(self, control, node);
+    if (!isAtRest) self.sendInBackground(node, { kind: 'Probe', phase: phaseAt(self, control, index) });
+  });
   self.setTimer('probe', PROBE_INTERVAL, true);
   return tellCallers(self, before, control);
+}
+
+function save(self: Process, { replicas, rollout }: Control): void {
+  self.persist({ ids: 0, begun: 0, replicas, ...(rollout.revision > 0 && { rollout }) } satisfies Disk);
 }
 
 /**
@@ -84,28 +113,39 @@ function measureLoads(watched: readonly Watched[], isRate: boolean): readonly nu
   );
 }
 
-function scale(self: Process, control: Control, rules: NonNullable<Config['autoscaling']>): Control {
-  const values = measureLoads(control.watched.slice(0, control.replicas.ready), rules.isRate);
-  const sum = values.reduce((total, value) => total + value, 0);
-  const desired = desiredReplicas(control.replicas, values.length, sum / rules.target, rules.tolerance);
-  const limits = { ...rules, max: Math.min(rules.max, self.config.instances.length) };
+/** The metric of each instance that counts, and its target. A backlog is shared among all, starting ones too. */
+function measure(self: Process, { watched, replicas, rollout }: Control, { backlog, target, isRate }: Rules) {
+  const { broker, instances } = self.config;
+  if (backlog) {
+    const [waiting, count] = [self.backlog?.(broker, instances[0]!) ?? null, countReplicas(replicas)];
+    const values = waiting === null ? [] : Array.from({ length: count }, () => waiting / count);
+    return { values, sum: waiting ?? 0, target: backlog, shown: (value: number) => String(Math.round(value)) };
+  }
+  const ready = watched.filter((_each, at) => rollout.order.indexOf(instances[at]!) < replicas.ready);
+  const values = measureLoads(ready, isRate);
+  const shown = (value: number): string => (isRate ? `${Math.round(value)}/s` : `${Math.round(100 * value)}%`);
+  return { values, sum: values.reduce((total, value) => total + value, 0), target, shown };
+}
+
+function scale(self: Process, control: Control, rules: Rules): Control {
+  const { instances, readyAfter } = self.config;
+  const { values, sum, target, shown } = measure(self, control, rules);
+  const desired = desiredReplicas(control.replicas, values.length, sum / target, rules.tolerance);
+  const limits = { ...rules, max: Math.min(rules.max, instances.length), startup: Math.max(rules.startup, readyAfter) };
   const { replicas } = rescale(control.replicas, desired, limits, self.monotonic);
   const [from, to] = [countReplicas(control.replicas), countReplicas(replicas)];
   if (from !== to) {
-    const shown = (value: number): string => (rules.isRate ? `${Math.round(value)}/s` : `${Math.round(100 * value)}%`);
-    const [load, target] = [shown(sum / Math.max(1, values.length)), shown(rules.target)];
-    const form = to > from ? 'out' : 'in';
     self.note('service.scale', {
       node: self.id,
       from,
       to,
-      load,
-      target,
+      load: shown(sum / Math.max(1, values.length)),
+      target: shown(target),
       desired,
-      startup: rules.startup / MILLISECOND,
-      form,
+      startup: limits.startup / MILLISECOND,
+      form: to < from ? 'in' : rules.backlog ? 'backlog' : 'out',
     });
-    self.persist({ ids: 0, begun: 0, replicas } satisfies Disk);
+    save(self, { ...control, replicas });
   }
   const watched = control.watched.map((each) => ({ ...each, counted: each.last }));
   return { ...control, replicas, decidedAt: self.monotonic, watched };
@@ -120,10 +160,24 @@ export function receiveReport(
   const index = self.config.instances.indexOf(from);
   const before = control.watched[index];
   if (!before) return control;
-  const last = phaseAt(control, index) === 'ready' ? { at: self.monotonic, busy, requests } : null;
+  const now = self.monotonic;
+  const last = phaseAt(self, control, index) === 'ready' ? { at: now, busy, requests } : null;
   // An instance that has restarted counts from 0 again.
   const goesOn = last && before.last && busy >= before.last.busy && requests >= before.last.requests;
-  const watched = { heardAt: self.monotonic, isStopping, last, counted: goesOn ? before.counted : last };
+  const isBack = before.status === 'dead' && { status: 'running' as const, due: now + self.config.readyAfter };
+  const counted = goesOn ? before.counted : last;
+  const watched = { ...before, ...isBack, heardAt: now, isStopping, last, counted };
   const after = { ...control, watched: control.watched.with(index, watched) };
   return isStopping === before.isStopping ? after : tellCallers(self, control, after);
+}
+
+/** A container that is not running is not ready, whatever its probes say (the kubelet's `UpdatePodStatus`). */
+export function loseInstance(self: Process, control: Control, node: NodeId): Control {
+  const index = self.config.instances.indexOf(node);
+  const before = control.watched[index];
+  const dead = before && markDead(self, before);
+  if (!dead || dead === before) return control;
+  const wait = (dead.due - self.monotonic) / MILLISECOND;
+  if (wait > 0) self.note('service.back-off', { node: self.id, instance: node, wait });
+  return tellCallers(self, control, { ...control, watched: control.watched.with(index, dead) });
 }

@@ -7,8 +7,8 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import type { Consumed, Drain, StoreResult } from '../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { answer, outcomeOf, releaseWorker } from './answer.ts';
-import { probeInstances, receiveReport, startControl } from './control-plane.ts';
-import { receiveMembers, unknownPeer, updateUsableInstances } from './peers.ts';
+import { loseInstance, probeInstances, receiveReport, startControl } from './control-plane.ts';
+import { forgetConnection, receiveMembers, unknownPeer, updateUsableInstances } from './peers.ts';
 import { closePools, grantConnection } from './pools.ts';
 import { callEnded, expireLease, finishWork } from './steps.ts';
 import { emptyTable, tableGet, tableKeys, tableRemove } from '../../../core/util/table.ts';
@@ -41,6 +41,7 @@ function roleOf(node: NodeId, { clients, caches, databases, instances }: Config)
 }
 
 export function startInstance(self: Process, config: Config, disk: Disk | undefined): InstanceState {
+  const isDelayed = self.monotonic > 0 && config.readyAfter > 0 && config.controlPlane !== '';
   const instance: Instance = {
     role: roleOf(self.id, config),
     part: config.part === '' ? self.id : config.part,
@@ -62,7 +63,7 @@ export function startInstance(self: Process, config: Config, disk: Disk | undefi
     done: 0,
     failed: 0,
     isStopping: false,
-    phase: config.standby.includes(self.id) ? 'standby' : 'ready',
+    phase: config.standby.includes(self.id) ? 'standby' : isDelayed ? 'starting' : 'ready',
     isShutDown: false,
     absent: config.standby,
     pools: emptyTable(),
@@ -173,7 +174,8 @@ function requested(self: Process, instance: Instance, from: NodeId, message: Htt
   const deadline = self.config.deadlines && timeout > 0 ? self.monotonic + timeout : null;
   const source = { kind: 'call', from, client, request, attempt, stream, isPooled: pool !== undefined } as const;
   const job = createJob(self, nextId(self, instance), source, { trace, parent, key, write, deadline }, endpoint);
-  if (instance.isShutDown) return answer(self, instance, job, 'connection');
+  const isStarting = instance.phase === 'starting' && self.config.readyAfter > 0;
+  if (instance.isShutDown || isStarting) return answer(self, instance, job, 'connection');
   if (instance.role !== 'database' || grantConnection(self, instance, from, message)) return admit(self, instance, job);
   const granted = pool && tableGet(instance.held, from);
   answer(self, instance, job, 'overload', granted ? { granted } : undefined);
@@ -265,6 +267,8 @@ function consume(self: Process, instance: Instance, { origin, number, key }: Con
 
 /** The calls to that node fail, and the connections that it has not given back are free. */
 function disconnected(self: Process, instance: Instance, peer: NodeId): void {
+  instance.control &&= loseInstance(self, instance.control, peer);
+  forgetConnection(instance, peer);
   instance.held = tableRemove(instance.held, peer);
   for (const { job } of numberMapValues(instance.busy)) {
     if (job.source.kind === 'call' && job.source.from === peer) release(instance, job.id);

@@ -30,8 +30,10 @@ export const notes = {
   'service.scale': {
     weight: 88,
     slots: ['node', 'from', 'to', 'load', 'target', 'desired', 'startup'],
-    forms: { out: [], in: [] },
+    forms: { out: [], in: [], backlog: [] },
   },
+  'service.back-off': { weight: 87, slots: ['node', 'instance', 'wait'] },
+  'service.replace': { weight: 87, slots: ['node', 'instance', 'left'] },
   'service.register': { weight: 85, slots: ['node', 'instance'] },
   'service.deregister': { weight: 86, slots: ['node', 'instance'] },
   'service.late': { weight: 34, slots: ['node'] },

@@ -41,6 +41,11 @@ export function updateUsableInstances(self: Process, instance: Instance): void {
   instance.peers = instance.peers.map((peer, at) => {
     const present = some(calls[at]!.nodes, (node) => !absent.has(node));
     const usable = some(present, (node) => !draining.includes(node));
-    return { ...peer, usable, preferred: some(usable, (node) => near.has(node)) };
+    const connected = usable.find((node) => node === peer.connected) ?? null;
+    return { ...peer, usable, preferred: some(usable, (node) => near.has(node)), connected };
   });
+}
+
+export function forgetConnection(instance: Instance, node: NodeId): void {
+  instance.peers = instance.peers.map((peer) => (peer.connected === node ? { ...peer, connected: null } : peer));
 }

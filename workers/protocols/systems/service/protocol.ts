@@ -7,7 +7,7 @@
  * 2. `instance.ts`: the handlers; `clients.ts`: where requests come from.
  * 3. `jobs.ts`, `steps.ts`, `answer.ts`: a request's way through an instance; `cache.ts`, `load/`.
  * 4. `calls.ts`, `routing.ts`, `breaker.ts`, `pools.ts`: its calls to other parts.
- * 5. `control-plane.ts`: autoscaling, and who is called.
+ * 5. `control-plane.ts`: autoscaling, and who is called; `supervisor.ts`, `rollout.ts`: restarts and rolling updates.
  */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { Json } from '../../../core/util/json.ts';
@@ -37,7 +37,7 @@ function toldAtBalancer(self: Process, state: BalancerState, layer: string, data
 
 export const service: Protocol<Config, State, Message, Timer, Request> = {
   name: 'service',
-  behaviour: 5,
+  behaviour: 6,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: () => 0,
   size: sizeOf,
@@ -47,6 +47,7 @@ export const service: Protocol<Config, State, Message, Timer, Request> = {
     config.balancers.includes(self.id)
       ? startBalancerPart(self)
       : startInstance(self, config, disk as Disk | undefined),
+  gracePeriod: ({ gracePeriod }) => gracePeriod,
   afterDiskLoss: (disk) => disk,
   receive(self, state, from, message) {
     if (message.kind === 'Reset') self.note('connection.reset', { node: self.id, peer: from });

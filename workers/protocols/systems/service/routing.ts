@@ -27,10 +27,15 @@ export function fanOutOf(self: Process, instance: Instance, target: number, job:
 }
 
 export function nodeFor(self: Process, instance: Instance, call: Call, id: number): NodeId {
-  const { nodes, route } = self.config.calls[call.target]!;
+  const { nodes, route, perConnection } = self.config.calls[call.target]!;
   if (nodes.length === 1) return nodes[0]!;
-  const { usable, preferred } = peerAt(self, instance, call.target);
+  const { usable, preferred, connected } = peerAt(self, instance, call.target);
   if (route === 'key') return usable[hashOf(call.scope.key) % usable.length]!;
+  if (route === 'random' && perConnection) {
+    const node = connected ?? preferred[self.draw(['node', id], preferred.length)]!;
+    if (!connected) updatePeer(self, instance, call.target, { connected: node });
+    return node;
+  }
   if (route === 'random') {
     const asked = numberMapGet(instance.calls, call.twin)?.node;
     // Every second attempt leaves the caller's region, which may be what has failed.

@@ -39,6 +39,8 @@ export const targetFields = {
   write: { type: 'boolean', optional: true },
   /** The request keeps the pool's connection for its next call to this part, or until it ends. */
   hold: { type: 'boolean', optional: true },
+  /** An instance is chosen for each connection, and all calls share one, as with gRPC behind a Kubernetes Service. */
+  perConnection: { type: 'boolean', optional: true },
   /** Nobody waits for the call. */
   async: { type: 'boolean', optional: true },
   /** A failure of the call does not fail the request. */
@@ -75,6 +77,16 @@ const endpointFields = {
   steps: { type: 'object', list: true, fields: stepFields },
 } as const;
 
+const scalingPolicies = {
+  type: 'object',
+  list: true,
+  fields: {
+    instances: { type: 'integer', minimum: 0, maximum: MANY, optional: true },
+    percent: { type: 'integer', minimum: 0, maximum: MANY, optional: true },
+    period: { type: 'duration', maximum: HOUR },
+  },
+} as const;
+
 /** `target` is a utilisation, or with `isRate` the requests a second of one instance. */
 export const autoscalingFields = {
   min: { type: 'integer', minimum: 1 },
@@ -85,6 +97,12 @@ export const autoscalingFields = {
   period: { type: 'duration', minimum: SECOND, maximum: HOUR },
   stabilisation: { type: 'duration', maximum: HOUR },
   startup: { type: 'duration', maximum: HOUR },
+  initial: { type: 'integer', minimum: 0, maximum: MANY, optional: true },
+  /** In the place of `target`: the messages that may wait at the broker for each instance. */
+  backlog: { type: 'integer', minimum: 0, maximum: MANY, optional: true },
+  upStabilisation: { type: 'duration', maximum: HOUR, optional: true },
+  scaleUp: { ...scalingPolicies, optional: true },
+  scaleDown: { ...scalingPolicies, optional: true },
 } as const;
 
 const addedNodes = { type: 'node', list: true, default: [], fixed: true, isAdded: true } as const;
@@ -205,9 +223,20 @@ export const serviceSettings = {
   /** An instance that has been silent for so long is no longer called; 0: it stays. */
   deregisterAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
   autoscaling: { type: 'object', fields: autoscalingFields, default: null, isAdded: true },
+  /** The wait before a dead instance is restarted a second time; 0: none is restarted. */
+  restartBackOff: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
+  /** An instance that has hung for so long is stopped and restarted, as by a liveness probe; 0: never. */
+  killAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
+  /** The time from an instance's start to its first request, as by the initial delay of a readiness probe. */
+  readyAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
+  gracePeriod: { type: 'duration', default: 30 * SECOND, maximum: HOUR, isAdded: true },
+  /** A new `revision` begins a rolling update, with at most so many instances too many, and too few. */
+  revision: { type: 'integer', default: 0, minimum: 0, isAdded: true },
+  maxSurge: { type: 'integer', default: 1, minimum: 0, maximum: 200, isAdded: true },
+  maxUnavailable: { type: 'integer', default: 0, minimum: 0, maximum: 200, isAdded: true },
   /** Of an instance: its control plane. */
   controlPlane: { type: 'node', default: '', fixed: true, isAdded: true },
-  /** The instances that an autoscaler has not started at the beginning. */
+  /** The instances that have not been started at the beginning. */
   standby: addedNodes,
 
   ...cacheSettings,

@@ -141,11 +141,26 @@ export type Watched = {
   readonly isStopping: boolean;
   readonly last: Reading | null;
   readonly counted: Reading | null;
+  /** `leaving`: no longer called, and stopped with the next probe. */
+  readonly status: 'running' | 'leaving' | 'stopping' | 'dead';
+  /** When a dead instance is restarted, and when a running one is or was ready. */
+  readonly due: Nanoseconds;
+  /** Its crashes since it last ran for long. */
+  readonly crashes: number;
 };
 export type Reading = { readonly at: Nanoseconds; readonly busy: number; readonly requests: number };
 
+/** A rolling update to `count` new instances. `Replicas` counts the instances in this `order`. */
+export type Rollout = {
+  readonly revision: number;
+  readonly count: number;
+  readonly outdated: readonly NodeId[];
+  readonly order: readonly NodeId[];
+};
+
 export type Control = {
   readonly replicas: Replicas;
+  readonly rollout: Rollout;
   readonly decidedAt: Nanoseconds;
   /** What the callers were last told. */
   readonly absent: readonly NodeId[];
@@ -162,6 +177,8 @@ export type Peer = {
   /** The instances that may be called, and those of them that first attempts prefer. */
   readonly usable: readonly NodeId[];
   readonly preferred: readonly NodeId[];
+  /** The instance that gets all calls with `perConnection`. */
+  readonly connected?: NodeId | null;
 };
 
 export type CacheEntry = { readonly expires: Nanoseconds | null; readonly used: number };
@@ -231,7 +248,7 @@ export type State = InstanceState | BalancerState;
 export type Instance = { -readonly [Key in keyof InstanceState]: InstanceState[Key] };
 
 /** Numbers must not repeat after a restart: `ids` is above all that were given. */
-export type Disk = { readonly ids: number; readonly begun: number; readonly replicas?: Replicas };
+export type Disk = { readonly ids: number; readonly begun: number } & Partial<Pick<Control, 'replicas' | 'rollout'>>;
 export type Timer =
   | BalancerTimer
   | 'sample'

@@ -104,6 +104,10 @@ export const texts = {
   'service.scale.sentence_in': '<n>{node}</n> scales in from {from} to {to} instances.',
   'service.scale.why':
     '<v>load</v>= <b>{load}</b> on average since the last decision, with an instance as idle until it was ready; <v>target</v>= {target}, <v>desired</v>= {desired}',
+  'service.scale.sentence_backlog': '<n>{node}</n> scales out from {from} to {to} consumers, because messages pile up.',
+  'service.scale.why_backlog': '<v>waiting for each instance</v>= <b>{load}</b>, <v>target</v>= {target}',
+  'service.back-off.sentence': '<n>{instance}</n> has died again, so <n>{node}</n> waits {wait} ms to restart it.',
+  'service.replace.sentence': '<n>{node}</n> retires the old version on <n>{instance}</n>; {left} still to go.',
   'service.register.sentence': '<n>{node}</n> tells the callers that <n>{instance}</n> is ready.',
   'service.deregister.sentence': '<n>{node}</n> tells the callers to stop calling <n>{instance}</n>.',
   'service.timer.probe.next': '{node} probes its instances',

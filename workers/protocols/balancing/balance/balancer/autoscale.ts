@@ -9,6 +9,7 @@ import {
   finishStartups,
   firstReplicas,
   rescale,
+  usualScaleUp,
 } from '../../../shared/requests/autoscaler.ts';
 import type { Self } from '../../../../core/model/protocol.ts';
 import { SECOND } from '../../../../core/model/time.ts';
@@ -55,7 +56,7 @@ export function syncScale(self: Process, state: BalancerState): BalancerState {
     scaleTolerance,
   );
   const max = Math.min(servers.length, scaleMax === 0 ? Infinity : scaleMax);
-  const rules = { min: scaleMin, max, stabilisation: scaleDownWindow, startup: bootTime };
+  const rules = { min: scaleMin, max, stabilisation: scaleDownWindow, startup: bootTime, scaleUp: usualScaleUp };
   const { replicas, least, most } = rescale(scale, wanted, rules, self.now);
   const count = countReplicas(replicas);
   const synced: Scale = { ...scale, ...replicas, requests: 0, syncedAt: self.now };

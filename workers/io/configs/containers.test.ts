@@ -1,0 +1,227 @@
+// What Compose files and Kubernetes manifests become, and what the other readers name as left out.
+import { describe, expect, test } from 'vitest';
+import type { JsonObject } from '../../core/util/json.ts';
+import { importCompose } from './compose.ts';
+import { readContainerlab } from './containerlab.ts';
+import { importHaproxy } from './haproxy.ts';
+import { listNames, type Imported } from './imported.ts';
+import { importKubernetes } from './kubernetes/manifests.ts';
+import { importNginx } from './nginx.ts';
+import { importRabbitmq } from './rabbitmq.ts';
+
+const summary = ({ document, leftOut }: Imported) => ({
+  parts: document['parts'] as { readonly [name: string]: JsonObject },
+  names: listNames(leftOut),
+  limits: leftOut.filter((one) => 'maximum' in one),
+});
+
+describe('Compose', () => {
+  const compose = (...services: readonly string[]) => summary(importCompose(`services:\n  ${services.join('\n  ')}`));
+  const web = 'web: { image: ours, ports: ["80:80"] }';
+
+  test.each([
+    ['books: { image: ours, environment: [MYSQL_DATABASE=books] }', 'database'],
+    ['user-db: { image: ours }', 'database'],
+    ['store: { image: ours, expose: [5432] }', 'database'],
+    ['store: { image: "mcr.microsoft.com/mssql/server:2019" }', 'database'],
+    ['store: { image: redis/redis-stack-server }', 'cache'],
+    ['bus: { image: confluentinc/cp-server }', 'kafka'],
+    ['app: { image: ours, environment: [POSTGRES_PASSWORD=x], depends_on: [web] }', 'service'],
+    ['app: { image: acme/kafka-consumer }', 'service'],
+    ['app: { image: acme/admin-console-ui }', 'service'],
+    ['app: { image: acme/report-exporter }', 'service'],
+    ['setup: { image: ours, expose: [80] }', 'service'],
+    ['db-migrate: { image: ours }', undefined],
+    ['app: { image: prom/node-exporter }', undefined],
+  ])('%s is a %s', (service, kind) => expect(compose(web, service).parts[service.split(':')[0]!]?.['is']).toBe(kind));
+
+  test('brokers of one name are a cluster, and others stand beside it', () => {
+    const { parts } = compose(
+      'web: { ports: [80], depends_on: [kafka1, kafka2, rabbit] }',
+      'worker: { depends_on: [rabbit] }',
+      ...['kafka1', 'kafka2'].map((name) => `${name}: { image: apache/kafka }`),
+      'rabbit: { image: rabbitmq }',
+    );
+    expect(parts).toMatchObject({ web: { publishes: ['kafka1', 'rabbit'] }, worker: { consumes: 'rabbit' } });
+    expect(parts['kafka1']).toEqual({ is: 'kafka', brokers: 2 });
+  });
+
+  test('a consumer does not call what publishes to it', () => {
+    const { names } = compose(
+      'web: { ports: [80], depends_on: [mq] }',
+      'job: { depends_on: [mq, web] }',
+      'mq: { image: rabbitmq }',
+    );
+    expect(names).toEqual(['job → web']);
+  });
+
+  test('an address may be an alias or stand in the command, and one that leads elsewhere is named', () => {
+    const { parts, names } = compose(
+      'web: { ports: [80], restart: always, command: "--api=http://inner:80", environment: { PAY_URL: "https://pay.test" }, cpus: 1 }',
+      'api: { networks: { back: { aliases: [inner] } } }',
+    );
+    expect(parts['web']).toEqual({ is: 'service', restartBackOff: '100ms', calls: 'api' });
+    expect(names).toEqual(['web → $PAY_URL', 'cpus (web)']);
+  });
+});
+
+describe('Kubernetes', () => {
+  const resource = (kind: string, name: string, spec: object, metadata: object = {}) => ({
+    kind,
+    metadata: { name, ...metadata },
+    spec,
+  });
+  const deployment = (name: string, container: object = {}, spec: object = {}, pod: object = {}) => {
+    const template = { metadata: { labels: { app: name.split('-')[0] } }, spec: { containers: [container], ...pod } };
+    return resource('Deployment', name, { ...spec, template });
+  };
+  const service = (name: string, spec: object = {}) =>
+    resource('Service', name, { selector: { app: name.split('-')[0] }, ...spec });
+  const calling = (value: string) =>
+    deployment('web', {
+      env: [
+        { name: 'A', value: 'api' },
+        { name: 'URL', value },
+      ],
+    });
+  const read = (...resources: readonly object[]) =>
+    summary(importKubernetes(resources.map((one) => JSON.stringify(one)).join('\n---\n')));
+
+  test('a Service over two Deployments chooses one of their pods', () => {
+    const { parts } = read(
+      calling('http://api'),
+      service('api'),
+      deployment('api', {}, { replicas: 9 }),
+      deployment('api-canary'),
+    );
+    expect(parts).toMatchObject({
+      web: { calls: 'api-service' },
+      'api-service': { policy: 'random', calls: ['api', 'api-canary'] },
+    });
+  });
+
+  test.each(['http://$(A)-2:80', 'api-2.shop.svc.cluster.local', 'api-0.api-2:80'])(
+    '%s is the Service api-2',
+    (url) => {
+      expect(read(calling(url), service('api-2'), deployment('api')).parts['web']).toHaveProperty('calls', 'api');
+    },
+  );
+
+  test('an address may stand in a mounted ConfigMap, whose text may have braces', () => {
+    const map = { kind: 'ConfigMap', metadata: { name: 'conf' }, data: { 'app.yaml': 'api:\n  host: api\n{{ x }}' } };
+    const web = deployment('web', {}, {}, { volumes: [{ configMap: { name: 'conf' } }] });
+    expect(read(web, map, service('api'), deployment('api')).parts['web']).toHaveProperty('calls', 'api');
+  });
+
+  test.each([
+    [{}, true],
+    [{ clusterIP: 'None' }, undefined],
+  ])('a port for gRPC of a Service with %j keeps callers at one pod: %s', (spec, isKept) => {
+    const { parts } = read(deployment('api'), service('api', { ports: [{ name: 'grpc' }], ...spec }));
+    expect(parts['api']!['perConnection']).toBe(isKept);
+  });
+
+  test('probes, the strategy and the grace period are read, and all else is named', () => {
+    const container = {
+      readinessProbe: { httpGet: { path: '/' }, initialDelaySeconds: 9000, periodSeconds: 2, timeoutSeconds: 5 },
+      livenessProbe: { exec: { command: ['true'] } },
+      resources: { limits: { cpu: 1 } },
+      imagePullPolicy: 'Always',
+    };
+    const spec = { replicas: 10, minReadySeconds: 3, strategy: { rollingUpdate: { maxUnavailable: '15%' } } };
+    const { parts, names, limits } = read(deployment('api', container, spec, { terminationGracePeriodSeconds: 5 }));
+    expect(parts['api']).toMatchObject({
+      deregisterAfter: '6s',
+      killAfter: '30s',
+      readyAfter: '3600s',
+      gracePeriod: '5s',
+    });
+    expect(parts['api']).toMatchObject({ maxSurge: 3, maxUnavailable: 1 });
+    expect(names).toEqual([
+      'minReadySeconds (api)',
+      'containers.readinessProbe.timeoutSeconds (api)',
+      'containers.resources (api)',
+    ]);
+    expect(limits).toEqual([{ name: 'api: initialDelaySeconds', maximum: 3600 }]);
+  });
+
+  test('an autoscaler begins with the replicas, and has its behaviour', () => {
+    const behavior = {
+      scaleUp: { policies: [{ type: 'Pods', value: 2, periodSeconds: 60 }] },
+      scaleDown: { stabilizationWindowSeconds: 30 },
+    };
+    const scaler = resource('HorizontalPodAutoscaler', 'api', {
+      scaleTargetRef: { name: 'api' },
+      maxReplicas: 9,
+      behavior,
+    });
+    expect(read(deployment('api', {}, { replicas: 6 }), scaler).parts['api']!['count']).toEqual({
+      min: 1,
+      max: 9,
+      initial: 6,
+      scaleUp: [{ instances: 2, period: '60s' }],
+      stabilisation: '30s',
+    });
+  });
+
+  test('KEDA scales a consumer by its lag, and not to zero', () => {
+    const triggers = [{ type: 'kafka', metadata: { lagThreshold: '50' } }];
+    const scaler = resource('ScaledObject', 'keda', {
+      scaleTargetRef: { name: 'web' },
+      minReplicaCount: 0,
+      maxReplicaCount: 3,
+      triggers,
+    });
+    const { parts, names } = read(
+      calling('bus:9092'),
+      service('bus'),
+      deployment('bus', { image: 'apache/kafka' }),
+      scaler,
+    );
+    expect(parts['web']).toMatchObject({ consumes: 'bus', count: { min: 1, max: 3, backlog: 50 } });
+    expect(names).toEqual(['minReplicaCount (keda)']);
+  });
+
+  test('an Ingress has its annotations for timeouts and retries, and names the others', () => {
+    const said = { 'proxy-read-timeout': '2', 'proxy-next-upstream': 'error http_503', 'limit-rps': '5' };
+    const annotations = Object.fromEntries(
+      Object.entries(said).map(([key, value]) => [`nginx.ingress.kubernetes.io/${key}`, value]),
+    );
+    const ingress = resource('Ingress', 'shop', { defaultBackend: { service: { name: 'api' } } }, { annotations });
+    const { parts, names } = read(ingress, service('api'), deployment('api'));
+    expect(parts['api-ingress']).toMatchObject({ timeout: '2s', retries: 2, retryOn: ['refused', 'reset', '503'] });
+    expect(names).toEqual(['annotations.nginx.ingress.kubernetes.io/limit-rps (shop)']);
+  });
+
+  test('a hook of Helm is left out, and a repeated key is no error', () => {
+    const hook = 'kind: Pod\nmetadata: { name: check, annotations: { helm.sh/hook: test }, labels: { a: b, a: b } }';
+    const { parts, names } = summary(importKubernetes(`${JSON.stringify(deployment('api'))}\n---\n${hook}`));
+    expect([Object.keys(parts), names]).toEqual([['users', 'api'], ['Pod (check)']]);
+  });
+});
+
+test.each([
+  [
+    importNginx,
+    'upstream a { server x resolve; } server { listen 80; location / { proxy_pass http://a; proxy_next_upstream http_404; } location /b { proxy_read_timeout 1s; } }',
+    ['proxy_next_upstream (http_404)', 'resolve (a)', 'proxy_read_timeout'],
+  ],
+  [
+    importHaproxy,
+    'global\n maxconn 9\n daemon\nbackend a\n retry-on 404\n timeout tunnel 1s\n server x x:1 tfo pool-max-conn 5 inter 1s',
+    ['maxconn (global)', 'retry-on 404', 'timeout tunnel (a)', 'tfo (a)', 'pool-max-conn (a)', 'inter (a)'],
+  ],
+  [
+    importRabbitmq,
+    '{ "queues": [{ "name": "a", "exclusive": true }], "users": [{ "name": "b" }] }',
+    ['queues.exclusive'],
+  ],
+])('what a reader has not used is named, unless it cannot affect a run: case %#', (read, text, names) => {
+  expect(listNames(read(text).leftOut)).toEqual(names);
+});
+
+test('containerlab names what would change its routers and links', () => {
+  const text =
+    'topology:\n  nodes: { a: { kind: linux, exec: [tc] }, b: }\n  links: [{ endpoints: ["a:1", "b:1"], mtu: 900 }]';
+  expect(readContainerlab(text, '').notes[0]?.args['names']).toEqual(['exec (a)', 'topology.links.mtu']);
+});

@@ -1,0 +1,79 @@
+/** What a container is, by its label, image, ports, name and variables. */
+import type { KindName } from '../../protocols/systems/parts/kinds.ts';
+import { fileError } from '../text/file-error.ts';
+import type { Container } from './containers.ts';
+
+/** With this label or annotation, a user corrects a guess: a kind of part, or `none`. */
+export const ROLE_LABEL = 'netsplit.role';
+const ROLES: readonly KindName[] = ['service', 'balancer', 'cache', 'database', 'kafka', 'rabbitmq', 'mqtt'];
+
+/** The images of tools beside the system, which serve none of its requests. */
+const TOOL =
+  /^(pgadmin4?|phpmyadmin|adminer|redis-commander|redisinsight|mongo-express|kafka-ui|kafdrop|akhq|redpandadata-console|prometheus|grafana|alertmanager|loki|promtail|tempo|cadvisor|jaeger(tracing)?(-.*)?|zipkin(-slim)?|kibana|logstash|filebeat|fluentd|fluent-bit|(opentelemetry-collector|otelcol)(-.*)?|(cp-)?(zookeeper|schema-registry|kafka-(connect|rest)|enterprise-control-center)|watchtower|portainer(-.e)?|mailhog|mailpit|certbot|flagd|consul|k6|locust|ingress-nginx-controller|(node|redis|postgres|mysqld|mongodb|kafka|rabbitmq|nginx-prometheus|blackbox)[-_]exporter)$/;
+
+/** One-off jobs, load generators, and tools that are built from sources. */
+const JOB =
+  /^(init|setup|migrate|seed)[-_]|(^|[-_])(init|setup|migrat(e|or|ions?)|seed(er)?|load[-_]?(gen|generator|test)|locust|k6)$/;
+
+const PROXY = /^(nginx|haproxy|traefik|envoy|caddy|kong|openresty|proxy$|lb$)/;
+
+/** Words in the names of images and containers that only tell editions and copies of a product apart. */
+const EDITION =
+  /^(cp|eclipse|server|stack|community|enterprise|oss|ce|edge|ha|native|local|management|cluster|galera|repmgr|master|slave|primary|replica|leader|follower|\d.*)$/;
+
+const DATABASE =
+  /^(db|database|sql|postgres(ql)?|postgis|pgvector|timescaledb|mysql|mariadb|mongo(db)?|mssql|cockroach|cassandra|clickhouse|elasticsearch|opensearch|couch(db|base)|neo4j|influxdb)\d*$/;
+const DATABASE_SET_UP = /^((MYSQL|MARIADB)_(ROOT_PASSWORD|DATABASE)|POSTGRES_(DB|PASSWORD)|MONGO_INITDB_\w+)$/;
+
+/** `variable`: one by which the product's own image is set up. */
+const stores: readonly { kind: KindName; word: RegExp; ports: readonly number[]; variable?: RegExp }[] = [
+  { kind: 'cache', word: /^(cache|redis|valkey|memcached|keydb|dragonfly)\d*$/, ports: [6379, 11211] },
+  { kind: 'database', word: DATABASE, ports: [5432, 3306, 27017, 1433, 1521, 9042], variable: DATABASE_SET_UP },
+  { kind: 'kafka', word: /^(kafka|redpanda)\d*$/, ports: [9092], variable: /^KAFKA_(CFG_)?(ADVERTISED_)?LISTENERS$/ },
+  { kind: 'rabbitmq', word: /^rabbit(mq)?\d*$/, ports: [5672], variable: /^RABBITMQ_(DEFAULT_USER|ERLANG_COOKIE)$/ },
+  { kind: 'mqtt', word: /^(mqtt|mosquitto|emqx|hivemq|vernemq)\d*$/, ports: [1883] },
+];
+
+/** An image without registry, owner and tag. A name such as `server` needs its owner's. */
+function nameImage(image = ''): string {
+  const lower = image.slice(0, 300).toLowerCase();
+  const path = lower.replace(/(:[^/@]*)?(@.*)?$/s, '').split('/');
+  const isVague = /^(server|all-in-one|controller|console)$/.test(path.at(-1)!);
+  return path.slice(isVague ? -2 : -1).join('-');
+}
+
+export const isTool = ({ image }: Container): boolean => TOOL.test(nameImage(image));
+
+/** The proxy that a container runs, if a balancer can be like it. */
+export function findProxy({ name, image = name }: Container): string | undefined {
+  const named = /nginx|openresty|haproxy|envoy/.exec(image.toLowerCase())?.[0];
+  return named === 'openresty' ? 'nginx' : named;
+}
+
+/**
+ * A word in a name is weak evidence: `orders-db` is a database only if it calls nobody, and `seed` is a job only if it
+ * has no port and nobody has its address.
+ * @returns null for what serves no requests
+ */
+export function guessKind(container: Container, isCaller: boolean, isAddressed: boolean): KindName | null {
+  const { name, role, ports, variables } = container;
+  if (role !== undefined) {
+    const kind = ROLES.find((known) => known === role) ?? null;
+    if (kind || role === 'none') return kind;
+    throw fileError('config.role', { place: name, label: ROLE_LABEL, roles: [...ROLES, 'none'] });
+  }
+  const image = nameImage(container.image);
+  const isUnreached = ports.length === 0 && !container.isPublic && !isAddressed;
+  if (isTool(container) || (isUnreached && (JOB.test(name) || JOB.test(image)))) return null;
+  if (PROXY.test(image || name)) return 'balancer';
+  const [ofImage = [], ofName = []] = [image.replace(/^cp-server$/, 'kafka'), name.toLowerCase()].map((text) =>
+    text.split(/[-_]/).filter((word) => !EDITION.test(word)),
+  );
+  const named = (words: readonly string[]) => stores.find(({ word }) => word.test(words.at(-1) ?? ''));
+  const setUp = stores.find(({ variable }) => ports.length === 0 && variables.some(([key]) => variable?.test(key)));
+  const store =
+    (ofImage.length === 1 ? named(ofImage) : undefined) ??
+    stores.find((each) => each.ports.includes(ports[0]!)) ??
+    (isCaller ? undefined : (named(ofImage) ?? named(ofName) ?? setUp));
+  return store?.kind ?? 'service';
+}
