@@ -66,7 +66,6 @@ export const texts = {
   'compared.rate': 'Rate: recorded | simulated',
   'compared.latency': 'Latency: recorded | simulated',
 
-  'capture.too-many': 'The capture has more than {maximum} packets; Wireshark or editcap -r can save a part of it.',
   'capture.not-attached': 'The capture {name} ({bytes} bytes) of this run is missing or cut off.',
   'capture.stopped': 'Reading was stopped.',
   'file.changed': 'The file has changed. Open it again.',
@@ -80,8 +79,6 @@ export const texts = {
 
   'graph.too-many-for':
     '{what} runs on at most {maximum} nodes, and the network has {count}; Dijkstra computes the same routes.',
-  'node-link.no-document':
-    'The JSON is not an object; node-link JSON is an object with "nodes" and "links" or "edges".',
 
   'value.unknown-key': '{path} is not known here; known are: {known}.',
   'value.unknown-key-nearest': '{path} is not known here (did you mean "{nearest}"?).',

@@ -59,7 +59,6 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'compared.rate': '速率：记录 | 模拟',
   'compared.latency': '时延：记录 | 模拟',
 
-  'capture.too-many': '抓包文件里的数据包超过 {maximum} 个；可以用 Wireshark 或 editcap -r 只保存其中一部分。',
   'capture.not-attached': '这次运行的抓包文件 {name}（{bytes} 字节）缺失或不完整。',
   'capture.stopped': '已停止读取抓包文件。',
   'file.changed': '文件已经变了，请重新打开。',
@@ -71,7 +70,6 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'size.grown': '这个设置会生成 {nodes} 个节点、{links} 条新链路，内存放不下。',
 
   'graph.too-many-for': '{what} 最多在 {maximum} 个节点上运行，这个网络有 {count} 个；Dijkstra 可以算出同样的路由。',
-  'node-link.no-document': '这份 JSON 不是对象；node-link JSON 是带有 "nodes" 和 "links"（或 "edges"）的对象。',
 
   'value.unknown-key': '{path} 不是已知的字段；可用的有：{known}。',
   'value.unknown-key-nearest': '{path} 不是已知的字段（你是想写 "{nearest}" 吗？）。',

@@ -169,7 +169,6 @@ export const texts = {
   'tcp.field.received': 'Received in order up to byte',
   'tcp.field.beyond': 'Kept beyond a gap (bytes)',
   'tcp.field.round-trip': 'Round trip, smoothed',
-  'tcp.field.timeout': 'Timeout',
   'tcp.field.rate': 'Window ÷ round trip',
   'tcp.field.waits-for': 'Waits for',
   'tcp.patience.retransmit': 'an ACK',

@@ -139,7 +139,6 @@ export const texts = {
   'tcp.field.received': '按序收到第几字节',
   'tcp.field.beyond': '缺口之后保留（字节）',
   'tcp.field.round-trip': '平滑往返时间',
-  'tcp.field.timeout': '超时',
   'tcp.field.rate': '窗口 ÷ 往返时间',
   'tcp.field.waits-for': '在等',
   'tcp.patience.retransmit': '确认',
