@@ -79,8 +79,11 @@ function throughput({ unit }: HeadlineSubject, period: string, text: Translate):
     definition: text('headline.throughput.definition'),
     series: [{ name: '', value: ({ recent, offered }) => recent.throughputPerS ?? (offered > 0 ? 0 : null) }],
     format: (value) => formatAmount(value, 'rate'),
-    shown: ({ recent, offered }) =>
-      offered === 0 ? null : { number: rate(recent.throughputPerS ?? 0), unit: perSecond },
+    // Between sparse requests nothing is done either, and a zero would read as a fault.
+    shown: ({ recent, offered, state }) =>
+      offered === 0 || (recent.done === 0 && isWell(state))
+        ? null
+        : { number: rate(recent.throughputPerS ?? 0), unit: perSecond },
     isAlarming: (reading) => isSilent(reading) && reading.offered > 0,
     formula: (reading) =>
       reading.offered === 0

@@ -44,8 +44,8 @@ function lastArrival(text: Translate): Figure {
 }
 
 function messages(text: Translate): Figure {
-  const series = [{ name: '', value: ({ offered }: HeadlineReading) => offered }];
-  const shown = ({ offered }: HeadlineReading) => word(formatCount(offered));
+  const series = [{ name: '', value: ({ done }: HeadlineReading) => done }];
+  const shown = ({ done }: HeadlineReading) => word(formatCount(done));
   return figure('messages', text('headline.result.messages'), shown, { series, format: formatCount });
 }
 

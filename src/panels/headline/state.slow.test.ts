@@ -88,6 +88,16 @@ test('the throughput so far counts the pause since the last message', () => {
   expect(throughput!.formula(folds.headline(world, 0.4 * SECOND)!)).toMatch(/=\s2\.5\s/u);
 });
 
+test('no throughput is shown while nothing is done and nothing is wrong', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'broker-retained')!;
+  const { folds, world } = run(scenario, 3 * SECOND).kernel;
+  const reading = folds.headline(world, 3 * SECOND)!;
+  const [, throughput] = figuresOf(folds.subject, [], translate);
+  expect(reading).toMatchObject({ done: 1, recent: { done: 0 } });
+  expect(throughput!.shown(reading)).toBeNull();
+  expect(throughput!.shown({ ...reading, state: 'stalled' })).toMatchObject({ number: '0' });
+});
+
 test('a long backlog at one server of four does not become the median of the last second', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
   const { folds, world } = run(scenario, 20 * SECOND).kernel;

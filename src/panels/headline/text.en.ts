@@ -41,7 +41,7 @@ export const texts = {
   'headline.result.leader': 'Leader',
   'headline.result.done': 'Arrived',
   'headline.result.time': 'Last arrival',
-  'headline.result.messages': 'Messages',
+  'headline.result.messages': 'Messages received',
   'headline.result.none': 'none',
   'headline.leader.none': 'no leader with a majority',
   'headline.decision.none': 'no outcome yet',

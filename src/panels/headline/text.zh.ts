@@ -39,7 +39,7 @@ export const texts = {
   'headline.result.leader': '领导者',
   'headline.result.done': '已到达',
   'headline.result.time': '最后一次到达',
-  'headline.result.messages': '消息数',
+  'headline.result.messages': '收到的消息',
   'headline.result.none': '暂无',
   'headline.leader.none': '没有获多数支持的领导者',
   'headline.decision.none': '还没有结果',
