@@ -1,7 +1,7 @@
 // Every text can be read whole, and there is little of it. NETSPLIT_SCREENS=all takes every scenario, and a list such as
 // raft-,paxos-gap those whose ids begin so.
 import { createHash } from 'node:crypto';
-import type { Page } from 'playwright/test';
+import type { Page, ViewportSize } from 'playwright/test';
 import { builtinScenarios } from './support/bundle.ts';
 import { countWordsAndNumbers, readScreen } from './support/legibility.ts';
 import { clickAt, openScenario, settle } from './support/person.ts';
@@ -14,6 +14,9 @@ const WORDS_MAX = 120;
 const NUMBERS_MAX = 25;
 
 const SAMPLE = { size: 5, seed: 1 };
+
+/** Loading the page costs as much as reading a scenario. */
+const SCENARIOS_A_PAGE = 10;
 
 const sizes = [
   { width: 1440, height: 900 },
@@ -43,14 +46,14 @@ async function switchLanguage(page: Page): Promise<void> {
   await expect(root).not.toHaveAttribute('lang', before!);
 }
 
-/** What cannot be read at each size, in both languages. */
-async function faultsEverywhere(page: Page, moment: string): Promise<readonly string[]> {
+/** What cannot be read at each of these sizes, in both languages. */
+async function faultsAt(page: Page, windows: readonly ViewportSize[], moment: string): Promise<readonly string[]> {
   const faults: string[] = [];
   const look = async (width: number): Promise<void> => {
     await untilRedrawn(page);
     faults.push(...(await readScreen(page)).faults.map((fault) => `${moment}, ${width} px: ${fault}`));
   };
-  for (const size of sizes) {
+  for (const size of windows) {
     await page.setViewportSize(size);
     await look(size.width);
     await switchLanguage(page);
@@ -59,21 +62,31 @@ async function faultsEverywhere(page: Page, moment: string): Promise<readonly st
   return faults;
 }
 
-for (const id of chosenIds(process.env['NETSPLIT_SCREENS'])) {
-  test(`${id} opens with few words and numbers, and no text is cut off, covered or on another`, async ({ page }) => {
-    await openScenario(page, id);
-    const { text } = await readScreen(page);
-    const { words, numbers } = countWordsAndNumbers(text);
-    expect.soft(words, text).toBeLessThanOrEqual(WORDS_MAX);
-    expect.soft(numbers, text).toBeLessThanOrEqual(NUMBERS_MAX);
-    const bar = (await page.getByRole('slider', { name: 'Playhead' }).boundingBox())!;
-    const atOpening = await faultsEverywhere(page, 'as it opens');
+/** Begins and ends in the widest window, in English. */
+async function faultsOf(page: Page, id: string): Promise<readonly string[]> {
+  await openScenario(page, id);
+  await expect(page).toHaveTitle(`${builtinScenarios.find((each) => each.id === id)!.text.en.title} · Netsplit`);
+  await untilRedrawn(page);
+  const { text } = await readScreen(page);
+  const { words, numbers } = countWordsAndNumbers(text);
+  const isTooMuch = words > WORDS_MAX || numbers > NUMBERS_MAX;
+  const atOpening = await faultsAt(page, sizes, 'as it opens');
 
-    await page.setViewportSize(sizes[0]);
-    await untilRedrawn(page);
-    await clickAt(page, { x: bar.x + 0.6 * bar.width, y: bar.y + bar.height / 2 });
-    await page.mouse.move(0, 0);
-    expect([...atOpening, ...(await faultsEverywhere(page, 'at 60%'))]).toEqual([]);
+  const bar = (await page.getByRole('slider', { name: /Playhead|播放头/ }).boundingBox())!;
+  await clickAt(page, { x: bar.x + 0.6 * bar.width, y: bar.y + bar.height / 2 });
+  await page.mouse.move(0, 0);
+  const later = await faultsAt(page, sizes.toReversed(), 'at 60%');
+  return [...(isTooMuch ? [`${words} words and ${numbers} numbers: ${text}`] : []), ...atOpening, ...later];
+}
+
+const ids = chosenIds(process.env['NETSPLIT_SCREENS']);
+for (let first = 0; first < ids.length; first += SCENARIOS_A_PAGE) {
+  const batch = ids.slice(first, first + SCENARIOS_A_PAGE);
+  test(`few words and numbers, and no text cut off, covered or on another: ${batch.join(', ')}`, async ({ page }) => {
+    test.slow();
+    const faults: string[] = [];
+    for (const id of batch) faults.push(...(await faultsOf(page, id)).map((fault) => `${id}, ${fault}`));
+    expect(faults).toEqual([]);
   });
 }
 

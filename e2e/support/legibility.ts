@@ -48,8 +48,18 @@ function linesOnScreen(): Line[] {
     element && element !== document.body ? [element, ...around(element.parentElement)] : [];
   const isOpaque = (element: Element): boolean =>
     !SEE_THROUGH.test(getComputedStyle(element).backgroundColor) && isShown(element);
+  const opaque = [...document.body.querySelectorAll(':not(svg *)')]
+    .filter(isOpaque)
+    .map((element) => ({ element, box: element.getBoundingClientRect() }));
+  // What lets the pointer through covers a text all the same. The page's policy would refuse a <style>.
+  const solid = new CSSStyleSheet();
+  solid.replaceSync('* { pointer-events: auto !important }');
   const isCovered = (element: Element, x: number, y: number): boolean => {
     const isOwn = (other: Element): boolean => other.contains(element) || element.contains(other);
+    // Asking the browser is slow, and needless where no other opaque box is.
+    const here = opaque.filter(({ box }) => box.left <= x && x <= box.right && box.top <= y && y <= box.bottom);
+    if (here.every((other) => isOwn(other.element))) return false;
+    if (!document.adoptedStyleSheets.includes(solid)) document.adoptedStyleSheets.push(solid);
     const first = document.elementsFromPoint(x, y).find((other) => isOwn(other) || isOpaque(other));
     return first !== undefined && !isOwn(first);
   };
@@ -79,6 +89,7 @@ function linesOnScreen(): Line[] {
       lines.push({ id, text, place: place.join(' < '), ink, scrolled, seen, covered, isOfNetwork });
     }
   }
+  document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== solid);
   return lines;
 }
 
@@ -105,14 +116,7 @@ function faultOf(line: Line, others: readonly Line[]): string | null {
 }
 
 export async function readScreen(page: Page): Promise<Reading> {
-  // What lets the pointer through covers a text all the same. The page's policy would refuse a <style>.
-  await page.evaluate(() => {
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync('* { pointer-events: auto !important }');
-    document.adoptedStyleSheets.push(sheet);
-  });
   const lines = (await page.evaluate(linesOnScreen)).filter(({ scrolled }) => !isEmpty(scrolled));
-  await page.evaluate(() => void document.adoptedStyleSheets.pop());
   const faults = lines.flatMap((line) => {
     const fault = faultOf(line, lines);
     return fault ? [`"${line.text}" (${line.place}): ${fault}`] : [];
