@@ -132,14 +132,14 @@ test('P stops the clock of the selected router and lets it run again; its inspec
 test('a packet that is held stays where it is until it is let go', async ({ page }) => {
   await focusProbe(page);
   await page.keyboard.press('Shift+D');
-  await expect(caption(page)).toContainText(/You took hold of Probe \(packet/);
+  await expect(caption(page)).toContainText(/You took hold of “Probe” \(packet/);
   await settle(page);
   await page.keyboard.press('ArrowRight');
   await settle(page);
   const packets = await drawer(page, 'Packets');
   await packets.getByRole('row', { name: /held/ }).getByRole('button').click();
   await page.getByRole('region', { name: 'Inspector' }).getByRole('button', { name: 'Release' }).click();
-  await expect(caption(page)).toContainText(/You released Probe \(packet/);
+  await expect(caption(page)).toContainText(/You released “Probe” \(packet/);
 });
 
 test('X cuts the selected link and H heals it', { tag: '@journey' }, async ({ page }) => {
@@ -238,10 +238,10 @@ test('the Partition button parts chosen nodes from the others', async ({ page })
 test('a packet is dropped, delayed, held and duplicated by its menu', async ({ page }) => {
   const events = await drawer(page, 'Events');
   for (const { item, sentence, action } of [
-    { item: 'Drop', sentence: /You dropped Probe \(packet/, action: /^Undo: Drop / },
-    { item: 'Delay', sentence: /You delayed Probe \(packet .*\) by/, action: /^Undo: Delay / },
-    { item: 'Hold', sentence: /You took hold of Probe \(packet/, action: /^Undo: Hold / },
-    { item: 'Duplicate', sentence: /You duplicated Probe \(packet/, action: /^Undo: Duplicate / },
+    { item: 'Drop', sentence: /You dropped “Probe” \(packet/, action: /^Undo: Drop / },
+    { item: 'Delay', sentence: /You delayed “Probe” \(packet .*\) by/, action: /^Undo: Delay / },
+    { item: 'Hold', sentence: /You took hold of “Probe” \(packet/, action: /^Undo: Hold / },
+    { item: 'Duplicate', sentence: /You duplicated “Probe” \(packet/, action: /^Undo: Duplicate / },
   ]) {
     await choose(page, await placeOfProbe(page), item);
     await expect(caption(page)).toContainText(sentence);
@@ -257,9 +257,9 @@ test('a packet is dropped, delayed, held and duplicated by its menu', async ({ p
 
 test('a packet is dropped, delayed and duplicated by its keys', async ({ page }) => {
   for (const { key, sentence } of [
-    { key: 'Backspace', sentence: /You dropped Probe \(packet/ },
-    { key: 'd', sentence: /You delayed Probe \(packet .*\) by/ },
-    { key: 'Shift+C', sentence: /You duplicated Probe \(packet/ },
+    { key: 'Backspace', sentence: /You dropped “Probe” \(packet/ },
+    { key: 'd', sentence: /You delayed “Probe” \(packet .*\) by/ },
+    { key: 'Shift+C', sentence: /You duplicated “Probe” \(packet/ },
   ]) {
     await node(page, 'STTL').focus();
     await focusProbe(page);
@@ -275,7 +275,7 @@ test('a packet that is pulled off its link is lost, one that is let go nearer sp
   await settle(page);
   await expect(button(page, 'Undo')).toBeDisabled();
   await drag(page, at, { x: at.x + 60, y: at.y - 60 });
-  await expect(caption(page)).toContainText('You dropped Probe (packet');
+  await expect(caption(page)).toContainText('You dropped “Probe” (packet');
   await isUndone(page);
 });
 

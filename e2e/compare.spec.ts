@@ -210,7 +210,7 @@ test('two runs break no rule of accessibility, and say whether they get the same
   await openPair(page);
   await isAccessible(page);
 
-  await expect(page.getByText('Both runs get the same requests at the same times.')).toBeVisible();
+  await expect(page.getByText('Both runs get the same requests.')).toBeVisible();
   await openScenario(page, 'balance-closed-loop');
   await expect(page.getByText('Clients wait for answers, so the runs get different requests.')).toBeVisible();
 });

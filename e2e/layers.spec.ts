@@ -1,6 +1,6 @@
 // A step is the next event of the layers that are shown, and at first only the subject's layer is shown.
 import type { Page } from 'playwright/test';
-import { button, openScenario, reload, settle } from './support/person.ts';
+import { button, openScenario, reload, settle, stepUntil } from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -44,14 +44,16 @@ test('steps through Kafka follow a key from its hash to its consumer, and with a
   await expect(stepBy.getByRole('button', { pressed: true })).toHaveText(['Kafka', 'Raft', 'TCP']);
 });
 
-test('a legend has at most four entries until the others are asked for', async ({ page }) => {
-  await openScenario(page, 'application-layers');
+test('a legend names what is on the stage, and the rest when it is asked for', async ({ page }) => {
+  await openScenario(page, 'raft-lease');
   const legend = page.getByRole('note', { name: 'Legend' });
   const entries = legend.locator('> span').filter({ visible: true });
-  await expect(legend.getByRole('button', { name: 'more symbols' })).toBeVisible();
-  await expect(entries).toHaveCount(3);
+  await expect(entries).toHaveText([/election term 1/, /committed entry of term 1/, 'timer running out']);
+  await stepUntil(page, /sent its periodic heartbeat/, () => button(page, 'Step forward').click());
+  await expect(entries.filter({ hasText: 'heartbeat' })).toBeVisible();
+  await expect(entries.filter({ hasText: 'Vote request' })).toBeHidden();
   await legend.getByRole('button', { name: 'more symbols' }).click();
-  await expect(entries.nth(6)).toBeVisible();
+  await expect(entries.filter({ hasText: 'Vote request' })).toBeVisible();
 });
 
 test('compared runs are named by what differs', async ({ page }) => {

@@ -28,7 +28,7 @@ test(
       .getByText(/reaches the cut/)
       .first()
       .click();
-    await expect(caption(page)).toContainText(/broadcast for n\d reaches the cut/);
+    await expect(caption(page)).toContainText(/“broadcast” for n\d reaches the cut/);
     await expect(cutLinks(page)).toHaveCount(1);
 
     await answer.press('Escape');

@@ -201,18 +201,16 @@ export class StagePicture {
       this.over.exit.textContent = translate('stage.left');
     }
     this.rootAttributes = rootAttributes;
-    this.describe(
-      {
-        spreads: this.versions.spreading,
-        root: this.appearance.root,
-        empty: frame.nodes.length === 0,
-        cluster: this.appearance.islands !== null,
-        searches: search !== null,
-        hasGossip: this.gossip.wanted,
-        hasArrows: this.arrows.wanted,
-      },
-      lanes,
-    );
+    this.describe({
+      spreads: this.versions.spreading,
+      root: this.appearance.root,
+      empty: frame.nodes.length === 0,
+      cluster: this.appearance.islands !== null,
+      searches: search !== null,
+      hasGossip: this.gossip.wanted,
+      hasArrows: this.arrows.wanted,
+      hasLanes: lanes !== null,
+    });
   }
 
   /** Loads the cuts' module at the first cut. Drawing waits for it, so that the crack's animation is not missed. */

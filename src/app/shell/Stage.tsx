@@ -44,7 +44,7 @@ const unknown: StageDescription = {
   searches: false,
   hasGossip: false,
   hasArrows: false,
-  lanes: null,
+  hasLanes: false,
 };
 
 type Props = {
@@ -138,17 +138,7 @@ export function Stage({
         />
       </div>
       {description.searches ? <SearchStrip session={session} /> : null}
-      <StageKey
-        session={session}
-        root={description.root}
-        spreads={description.spreads}
-        cluster={description.cluster}
-        searches={description.searches}
-        hasGossip={description.hasGossip}
-        hasArrows={description.hasArrows}
-        lanes={description.lanes}
-        measured={setKey}
-      />
+      <StageKey session={session} description={description} measured={setKey} />
       {looked ? <StageDelay session={session} /> : null}
       {opened ? (
         <Menu

@@ -28,7 +28,7 @@ beforeEach(async () => {
 describe('a text', () => {
   test('has its slots filled, its marks taken out, and ids told by their names', () => {
     expect(translate('caption.receive', { node: 'n1', from: 'n2', message: 'LSA' }, names)).toBe(
-      'DNVR receives LSA from KSCY.',
+      'DNVR receives “LSA” from KSCY.',
     );
   });
 

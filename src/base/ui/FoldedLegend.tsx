@@ -2,7 +2,10 @@ import { useState, type ComponentProps, type ReactNode } from 'react';
 import { useText } from '../i18n/text.ts';
 import './folded-legend.css';
 
-/** A legend of at most four entries, each a `span`. Of more, three are shown, and a button that shows the others. */
+/**
+ * A legend of at most five entries, each a `span`, and a button that shows the others. Entries with `data-minor` are
+ * shown only among the first three.
+ */
 export function FoldedLegend({ children, ...props }: ComponentProps<'div'>): ReactNode {
   const text = useText();
   const [open, setOpen] = useState(false);

@@ -244,12 +244,12 @@ test('a timer says what it is for, where its protocol has written that', () => {
   const watching = describeNext(event(3, { kind: 'timer', timer: 'dead:a-b' }, { effects }), scene);
   expect(translate(watching.key, watching.args)).toBe('a checks whether a neighbour’s Hellos still come');
   const unwritten = describeNext(event(3, { kind: 'timer', timer: 'x' }), scene);
-  expect(translate(unwritten.key, unwritten.args)).toBe('timer x of a expires');
+  expect(translate(unwritten.key, unwritten.args)).toBe('a timer of a expires');
 });
 
 test('a timer that will find nothing to do does not announce its purpose', () => {
   const idle = describeNext(event(3, { kind: 'timer', timer: 'spf' }), scene);
-  expect(translate(idle.key, idle.args)).toBe('timer spf of a expires');
+  expect(translate(idle.key, idle.args)).toBe('a timer of a expires');
 });
 
 function said(input: Input, rest: Partial<TapeEvent> = {}): { readonly sentence: string; readonly why: string | null } {
@@ -322,14 +322,22 @@ test('a note of the protocol goes before what is said of the input, and the heav
 group('a lost message', () => {
   test('is said to reach a receiver that is down, whether or not its link is known', () => {
     const input: Input = { kind: 'drop', packet: 'a.1', reason: 'receiver-down', to: 'b' };
-    expect(said(input, { node: 'b' }).sentence).toBe('LSA reaches b, which is down, and is lost.');
-    expect(said(input, { node: 'c' }).sentence).toBe('LSA for b is lost, because a node on its path is down.');
+    expect(said(input, { node: 'b' }).sentence).toBe('“LSA” reaches b, which is down, and is lost.');
+    expect(said(input, { node: 'c' }).sentence).toBe('“LSA” for b is lost, because a node on its path is down.');
   });
 
   test('of which only the id is known is called a packet', () => {
     const next = describeNext(event(3, { kind: 'drop', packet: 'a.103', reason: 'connection', to: 'b' }), scene);
-    expect(translate(next.key, next.args)).toBe('Packet a.103 is lost');
+    expect(translate(next.key, next.args)).toBe('“Packet a.103” is lost');
   });
+});
+
+test('a message is called as in the legend, not as on the wire', () => {
+  const [receipt] = inputs.receive;
+  const update = { ...receipt, message: { kind: 'LinkStateUpdate' } } as Input;
+  expect(said(update).sentence).toMatch(/^a receives “Route update” from/);
+  const next = describeNext(event(3, update), scene);
+  expect(translate(next.key, next.args)).toBe('“Route update” reaches a');
 });
 
 test('a note may give a slot a value that is only shown', () => {

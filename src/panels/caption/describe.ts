@@ -6,14 +6,15 @@ import { timeAtPosition } from '../../../workers/core/model/packet.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import { currentLanguage, hasText, translate } from '../../base/i18n/text.ts';
 import { formatBandwidth, formatBytes, formatDuration, formatInstant, formatPercent } from '../../base/i18n/format.ts';
-import { protocolName } from '../../base/i18n/protocol-names.ts';
-import { messageName, appearanceOf } from '../../base/protocols/appearance.ts';
+import { plainNameOf } from '../../base/i18n/message-names.ts';
+import { layerName } from '../../base/i18n/protocol-names.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame } from '../../run/state/types.ts';
 import { actionLabel, actionSentence, type Actor, type Sentence } from '../../run/interventions/sentences.ts';
 import { inputWeight } from './choose.ts';
 import { heaviestNote, shownArgs } from './notes.ts';
 import { packetsOf } from './packets.ts';
-import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** An event's description: a sentence on who did what and why, its arithmetic, and its weight (0 to 100). */
 export type EventDescription = { readonly sentence: Sentence; readonly why: Sentence | null; readonly weight: number };
@@ -112,7 +113,7 @@ function describeInput(event: TapeEvent, scene: CaptionContext): Said {
     case 'request':
       return { sentence: { key: 'caption.request', args }, why: null };
     case 'told':
-      return { sentence: { key: toldKey(input), args }, why: null };
+      return { sentence: { key: input.layer === 'config' ? 'caption.told.config' : 'caption.told', args }, why: null };
     case 'link':
       return carrier(event, args, scene);
     case 'hop':
@@ -141,26 +142,20 @@ function forwarded({ node }: TapeEvent, args: NoteArgs, { frame, chunk }: Captio
   return { sentence: { key: key ?? 'caption.hop', args }, why: key ? null : { key: 'caption.hop.why', args } };
 }
 
-/** Data without a named kind gets a generic sentence. */
-function toldKey({ layer, data }: Extract<TapeEvent['input'], { kind: 'told' }>): TextKey {
-  if (layer === 'config') return 'caption.told.config';
-  return typeof kindOf(data) === 'object' ? 'caption.told.unnamed' : 'caption.told';
-}
-
 /** What fills the slots of sentences about an input. */
 function inputArgs({ process, input }: TapeEvent, scene: CaptionContext): NoteArgs {
-  const named = protocolName(process ?? '');
+  const named = layerName(process ?? '');
   switch (input.kind) {
     case 'start':
       return { process: appearanceOf(process ?? '')?.title?.[currentLanguage()] ?? named };
     case 'receive':
-      return { from: input.from, message: messageName(input.message, process ?? '') };
+      return { from: input.from, message: plainNameOf(input.message, process ?? '') };
     case 'timer':
       return { process: named, timer: input.timer };
     case 'request':
       return { process: named, request: short(input.request) };
     case 'told':
-      return { process: named, layer: protocolName(input.layer), data: short(kindOf(input.data)) };
+      return { process: named, layer: layerName(input.layer) };
     case 'link':
       return { link: input.link, cost: input.cost };
     case 'hop':
@@ -181,11 +176,6 @@ function inputArgs({ process, input }: TapeEvent, scene: CaptionContext): NoteAr
 /** Longest piece of data that is shown inside a sentence (characters). */
 const SHORT = 40;
 
-/** A notification between layers is named by its kind, like a message. */
-function kindOf(data: Json): Json {
-  return typeof data === 'object' && data !== null && 'kind' in data ? (data['kind'] ?? data) : data;
-}
-
 function short(data: Json): string {
   const text = typeof data === 'string' ? data : JSON.stringify(data);
   return text.length <= SHORT ? text : `${text.slice(0, SHORT - 1)}…`;
@@ -194,7 +184,7 @@ function short(data: Json): string {
 /** A chunk does not know the messages that were waiting in a connection when it began. */
 function nameOf(packet: string, { chunk }: CaptionContext): string {
   const facts = packetsOf(chunk).get(packet);
-  return facts ? messageName(facts.message, facts.process) : translate('caption.packet', { packet });
+  return facts ? plainNameOf(facts.message, facts.process) : translate('caption.packet', { packet });
 }
 
 /**

@@ -4,7 +4,7 @@ export const texts = {
   'beside.itself': 'The same settings',
   'beside.itself.how': 'then change any of them in one of the runs',
   'beside.value': '{setting}: {value}',
-  'beside.same': 'Both runs get the same requests at the same times.',
+  'beside.same': 'Both runs get the same requests.',
   'beside.closed': 'Clients wait for answers, so the runs get different requests.',
   'seeds.progress': 'Repeating both with other seeds: {done} of {all}',
   'seeds.mean': 'Mean of {all} seeds',

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
-import { smallName } from '../../base/i18n/message-names.ts';
+import { plainName } from '../../base/i18n/message-names.ts';
 import { Glyph } from '../../base/protocols/Glyph.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { piecesOf } from './model/pieces.ts';
@@ -36,9 +36,9 @@ export function Legend({ session }: { readonly session: Session }): ReactNode {
         </span>
       )}
       {requests.map(({ process, name, glyph, small }) => (
-        <span key={`${process} ${name} ${small}`}>
+        <span key={`${process} ${name} ${small}`} data-minor>
           <Glyph glyph={glyph} marks={{ small }} />
-          {small ? smallName(process, name) : name}
+          {plainName(process, name, small)}
         </span>
       ))}
     </FoldedLegend>

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
-import { protocolName } from '../../base/i18n/protocol-names.ts';
-import { hasText, translate, useText } from '../../base/i18n/text.ts';
+import { layerName } from '../../base/i18n/protocol-names.ts';
+import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
 import { useMedia } from '../../base/ui/useMedia.ts';
@@ -19,15 +19,9 @@ export function StepBy({ session }: { readonly session: Session }): ReactNode {
   return narrow ? <LayerMenu {...layers} /> : <LayerChips {...layers} />;
 }
 
-/** A layer has the name of its protocol, unless the text `PROTOCOL.layer` names the layer in plain words. */
-function nameOf(layer: string): string {
-  const key = `${layer}.layer`;
-  return hasText(key) ? translate(key) : protocolName(layer);
-}
-
 /** The subject among the layers that are shown, and how many more: `Kafka +1`. */
 export function shownName(shown: readonly string[]): string {
-  const subject = nameOf(shown.find((layer) => !appearanceOf(layer)?.workload) ?? shown[0] ?? '');
+  const subject = layerName(shown.find((layer) => !appearanceOf(layer)?.workload) ?? shown[0] ?? '');
   return shown.length > 1 ? `${subject} +${shown.length - 1}` : subject;
 }
 
@@ -48,7 +42,7 @@ function LayerChips({ all, shown, toggle }: Layers): ReactNode {
             onClick={() => toggle(layer)}
           >
             <Icon name={isShown ? 'check' : 'plus'} size={12} />
-            {nameOf(layer)}
+            {layerName(layer)}
           </button>
         );
       })}
@@ -61,7 +55,7 @@ function LayerMenu({ all, shown, toggle }: Layers): ReactNode {
   const [at, setAt] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const items = all.map((layer): MenuItem => ({
     id: layer,
-    name: nameOf(layer),
+    name: layerName(layer),
     checked: shown.includes(layer),
     isCheckbox: true,
     onSelect: () => toggle(layer),

@@ -39,8 +39,8 @@ export function coveredByBand(scene: Scene): readonly Box[] {
   return frame ? [{ ...frame, y: frame.y - TITLE / 2, halfHeight: frame.halfHeight + TITLE / 2 }] : [];
 }
 
-/** @returns a function that draws a frame's tickets, and reports whether any ticket is watched */
-export function mountBand(svg: SVGSVGElement): (scene: Scene, frame: Frame) => boolean {
+/** @returns a function that draws a frame's tickets */
+export function mountBand(svg: SVGSVGElement): (scene: Scene, frame: Frame) => void {
   // Below the nodes and their words.
   const layer = select(svg).insert<SVGGElement>('g', 'g').attr('class', 'band').attr('aria-hidden', 'true');
   let seen: { readonly nodes: Frame['nodes']; readonly line: TicketLine | null } = { nodes: [], line: null };
@@ -56,7 +56,6 @@ export function mountBand(svg: SVGSVGElement): (scene: Scene, frame: Frame) => b
       if (line) drawLine(layer, line, frame, scene);
     }
     written = key;
-    return (line?.watches.length ?? 0) > 0;
   };
 }
 

@@ -17,7 +17,6 @@ import { lanesOf } from './lanes.ts';
 import { lineOf, mountLines } from './lines.ts';
 import { planLanes } from './plan.ts';
 import { mountWeights } from './weights.ts';
-import { logsIn } from './logs.ts';
 import { mountQueues } from './queues.ts';
 import { planRows, rowsOf } from './rows.ts';
 import { planTiers } from './tiers.ts';
@@ -54,7 +53,6 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
   const queues = mountQueues(svg);
   const drawWeights = mountWeights(svg);
   const drawBand = mountBand(svg);
-  let watches = false;
   let seen: { readonly frame: Frame; readonly scene: Scene } | null = null;
   let nodes: readonly NodeAt[] = [];
   let choices: Choices = choicesOf([]);
@@ -72,32 +70,13 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
       lines.draw(seen.scene, seen.frame, waiting);
       drawWeights(seen.scene, choices.weights);
       queues.draw(seen.scene, seen.frame, width);
-      watches = drawBand(seen.scene, seen.frame);
+      drawBand(seen.scene, seen.frame);
     },
     covered: coveredByBand,
     get hasBand() {
       return seen?.scene.lanes?.band !== undefined;
     },
-    get watches() {
-      return watches;
-    },
     roleOf: ({ spec }) => laneRole(choices, spec.ends),
-    get waits() {
-      return waiting.size > 0;
-    },
-    get hasRates() {
-      return nodes.some((node) => lineOf(node)?.rate);
-    },
-    get hasLogs() {
-      return logsIn(nodes).length > 0;
-    },
-    logWith: (look) => logsIn(nodes.filter(({ up }) => up)).find((log) => log.look === look)?.name,
-    get chooses() {
-      return choices.balancers > 0;
-    },
-    get hasCandidates() {
-      return [...choices.roles.values()].some((lanes) => [...lanes.values()].includes('cand'));
-    },
     description(node) {
       const weight = choices.weights.get(node);
       const weighed = weight === undefined ? '' : `${translate('stage.lane.weight')} ${formatNumber(weight, 2)}`;

@@ -208,7 +208,8 @@ function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark
   const group = select(element);
   if (outline === 'frame') {
     // Where the next frame would cover a name's end, only the instance's number stays.
-    const label = textWidth(spec.label, 13, true) > 2 * box.halfWidth ? spec.label.replace(/.*-/, '#') : spec.label;
+    const label =
+      textWidth(spec.label, 13, true) > 2 * box.halfWidth ? spec.label.replace(/.*-(?=\d+$)/, '#') : spec.label;
     group
       .append('text')
       .attr('class', 'code2')

@@ -24,15 +24,6 @@ export type LaneView = {
   /** The areas that labels have to avoid, besides nodes and links. */
   covered(scene: Scene): readonly Box[];
   roleOf(link: LinkMark): LaneRole | null;
-  /** A balancer looked at servers that it did not take. */
-  readonly hasCandidates: boolean;
-  readonly chooses: boolean;
-  readonly waits: boolean;
-  readonly hasRates: boolean;
-  readonly watches: boolean;
-  readonly hasLogs: boolean;
-  /** The name of a log of which a running node has a replica with this look. */
-  logWith(look: 'open' | 'hatched'): string | undefined;
   /** Nodes stand in rows below a line of tickets. */
   readonly hasBand: boolean;
   /** A server's weight, and why it gets no requests; empty if neither applies. */

@@ -92,6 +92,15 @@ describe.each(offersOf(registry))('$what', ({ what, least, roles }) => {
   });
 });
 
+test.each(['link-state', 'distance-vector', 'path-vector'])('under %s, probes cross a drawn network', (what) => {
+  const scenario = after(square, { kind: 'run', runs: { what, traffic: true }, changes: [] });
+  const start = Number(scenario.processes.find(({ protocol }) => protocol === 'probe')!.config['start']);
+  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: [] });
+  while (kernel.step(start + 1e9));
+  const { done, failed } = kernel.folds.headline(kernel.world)!;
+  expect([done > 0, failed]).toEqual([true, 0]);
+});
+
 test('a system loses an instance only by the count of its part', () => {
   const system = builtinScenarios.find(({ id }) => id === 'system-raft-regions')!;
   expect(() => drawn(system, { kind: 'remove-node', node: 'store-1' }, registry)).toThrow(

@@ -1,23 +1,18 @@
-import { useSyncExternalStore, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useText } from '../../../base/i18n/text.ts';
 import type { Session } from '../../../run/state/types.ts';
+import { useFrame } from '../../../run/state/useFrame.ts';
+import { KeyEntry } from '../../legend/KeyEntry.tsx';
 import { translateWord } from '../../scene/node-status.ts';
-import { listArrowKinds, type Arrow } from './arrows.ts';
+import { listArrowKinds } from './arrows.ts';
 
 /** What the arrows between nodes mean. */
-export function ArrowKey({ session: { player } }: { readonly session: Session }): ReactNode {
+export function ArrowKey({ session }: { readonly session: Session }): ReactNode {
   useText();
-  const listed = useSyncExternalStore(
-    (changed) => player.onFrame(changed),
-    () => JSON.stringify([...listArrowKinds(player.frame() ?? { nodes: [] })]),
-  );
-  return (JSON.parse(listed) as [string, Arrow['kind']][]).map(([name, kind]) => (
-    <span key={name}>
-      <svg className={`ig pointer kind${kind}`} width="22" height="16" viewBox="-11 -8 22 16" aria-hidden="true">
-        <path d={kind === 'band' ? 'M-10 0H10' : 'M-10 0H4'} />
-        {kind === 'band' ? null : <path className="head" d="M11 0 3 -4V4z" />}
-      </svg>
-      {translateWord(name)}
-    </span>
+  return [...listArrowKinds(useFrame(session) ?? { nodes: [] })].map(([name, kind]) => (
+    <KeyEntry key={name} name={translateWord(name)} className={`pointer kind${kind}`} width={22}>
+      <path d={kind === 'band' ? 'M1 0H21' : 'M1 0H15'} />
+      {kind === 'band' ? null : <path className="head" d="M22 0 14 -4V4z" />}
+    </KeyEntry>
   ));
 }

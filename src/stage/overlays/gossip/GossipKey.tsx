@@ -1,58 +1,35 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useText } from '../../../base/i18n/text.ts';
-import { useRuns } from '../../../run/state/runs.ts';
-import type { Session } from '../../../run/state/types.ts';
+import type { Frame, Session } from '../../../run/state/types.ts';
+import { KeyEntry } from '../../legend/KeyEntry.tsx';
+import { useOnStage } from '../../legend/useOnStage.tsx';
 import './gossip.css';
 
 const rings = ['doubted', 'gone'] as const;
-type Ring = (typeof rings)[number];
 
-function viewsOf({ player }: Session) {
-  return player.frame()?.nodes.flatMap(({ processes }) => processes.map(({ view }) => view)) ?? [];
-}
-
-/** The rings that a run on the page has shown so far. They come and go, and their entries stay. */
-function useRingsSeen(session: Session): readonly Ring[] {
-  const runs = useRuns(session);
-  const [seen, setSeen] = useState<readonly Ring[]>([]);
-  useEffect(() => {
-    if (seen.length === rings.length) return undefined;
-    const look = (): void => {
-      const views = runs.flatMap((run) => viewsOf(run.session));
-      const now = rings.filter((ring) => seen.includes(ring) || views.some(({ gossip }) => gossip?.[ring]));
-      if (now.length > seen.length) setSeen(now);
-    };
-    look();
-    const stops = runs.map((run) => run.session.player.onFrame(look));
-    return () => stops.forEach((stop) => stop());
-  }, [runs, seen]);
-  return seen;
+function marksIn({ nodes }: Frame): readonly string[] {
+  const views = nodes.flatMap(({ up, processes }) => (up ? processes.map(({ view }) => view) : []));
+  // Nodes with queues are frames, between which no arrows are drawn.
+  const hasArrows = views.some(({ gossip }) => gossip?.from) && !views.some(({ queues }) => queues);
+  return [
+    ...(hasArrows ? ['from'] : []),
+    ...rings.filter((ring) => views.some(({ gossip }) => gossip?.[ring]?.length)),
+  ];
 }
 
 /** What arrows between nodes and rings around them mean. */
 export function GossipKey({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
-  const statuses = useRingsSeen(session);
-  // Nodes with queues are frames, between which no arrows are drawn.
-  const hasArrows = !viewsOf(session).some(({ queues }) => queues);
-  return (
-    <>
-      {hasArrows ? (
-        <span>
-          <svg className="ig gossip" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
-            <path d="M-7 0H7M3 -4L7 0L3 4" />
-          </svg>
-          {text('gossip.key.from')}
-        </span>
-      ) : null}
-      {statuses.map((status) => (
-        <span key={status}>
-          <svg className="ig gossip" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
-            <circle className={status} r="5.5" pathLength="100" strokeDasharray="65 35" transform="rotate(-90)" />
-          </svg>
-          {text(`gossip.key.${status}`)}
-        </span>
-      ))}
-    </>
-  );
+  const onStage = useOnStage(session, marksIn);
+  return (['from', ...rings] as const)
+    .filter((mark) => onStage.includes(mark))
+    .map((mark) => (
+      <KeyEntry key={mark} name={text(`gossip.key.${mark}`)} className="gossip">
+        {mark === 'from' ? (
+          <path d="M1 0H15M11 -4L15 0L11 4" />
+        ) : (
+          <circle className={mark} cx="8" r="5.5" pathLength="100" strokeDasharray="65 35" />
+        )}
+      </KeyEntry>
+    ));
 }

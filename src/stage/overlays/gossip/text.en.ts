@@ -1,5 +1,5 @@
 export const texts = {
-  'gossip.key.from': 'path of the latest rumour',
+  'gossip.key.from': 'path of the latest news',
   'gossip.key.doubted': 'suspected',
   'gossip.key.gone': 'declared dead',
 } as const;

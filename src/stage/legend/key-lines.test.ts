@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { linesOf, nameOf, type MetKind } from './key-lines.ts';
+import { linesOf, type MetKind } from './key-lines.ts';
 
 function met(kind: string, more: Partial<MetKind> = {}): MetKind {
-  return { process: 'own', kind, glyph: { shape: 'square', hue: 'blue' }, isFull: true, isEmpty: false, ...more };
+  return { id: kind, process: 'own', kind, glyph: { shape: 'square', hue: 'blue' }, marks: {}, ...more };
 }
 
-const namesOf = (...kinds: readonly MetKind[]): readonly string[] => linesOf(kinds).map(nameOf);
+const namesOf = (...kinds: readonly MetKind[]): readonly string[] => linesOf(kinds).map(({ name }) => name);
 
 test('kinds that look alike share a line, which names them both', () => {
   const vote = met('Vote', { glyph: { shape: 'dot', hue: 'teal' } });
@@ -22,11 +22,15 @@ test('a look that two protocols share is explained for both, and a name stands o
   ]);
 });
 
-test('a kind that was met with and without a payload has a line for each', () => {
-  expect(linesOf([met('Append', { isEmpty: true })]).map(({ marks }) => marks)).toEqual([
-    { entries: 1 },
-    { small: true },
-  ]);
+test('looks that have the same name share a line, which shows them all', () => {
+  const lines = linesOf([met('Answer'), met('Answer', { glyph: { shape: 'dot', hue: 'teal' } })]);
+  expect(lines.map(({ name, looks }) => [name, looks.length])).toEqual([['Answer', 2]]);
+});
+
+test('a refusal is named as such, unless its kind is always one', () => {
+  const refusal = { marks: { refused: true } };
+  expect(namesOf(met('Answer'), met('Answer', refusal))).toEqual(['Answer', 'refusal or error']);
+  expect(namesOf(met('No vote', refusal))).toEqual(['No vote']);
 });
 
 test('in the legend of two runs, a kind that only run A sends is marked', () => {

@@ -1,0 +1,44 @@
+/** The lines of the legend that explain messages. */
+import type { MessageGlyph, MessageMarks } from '../../../workers/core/model/presentation/appearance.ts';
+import { plainName } from '../../base/i18n/message-names.ts';
+import { translate } from '../../base/i18n/text.ts';
+
+/** A kind of message as it has been drawn. A refusal, or a message without a payload, is a kind of its own. */
+export type MetKind = {
+  readonly id: string;
+  readonly process: string;
+  readonly kind: string;
+  readonly glyph: MessageGlyph;
+  readonly marks: MessageMarks;
+  /** Where two runs share a legend: the kind was met in run A. */
+  readonly isAbove?: true;
+};
+
+/** A name, with the kinds of each look that has this name. */
+export type KeyLine = { readonly name: string; readonly looks: readonly (readonly MetKind[])[] };
+
+const NAMES_MAX = 2;
+
+function groupBy<Item>(items: Iterable<Item>, keyOf: (item: Item) => string): ReadonlyMap<string, readonly Item[]> {
+  const groups = new Map<string, readonly Item[]>();
+  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
+  return groups;
+}
+
+/** Kinds that look alike share a line, and so do looks that have the same name. */
+export function linesOf(met: readonly MetKind[]): readonly KeyLine[] {
+  const looks = groupBy(met, ({ glyph, marks }) => JSON.stringify([glyph, marks]));
+  return [...groupBy(looks.values(), (alike) => nameOf(alike, met))].map(([name, same]) => ({ name, looks: same }));
+}
+
+/** The names of kinds that look alike, unless they are too many to read. A name that only run A has says so. */
+function nameOf(alike: readonly MetKind[], met: readonly MetKind[]): string {
+  const named = ({ process, kind, marks }: MetKind): string =>
+    marks.refused && met.some((other) => other.kind === kind && !other.marks.refused)
+      ? translate('stage.key.refused')
+      : plainName(process, kind, marks.small);
+  const own = new Set(met.filter(({ isAbove }) => !isAbove).map(named));
+  const names = [...new Set(alike.map(named))].map((name) => (own.has(name) ? name : `${name} (A)`));
+  if (names.length <= NAMES_MAX) return names.join(translate('stage.separator'));
+  return translate(alike[0]!.glyph.hollow ? 'stage.key.other-answers' : 'stage.key.others');
+}
