@@ -57,7 +57,7 @@ export const texts = {
   'setting.policy.maglev.how': 'a lookup table with even shares; few keys move',
 
   'setting.choices': 'servers drawn',
-  'setting.choices.beside': 'd = {value}',
+  'setting.choices.beside': '{value} servers drawn',
   'setting.virtualNodes': 'virtual nodes per server',
   'setting.loadBound': 'load bound (× the mean; 0: none)',
   'setting.tableSize': 'entries in the lookup table',

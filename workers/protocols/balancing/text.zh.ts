@@ -59,7 +59,7 @@ export const texts = {
   'setting.policy.maglev.how': '查表，份额均匀，移动的键很少',
 
   'setting.choices': '抽取的台数',
-  'setting.choices.beside': 'd = {value}',
+  'setting.choices.beside': '抽取 {value} 台',
   'setting.virtualNodes': '每台服务器的虚拟节点数',
   'setting.loadBound': '负载上限（平均值的倍数，0 为不限）',
   'setting.tableSize': '表的条目数',

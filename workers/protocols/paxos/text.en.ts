@@ -3,7 +3,7 @@ import type { LabelsIn } from '../../core/model/presentation/texts.ts';
 /** English labels that the protocols of the Paxos family share. */
 export const texts = {
   'ask.field.command': 'command',
-  'metric.longestSilenceMs': 'Longest gap (ms)',
+  'metric.longestSilenceMs': 'Max. decision gap (ms)',
   'metric.longestSilenceMs.how': 'The longest time without a decision. ',
 } as const;
 

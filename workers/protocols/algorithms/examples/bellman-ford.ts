@@ -50,8 +50,8 @@ export default defineProtocol<State, Message>({
   texts: {
     'next hop to x': { en: 'next hop to x', zh: '去往 x 的下一跳' },
     'each distance is the first link’s cost and the rest': {
-      en: 'Each distance is the first link’s cost and the rest',
-      zh: '每个距离都等于第一跳开销加上余下的距离',
+      en: 'All distances add up',
+      zh: '各节点的距离彼此吻合',
     },
     'each distance is the first link’s cost and the rest.violated': { en: 'A distance is wrong', zh: '有距离算错了' },
     infinity: { en: 'Infinity', zh: '无穷大' },
@@ -60,8 +60,8 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Bellman–Ford: bad news travels slowly', zh: 'Bellman–Ford：坏消息传得慢' },
     watch: {
-      en: 'At 200 ms the cost of the link x–y rises from 4 to 60. Watch the distances of y and z to x.',
-      zh: '200 ms 时，链路 x–y 的开销从 4 升到 60。注意 y 和 z 到 x 的距离。',
+      en: 'Each node tells its neighbours its distances, a vector, and takes the cheapest way. Links show cost and delay. At 200 ms the cost of x–y rises from 4 to 60: watch the distances to x.',
+      zh: '每个节点把自己的各项距离（向量）告诉邻居，并选最便宜的路。链路上标着开销和时延。200 ms 时，x–y 的开销从 4 升到 60，请留意各节点到 x 的距离。',
     },
     try: {
       en: 'A link’s cost rises, and two routers count up slowly. Does poisoned reverse help?',

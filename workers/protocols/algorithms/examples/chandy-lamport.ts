@@ -98,8 +98,8 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Chandy–Lamport: a snapshot while money moves', zh: 'Chandy–Lamport：转账不停，照样拍快照' },
     watch: {
-      en: 'Three banks with 100 each keep transferring money. A marker on each channel divides before the snapshot from after it.',
-      zh: '三家银行各有 100，不停地互相转账。每条通道上的标记把快照之前和之后分开。',
+      en: 'Three banks with 100 each keep transferring money. Each records its balance once, and sends markers. Money that arrives after that, but ahead of the sender’s marker, was in flight.',
+      zh: '三家银行各有 100，不停地互相转账。每家记一次余额，随即发出标记。此后到达、却排在对方标记之前的钱，就是在途的钱。',
     },
     try: { en: 'Is it enough for a snapshot to record the three balances?', zh: '快照只记下三家银行的余额，够吗？' },
     suggestion: {

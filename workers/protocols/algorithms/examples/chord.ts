@@ -113,8 +113,8 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Chord: a distributed hash table finds a key in few hops', zh: 'Chord：分布式哈希表几跳就找到键' },
     watch: {
-      en: 'Each node knows who follows it at the distances 1, 2, 4, …, 32. N8 looks for key 54, as in the paper: by N42 and N51 it finds N56.',
-      zh: '每个节点都知道与自己相距 1、2、4……32 处的后继节点。和论文里一样，N8 查找键 54：经过 N42 和 N51，找到 N56。',
+      en: 'Each node has shortcuts, its fingers, to the nodes 1, 2, 4, …, 32 places further round the ring. N8 looks for key 54: by way of N42 and N51 it finds the owner, N56.',
+      zh: '每个节点都有指针，指向环上相距 1、2、4……32 处的后继节点。N8 查找键 54：经过 N42 和 N51，找到负责它的 N56。',
     },
     try: {
       en: 'Could a node answer a lookup from its own fingers, without asking on?',

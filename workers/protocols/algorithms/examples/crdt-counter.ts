@@ -83,8 +83,8 @@ export default defineProtocol<State, Message>({
       zh: 'CRDT 计数器：分区期间照常计数，恢复后自动一致',
     },
     watch: {
-      en: 'Each node counts only its own changes, and merges by the maximum of each entry. n1 is cut off from 100 ms to 1 s, and no change is lost or counted twice.',
-      zh: '每个节点只记录自己的增减，合并时逐项取最大值。n1 在 100 ms 到 1 s 之间与其他节点断开，但没有一次修改丢失或重复。',
+      en: 'Each node keeps a count for every node, and changes only its own. Of two counts for a node, the larger wins. n1 is cut off from 100 ms to 1 s, yet no change is lost or counted twice.',
+      zh: '每个节点为所有节点各存一份计数，但只改自己那份；合并时逐项取较大值。n1 在 100 ms 到 1 s 之间被隔离，却没有一次修改丢失或重复。',
     },
     try: {
       en: 'Replicas merge by the maximum of each entry. What if they overwrite instead?',

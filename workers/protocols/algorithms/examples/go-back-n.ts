@@ -83,8 +83,8 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Go-Back-N: one loss repeats the whole window', zh: '回退 N 步：丢一个分组，重发整个窗口' },
     watch: {
-      en: 'The receiver discards every packet after a gap. So after a timeout the sender sends everything again that is not acknowledged.',
-      zh: '出现缺口之后，接收方把后续分组全部丢弃。所以一旦超时，发送方就要重发所有未确认的分组。',
+      en: 'The link loses 15% of the packets. The receiver discards every packet after a gap, so after a timeout the sender repeats all that are not acknowledged.',
+      zh: '链路会丢失 15% 的分组。出现缺口之后，接收方把后续分组全部丢弃，所以一旦超时，发送方就要重发所有未确认的分组。',
     },
     try: {
       en: 'The link loses packets. What does a window of 8 instead of 4 cost?',

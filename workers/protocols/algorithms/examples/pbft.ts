@@ -95,8 +95,8 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'PBFT: agreement although one node lies', zh: 'PBFT：有节点说谎，照样达成一致' },
     watch: {
-      en: 'The primary n1 proposes A to n2, and B to n3 and n4. A value needs three of four votes twice, so only B can be committed, and n2 commits nothing.',
-      zh: '主节点 n1 向 n2 提议 A，向 n3 和 n4 提议 B。一个值要两轮都拿到四票中的三票，所以只有 B 能提交，n2 什么也不提交。',
+      en: 'The primary n1 lies: it proposes A to n2, and B to n3 and n4. A value needs three of four votes in two rounds, Prepare and Commit. So only B can win, and n2 commits nothing.',
+      zh: '主节点 n1 说谎：向 n2 提议 A，向 n3 和 n4 提议 B。一个值要在 Prepare 和 Commit 两轮里都拿到四票中的三票，所以只有 B 能提交，n2 什么也不提交。',
     },
     try: {
       en: 'One of four nodes lies. Would two votes be enough instead of three?',

@@ -102,8 +102,8 @@ export default defineProtocol<State, Message>({
       zh: 'Quorum（N、R、W）：每次读都能碰到最近的写',
     },
     watch: {
-      en: 'A write waits for W = 2 of the three replicas, and a read for R = 2. Some messages are lost. A read repairs a replica that is behind.',
-      zh: '写要等三个副本中的 W = 2 个，读要等 R = 2 个。有些消息会丢失。读发现副本落后时会顺便修复它。',
+      en: 'A write waits for W = 2 of the N = 3 replicas, and a read for R = 2. The links lose 20% of the messages. A read repairs a replica that is behind.',
+      zh: '写要等 N = 3 个副本中的 W = 2 个，读要等 R = 2 个。链路会丢失 20% 的消息。读发现副本落后时会顺便修复它。',
     },
     try: {
       en: 'Does a read still see the last write if both wait for only one replica?',

@@ -106,8 +106,8 @@ export default defineProtocol<State, Message>({
   scenario: {
     title: { en: 'Selective repeat: a loss repeats only one packet', zh: '选择重传：一次丢失只重发一个分组' },
     watch: {
-      en: 'Each packet has its own timer and its own acknowledgement. The receiver buffers what comes after a gap, and delivers it when the gap is closed.',
-      zh: '每个分组有自己的定时器和确认。接收方缓存缺口之后的分组，等缺口补上再一并交付。',
+      en: 'The link loses 15% of the packets. Each has its own timer and its own acknowledgement. The receiver buffers what comes after a gap, and delivers it when the gap is closed.',
+      zh: '链路会丢失 15% 的分组。每个分组有自己的定时器和确认。接收方缓存缺口之后的分组，等缺口补上再一并交付。',
     },
     try: {
       en: 'Only the lost packet is sent again. Why must the receiver buffer the later ones?',

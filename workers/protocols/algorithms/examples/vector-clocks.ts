@@ -84,8 +84,8 @@ export default defineProtocol<State, Message, Request>({
   scenario: {
     title: { en: 'Vector clocks: before, after, or concurrent?', zh: '向量时钟：在先、在后，还是并发？' },
     watch: {
-      en: 'A node counts its own events, and takes the larger entry of each pair from a message. One event happened before another exactly if no entry of its vector is larger.',
-      zh: '节点给自己的事件计数，收到消息时逐项取较大值。一个事件先于（happened-before）另一个事件，当且仅当它的向量没有哪一项更大。',
+      en: 'Each node keeps a vector: how many events it knows of from each node. A message carries the sender’s vector. For each node, the receiver keeps the larger count: its own, or the message’s.',
+      zh: '每个节点保存一个向量，记着它知道各节点发生了多少事件。消息带着发送方的向量，接收方把它与自己的逐项比较，留下较大的数。',
     },
     try: {
       en: 'Is it enough for a receiver to take only the sender’s own entry?',

@@ -91,13 +91,13 @@ export const lastCopy = sharingScenario({
     en: {
       title: 'BitTorrent: rarest first saves the file',
       watch:
-        'Four peers download a file of 12 pieces from “origin” and from each other. At 0.62 s origin leaves. Compare which pieces the peers have by then.',
+        'Four peers download a file of 12 pieces from “origin” and from each other: in A the rarest piece first, in B in order. At 0.62 s origin leaves. Compare their pieces by then.',
       try: 'The only peer with the whole file leaves. Who can still finish: peers that fetch rarest first, or in order?',
     },
     zh: {
       title: 'BitTorrent：最稀有优先保住了文件',
       watch:
-        '四个节点从 origin 和彼此那里下载一个 12 个分片的文件。0.62 s 时 origin 离开。比较这时各节点手里有哪些分片。',
+        '四个节点从 origin 和彼此那里下载 12 个分片：A 先要最稀有的分片，B 按顺序要。0.62 s 时 origin 离开。比较这时各节点手里有哪些分片。',
       try: '唯一有完整文件的节点离开了。最稀有优先和按顺序下载，哪种还能下完？',
     },
   },

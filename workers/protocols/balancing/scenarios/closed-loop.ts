@@ -11,12 +11,12 @@ export const closedLoop = balanceScenario({
     en: {
       title: 'Load testing: a closed loop hides the slow server',
       watch:
-        'In a closed loop, each of eight clients sends its next request only after an answer. S4 is the slowest server; least connections runs alongside for comparison.',
+        'Each of eight clients sends its next request only after an answer: a closed loop. S4 is the slowest. Least connections picks the server with the fewest open requests.',
       try: 'With round-robin, the slow S4 seems to cope. Does it still if clients stop waiting for answers?',
     },
     zh: {
       title: '压测：闭环掩盖了慢服务器',
-      watch: '闭环中，八个客户端都是收到应答后才发下一个请求。S4 是最慢的服务器；另一边用最少连接作对照。',
+      watch: '八个客户端都是收到应答后才发下一个请求，这就是闭环。S4 最慢。“最少连接”选择未完成请求最少的服务器。',
       try: '用轮询时，慢服务器 S4 看似应付得来。如果客户端不再等应答呢？',
     },
   },

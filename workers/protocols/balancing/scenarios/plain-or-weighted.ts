@@ -8,12 +8,12 @@ export const plainOrWeighted = balanceScenario({
     en: {
       title: 'Round-robin vs weighted round-robin',
       watch:
-        '100 requests arrive each second. S1 and S2 can serve 50 each, and S3 only 25. The weights 2, 2 and 1 follow these speeds.',
+        '100 requests arrive each second. S1 and S2 can serve 50 each, and S3 only 25. Weighted round-robin (WRR) shares the requests out as 2 to 2 to 1.',
       try: 'S3 runs at half speed. Do weights help?',
     },
     zh: {
       title: '轮询与加权轮询',
-      watch: '每秒到达 100 个请求。S1 和 S2 每秒各能处理 50 个，S3 只有 25 个。权重按速度定为 2、2、1。',
+      watch: '每秒到达 100 个请求。S1 和 S2 每秒各能处理 50 个，S3 只有 25 个。加权轮询按 2∶2∶1 分配请求。',
       try: 'S3 的速度只有一半。加上权重，有用吗？',
     },
   },

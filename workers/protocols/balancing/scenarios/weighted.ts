@@ -8,12 +8,13 @@ export const weighted = balanceScenario({
     en: {
       title: 'Weighted round-robin: in bursts, or smoothly',
       watch:
-        'S1 has weight 6, and six others have 1. Plain weighted round-robin is the rule of IPVS, smooth that of nginx. Watch the queue at S1.',
+        'S1 has weight 6, and six others have 1. Plain weighted round-robin (WRR) gives S1 its six requests in a row; smooth WRR spreads them out. Watch the queue at S1.',
       try: 'Both policies give S1 half of the requests. Where do requests wait less: with plain or smooth weighted round-robin?',
     },
     zh: {
       title: '加权轮询：成串还是平滑',
-      watch: 'S1 的权重是 6，另外六台各是 1。普通加权轮询是 IPVS 的规则，平滑加权轮询是 nginx 的。留意 S1 的队列。',
+      watch:
+        'S1 的权重是 6，另外六台各是 1。普通加权轮询连续给 S1 六个请求，平滑加权轮询把它们分散开。留意 S1 的队列。',
       try: '两种策略都把一半请求给 S1。普通加权轮询和平滑加权轮询，哪种等待更短？',
     },
   },

@@ -192,6 +192,7 @@ export const texts = {
   'setting.auto.commit.interval.ms': 'milliseconds between two commits (auto.commit.interval.ms)',
   'setting.max.poll.records': 'messages that one poll returns (max.poll.records)',
   'setting.partition.assignment.strategy.short': '{value} assignor',
+  'setting.partition.assignment.strategy.range.short': 'eager',
   'setting.partition.assignment.strategy.cooperative-sticky.short': 'cooperative',
   'setting.partition.assignment.strategy': 'assignment strategy (partition.assignment.strategy)',
   'setting.session.timeout.ms': 'milliseconds without a heartbeat until a consumer is removed (session.timeout.ms)',

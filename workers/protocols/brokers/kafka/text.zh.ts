@@ -178,6 +178,7 @@ export const texts = {
   'setting.auto.commit.interval.ms': '两次提交之间的毫秒数（auto.commit.interval.ms）',
   'setting.max.poll.records': '一次 poll 返回的消息数（max.poll.records）',
   'setting.partition.assignment.strategy.short': '{value} 分配',
+  'setting.partition.assignment.strategy.range.short': '急切式再均衡',
   'setting.partition.assignment.strategy.cooperative-sticky.short': '协作式再均衡',
   'setting.partition.assignment.strategy': '分区的分配策略（partition.assignment.strategy）',
   'setting.session.timeout.ms': '消费者多少毫秒没有心跳后被移出（session.timeout.ms）',

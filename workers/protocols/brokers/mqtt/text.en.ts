@@ -32,9 +32,8 @@ export const texts = {
   'mqtt.session.why':
     '<v>messages that it had kept</v>: <b>{unfinished}</b> unacknowledged, <b>{waiting}</b> never sent',
   'mqtt.gone.sentence': '<n>{node}</n> notices that the connection of <n>{client}</n> has ended.',
-  'mqtt.gone.sentence_left': '<n>{client}</n> has sent DISCONNECT, so <n>{node}</n> publishes no last will for it.',
-  'mqtt.gone.sentence_lost':
-    '<n>{node}</n> learns that the connection of <n>{client}</n> has ended without a DISCONNECT.',
+  'mqtt.gone.sentence_left': '<n>{client}</n> has said goodbye, so <n>{node}</n> publishes no last will for it.',
+  'mqtt.gone.sentence_lost': '<n>{node}</n> learns that the connection of <n>{client}</n> has ended without a goodbye.',
   'mqtt.gone.sentence_silent':
     '<n>{node}</n> has received nothing from <n>{client}</n> for more than 1.5 times its keep-alive, and closes the connection.',
   'mqtt.gone.sentence_refused':
@@ -75,8 +74,8 @@ export const texts = {
   'mqtt.timer.publish.next': '{node} publishes a message',
   'mqtt.timer.handled.next': '{node} is done with a message',
   'mqtt.timer.connect.next': '{node} connects',
-  'mqtt.timer.ping.next': '{node} sends PINGREQ',
-  'mqtt.timer.pong.next': '{node} stops waiting for PINGRESP',
+  'mqtt.timer.ping.next': '{node} sends a heartbeat',
+  'mqtt.timer.pong.next': '{node} stops waiting for the answer to its heartbeat',
   'mqtt.timer.patience.next': '{node} stops waiting for the broker',
   'mqtt.timer.sweep.next': '{node} looks for silent clients',
   'mqtt.timer.save.next': '{node} writes to its disk',

@@ -28,7 +28,7 @@ const slowReader = zeromqScenario({
     en: {
       title: 'ZeroMQ: a slow subscriber hits the high-water mark',
       watch:
-        'The camera publishes 20 pictures a second, and the phone handles five. Its pictures pile up until, at the high-water mark of 10, the camera drops them.',
+        'The camera publishes 20 pictures a second, and the phone handles five. Its pictures pile up at the camera, which drops new ones once 10 are waiting: the high-water mark.',
       try: 'PUB/SUB drops pictures for the slow phone. Does PUSH/PULL drop any?',
     },
     zh: {
@@ -257,13 +257,13 @@ const linger = zeromqScenario({
     en: {
       title: 'ZeroMQ LINGER: a program exits before its messages have left',
       watch:
-        'The job sends 10 reports and exits at 2 s, but the collector starts only at 4 s. With LINGER 0, closing the socket drops what still waits in it.',
+        'The job sends 10 reports and exits at 2 s, but the collector starts only at 4 s. LINGER is how long a closed socket goes on sending: at 0, it drops what still waits.',
       try: 'The job exits before the collector is up. Do its reports arrive if the socket may linger?',
     },
     zh: {
       title: 'ZeroMQ LINGER：消息还没发出，程序就退出了',
       watch:
-        '作业 job 发出 10 份报告，2 s 时退出，而收集器 4 s 才就绪。LINGER 为 0 时，一关闭套接字，还在排队的报告就被丢弃。',
+        '作业 job 发出 10 份报告，2 s 时退出，而收集器 4 s 才就绪。LINGER 是套接字关闭后还继续发送的时间：为 0 时，还在排队的报告就被丢弃。',
       try: '收集器还没就绪，job 就退出了。如果套接字关闭前可以等待，报告能送到吗？',
     },
   },

@@ -159,7 +159,7 @@ export const texts = {
   'invariant.commit.informed.violated': 'A manager never learned the decision',
   'invariant.commit.informed.broken': '<n>{node}</n> has voted, but never learns what <n>{other}</n> decided.',
   'metric.commitMessages': 'Messages sent',
-  'metric.decisionMs': 'Decided at (ms)',
+  'metric.decisionMs': 'Decision time (ms)',
   'metric.lastInformedMs': 'Last manager informed at (ms)',
   'metric.blockedFromMs': 'Blocked from (ms)',
 
@@ -171,7 +171,7 @@ export const texts = {
   'rule.commit-without-all': 'Only a yes from everybody commits',
   'rule.prepared-forgotten': 'A yes is stored before it is sent',
   'count.commit.managers': 'number of managers',
-  'setting.phases.short': '{value}PC',
+  'setting.phases.short': '{value} phases',
 } as const satisfies Captions<'commit'>;
 
 declare module '../../../core/model/presentation/texts.ts' {

@@ -9,12 +9,12 @@ export const twoPhase = commitScenario({
     en: {
       title: 'Two-phase commit: all or nothing',
       watch:
-        'The coordinator TM asks three managers to do their part and to vote. When all have voted yes, it decides to commit and tells them.',
+        'The coordinator TM asks three resource managers, such as databases, to do their part of a transaction and to vote. When all have voted yes, it decides to commit and tells them.',
       try: 'R3 crashes before it has voted. Do the other two commit?',
     },
     zh: {
       title: '两阶段提交：要么全做，要么全不做',
-      watch: '协调者 TM 请三个资源管理器执行各自的部分并投票。全部赞成后，它决定提交，并通知各资源管理器。',
+      watch: '协调者 TM 请三个资源管理器（例如数据库）执行事务中各自的部分并投票。全部赞成后，它决定提交，并通知它们。',
       try: 'R3 还没投票就崩溃了。另外两个会提交吗？',
     },
   },
@@ -28,7 +28,7 @@ export const twoPhase = commitScenario({
     figures: [
       { name: 'committed', role: 'committed', label: { en: 'Nodes committed', zh: '已提交的节点' } },
       { name: 'aborted', role: 'aborted', label: { en: 'Nodes aborted', zh: '已中止的节点' } },
-      { name: 'decisionMs', label: { en: 'Decided at', zh: '作出决定的时刻' } },
+      { name: 'decisionMs', label: { en: 'Decision time', zh: '作出决定的时刻' } },
     ],
     expect: [
       'committed = 0',
@@ -49,13 +49,13 @@ export const refused = commitScenario({
     en: {
       title: 'Two-phase commit: one no aborts all',
       watch:
-        'Every manager has 25 ms for its part. R3 needs 40 ms, so it gives up and votes no. TM aborts, and the two that had voted yes undo their part.',
+        'R1, R2 and R3 each have 25 ms for their part of a transaction. R3 needs 40 ms, so it votes no. The coordinator TM aborts, and the two that had voted yes undo their part.',
       try: 'R3 runs out of time, and its no aborts everything. What if it gets more time?',
     },
     zh: {
       title: '两阶段提交：一票否决',
       watch:
-        '每个资源管理器有 25 ms 完成自己的部分。R3 需要 40 ms，于是放弃并投反对票。TM 中止事务，另外两个投过赞成票的要撤销各自的部分。',
+        'R1、R2、R3 各有 25 ms 完成事务中自己的部分。R3 需要 40 ms，于是投反对票。协调者 TM 中止事务，另外两个投过赞成票的撤销各自的部分。',
       try: 'R3 来不及做完，一票反对让事务整个中止。多给它一些时间呢？',
     },
   },
@@ -69,7 +69,7 @@ export const refused = commitScenario({
     figures: [
       { name: 'committed', role: 'committed', label: { en: 'Nodes committed', zh: '已提交的节点' } },
       { name: 'aborted', role: 'aborted', label: { en: 'Nodes aborted', zh: '已中止的节点' } },
-      { name: 'decisionMs', label: { en: 'Decided at', zh: '作出决定的时刻' } },
+      { name: 'decisionMs', label: { en: 'Decision time', zh: '作出决定的时刻' } },
     ],
     expect: ['committed = 4', 'before.aborted = 4', 'decisionMs > before'],
   },
@@ -89,12 +89,12 @@ export const blocked = commitScenario({
     en: {
       title: 'Two-phase commit: a crashed coordinator blocks all',
       watch:
-        'TM crashes when all votes are in. The managers ask each other, but none knows whether TM has decided. They hold their locks and wait.',
-      try: 'The managers are blocked, although all voted yes. What does TM decide when it returns?',
+        'The coordinator TM crashes after the databases R1, R2 and R3 have voted yes. They ask each other for the outcome, but none knows it. They hold their locks and wait.',
+      try: 'R1, R2 and R3 are blocked, although all voted yes. What does TM decide when it returns?',
     },
     zh: {
       title: '两阶段提交：协调者崩溃，全体阻塞',
-      watch: '投票刚收齐，TM 就崩溃了。资源管理器互相询问，但都不知道 TM 是否已作出决定，只能持锁等待。',
+      watch: '数据库 R1、R2、R3 都投了赞成票，协调者 TM 就崩溃了。它们互相询问结果，但谁也不知道，只能持锁等待。',
       try: '资源管理器都投了赞成票，却被阻塞。TM 恢复后会怎样决定？',
     },
   },
@@ -122,12 +122,12 @@ export const threePhase = commitScenario({
     en: {
       title: 'Three-phase commit: a crash blocks nobody',
       watch:
-        'TM crashes in both runs. Three-phase commit sends a pre-commit to every manager before it commits; two-phase commit commits right after the votes.',
-      try: 'TM crashes when all votes are in. Which lets the managers finish alone: three phases or two?',
+        'The coordinator TM crashes in both runs. With two phases it commits right after the votes. With three it first tells everybody that all have voted yes: the pre-commit.',
+      try: 'TM crashes when all votes are in. Which lets the others finish alone: three phases or two?',
     },
     zh: {
       title: '三阶段提交：崩溃不再造成阻塞',
-      watch: '两边的 TM 都会崩溃。三阶段提交先向每个资源管理器发送预提交，然后才提交；两阶段提交收齐投票就提交。',
+      watch: '两边的协调者 TM 都会崩溃。两阶段提交收齐投票就提交；三阶段提交先告诉大家全体赞成，这一步叫预提交。',
       try: '投票刚收齐，TM 就崩溃了。三阶段和两阶段，哪种能让资源管理器自行了结？',
     },
   },
@@ -159,12 +159,13 @@ export const backup = commitScenario({
     en: {
       title: 'Three-phase commit: a backup coordinator takes over',
       watch:
-        'TM crashes while it sends the pre-commit, and only R3 gets it. R1 takes over as backup coordinator, and asks the others how far they have got.',
+        'The coordinator TM crashes while it announces that all have voted yes (the pre-commit), and only R3 hears it. R1 takes over, and asks the others how far they have got.',
       try: 'Only R3 has the pre-commit, and now it crashes too. What do R1 and R2 decide?',
     },
     zh: {
       title: '三阶段提交：后备协调者接手',
-      watch: 'TM 在发送预提交的途中崩溃，只有 R3 收到。R1 作为后备协调者接手，询问其他节点各自进行到了哪一步。',
+      watch:
+        '协调者 TM 正在宣布全体赞成（预提交）时崩溃，只有 R3 收到。R1 作为后备协调者接手，询问其他节点各自进行到了哪一步。',
       try: '只有 R3 收到了预提交，现在它也崩溃了。R1 和 R2 会怎样决定？',
     },
   },
@@ -196,12 +197,12 @@ export const split = commitScenario({
     en: {
       title: 'Three-phase commit: a partition splits the decision',
       watch:
-        'Three-phase commit assumes that a timeout means a crash, but a partition causes timeouts too. TM has just sent the pre-commit to R1, R2 and R3.',
+        'Three-phase commit takes a timeout for a crash, but a cut link causes timeouts too. The coordinator TM has just announced that all have voted yes: the pre-commit.',
       try: 'R3 is cut off before the pre-commit reaches it. Do all still decide the same?',
     },
     zh: {
       title: '三阶段提交：网络分区让决定不一致',
-      watch: '三阶段提交假定超时就意味着崩溃，但网络分区同样会导致超时。TM 刚刚向 R1、R2 和 R3 发出预提交。',
+      watch: '三阶段提交把超时当作崩溃，但链路断开同样会导致超时。协调者 TM 刚刚宣布全体赞成，即发出了预提交。',
       try: '预提交还没送到，R3 就被隔开了。各节点的决定还会一致吗？',
     },
   },

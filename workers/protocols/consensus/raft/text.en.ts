@@ -11,6 +11,8 @@ export const texts = {
   'raft.message.InstallSnapshot': 'Snapshot',
   'raft.message.TimeoutNow': 'Handover',
   'raft.message.AppendEntries.small': 'heartbeat',
+  'raft.badge': '“T1”: election term 1',
+  'raft.strip': 'committed entry of term 1',
   'raft.start.sentence': '<n>{node}</n> starts as a follower and waits for a leader.',
   'raft.start.why': '<v>election timeout</v>= random({min}, {max}) = <b>{timeout}</b> ms; own term <b>{term}</b>',
   'raft.recover.sentence': '<n>{node}</n> restarted as a follower, with the state that was saved on its disk.',
@@ -153,16 +155,17 @@ export const texts = {
     '<v>term at {first}</v>= <b>{mine}</b>, the leader sent <b>{term}</b>; deleted <b>{deleted}</b>, appended <b>{count}</b>',
   'raft.truncate.why_stale': '<v>deleted</v>= <b>{deleted}</b>, from {first} on; only entries that conflict should be',
   'raft.append-refused-term.sentence':
-    '<n>{node}</n> rejected AppendEntries from <n>{leader}</n>: the message is from an earlier term.',
+    '<n>{node}</n> rejected the log entries from <n>{leader}</n>: the message is from an earlier term.',
   'raft.append-refused-term.why': '<v>term</v>= <b>{term}</b> < own term = <b>{currentTerm}</b>',
   'raft.append-refused-gap.sentence':
-    '<n>{node}</n> rejected AppendEntries from <n>{leader}</n>: its own log has no entry {prevLogIndex} yet.',
+    '<n>{node}</n> rejected the log entries from <n>{leader}</n>: its own log has no entry {prevLogIndex} yet.',
   'raft.append-refused-gap.why': '<v>entry before</v>= <b>{prevLogIndex}</b> > last index = <b>{lastIndex}</b>',
   'raft.append-refused-term-differs.sentence':
-    '<n>{node}</n> rejected AppendEntries from <n>{leader}</n>: its own entry {prevLogIndex} has a different term.',
+    '<n>{node}</n> rejected the log entries from <n>{leader}</n>: its own entry {prevLogIndex} has a different term.',
   'raft.append-refused-term-differs.why':
     '<v>term at {prevLogIndex}</v>= <b>{mine}</b> ≠ leader’s = <b>{prevLogTerm}</b>; the leader can go back to <b>{conflictIndex}</b>',
-  'raft.back-up.sentence': '<n>{from}</n> rejected AppendEntries, so <n>{node}</n> tries again from entry {nextIndex}.',
+  'raft.back-up.sentence':
+    '<n>{from}</n> rejected the log entries, so <n>{node}</n> tries again from entry {nextIndex}.',
   'raft.back-up.why':
     '<v>send from</v>= <b>{was}</b> − <b>{skipped}</b> = <b>{nextIndex}</b>, where the logs are compared next',
   'raft.matched.sentence': '<n>{from}</n> confirmed to <n>{node}</n> that their logs match up to entry {index}.',

@@ -12,6 +12,8 @@ export const texts = {
   'raft.message.InstallSnapshot': '快照',
   'raft.message.TimeoutNow': '移交领导权',
   'raft.message.AppendEntries.small': '心跳',
+  'raft.badge': '“T1”：第 1 个任期',
+  'raft.strip': '任期 1 的已提交条目',
   'raft.start.sentence': '<n>{node}</n> 以跟随者的身份启动，等待领导者。',
   'raft.start.why': '<v>选举超时</v>= random({min}, {max}) = <b>{timeout}</b> ms；当前任期 <b>{term}</b>',
   'raft.recover.sentence': '<n>{node}</n> 重新启动，从磁盘恢复数据，成为跟随者。',
@@ -121,16 +123,16 @@ export const texts = {
   'raft.truncate.why':
     '<v>{first} 处的任期</v>= <b>{mine}</b>，领导者发来的是 <b>{term}</b>；删除 <b>{deleted}</b> 条，追加 <b>{count}</b> 条',
   'raft.truncate.why_stale': '<v>删除</v>= <b>{deleted}</b> 条，从 {first} 开始；本来只应删除冲突的条目',
-  'raft.append-refused-term.sentence': '<n>{node}</n> 拒绝了 <n>{leader}</n> 的 AppendEntries：消息中的任期已过期。',
+  'raft.append-refused-term.sentence': '<n>{node}</n> 拒绝了 <n>{leader}</n> 发来的日志条目：消息中的任期已过期。',
   'raft.append-refused-term.why': '<v>任期</v>= <b>{term}</b> < 当前任期 = <b>{currentTerm}</b>，所以拒绝',
   'raft.append-refused-gap.sentence':
-    '<n>{node}</n> 拒绝了 <n>{leader}</n> 的 AppendEntries：自己还没有条目 {prevLogIndex}。',
+    '<n>{node}</n> 拒绝了 <n>{leader}</n> 发来的日志条目：自己还没有条目 {prevLogIndex}。',
   'raft.append-refused-gap.why': '<v>前一条</v>= <b>{prevLogIndex}</b> > 最后一条 = <b>{lastIndex}</b>',
   'raft.append-refused-term-differs.sentence':
-    '<n>{node}</n> 拒绝了 <n>{leader}</n> 的 AppendEntries：自己的条目 {prevLogIndex} 属于另一个任期。',
+    '<n>{node}</n> 拒绝了 <n>{leader}</n> 发来的日志条目：自己的条目 {prevLogIndex} 属于另一个任期。',
   'raft.append-refused-term-differs.why':
     '<v>{prevLogIndex} 处的任期</v>= <b>{mine}</b> ≠ 领导者的 = <b>{prevLogTerm}</b>；领导者可以退到 <b>{conflictIndex}</b>',
-  'raft.back-up.sentence': '<n>{from}</n> 拒绝了 AppendEntries，<n>{node}</n> 改从条目 {nextIndex} 开始重试。',
+  'raft.back-up.sentence': '<n>{from}</n> 拒绝了日志条目，<n>{node}</n> 改从条目 {nextIndex} 开始重试。',
   'raft.back-up.why': '<v>发送起点</v>= <b>{was}</b> − <b>{skipped}</b> = <b>{nextIndex}</b>，接着从这里比较日志',
   'raft.matched.sentence': '<n>{from}</n> 向 <n>{node}</n> 确认：到条目 {index} 为止，两份日志一致。',
   'raft.matched.why': '<v>已复制到</v>= <b>{index}</b>，原为 <b>{was}</b>；最后一条 <b>{lastIndex}</b>',

@@ -12,12 +12,13 @@ export const election = raftScenario({
     en: {
       title: 'Raft: how a leader is elected',
       watch:
-        'Five servers start without a leader. The ring around a server is its election timer: the server whose timer runs out first asks for votes.',
+        'Five servers start without a leader. The ring around each is its election timer. The server whose timer runs out first begins a new term, and asks for votes.',
       try: 'The new leader S4 crashes. Who takes over?',
     },
     zh: {
       title: 'Raft：领导者是怎样选出来的',
-      watch: '五台服务器启动时没有领导者。服务器外的圆环是选举定时器，最先到期的服务器向其他服务器请求投票。',
+      watch:
+        '五台服务器启动时没有领导者。服务器外的圆环是选举定时器，最先到期的服务器开始新的任期，并向其他服务器请求投票。',
       try: '刚当选的 S4 崩溃了。谁来接替？',
     },
   },

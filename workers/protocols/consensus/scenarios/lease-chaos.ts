@@ -40,12 +40,13 @@ export const leaseChaos = raftScenario({
     en: {
       title: 'Raft leases: the leader keeps changing',
       watch:
-        'Until 4.5 s the leader changes every half second, and no read may return an old value. “Find a bug…” (⋯) tests that under random faults.',
+        'Until 4.5 s the leader changes every half second, and no read may return an old value. “Find a bug…” in the ⋯ menu tests that with random faults.',
       try: 'With a lease, the leader answers reads alone. How much does that save?',
     },
     zh: {
       title: 'Raft 租约：领导者不断更换',
-      watch: '4.5 s 之前，每半秒换一次领导者，但任何一次读取都不能返回旧值。“找出错误…”（⋯）会用随机故障来检验这一点。',
+      watch:
+        '4.5 s 之前，每半秒换一次领导者，但任何一次读取都不能返回旧值。⋯ 菜单里的“找出错误…”会用随机故障检验这一点。',
       try: '有了租约，领导者可以独自答复读请求。这能省下多少？',
     },
   },

@@ -42,12 +42,13 @@ export const lease = raftScenario({
     en: {
       title: 'Raft leases: reads with a slow clock',
       watch:
-        'While its lease lasts, S1 answers reads without asking the others. Its clock runs at 30% speed. At 1 s it is cut off together with C1.',
+        'S1 holds a lease: a short time in which no other leader can be elected. So it answers reads alone. But its clock runs at 30% speed. At 1 s it is cut off together with C1.',
       try: 'S1 is cut off, and its clock is slow. What if its lease makes no allowance for that?',
     },
     zh: {
       title: 'Raft 租约：时钟偏慢时的读取',
-      watch: '租约期内，S1 不问其他服务器就直接答复读请求。它的时钟只有正常速度的 30%。1 s 时它连同 C1 被隔离。',
+      watch:
+        '租约是一小段选不出其他领导者的时间，其间 S1 不问别人就直接答复读请求。但它的时钟只有正常速度的 30%。1 s 时它连同 C1 被隔离。',
       try: 'S1 被隔离，时钟又偏慢。如果租约不为此留出余量呢？',
     },
   },

@@ -75,12 +75,13 @@ export const joint = raftScenario({
     en: {
       title: 'Raft joint consensus: two majorities at once',
       watch:
-        'At 2 s S1 is asked to replace the members S1, S2, S3 by S3, S4, S5. In between, the joint configuration C_old,new is in force.',
+        'At 2 s S1 is asked to replace the members S1, S2, S3 by S3, S4, S5. During the change, each decision needs a majority of the old members and a majority of the new.',
       try: 'S4 and S5 are cut off during the change. Can the three old members go on alone?',
     },
     zh: {
       title: 'Raft 联合共识：同时需要两个多数派',
-      watch: '2 s 时，S1 被要求把成员从 S1、S2、S3 一次变更为 S3、S4、S5。过渡期间生效的是联合配置 C_old,new。',
+      watch:
+        '2 s 时，S1 被要求把成员从 S1、S2、S3 一次变更为 S3、S4、S5。过渡期间，每个决定都要同时得到旧成员和新成员的多数同意。',
       try: '变更途中 S4 和 S5 被隔开。三个旧成员能自己继续吗？',
     },
   },

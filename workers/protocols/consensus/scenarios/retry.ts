@@ -28,12 +28,13 @@ export const retry = raftScenario({
     en: {
       title: 'Raft sessions: a retried request applies once',
       watch:
-        'C1 asks to set x to 2 if it is 1. The answer is lost at 1.52 s. C1 retries, and the store recognises the request by its session.',
+        'C1 asks to set x to 2 if it is 1. The answer is lost at 1.52 s, and C1 retries. The store recognises the request: it remembers each client’s last one in a session.',
       try: 'C1 sends its request a second time. What if the store cannot recognise it?',
     },
     zh: {
       title: 'Raft 会话：重试的请求只执行一次',
-      watch: 'C1 请求：若 x 是 1 就改为 2。答复在 1.52 s 丢失。C1 重试，存储根据会话识别出这是同一个请求。',
+      watch:
+        'C1 请求：若 x 是 1 就改为 2。答复在 1.52 s 丢失，C1 于是重试。存储在会话里记着每个客户端的上一个请求，所以认得出来。',
       try: 'C1 把请求又发了一遍。如果存储认不出这是同一个请求呢？',
     },
   },

@@ -11,13 +11,13 @@ export const falseSuspicion = gossipScenario({
     en: {
       title: 'Gossip: a false suspicion is refuted',
       watch:
-        'From 2 s to 12 s m4 can send but receives nothing. It suspects healthy members, which refute it, and is itself declared dead. One run uses Lifeguard.',
+        'From 2 s to 12 s m4 can send but receives nothing. It suspects healthy members, and is itself declared dead. With Lifeguard, a member that gets no answers is slower to blame others.',
       try: 'm4 hears nothing, and blames healthy members. Does Lifeguard reduce these false suspicions?',
     },
     zh: {
       title: 'Gossip：误判被本人驳回',
       watch:
-        '2 s 到 12 s 之间，m4 能发不能收，于是怀疑健康的成员，对方随即反驳，它自己却被判定失效。其中一边启用了 Lifeguard。',
+        '2 s 到 12 s 之间，m4 能发不能收，于是怀疑健康的成员，自己却被判定失效。启用 Lifeguard 后，收不到应答的成员不会急着怀疑别人。',
       try: 'm4 收不到消息，却怀疑健康的成员。Lifeguard 能减少这种误判吗？',
     },
   },

@@ -55,7 +55,7 @@ export const consulStop = registryScenario({
     en: {
       title: 'Consul leave: a stop needs no failure detection',
       watch:
-        'At 4 s the holder db1 leaves in good order, and db2 takes over at once. db1 returns; at 12 s db2 is killed. The lock-delay blocks a dead holder’s lock.',
+        'At 4 s the lock’s holder db1 leaves in good order, and db2 takes over at once. db1 returns; at 12 s db2 is killed. A dead holder’s lock stays closed for a while: the lock-delay.',
       try: 'The holder db2 is killed. Without a lock-delay, does db1 take over at once?',
     },
     zh: {

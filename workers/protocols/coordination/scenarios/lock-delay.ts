@@ -9,13 +9,13 @@ export const lockDelay = registryScenario({
     en: {
       title: 'Consul: lock-delay after the holder dies',
       watch:
-        'db1 and db2 compete for a lock. At 8 s the holder db1 loses power. Its session ends once gossip declares it dead; the lock-delay then keeps db2 waiting for at least 5 s more.',
+        'db1 and db2 compete for a lock. At 8 s the holder db1 loses power. Once the others have declared it dead, the lock stays closed for at least 5 s more: the lock-delay.',
       try: 'db1 returns, and the new holder db2 is cut off. Does the lock-delay prevent two holders?',
     },
     zh: {
       title: 'Consul：持锁者宕机后的 lock-delay',
       watch:
-        'db1 和 db2 争一把锁。8 s 时，持有者 db1 断电。gossip 判定它失效后，会话结束；由于 lock-delay，db2 至少还要再等 5 s。',
+        'db1 和 db2 争一把锁。8 s 时，持有者 db1 断电。其他节点判定它失效后，锁至少还要再封锁 5 s，这段时间叫 lock-delay。',
       try: 'db1 回来了，新的持锁者 db2 却被隔开。lock-delay 能避免出现两个持锁者吗？',
     },
   },

@@ -9,13 +9,13 @@ export const serviceGone = registryScenario({
     en: {
       title: 'Consul: a service leaves the registry',
       watch:
-        '“app” looks up three instances in Consul’s catalogue. At 3 s the service on web1 fails; at 12 s web2 loses power. Health checks run every 5 s.',
+        'Consul lists the healthy web servers, and “app” looks them up in the default mode. At 3 s the service on web1 fails; at 12 s web2 loses power. Health checks run every 5 s.',
       try: 'web1’s service fails, and web2 loses power. Do more frequent health checks find both sooner?',
     },
     zh: {
       title: 'Consul：服务从注册中心消失',
       watch:
-        'app 在 Consul 的目录里查询三个实例。3 s 时，web1 上的服务出故障；12 s 时，web2 断电。健康检查每 5 s 一次。',
+        'Consul 登记着健康的 web 服务器，app 用默认（default）方式查询。3 s 时，web1 上的服务出故障；12 s 时，web2 断电。健康检查每 5 s 一次。',
       try: 'web1 的服务出故障，web2 断电。健康检查更频繁，两者都能更早发现吗？',
     },
   },

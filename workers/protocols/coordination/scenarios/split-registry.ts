@@ -15,13 +15,13 @@ export const splitRegistry = registryScenario({
     en: {
       title: 'Consul: a partition gives stale reads',
       watch:
-        'From 4 s to 40 s S1 is cut off with app1 and web1. Any server answers a stale lookup, the leader a default one; a consistent one needs a majority.',
+        'Two apps look up the healthy web servers in three modes: “stale” asks any Consul server, “default” the leader, “consistent” a majority. From 4 s to 40 s S1 is cut off with app1 and web1.',
       try: 'Cut off from the majority, S1 steps down. What if it stayed leader?',
     },
     zh: {
       title: 'Consul：网络分区导致读到旧数据',
       watch:
-        '4 s 到 40 s 之间，S1 连同 app1 和 web1 被隔离。stale 查询任何服务器都能答复，default 查询由领导者答复，consistent 查询还需多数派确认。',
+        '两个应用用三种方式查询健康的 web 服务器：stale 问任意一台 Consul 服务器，default 问领导者，consistent 还需多数派确认。4 s 到 40 s，S1 连同 app1 和 web1 被隔离。',
       try: 'S1 联系不上多数派，于是退位。如果它不退位呢？',
     },
   },

@@ -49,12 +49,12 @@ const session = zookeeperScenario({
     en: {
       title: 'ZooKeeper: a session expires',
       watch:
-        'A crashes at 5 s while holding the lock. ZooKeeper cannot tell a crashed client from a slow one, so A’s node stays until its session expires. Then B is notified.',
+        'A crashes at 5 s while holding the lock. ZooKeeper cannot tell a crashed client from a slow one, so A keeps its place until it has been silent for too long: its session expires.',
       try: 'A crashes while it holds the lock. Does a shorter session timeout free the lock sooner?',
     },
     zh: {
       title: 'ZooKeeper：会话过期',
-      watch: 'A 在 5 s 时持锁崩溃。ZooKeeper 无法区分崩溃和缓慢，所以 A 的节点要保留到会话过期，那时 B 才收到通知。',
+      watch: 'A 在 5 s 时持锁崩溃。ZooKeeper 无法区分崩溃和缓慢，所以 A 的位置要保留到它沉默太久，即会话过期为止。',
       try: 'A 持锁时崩溃。缩短会话超时，锁会更早空出来吗？',
     },
   },
@@ -87,12 +87,13 @@ const leader = zookeeperScenario({
     en: {
       title: 'ZooKeeper: clients elect a leader',
       watch:
-        'The program with the lowest sequence number leads. A loses power at 6 s; when its session expires, its node is deleted and the next in the queue takes over.',
+        'The programs draw numbers in ZooKeeper, and the lowest leads. A loses power at 6 s. When it has been silent for too long, its session expires, and the next number takes over.',
       try: 'B leads the programs. Does it lose that role if ZooKeeper’s own leader S3 crashes?',
     },
     zh: {
       title: 'ZooKeeper：客户端选主',
-      watch: '序号最小的程序是领导者。A 在 6 s 时断电；会话过期后，它的节点被删除，由队列里的下一个接任。',
+      watch:
+        '各程序在 ZooKeeper 里领取序号，最小的是领导者。A 在 6 s 时断电；沉默太久后它的会话过期，由下一个序号接任。',
       try: 'B 是各程序的领导者。ZooKeeper 自己的领导者 S3 崩溃后，B 会失去这个身份吗？',
     },
   },
@@ -164,14 +165,14 @@ const oldRead = zookeeperScenario({
     en: {
       title: 'ZooKeeper: stale reads from an observer',
       watch:
-        'The writer increments a counter every second. The reader, 150 ms away, reads from the nearby observer O. From 6.5 s on it calls sync first.',
-      try: 'The nearby observer returns old values. What if the reader calls sync before every read?',
+        'The writer adds one to a counter every second. The reader, 150 ms away, asks the observer O, a nearby copy without a vote. From 6.5 s on it first makes O catch up (“sync”).',
+      try: 'The nearby observer returns old values. What if the reader makes it catch up before every read?',
     },
     zh: {
       title: 'ZooKeeper：从观察者读到旧数据',
       watch:
-        'writer 每秒把计数器加一。reader 与它相隔 150 ms，从附近的观察者 O 读取；从 6.5 s 起，它先调用 sync 再读。',
-      try: '就近的观察者会返回旧值。如果 reader 每次读之前都先调用 sync 呢？',
+        'writer 每秒把计数器加一。reader 与它相隔 150 ms，向附近的观察者 O（不参与投票的副本）读取。从 6.5 s 起，它先让 O 追上进度（sync）再读。',
+      try: '就近的观察者会返回旧值。如果 reader 每次读之前都先让它追上进度呢？',
     },
   },
   suggestion: {
@@ -217,13 +218,13 @@ const oldLeader = zookeeperScenario({
     en: {
       title: 'ZooKeeper: a client is refused by a deposed leader',
       watch:
-        'S3 was cut off at 3 s, and S2 leads now. Until 12 s the reader reaches only S3, which refuses it: the reader has seen a later transaction.',
+        'S3 was cut off at 3 s, and S2 leads now. Until 12 s the reader reaches only S3, which refuses it: the reader has seen newer data than S3 has.',
       try: 'S3 is cut off, but still leads. How soon does it give up once its slow clock runs normally?',
     },
     zh: {
       title: 'ZooKeeper：旧领导者拒绝客户端',
       watch:
-        'S3 在 3 s 时被隔离，现在由 S2 领导。12 s 之前 reader 只能连到 S3，却被拒绝，因为 reader 已见过较新的事务。',
+        'S3 在 3 s 时被隔离，现在由 S2 领导。12 s 之前 reader 只能连到 S3，却被拒绝，因为 reader 见过的数据比 S3 的还新。',
       try: 'S3 已被隔离，却还在当领导者。偏慢的时钟恢复正常后，它多久会退位？',
     },
   },

@@ -40,16 +40,16 @@ export const texts = {
   'zookeeper.look.why': '<v>round</v>= <b>{round}</b>; last transaction <b>{zxid}</b>, epoch <b>{epoch}</b>',
   'zookeeper.vote.sentence': '<n>{node}</n> now votes for <n>{for}</n> instead of <n>{was}</n>.',
   'zookeeper.vote.why':
-    'epoch <b>{epoch}</b>, <v>zxid</v> <b>{zxid}</b> against <b>{mine}</b>; the higher epoch wins, then the higher zxid, then the higher server id',
+    'epoch <b>{epoch}</b>, <v>transaction</v> <b>{zxid}</b> against <b>{mine}</b>; the higher epoch wins, then the later transaction, then the higher server id',
   'zookeeper.vote.why_blind': 'the higher server id wins: the rule that compares histories is off',
   'zookeeper.elected.sentence': '<n>{node}</n> has the votes of a quorum, and waits for followers to connect.',
   'zookeeper.elected.why': '<b>{majority}</b> of <b>{servers}</b> are a quorum; its last transaction is <b>{zxid}</b>',
   'zookeeper.follow.sentence': '<n>{node}</n> follows <n>{leader}</n> and reports the last epoch it accepted.',
   'zookeeper.epoch.sentence':
     '<n>{node}</n> starts epoch <b>{epoch}</b>, higher than any that its followers have accepted.',
-  'zookeeper.epoch.why': '<v>acceptedEpoch</v>= <b>{was}</b> → <b>{epoch}</b>',
+  'zookeeper.epoch.why': '<v>accepted epoch</v>= <b>{was}</b> → <b>{epoch}</b>',
   'zookeeper.accept.sentence': '<n>{node}</n> accepts epoch <b>{epoch}</b> and will follow no older leader.',
-  'zookeeper.accept.why': '<v>acceptedEpoch</v>= <b>{was}</b> → <b>{epoch}</b>; its last transaction is <b>{zxid}</b>',
+  'zookeeper.accept.why': '<v>accepted epoch</v>= <b>{was}</b> → <b>{epoch}</b>; its last transaction is <b>{zxid}</b>',
   'zookeeper.synchronise.sentence':
     '<n>{node}</n> synchronises <n>{to}</n> by sending it any transactions that it lacks.',
   'zookeeper.synchronise.sentence_trunc':
@@ -57,19 +57,19 @@ export const texts = {
   'zookeeper.synchronise.sentence_snap':
     '<n>{to}</n> has missed too much: <n>{node}</n> sends it a snapshot of the whole tree.',
   'zookeeper.synchronise.why':
-    '<v>zxid</v>= <b>{last}</b> there, <b>{zxid}</b> here; transactions to send: <b>{missing}</b>',
+    '<v>transaction</v>= <b>{last}</b> there, <b>{zxid}</b> here; transactions to send: <b>{missing}</b>',
   'zookeeper.truncate.sentence':
     '<n>{node}</n> truncates its log after <b>{zxid}</b>: the later transactions are not committed.',
   'zookeeper.truncate.why': '<b>{count}</b> {count:transaction|transactions}, up to <b>{last}</b>',
   'zookeeper.restore.sentence': '<n>{node}</n> replaces its tree with the leader’s snapshot.',
   'zookeeper.restore.why': '<b>{nodes}</b> {nodes:node|nodes}, as of <b>{zxid}</b>',
   'zookeeper.synchronised.sentence': '<n>{node}</n> has finished synchronising its log with <n>{leader}</n>.',
-  'zookeeper.synchronised.why': '<v>currentEpoch</v>= <b>{epoch}</b>; last transaction <b>{zxid}</b>',
+  'zookeeper.synchronised.why': '<v>epoch</v>= <b>{epoch}</b>; last transaction <b>{zxid}</b>',
   'zookeeper.leads.sentence':
     '<n>{node}</n> is now the leader: a quorum has its transaction history, so all of it counts as committed.',
   'zookeeper.leads.why': '<b>{count}</b> of <b>{servers}</b> servers ≥ <b>{majority}</b>; epoch <b>{epoch}</b>',
   'zookeeper.serve.sentence': '<n>{node}</n> is up to date and serves clients.',
-  'zookeeper.serve.why': 'leader <n>{leader}</n>, epoch <b>{epoch}</b>, <v>zxid</v>= <b>{zxid}</b>',
+  'zookeeper.serve.why': 'leader <n>{leader}</n>, epoch <b>{epoch}</b>, <v>transaction</v>= <b>{zxid}</b>',
   'zookeeper.give-up.soon': '{node} looks for a leader again',
   'zookeeper.give-up.sentence': '<n>{node}</n> gives up its role and starts a new election.',
   'zookeeper.give-up.sentence_lost':
@@ -85,18 +85,18 @@ export const texts = {
   'zookeeper.propose.sentence': '<n>{node}</n> proposes <b>{change}</b> to its followers.',
   'zookeeper.propose.sentence_error':
     'A request fails with <b>{change}</b>. <n>{node}</n> proposes this outcome as a transaction too.',
-  'zookeeper.propose.why': '<v>zxid</v>= <b>{zxid}</b>; <b>{majority}</b> of <b>{servers}</b> have to write it',
+  'zookeeper.propose.why': '<v>transaction</v>= <b>{zxid}</b>; <b>{majority}</b> of <b>{servers}</b> have to write it',
   'zookeeper.write.sentence': '<n>{node}</n> writes transaction <b>{zxid}</b> to its disk and acknowledges it.',
   'zookeeper.commit.sentence': 'A quorum has written transaction <b>{zxid}</b>: <n>{node}</n> commits it.',
   'zookeeper.commit.why': '<b>{count}</b> of <b>{servers}</b> servers ≥ <b>{majority}</b>',
   'zookeeper.deliver.sentence': '<n>{node}</n> applies <b>{change}</b> to its own tree.',
   'zookeeper.deliver.sentence_error':
     '<n>{node}</n> delivers a request that failed with <b>{change}</b>: its tree does not change.',
-  'zookeeper.deliver.why': '<v>zxid</v>= <b>{before}</b> → <b>{zxid}</b>',
+  'zookeeper.deliver.why': '<v>transaction</v>= <b>{before}</b> → <b>{zxid}</b>',
   'zookeeper.snapshot.sentence': '<n>{node}</n> writes a snapshot of its tree to disk.',
   'zookeeper.snapshot.why': '<b>{nodes}</b> {nodes:node|nodes}, as of <b>{zxid}</b>',
   'zookeeper.session.sentence': '<n>{node}</n> serves the session of <n>{client}</n> from now on.',
-  'zookeeper.session.why': '<v>sessionId</v>= <b>0x{session}</b>',
+  'zookeeper.session.why': '<v>session</v>= <b>0x{session}</b>',
   'zookeeper.refuse.sentence': '<n>{node}</n> refuses the connection from <n>{client}</n>.',
   'zookeeper.refuse.sentence_idle':
     '<n>{node}</n> is not part of a working quorum yet, so it refuses the connection from <n>{client}</n>.',

@@ -75,7 +75,7 @@ export const texts = {
   'http.told-away.why_notice':
     '<v>GOAWAY</v>= last stream <b>{last}</b>, the highest possible: no request is refused yet',
   'http.ignore.sentence':
-    '<n>{node}</n> ignores the request for <b>{path}</b>, which the client sent before it got the GOAWAY.',
+    '<n>{node}</n> ignores the request for <b>{path}</b>, which the client sent before it got the closing notice.',
   'http.ignore.why': '<v>stream</v>= <b>{stream}</b> > last stream {last}',
   'http.done.sentence': '<n>{node}</n> has received the whole response for <b>{path}</b>, {took} ms after its request.',
   'http.done.sentence_looked-up':
@@ -113,7 +113,7 @@ export const texts = {
   'http.timer.make.next': '{node} has prepared a response',
   'http.timer.find.next': '{node} finds the next file in the page',
   'http.timer.take.next': 'the program on {node} begins to read a file',
-  'http.timer.away.next': '{node} sends a GOAWAY',
+  'http.timer.away.next': '{node} sends a closing notice',
   'http.node.program': 'program',
   'http.says.files': 'responses: {done} of {of}',
   'http.says.leaves': 'shutting down',

@@ -9,12 +9,13 @@ export const encodings = patternsScenario({
     en: {
       title: 'Serialisation: four encodings of one reading',
       watch:
-        'A sensor sends a hundred temperatures at a time over a radio link of 125 kb/s. A writes them as JSON, B as CBOR. Click a message to see its bytes.',
+        'A sensor sends a hundred temperatures at a time over a radio link of 125 kb/s. A writes them as JSON text, B in the binary format CBOR. Click a message to see its bytes.',
       try: 'The same readings, as JSON or as CBOR: which arrive sooner?',
     },
     zh: {
       title: '序列化：同一份数据的四种编码',
-      watch: '传感器每次经 125 kb/s 的无线链路发一百个温度值。A 写成 JSON，B 写成 CBOR。点开消息可以看到它的字节。',
+      watch:
+        '传感器每次经 125 kb/s 的无线链路发一百个温度值。A 写成 JSON 文本，B 写成二进制格式 CBOR。点开消息可以看到它的字节。',
       try: '同样的读数，写成 JSON 还是 CBOR 到得更早？',
     },
   },

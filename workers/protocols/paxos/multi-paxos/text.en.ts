@@ -7,6 +7,8 @@ export const texts = {
   'multi-paxos.message.Heartbeat': 'Heartbeat',
   'multi-paxos.message.Accept': 'Accept',
   'multi-paxos.message.Prepare': 'Prepare',
+  'multi-paxos.badge': '“B1”: ballot 1, an attempt to lead',
+  'multi-paxos.strip': 'chosen entry of ballot 1',
   'multi-paxos.recover.sentence': '<n>{node}</n> restarted and read its promise and its accepted slots from disk.',
   'multi-paxos.recover.why':
     '<v>ballot</v>= <b>{ballot}</b>; newest slot <b>{slots}</b>. It has to learn again which slots are chosen',

@@ -169,7 +169,7 @@ export const texts = {
   'metric.paxosBytes': 'Bytes sent',
   'metric.ballots': 'Ballots begun',
   'metric.ballotRefusals': 'Refusals',
-  'metric.firstChosenMs': 'Outcome known at (ms)',
+  'metric.firstChosenMs': 'Time to outcome (ms)',
   'paxos.over.sentence':
     '<n>{node}</n> cannot propose <b>{value}</b> any more: it knows that <b>{chosen}</b> is chosen.',
   'paxos.disagree': 'Make two servers decide differently.',

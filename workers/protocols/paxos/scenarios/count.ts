@@ -17,13 +17,13 @@ export const count: Scenario = paxosScenario({
     en: {
       title: 'Paxos: model checking three servers',
       watch:
-        'Three servers propose, accept and learn; one client wants tea, the other coffee. “Try every order” (⋯) checks every state that this system can reach.',
+        'Three servers must choose one value: one client wants tea, the other coffee. “Try every order” in the ⋯ menu checks every state that they can reach.',
       try: 'Does Paxos still choose only one value if acceptors do not keep their promises?',
     },
     zh: {
       title: 'Paxos：对三个节点做模型检测',
       watch:
-        '三台服务器都能提议、接受和学习；两个客户端分别提议 tea 和 coffee。“穷举所有顺序”（⋯）会检查系统能到达的每一个状态。',
+        '三台服务器要选定一个值：两个客户端分别想要 tea 和 coffee。⋯ 菜单里的“穷举所有顺序”会检查它们能到达的每一个状态。',
       try: '如果接受者不守承诺，Paxos 还能只选定一个值吗？',
     },
   },

@@ -11,13 +11,13 @@ export const twoProposersNoDecision = paxosScenario({
     en: {
       title: 'Paxos: two proposers livelock',
       watch:
-        'S4 is in both majorities. Each time S1 asks it to accept, S4 has just promised S2 a higher ballot, and the other way round. Nothing is ever chosen.',
+        'S1 and S2 each need S4 for a majority. Whenever one asks S4 to accept its value, S4 has just promised to follow the other’s newer attempt, or ballot. Nothing is ever chosen.',
       try: 'Two proposers keep outbidding each other. What if one crashes?',
     },
     zh: {
       title: 'Paxos：两个提议者陷入活锁',
       watch:
-        'S4 同时属于两个提议者的多数派。每当 S1 请它接受提案时，S4 刚刚向 S2 承诺了更高的轮次；反过来也一样。于是永远选不出值。',
+        'S1 和 S2 都要靠 S4 才能凑成多数派。每当一方请 S4 接受自己的值，S4 刚刚向另一方更新的一轮尝试（轮次）作了承诺。于是永远选不出值。',
       try: '两个提议者不停地互相抢占。如果其中一个崩溃了呢？',
     },
   },

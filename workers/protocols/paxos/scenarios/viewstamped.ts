@@ -14,13 +14,13 @@ export const viewChange = paxosScenario({
     en: {
       title: 'Viewstamped Replication: a view change',
       watch:
-        'S1, the primary of view 1, crashes. The view number determines the primary, so S2 is next. A majority must agree to view 2 and send their logs to S2.',
+        'The servers take turns as the primary, and each turn is a view. S1, the primary of view 1, crashes. A majority must agree to view 2, and send their logs to S2.',
       try: 'S2 is next in line, but it crashes too. Who becomes primary?',
     },
     zh: {
       title: 'Viewstamped Replication：视图变更',
       watch:
-        '视图 1 的主副本 S1 崩溃了。主副本由视图编号决定，所以接下来是 S2：多数副本要同意进入视图 2，并把日志交给 S2。',
+        '服务器轮流担任主副本，每一任叫作一个视图。视图 1 的主副本 S1 崩溃了。多数副本要同意进入视图 2，并把日志交给 S2。',
       try: '本该轮到 S2，可它也崩溃了。谁会成为主副本？',
     },
   },

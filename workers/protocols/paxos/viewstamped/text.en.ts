@@ -10,6 +10,8 @@ export const texts = {
   'viewstamped.message.StartViewChange': 'View change',
   'viewstamped.message.Commit': 'Heartbeat',
   'viewstamped.message.Prepare': 'Log entry',
+  'viewstamped.badge': '“V1”: view 1, a primary’s turn',
+  'viewstamped.strip': 'committed entry of view 1',
   'viewstamped.term': 'view {term}',
   'viewstamped.prepare.sentence': '<n>{node}</n> logged <b>{command}</b> as operation {op} and sent it to all backups.',
   'viewstamped.prepare.why':

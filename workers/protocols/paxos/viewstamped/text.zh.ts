@@ -11,6 +11,8 @@ export const texts = {
   'viewstamped.message.StartViewChange': '视图更换',
   'viewstamped.message.Commit': '心跳',
   'viewstamped.message.Prepare': '日志条目',
+  'viewstamped.badge': '“V1”：视图 1，即一任主副本',
+  'viewstamped.strip': '视图 1 的已提交条目',
   'viewstamped.term': '视图 {term}',
   'viewstamped.prepare.sentence': '<n>{node}</n> 把 <b>{command}</b> 编为第 {op} 号操作，发给所有备份副本。',
   'viewstamped.prepare.why':

@@ -32,7 +32,7 @@ export const texts = {
     'The Hello from <n>{neighbour}</n> no longer lists <n>{node}</n>, so their two-way contact ended.',
   'link-state.copied.sentence':
     'The switch <n>{node}</n> copied a packet from <n>{from}</n> to the other routers on the segment.',
-  'link-state.hop.segment': 'The switch <n>{node}</n> forwards {message} towards <n>{to}</n>.',
+  'link-state.hop.segment': 'The switch <n>{node}</n> forwards “{message}” towards <n>{to}</n>.',
   'link-state.copied.why': '<v>copies</v>= <b>{count}</b>; addressed to <b>{group}</b>',
   'link-state.not-for-us.sentence':
     '<n>{node}</n> ignored a packet from <n>{from}</n> that is only for the designated router and its backup.',

@@ -26,7 +26,7 @@ export const texts = {
   'link-state.shut-down.sentence': '<n>{node}</n> 要停机了。它最后发出的 Hello 不列任何邻居，邻接关系随之结束。',
   'link-state.one-way.sentence': '<n>{neighbour}</n> 的 Hello 里不再列出 <n>{node}</n>，双向通信中断。',
   'link-state.copied.sentence': '交换机 <n>{node}</n> 把 <n>{from}</n> 的数据包复制给网段上的其他路由器。',
-  'link-state.hop.segment': '交换机 <n>{node}</n> 转发发往 <n>{to}</n> 的 {message}。',
+  'link-state.hop.segment': '交换机 <n>{node}</n> 转发发往 <n>{to}</n> 的“{message}”。',
   'link-state.copied.why': '<v>副本</v>= <b>{count}</b> 份；目的地址 <b>{group}</b>',
   'link-state.not-for-us.sentence': '<n>{from}</n> 的数据包只发给指定路由器和备份指定路由器，<n>{node}</n> 将其忽略。',
   'link-state.elected.sentence':

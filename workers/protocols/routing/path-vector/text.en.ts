@@ -19,7 +19,7 @@ export const texts = {
   'path-vector.keepalive.why': '<v>open sessions</v>= <b>{neighbours}</b>',
   'path-vector.kept.sentence': '<n>{node}</n> received an update from <n>{from}</n>. Its best routes do not change.',
   'path-vector.kept.why': '<v>destinations announced or withdrawn</v>= <b>{offers}</b>',
-  'path-vector.resent.sentence': 'TCP on <n>{node}</n> sends the lost {message} to <n>{neighbour}</n> again.',
+  'path-vector.resent.sentence': 'TCP on <n>{node}</n> sends the lost “{message}” to <n>{neighbour}</n> again.',
   'path-vector.resent.why': '<v>no acknowledgement</v>for <b>{waited}</b> ms; retransmission <b>{resent}</b>',
   'path-vector.early.sentence':
     'An earlier update from <n>{neighbour}</n> is missing, so TCP on <n>{node}</n> holds this message back.',

@@ -18,7 +18,7 @@ export const texts = {
   'path-vector.keepalive.why': '<v>已建立的会话</v>= <b>{neighbours}</b>',
   'path-vector.kept.sentence': '<n>{node}</n> 收到 <n>{from}</n> 的更新，最优路由不变。',
   'path-vector.kept.why': '<v>涉及的目的地</v>= <b>{offers}</b>',
-  'path-vector.resent.sentence': '<n>{node}</n> 的 TCP 向 <n>{neighbour}</n> 重传丢失的 {message}。',
+  'path-vector.resent.sentence': '<n>{node}</n> 的 TCP 向 <n>{neighbour}</n> 重传丢失的“{message}”。',
   'path-vector.resent.why': '<v>未获确认</v>已有 <b>{waited}</b> 毫秒；第 <b>{resent}</b> 次重传',
   'path-vector.early.sentence': '<n>{neighbour}</n> 更早发出的一条更新还没到，<n>{node}</n> 的 TCP 先把这条消息压着。',
   'path-vector.cease-sent.sentence': '<n>{node}</n> 要停机了，用 Cease 通知结束所有会话。',

@@ -16,12 +16,13 @@ export const badNews = routingScenario({
     en: {
       title: 'Distance vector: bad news travels slowly',
       watch:
-        'The numbers are distances to x, exchanged every 30 s. With poisoned reverse, a router tells its next hop that its own distance is ∞.',
+        'The numbers are distances to x, exchanged every 30 s. Without split horizon, a router tells all neighbours its distance. With poisoned reverse, it tells its own next hop ∞.',
       try: 'The cost of x–y rises from 4 to 60. Do routes settle sooner with poisoned reverse?',
     },
     zh: {
       title: '距离向量：坏消息传得慢',
-      watch: '数字是到 x 的距离，每 30 s 交换一次。启用毒性逆转后，路由器向自己的下一跳通告的距离是 ∞。',
+      watch:
+        '数字是到 x 的距离，每 30 s 交换一次。没有水平分割时，路由器把距离如实告诉所有邻居；启用毒性逆转后，它告诉自己下一跳的是 ∞。',
       try: 'x–y 的代价从 4 升到 60。启用毒性逆转，路由会更快收敛吗？',
     },
   },

@@ -16,12 +16,13 @@ export const countToInfinity = routingScenario({
     en: {
       title: 'RIP: counting to infinity',
       watch:
-        'The numbers are distances to C; 16 means unreachable (∞). With poisoned reverse, a router tells its next hop that its own distance is ∞.',
+        'The numbers are distances to C; 16 means unreachable (∞). Without split horizon, a router tells all neighbours its distance. With poisoned reverse, it tells its own next hop ∞.',
       try: 'C is cut off. Do the others find out sooner with poisoned reverse?',
     },
     zh: {
       title: 'RIP：无穷计数',
-      watch: '数字是到 C 的距离，16 表示不可达（∞）。启用毒性逆转后，路由器向自己的下一跳通告的距离是 ∞。',
+      watch:
+        '数字是到 C 的距离，16 表示不可达（∞）。没有水平分割时，路由器把距离如实告诉所有邻居；启用毒性逆转后，它告诉自己下一跳的是 ∞。',
       try: 'C 被切断了。启用毒性逆转，其余路由器会更早发现吗？',
     },
   },

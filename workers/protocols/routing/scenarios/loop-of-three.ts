@@ -12,13 +12,13 @@ export const loopOfThree = routingScenario({
     en: {
       title: 'RIP: a loop that split horizon cannot stop',
       watch:
-        'D is cut off at 40 s. The numbers are distances to D; 16 means unreachable (∞). Poisoned reverse is on, but stops only loops of two routers.',
+        'D is cut off at 40 s. The numbers are distances to D; 16 means unreachable (∞). No router offers a route back to its own next hop (split horizon), but that stops only loops of two.',
       try: 'C’s warning to B is lost, and three routers count to infinity. Would they if it arrived?',
     },
     zh: {
       title: 'RIP：水平分割防不住的环路',
       watch:
-        '40 s 时 D 被切断。数字是到 D 的距离，16 表示不可达（∞）。毒性逆转已启用，但它只能防住两台路由器之间的环路。',
+        '40 s 时 D 被切断。数字是到 D 的距离，16 表示不可达（∞）。路由器不把路由回告给自己的下一跳（水平分割），但这只能防住两台之间的环路。',
       try: 'C 发给 B 的坏消息丢了，三台路由器开始无穷计数。如果消息送达，还会这样吗？',
     },
   },

@@ -11,12 +11,12 @@ export const lostHello = routingScenario({
     en: {
       title: 'OSPF: missing Hellos reveal a failure',
       watch:
-        'A router gives up on a neighbour after four missing Hellos. One Hello is lost at 20 s, and C–B is cut at 32 s.',
+        'Routers send a Hello at fixed intervals, and give up on a neighbour after four missing ones. One Hello is lost at 20 s, and C–B is cut at 32 s.',
       try: 'A link fails silently. Which loses fewer probes: a Hello every 10 s, or every second?',
     },
     zh: {
       title: 'OSPF：靠 Hello 超时发现故障',
-      watch: '连续四个 Hello 没收到，路由器才判定邻居失效。20 s 时丢了一个 Hello，32 s 时 C–B 被切断。',
+      watch: '路由器定期互发 Hello 问候，连续四个没收到就判定邻居失效。20 s 时丢了一个 Hello，32 s 时 C–B 被切断。',
       try: '链路悄悄断了。Hello 每 10 s 发一次和每秒发一次，哪种丢包少？',
     },
   },

@@ -10,12 +10,13 @@ export const textbook = routingScenario({
     en: {
       title: 'Dijkstra: shortest paths, step by step',
       watch:
-        'The nearest node in the queue is settled. Then each of its links is relaxed: does it give a shorter path to the node at its other end?',
+        'Dijkstra’s algorithm takes the nearest node from the queue: its distance is now final, or settled. Then it tries each link of that node for a shorter path to the other end.',
       try: 'Starting from u, node z is settled last. Starting from z, is u settled last?',
     },
     zh: {
       title: 'Dijkstra：一步步求最短路径',
-      watch: '先确定队列中距离最小的节点，再逐一松弛它的链路：经过这条链路，到另一端的路径会不会更短？',
+      watch:
+        'Dijkstra 算法从队列中取出距离最小的节点，它的距离就此确定。再逐一检查它的链路，看到另一端的路径会不会更短。',
       try: '从 u 出发，最后确定的是 z。从 z 出发，最后确定的会是 u 吗？',
     },
   },

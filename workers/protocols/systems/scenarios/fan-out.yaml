@@ -4,8 +4,8 @@ title:
   en: 'Tail latency: a fan-out waits for its slowest call'
   zh: 长尾延迟：扇出要等最慢的那个调用
 watch:
-  en: 'search asks all eight shards, and needs every answer. One shard is rarely slow, but one of eight often is.'
-  zh: 'search 要问全部八个分片，并等齐所有应答。单个分片很少慢，但八个里常有一个慢。'
+  en: 'The data is split over eight servers, the shards. search asks all eight, and needs every answer. One shard is rarely slow, but one of eight often is.'
+  zh: '数据分散在八台服务器上，每台是一个分片。search 要问全部八个，并等齐所有应答。单个分片很少慢，但八个里常有一个慢。'
 try:
   en: 'The eight shards work in parallel. Is asking all of them as quick as asking one?'
   zh: '八个分片并行工作。问八个和只问一个一样快吗？'

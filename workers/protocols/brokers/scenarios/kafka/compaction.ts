@@ -8,12 +8,12 @@ export const compaction = kafkaScenario({
     en: {
       title: 'Kafka log compaction: the newest of each key',
       watch:
-        'Five rooms report their temperature. The brokers compact the older part of the log, which leaves gaps in the offsets. The display connects at 15 s.',
+        'Five rooms report their temperature. In the older part of the log, compaction keeps only each room’s newest report, which leaves gaps. The display connects at 15 s.',
       try: 'The display connects late. How much must it read without compaction?',
     },
     zh: {
       title: 'Kafka 日志压缩：每个键只留最新值',
-      watch: '五个房间报告温度。broker 不时压实日志中较旧的部分，偏移量因此留下空洞。显示屏到 15 s 才连接。',
+      watch: '五个房间报告温度。在日志较旧的部分，压实只保留每个房间最新的报告，因此留下空洞。显示屏到 15 s 才连接。',
       try: '显示屏很晚才连接。如果不压实日志，它要读多少条消息？',
     },
   },

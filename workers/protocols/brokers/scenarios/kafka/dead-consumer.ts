@@ -10,12 +10,13 @@ export const deadConsumer = kafkaScenario({
     en: {
       title: 'Kafka: a consumer crashes before it commits',
       watch:
-        'c1 crashes with orders that it has handled but not committed. Its session ends 10 s after its last heartbeat, and c2 takes over its partition.',
+        'A consumer commits now and then: it tells Kafka how far it has got. c1 crashes with orders handled but not committed. After 10 s without its heartbeat, c2 takes over its partition.',
       try: 'c1 crashes between two commits. Are fewer orders handled twice if it commits more often?',
     },
     zh: {
       title: 'Kafka：消费者提交偏移量前崩溃',
-      watch: 'c1 崩溃时，有些订单已经处理，却还没提交偏移量。连续 10 s 没有心跳后，它的会话到期，分区由 c2 接手。',
+      watch:
+        '消费者不时提交一次，告诉 Kafka 自己处理到了哪里。c1 崩溃时，有些订单已经处理却还没提交。连续 10 s 没有它的心跳后，分区由 c2 接手。',
       try: 'c1 在两次提交之间崩溃。提交得更勤，重复处理的订单会变少吗？',
     },
   },

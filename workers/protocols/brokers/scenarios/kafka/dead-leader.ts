@@ -10,12 +10,13 @@ export const deadLeader = kafkaScenario({
     en: {
       title: 'Kafka acks: what survives the leader’s crash',
       watch:
-        'b1 leads the only partition. It is cut off from its followers, crashes soon after, and restarts at 20 s. A uses acks=1, B uses acks=all.',
+        'The leader b1 is cut off from its followers, crashes, and restarts at 20 s. With acks=1 it confirms an order alone; with acks=all only when its followers have it too.',
       try: 'The leader crashes. Which keeps every confirmed order: acks=1 or acks=all?',
     },
     zh: {
       title: 'Kafka acks：leader 崩溃后还剩什么',
-      watch: 'b1 是唯一分区的领导者。它先与跟随者断开，随后崩溃，20 s 时重启。A 用 acks=1，B 用 acks=all。',
+      watch:
+        '领导者 b1 先与跟随者断开，随后崩溃，20 s 时重启。用 acks=1 时它独自确认订单；用 acks=all 时要等跟随者也收到才确认。',
       try: '领导者崩溃了。acks=1 和 acks=all，哪个能保住所有已确认的订单？',
     },
   },

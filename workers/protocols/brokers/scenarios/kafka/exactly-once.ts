@@ -9,12 +9,13 @@ export const exactlyOnce = kafkaScenario({
     en: {
       title: 'Kafka transactions: exactly once',
       watch:
-        'billing reads orders and writes a bill for each, which books reads. billing crashes before committing its offsets. Only B uses transactions.',
+        'billing writes a bill for each order, and books reads the bills. billing crashes before it commits, that is, tells Kafka how far it has got. In B, bills and commit are one transaction.',
       try: 'billing crashes and starts again. Does a transaction prevent duplicate bills?',
     },
     zh: {
       title: 'Kafka 事务：精确一次',
-      watch: 'billing 读订单、写账单，账单由 books 读取。billing 在提交偏移量之前崩溃。只有 B 使用事务。',
+      watch:
+        'billing 为每份订单写一张账单，账单由 books 读取。billing 还没提交（告诉 Kafka 处理到了哪里）就崩溃了。B 里写账单和提交同属一个事务。',
       try: 'billing 崩溃后重启。事务能避免重复的账单吗？',
     },
   },

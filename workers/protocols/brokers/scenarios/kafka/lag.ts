@@ -8,12 +8,12 @@ export const lag = kafkaScenario({
     en: {
       title: 'Kafka: consumer lag grows',
       watch:
-        'The shop sends 20 orders a second, and c1 manages 12. After 15 s c2 joins, but c1 keeps the two busiest partitions.',
+        'The shop sends 20 orders a second, and c1 handles 12, so its backlog, the lag, grows. After 15 s c2 joins, but c1 keeps the two busiest partitions.',
       try: 'Unread orders pile up. Does that stop if the consumers are twice as fast?',
     },
     zh: {
       title: 'Kafka：消费积压越来越多',
-      watch: '商店每秒发送 20 份订单，c1 只能处理 12 份。15 s 后 c2 加入，但最忙的两个分区仍归 c1。',
+      watch: '商店每秒发送 20 份订单，c1 只能处理 12 份，积压越来越多。15 s 后 c2 加入，但最忙的两个分区仍归 c1。',
       try: '未读的订单越积越多。消费者快一倍，积压还会增长吗？',
     },
   },

@@ -8,12 +8,13 @@ export const partitions = kafkaScenario({
     en: {
       title: 'Kafka: keys pick partitions',
       watch:
-        'The shop sends orders of five customers, whose names are the keys. c1 reads two partitions, c2 reads one. No key hashes to P0, so it stays empty.',
+        'Kafka splits the orders into three logs, the partitions P0 to P2. The hash of an order’s key, the customer’s name, picks one; no name picks P0. c1 reads two partitions, c2 one.',
       try: 'All of ada’s orders go to one partition. Is it still the same one with six partitions?',
     },
     zh: {
       title: 'Kafka：键决定分区',
-      watch: '商店发送五位顾客的订单，顾客名就是键。c1 读两个分区，c2 读一个。没有哪个键落到 P0，所以它一直是空的。',
+      watch:
+        'Kafka 把订单分成三份日志，即分区 P0 到 P2。订单的键是顾客名，由它的哈希值决定分区，没有哪个名字落到 P0。c1 读两个分区，c2 读一个。',
       try: 'ada 的订单都进同一个分区。改成六个分区后，还是原来那个吗？',
     },
   },

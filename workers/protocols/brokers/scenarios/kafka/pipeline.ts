@@ -10,12 +10,13 @@ export const pipeline = kafkaScenario({
     en: {
       title: 'Kafka pipeline: committed, but never written',
       watch:
-        'billing reads orders and writes bills, which wait up to 2 s to be sent (linger.ms). A commits automatically. B sends the bills first, and then commits.',
+        'billing reads orders and writes bills, which wait up to 2 s to be sent. To commit marks the orders as done. A commits on a timer; B sends the bills first, and then commits.',
       try: 'billing crashes. Which gives every order its bill: committing automatically, or after sending?',
     },
     zh: {
       title: 'Kafka 流水线：提交了，却没写出去',
-      watch: 'billing 读订单、写账单，账单最多要等 2 s 才发出（linger.ms）。A 自动提交；B 先发出账单，再提交。',
+      watch:
+        'billing 读订单、写账单，账单最多要等 2 s 才发出。提交就是把订单记为已处理。A 定时自动提交；B 先发出账单，再提交。',
       try: 'billing 崩溃了。自动提交和发出后再提交，哪种能让每份订单都有账单？',
     },
   },

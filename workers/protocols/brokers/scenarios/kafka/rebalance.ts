@@ -8,12 +8,13 @@ export const rebalance = kafkaScenario({
     en: {
       title: 'Kafka: a new consumer causes a rebalance',
       watch:
-        'c1 and c2 share six partitions, and c3 joins. The rebalance, eager in A and cooperative in B, has to wait for the slow c2.',
+        'c3 joins, so six partitions are shared out anew: a rebalance, which waits for the slow c2. If it is eager, reading stops on all partitions; if cooperative, only on those that move.',
       try: 'c3 joins the group. Which rebalance lets c1 keep reading: eager or cooperative?',
     },
     zh: {
       title: 'Kafka：新消费者引发再均衡',
-      watch: 'c1 和 c2 分担六个分区，c3 加入。再均衡要等较慢的 c2：A 是急切式，B 是协作式。',
+      watch:
+        'c3 加入后，六个分区要重新分配，这就是再均衡，它得等较慢的 c2。急切式再均衡暂停所有分区，协作式只暂停要转移的分区。',
       try: 'c3 加入消费者组。急切式和协作式，哪种再均衡能让 c1 继续读取？',
     },
   },

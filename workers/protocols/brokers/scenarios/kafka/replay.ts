@@ -8,12 +8,14 @@ export const replay = kafkaScenario({
   text: {
     en: {
       title: 'Kafka: replaying a topic from an offset',
-      watch: 'c1 and audit read the same orders, each in a group of its own. At 8 s audit goes back to offset 20.',
+      watch:
+        'Kafka keeps orders after they are read, and gives each a number, its offset. c1 and audit each read all of them. At 8 s audit goes back to offset 20.',
       try: 'audit has read every order so far. Can it read them all again?',
     },
     zh: {
       title: 'Kafka：从某个偏移量重新消费',
-      watch: 'c1 和 audit 分属两个消费者组，读的是同一批订单。8 s 时，audit 回到偏移量 20。',
+      watch:
+        '订单读过之后 Kafka 仍然保留，每份都有一个编号，即偏移量。c1 和 audit 各自读取全部订单。8 s 时，audit 回到偏移量 20。',
       try: '到目前为止的订单 audit 都读过了。它还能从头再读一遍吗？',
     },
   },

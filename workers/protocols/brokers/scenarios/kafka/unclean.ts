@@ -10,13 +10,13 @@ export const unclean = kafkaScenario({
     en: {
       title: 'Kafka unclean election: available, or complete?',
       watch:
-        'b3 was down and lacks orders. It comes back just after the other replicas, b1 and b2, have died. Only B lets it lead (unclean.leader.election.enable).',
+        'b3 was down and lacks orders. It returns just after b1 and b2 have died. Only B lets such an outdated replica lead: an unclean election.',
       try: 'Only the outdated replica b3 is left. What does it cost to make it the leader?',
     },
     zh: {
       title: 'Kafka unclean 选举：要可用还是要完整？',
       watch:
-        'b3 停机太久，缺少一些订单。另两个副本 b1 和 b2 刚崩溃，它就恢复了。只有 B 允许它当选（unclean.leader.election.enable）。',
+        'b3 停机太久，缺少一些订单。另两个副本 b1 和 b2 刚崩溃，它就恢复了。只有 B 允许这种落后的副本当领导者，即 unclean 选举。',
       try: '只剩下数据落后的副本 b3。让它当领导者，代价是什么？',
     },
   },

@@ -11,12 +11,13 @@ export const sensors = mqttScenario({
     en: {
       title: 'MQTT QoS: sensors on a bad network',
       watch:
-        'Two sensors publish with QoS 0 over lossy links, and a screen subscribes. The screen has no network from 5 s to 9 s, and reconnects at 11 s.',
+        'Two sensors publish over lossy links with QoS 0, which sends a reading once; QoS 1 repeats it until it is acknowledged. The screen has no network from 5 s to 9 s, and reconnects at 11 s.',
       try: 'The screen is offline for a while. Does it get every reading with QoS 1?',
     },
     zh: {
       title: 'MQTT QoS：弱网里的传感器',
-      watch: '两个传感器通过有丢包的链路以 QoS 0 发布读数，一块屏幕订阅。5 s 到 9 s 屏幕断网，到 11 s 才重新连上。',
+      watch:
+        '两个传感器经有丢包的链路以 QoS 0 发布读数，即只发一次；QoS 1 则会重发到对方确认为止。5 s 到 9 s 屏幕断网，到 11 s 才重新连上。',
       try: '屏幕断网了一阵。改用 QoS 1，它能收到全部读数吗？',
     },
   },

@@ -10,12 +10,13 @@ export const session = mqttScenario({
     en: {
       title: 'MQTT: a subscriber resumes its session',
       watch:
-        'The printer crashes at 3 s, and starts again at 6 s. The broker keeps its session, with the labels that it has not acknowledged.',
+        'The printer crashes at 3 s, and starts again at 6 s. The broker keeps its session: its subscription, and the labels that it has not acknowledged. A clean session starts empty.',
       try: 'The printer crashes and comes back. Does it still get every label with a clean session?',
     },
     zh: {
       title: 'MQTT：订阅者恢复会话',
-      watch: '打印机在 3 s 时崩溃，6 s 时重新启动。broker 留着它的会话，里面是它还没确认的标签。',
+      watch:
+        '打印机在 3 s 时崩溃，6 s 时重新启动。broker 留着它的会话：它的订阅，以及它还没确认的标签。若清除会话，这些就都没有了。',
       try: '打印机崩溃后又恢复了。改用清除会话，它还能收到全部标签吗？',
     },
   },

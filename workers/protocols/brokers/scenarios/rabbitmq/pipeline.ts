@@ -9,13 +9,13 @@ export const pipeline = rabbitScenario({
     en: {
       title: 'RabbitMQ pipeline: acknowledge after the confirm',
       watch:
-        'billing turns orders into invoices for the slow mailer, whose queue holds three. In A billing acknowledges an order at once, in B after its invoice is confirmed.',
+        'billing turns orders into invoices for the slow mailer, whose queue holds three. In A billing acknowledges an order at once; in B only when the broker confirms that it has the invoice.',
       try: 'The full queue refuses some invoices. When should billing acknowledge an order?',
     },
     zh: {
       title: 'RabbitMQ 流水线：收到发布确认后再确认消费',
       watch:
-        'billing 为每份订单开一张发票，交给较慢的 mailer，发票队列只容纳三条。A 中 billing 立即确认订单，B 中要等发票得到确认。',
+        'billing 为每份订单开一张发票，交给较慢的 mailer，发票队列只容纳三条。A 中 billing 立即确认订单，B 中要等 broker 收下发票才确认。',
       try: '队列满了会拒收发票。billing 应该什么时候确认订单？',
     },
   },

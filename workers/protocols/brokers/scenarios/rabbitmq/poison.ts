@@ -8,12 +8,13 @@ export const poison = rabbitScenario({
     en: {
       title: 'RabbitMQ: a poison message is dead-lettered',
       watch:
-        'Whoever gets message 4 puts it back, and its badge counts the deliveries. Past the delivery limit it goes to the dead-letter queue invoices.dead.',
+        'Whoever gets message 4 fails and puts it back; its badge counts the deliveries. After too many, the broker sets it aside in the dead-letter queue “invoices.dead”.',
       try: 'No worker can handle message 4. What happens without a delivery limit?',
     },
     zh: {
       title: 'RabbitMQ：毒消息进入死信队列',
-      watch: '谁拿到消息 4 都会把它放回队列，角标显示投递次数。超过投递上限后，它转入死信队列 invoices.dead。',
+      watch:
+        '谁拿到消息 4 都处理不了，只好放回队列，角标显示投递次数。次数太多后，broker 把它挪进死信队列 invoices.dead。',
       try: '消息 4 谁也处理不了。没有投递上限会怎样？',
     },
   },

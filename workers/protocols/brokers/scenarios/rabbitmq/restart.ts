@@ -10,12 +10,12 @@ export const brokerRestart = rabbitScenario({
     en: {
       title: 'RabbitMQ: what survives a broker crash',
       watch:
-        'Odd-numbered messages are persistent, even-numbered ones are transient. The queue is durable, and holds some of each when the broker crashes.',
+        'Odd-numbered messages are persistent: the broker writes them to disk. Even-numbered ones stay in memory. The queue holds some of each when the broker crashes.',
       try: 'The broker crashes. Does every message survive if all are persistent?',
     },
     zh: {
       title: 'RabbitMQ：broker 崩溃后还剩什么',
-      watch: '奇数号消息是持久的，偶数号是非持久的。队列本身是持久的，broker 崩溃时里面两种消息都有。',
+      watch: '奇数号消息是持久的，broker 会把它们写到磁盘；偶数号消息只在内存里。broker 崩溃时，队列里两种消息都有。',
       try: 'broker 崩溃了。如果消息都是持久的，能全部保住吗？',
     },
   },

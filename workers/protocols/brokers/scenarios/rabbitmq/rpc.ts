@@ -10,12 +10,13 @@ export const rpc = rabbitScenario({
     en: {
       title: 'RabbitMQ RPC: one call, two answers',
       watch:
-        'Two servers answer ten calls through the queue answers. The link of s1 fails during call 3. When it is back, s1 resends its unconfirmed answer.',
+        'Two servers take ten calls from one queue, and answer through another. The link of s1 fails during call 3. When it is back, s1 resends the answer that the broker had not confirmed.',
       try: 'Call 3 is answered twice. Without publisher confirms, is it carried out only once?',
     },
     zh: {
       title: 'RabbitMQ RPC：一次调用，两个应答',
-      watch: '两台服务器通过队列 answers 应答十次调用。s1 处理第 3 次调用时链路中断，恢复后它重发了未获确认的应答。',
+      watch:
+        '两台服务器从一个队列取出十次调用，经另一个队列应答。s1 处理第 3 次调用时链路中断，恢复后它重发了 broker 尚未确认的应答。',
       try: '第 3 次调用收到了两个应答。关掉发布确认，它就只执行一次吗？',
     },
   },

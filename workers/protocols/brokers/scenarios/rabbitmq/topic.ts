@@ -8,13 +8,13 @@ export const topicExchange = rabbitScenario({
     en: {
       title: 'RabbitMQ: a topic exchange routes by pattern',
       watch:
-        'Each queue gets one copy of a message whose key fits: invoices takes order.paid.*, stock-eu takes order.*.eu, audit takes order.# and *.paid.*. Only invoices is read.',
+        'Each queue gets one copy of a message whose key fits one of its patterns: * stands for one word, and # for any number of words. Only the queue “invoices” is read.',
       try: 'Which queue gets a message with the key payment.eu?',
     },
     zh: {
       title: 'RabbitMQ：主题交换机按模式路由',
       watch:
-        '路由键匹配哪个队列，哪个队列就得到一份：invoices 绑定 order.paid.*，stock-eu 绑定 order.*.eu，audit 绑定 order.# 和 *.paid.*。只有 invoices 有人读取。',
+        '消息的路由键符合某个队列的模式，这个队列就得到一份：* 代表一个词，# 代表任意多个词。只有队列 invoices 有人读取。',
       try: '路由键为 payment.eu 的消息会进哪个队列？',
     },
   },

@@ -8,12 +8,13 @@ export const unroutable = rabbitScenario({
     en: {
       title: 'RabbitMQ: confirmed, but unroutable',
       watch:
-        'Every third message has the key ordr, a typo, and no queue is bound to that. In B the messages carry the mandatory flag.',
+        'Every third message has the key “ordr”, a typo that fits no queue. In B the messages carry the mandatory flag, which asks the broker to return such a message.',
       try: 'Some messages fit no queue. Does the mandatory flag let the shop find out?',
     },
     zh: {
       title: 'RabbitMQ：已确认，却无处可投',
-      watch: '每三条消息就有一条把路由键误写成 ordr，没有队列绑定这个键。B 中的消息带有 mandatory 标志。',
+      watch:
+        '每三条消息就有一条把路由键误写成 ordr，对不上任何队列。B 中的消息带有 mandatory 标志，要求 broker 退回这样的消息。',
       try: '有些消息进不了任何队列。加上 mandatory 标志，商店能发现吗？',
     },
   },

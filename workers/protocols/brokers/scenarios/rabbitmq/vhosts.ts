@@ -10,13 +10,13 @@ const shared = rabbitScenario({
     en: {
       title: 'RabbitMQ vhosts: the same name, other limits',
       watch:
-        'shop sends to the vhost prod, testshop to test. A policy allows each queue 20 messages; in test an operator policy allows only 3.',
+        'A virtual host (vhost) is a separate set of queues in one broker. shop sends to “prod”, where a queue may hold 20 messages, and testshop to “test”, where it may hold only 3.',
       try: 'Both shops send to a queue named work. If full queues refuse messages, who is refused?',
     },
     zh: {
       title: 'RabbitMQ 虚拟主机：同名队列，不同上限',
       watch:
-        'shop 发往虚拟主机 prod，testshop 发往 test。策略允许每个队列存 20 条消息；test 另有一条运维策略，只允许 3 条。',
+        '虚拟主机（vhost）是同一个 broker 里互相独立的一组队列。shop 发往 prod，那里每个队列可存 20 条消息；testshop 发往 test，那里只能存 3 条。',
       try: '两个商店都发往名为 work 的队列。如果队列满了就拒收，谁会被拒？',
     },
   },

@@ -55,13 +55,13 @@ export const deadline = callsScenario(
   {
     title: 'gRPC: the deadline follows the call',
     watch:
-      'The phone waits 100 ms at most. Each call carries the time that is left: 100, 80, then 50 ms, but “stock” needs 60 ms. Only in A do the handlers check it.',
+      'The phone waits 100 ms at most. Each call carries the time that is left: 100, 80, then 50 ms, but “stock” needs 60 ms. Only in A do the services’ handlers stop when it runs out.',
     try: 'The deadline passes, and the call fails anyway. Why should handlers check it?',
   },
   {
     title: 'gRPC：截止时间随调用传递',
     watch:
-      'phone 最多等 100 ms。每次调用都带上剩余时间：100、80、50 ms，而 stock 需要 60 ms。只有 A 里的处理程序会检查它。',
+      'phone 最多等 100 ms。每次调用都带上剩余时间：100、80、50 ms，而 stock 需要 60 ms。只有 A 里的处理程序会在时间用完时停下。',
     try: '截止时间一过，调用反正要失败。处理程序为什么还要检查它？',
   },
   { deadline: 100 * MILLISECOND },

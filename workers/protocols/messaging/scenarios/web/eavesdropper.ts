@@ -16,13 +16,13 @@ export const eavesdropper = scenarioOf(
       en: {
         title: 'TLS: what an eavesdropper sees',
         watch:
-          'The browser C loads a page from S over TLS 1.3. Click a packet: after ClientHello and ServerHello, its bytes reveal nothing of the content but its length.',
+          'The browser C loads a page from S over TLS 1.3. Click a packet: after the first two messages of the handshake, its bytes reveal nothing of the content but its length.',
         try: 'TLS hides the page from eavesdroppers. What does that cost?',
       },
       zh: {
         title: 'TLS：窃听者能看到什么',
         watch:
-          '浏览器 C 通过 TLS 1.3 从 S 加载网页。点开一个数据包：ClientHello 和 ServerHello 之后，从字节里只能看出它有多长。',
+          '浏览器 C 通过 TLS 1.3 从 S 加载网页。点开一个数据包：握手的头两条消息之后，从字节里只能看出内容有多长。',
         try: 'TLS 让窃听者看不到网页内容。代价是什么？',
       },
     },

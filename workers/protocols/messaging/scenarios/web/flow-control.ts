@@ -8,13 +8,13 @@ export const flowControl = webScenario({
     en: {
       title: 'HTTP/2 flow control: one stream stalls the rest',
       watch:
-        'The browser C asks for a film, which it does not read for 600 ms, and two pictures. In A the whole connection’s window is as small as one stream’s; in B it is larger.',
+        'The browser C asks for two pictures and a film, which it leaves unread for 600 ms. A window limits the unread bytes of a connection: in A the film alone fills it.',
       try: 'Nobody reads the film yet. Must the pictures on the same connection wait?',
     },
     zh: {
       title: 'HTTP/2 流量控制：一条流拖住其余的流',
       watch:
-        '浏览器 C 请求一部影片和两张图片，影片要过 600 ms 才开始读取。A 里整条连接的窗口和单个流的一样小，B 里更大。',
+        '浏览器 C 请求两张图片和一部影片，影片要过 600 ms 才开始读取。窗口限制一条连接上未读的字节数：A 里光是影片就把它占满了。',
       try: '影片还没人读。同一条连接上的图片也得等吗？',
     },
   },

@@ -8,13 +8,13 @@ export const goAway = webScenario({
     en: {
       title: 'HTTP/2 GOAWAY: which requests can be retried?',
       watch:
-        'The server S shuts down while the browser C is still asking for files. Its GOAWAY names the last request that it will serve. In B it gives 60 ms of notice.',
+        'The server S shuts down while the browser C is still asking for files. Its closing notice (GOAWAY) names the last request that it will serve. In B it warns 60 ms earlier.',
       try: 'A server shuts down. Does it help if it gives notice first?',
     },
     zh: {
       title: 'HTTP/2 GOAWAY：哪些请求可以重试？',
       watch:
-        '浏览器 C 还在请求文件，服务器 S 就要关闭了。它的 GOAWAY 注明它会处理的最后一个请求。B 里它提前 60 ms 预告。',
+        '浏览器 C 还在请求文件，服务器 S 就要关闭了。它的关闭通知（GOAWAY）注明它会处理的最后一个请求。B 里它提前 60 ms 预告。',
       try: '服务器要关闭。提前预告有用吗？',
     },
   },

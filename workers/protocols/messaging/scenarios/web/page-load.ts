@@ -15,7 +15,7 @@ export const pageLoad = scenarioOf(
       en: {
         title: 'HTTP/1.1 vs HTTP/2: one loss during a page load',
         watch:
-          'The browser C loads a page: in A with a connection for each file, in B with all files on one. One segment is lost in each. An outlined bar waits for it.',
+          'The browser C loads a page: in A with a connection for each file, in B with all files on one. One segment is lost in each. Data that waits for it is drawn as an outline.',
         try: 'One segment is lost. Does it hold up more data in HTTP/1.1 or in HTTP/2?',
       },
       zh: {
