@@ -8,15 +8,14 @@ import type {
   Measurement,
   Problem,
   RunFacts,
-  Simulator,
   SweepPlan,
   SweepRequest,
   SweepRun,
 } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import { currentHash, parseRoute, scenarioHash } from '../../run/persistence/route.ts';
-import { connectToWorker, isCodeStopped } from '../../run/worker/client.ts';
-import { startWorker } from '../../run/worker/start-worker.ts';
+import { isCodeStopped } from '../../run/worker/client.ts';
+import { startWorkerPool } from '../../run/worker/pool.ts';
 import { evictExperiments, readExperiment, storeExperiment } from './stored-experiments.ts';
 
 /** The form's values. */
@@ -41,8 +40,6 @@ export type Experiment = {
 /** The latest experiment at each address. It outlives the dialog, which closes when a point is opened. */
 export const experiments = createStore<ReadonlyMap<string, Experiment>>(() => new Map());
 
-/** Each worker holds a copy of the protocols. */
-const WORKERS_MAX = 16;
 /** The least interval between redraws of the chart (ms). */
 const REDRAW_INTERVAL = 200;
 /** The interval at which partial results are stored (ms). */
@@ -87,27 +84,26 @@ export function stopExperiment(): void {
 }
 
 type Progress = Pick<Experiment, 'plan' | 'total' | 'runs' | 'isSearch' | 'limit'>;
-/** Measures the runs of these settings and seeds on all workers, and hands each result over as it comes. */
-type MeasureAll = (
-  runs: readonly { readonly set: JsonObject; readonly seed: number }[],
-  take: (result: Measurement, at: number) => void,
+/** Measures the runs of these settings and seeds on all workers. `take` gets each result as it comes. */
+type MeasureAll = <Run extends { readonly set: JsonObject; readonly seed: number }>(
+  runs: readonly Run[],
+  take: (result: Measurement, run: Run) => void,
   isOfCapacity?: boolean,
-) => Promise<void>;
+) => Promise<unknown>;
 
 /** Runs `work` on dedicated workers, and meanwhile shows and stores the result of `read`. */
 function runOnWorkers(
   { scenario, behaviours }: RunFacts,
   asked: Asked,
   read: () => Progress,
-  work: (measureAll: MeasureAll) => Promise<void>,
+  work: (measureAll: MeasureAll) => Promise<unknown>,
 ): void {
   stopExperiment();
   const address = experimentAddress();
   const show = (isRunning: boolean, problem: Problem | null = null): void =>
     setExperiment({ address, scenario, behaviours, asked, ...read(), isRunning, problem });
   const { plan, total } = read();
-  const size = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX, total);
-  const clients = Array.from({ length: size }, () => connectToWorker(() => startWorker('sweep')));
+  const pool = startWorkerPool(total);
   const redraw = setInterval(() => {
     if (experiments.getState().get(address)?.runs.length !== read().runs.length) show(true);
   }, REDRAW_INTERVAL);
@@ -118,22 +114,17 @@ function runOnWorkers(
     isOver = true;
     clearInterval(redraw);
     clearInterval(storing);
-    for (const client of clients) client.close();
+    pool.close();
     show(false, problem);
     void keepExperiment(address);
   };
-  const measureAll: MeasureAll = async (runs, take, isOfCapacity = false) => {
-    const waiting = runs.entries();
-    const measure = async (simulator: Simulator): Promise<void> => {
-      for (const [at, run] of waiting) {
-        const answer = await simulator.sweepRun({ scenario, ...run }, { ...plan, isOfCapacity });
-        if (!answer.ok) end(answer.problem);
-        if (isOver || !answer.ok) throw new Error('The experiment is over');
-        take(answer.value, at);
-      }
-    };
-    await Promise.all(clients.map(async ({ simulator }) => measure(simulator)));
-  };
+  const measureAll: MeasureAll = async (runs, take, isOfCapacity = false) =>
+    pool.map(runs, async (simulator, run) => {
+      const answer = await simulator.sweepRun({ scenario, set: run.set, seed: run.seed }, { ...plan, isOfCapacity });
+      if (!answer.ok) end(answer.problem);
+      if (isOver || !answer.ok) throw new Error('The experiment is over');
+      take(answer.value, run);
+    });
   stopCurrent = end;
   show(true);
   work(measureAll).then(
@@ -149,8 +140,8 @@ export function startExperiment(facts: RunFacts, asked: Asked, plan: SweepPlan):
   const read = (): Progress => ({ plan, total: all.length, runs: runs.slice() });
   runOnWorkers(facts, asked, read, async (measureAll) =>
     measureAll(
-      all.map(({ point, seed }) => ({ set: points[point]!.settings, seed })),
-      (result, at) => runs.push({ ...all[at]!, ...result }),
+      all.map(({ point, seed }) => ({ point, seed, set: points[point]!.settings })),
+      (result, { point, seed }) => runs.push({ point, seed, ...result }),
     ),
   );
 }
@@ -179,7 +170,7 @@ export function startLimitSearch(facts: RunFacts, asked: Asked, method: SweepPla
     await search.run(seeds, async (set, chosen, isOfCapacity) => {
       const trial: (Measurement & { readonly seed: number })[] = [];
       const runs = chosen.map((seed) => ({ set, seed }));
-      await measureAll(runs, (result, at) => trial.push({ ...result, seed: chosen[at]! }), isOfCapacity);
+      await measureAll(runs, (result, { seed }) => trial.push({ ...result, seed }), isOfCapacity);
       return trial;
     });
     isFound = true;

@@ -4,8 +4,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { BranchId, Problem } from '../../../workers/service/contract.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
 import type { Session } from '../../run/state/types.ts';
-import { connectToWorker } from '../../run/worker/client.ts';
-import { startWorker } from '../../run/worker/start-worker.ts';
+import { startWorkerPool } from '../../run/worker/pool.ts';
 
 export type SeedsCompared = { readonly pairs: readonly RunPair[]; readonly problem: Problem | null };
 
@@ -25,19 +24,19 @@ export function compareOnSeeds(
     return () => {};
   }
   const method = comparisonMethod(scenarios[0]!, scenarios[1]!);
-  const clients = scenarios.map(() => connectToWorker(() => startWorker('sweep')));
+  const pool = startWorkerPool(scenarios.length);
   let isClosed = false;
   const close = (): void => {
     isClosed = true;
-    for (const client of clients) client.close();
+    pool.close();
   };
   const measureAll = async (): Promise<void> => {
     const pairs: RunPair[] = [];
     for (let seed = 1; seed <= SEEDS_COMPARED; seed++) {
-      const runs = clients.map(async ({ simulator }, at) =>
-        simulator.sweepRun({ scenario: scenarios[at]!, seed }, method),
+      const runs = await pool.map(scenarios, async (simulator, scenario) =>
+        simulator.sweepRun({ scenario, seed }, method),
       );
-      const [a, b] = await Promise.all([runs[0]!, runs[1]!]);
+      const [a, b] = [runs[0]!, runs[1]!];
       if (!a.ok) return refuse(a.problem);
       if (!b.ok) return refuse(b.problem);
       pairs.push([a.value, b.value]);

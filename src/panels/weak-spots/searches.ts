@@ -8,20 +8,17 @@ import {
 import { rankSpots } from '../../../workers/analysis/weak-spots/report/ranking.ts';
 import type { Language } from '../../../workers/analysis/weak-spots/report/sentences.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import type { Answer, Simulator } from '../../../workers/service/contract.ts';
+import type { Answer } from '../../../workers/service/contract.ts';
 import { download } from '../../base/ui/download.ts';
 import { pageAddress } from '../../run/saving/link.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
 import type { Session } from '../../run/state/types.ts';
-import { connectToWorker, isCodeStopped } from '../../run/worker/client.ts';
-import { startWorker } from '../../run/worker/start-worker.ts';
+import { isCodeStopped } from '../../run/worker/client.ts';
+import { startWorkerPool, type WorkerPool } from '../../run/worker/pool.ts';
 import { designCheckOf, forgetOtherRun, type DesignCheck } from './design-check.ts';
 
-/** Each worker holds a copy of the protocols. */
-const WORKERS_MAX = 8;
-
 type Workers = {
-  readonly simulators: readonly Simulator[];
+  readonly pool: WorkerPool;
   /** The value of a worker's answer. A refusal ends the task, and is shown. */
   readonly take: <Value>(answer: Answer<Value>) => Value;
 };
@@ -30,18 +27,18 @@ type Workers = {
 async function runTask(
   session: Session,
   name: NonNullable<DesignCheck['task']>['name'],
-  size: number,
   work: (workers: Workers) => Promise<void>,
 ): Promise<boolean> {
   const check = designCheckOf(session);
   check.getState().task?.stop();
   session.player.pause();
-  const clients = Array.from({ length: size }, () => connectToWorker(() => startWorker('sweep')));
+  // The search for capacity asks for at most two seeds at a time.
+  const pool = startWorkerPool(name === 'capacity' ? 2 : undefined);
   const isRunning = (): boolean => check.getState().task === task;
   const end = (problem?: DesignCheck['problem']): void => {
     if (!isRunning()) return;
     check.setState({ task: undefined, problem });
-    for (const client of clients) client.close();
+    pool.close();
   };
   const task = { name, stop: () => end() };
   const take: Workers['take'] = (answer) => {
@@ -51,7 +48,7 @@ async function runTask(
   };
   check.setState({ task, problem: undefined });
   try {
-    await work({ simulators: clients.map(({ simulator }) => simulator), take });
+    await work({ pool, take });
     end();
     return true;
   } catch (error) {
@@ -75,24 +72,20 @@ export async function findWeakSpots(session: Session): Promise<boolean> {
   const { weakSpots: before } = check.getState();
   if (before && before.spots.length === before.total) return true;
   const scenario = scenarioOf(session);
-  const size = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX);
-  return runTask(session, 'spots', size, async ({ simulators, take }) => {
-    const plan = check.getState().plan ?? take(await simulators[0]!.planWeakSpots({ scenario }));
+  return runTask(session, 'spots', async ({ pool, take }) => {
+    const plan = check.getState().plan ?? take(await pool.first.planWeakSpots({ scenario }));
     const spots = [...(before?.spots ?? [])];
     const show = (): void =>
       check.setState({
         plan,
         weakSpots: { baseline: plan.terms.baseline, total: plan.trials.length, spots: rankSpots(spots) },
       });
-    const waiting = plan.trials.filter(({ failure }) => spots.every(({ id }) => id !== failure.id)).values();
-    const tryAll = async (simulator: Simulator): Promise<void> => {
-      for (const trial of waiting) {
-        spots.push(take(await simulator.tryFailure({ scenario }, plan.terms, trial)));
-        show();
-      }
-    };
+    const waiting = plan.trials.filter(({ failure }) => spots.every(({ id }) => id !== failure.id));
     show();
-    await Promise.all(simulators.map(tryAll));
+    await pool.map(waiting, async (simulator, trial) => {
+      spots.push(take(await simulator.tryFailure({ scenario }, plan.terms, trial)));
+      show();
+    });
   });
 }
 
@@ -101,17 +94,15 @@ export async function findCapacity(session: Session): Promise<boolean> {
   const check = designCheckOf(session);
   if (check.getState().capacity) return true;
   const scenario = withoutFailures(scenarioOf(session));
-  // The search asks for at most two seeds at a time.
-  return runTask(session, 'capacity', 2, async ({ simulators, take }) => {
-    const variables = await simulators[0]!.variables({ scenario });
+  return runTask(session, 'capacity', async ({ pool, take }) => {
+    const variables = await pool.first.variables({ scenario });
     const { parameter } = variables.find((variable) => variable.parameter.name === 'scale')!;
     const capacity = await searchCapacity(scenario, parameter, async (set, seeds, isOfCapacity) => {
       const method = { ...CAPACITY_METHOD, isOfCapacity };
-      const runs = seeds.map(async (seed, at) => ({
-        ...take(await simulators[at]!.sweepRun({ scenario, set, seed }, method)),
+      return pool.map(seeds, async (simulator, seed) => ({
+        ...take(await simulator.sweepRun({ scenario, set, seed }, method)),
         seed,
       }));
-      return Promise.all(runs);
     });
     check.setState({ capacity });
   });
