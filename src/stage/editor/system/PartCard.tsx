@@ -44,12 +44,13 @@ export function PartCard({ card, form, load, groups, isBottleneck, down, ...butt
   const here = form.instances.filter(
     (instance) => instance.part === name && instance.region === region && instance.id !== `${name}-control`,
   );
-  const count = isObject(given['count'])
-    ? text('system.scaled', {
-        count: load?.instances ?? 0,
-        most: summariseValue({ type: 'integer' }, 'max', given['count']['max']),
-      })
-    : here.length > 1 && `×${here.length}`;
+  // A service that is updated has spare nodes, as one with an autoscaler has.
+  const hasSpare = given['is'] === 'service' && here.length > Number(given['count'] ?? 1);
+  const most = isObject(given['count']) ? given['count']['max'] : here.length;
+  const count =
+    isObject(given['count']) || hasSpare
+      ? text('system.scaled', { count: load?.instances ?? 0, most: summariseValue({ type: 'integer' }, 'max', most) })
+      : here.length > 1 && `×${here.length}`;
   const crashed = here.filter(({ id }) => down.includes(id)).length;
   const percent = Math.round(100 * (load?.utilisation ?? 0));
   return (

@@ -232,6 +232,11 @@ function Instances({ editing, form, names }: SelectionProps): ReactNode {
       ))}
       {nodes.length > 1 ? (
         <div className="acts">
+          {names.every((name) => kindOf(form.document, name, form.kinds)?.autoscaling) ? (
+            <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-update': names })}>
+              {text('system.rolling-update')}
+            </button>
+          ) : null}
           <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-restart': names, drain: '2s' })}>
             {text('system.rolling-restart')}
           </button>
@@ -239,11 +244,6 @@ function Instances({ editing, form, names }: SelectionProps): ReactNode {
             {text('system.rolling-restart.abrupt')}
           </button>
         </div>
-      ) : null}
-      {names.every((name) => kindOf(form.document, name, form.kinds)?.autoscaling) ? (
-        <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-update': names })}>
-          {text('system.rolling-update')}
-        </button>
       ) : null}
     </Section>
   );

@@ -217,7 +217,6 @@ function warningsOf(
   const hasOneRegion = new Set(names.nodes.map(({ id }) => names.regions.get(id))).size < 2;
   const late = interventions.filter(({ at }) => at.time > horizon).length;
   return [
-    ...importWarnings(document),
     ...('transport' in document && !('parts' in document)
       ? [{ key: 'warning.transport-without-parts', args: {} } as const]
       : []),
@@ -383,6 +382,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   for (const [{ do: action }, path] of events) reader.attempt(path, (name) => checkIntervention(action, known, name));
   const isTest = runsMaelstrom(document);
   const all = [
+    ...importWarnings(document),
     ...(isTest ? [] : running.warnings),
     ...warnings,
     ...(context.parts?.warnings ?? []),
