@@ -56,7 +56,7 @@ export function findProxy({ name, image = name }: Container): string | undefined
  * @returns null for what serves no requests
  */
 export function guessKind(container: Container, isCaller: boolean, isAddressed: boolean): KindName | null {
-  const { name, role, ports, variables } = container;
+  const { name, role, ports } = container;
   if (role !== undefined) {
     const kind = ROLES.find((known) => known === role) ?? null;
     if (kind || role === 'none') return kind;
@@ -65,7 +65,10 @@ export function guessKind(container: Container, isCaller: boolean, isAddressed: 
   const image = nameImage(container.image);
   const isUnreached = ports.length === 0 && !container.isPublic && !isAddressed;
   if (isTool(container) || (isUnreached && (JOB.test(name) || JOB.test(image)))) return null;
-  if (PROXY.test(image || name)) return 'balancer';
+  return PROXY.test(image || name) ? 'balancer' : (guessStore(container, image, isCaller) ?? 'service');
+}
+
+function guessStore({ name, ports, variables }: Container, image: string, isCaller: boolean): KindName | undefined {
   const [ofImage = [], ofName = []] = [image.replace(/^cp-server$/, 'kafka'), name.toLowerCase()].map((text) =>
     text.split(/[-_]/).filter((word) => !EDITION.test(word)),
   );
@@ -75,5 +78,5 @@ export function guessKind(container: Container, isCaller: boolean, isAddressed: 
     (ofImage.length === 1 ? named(ofImage) : undefined) ??
     stores.find((each) => each.ports.includes(ports[0]!)) ??
     (isCaller ? undefined : (named(ofImage) ?? named(ofName) ?? setUp));
-  return store?.kind ?? 'service';
+  return store?.kind;
 }

@@ -34,6 +34,12 @@ function summarise({ name, settings }: KindOfPart, given: JsonObject, text: Tran
   return hasText(key) ? text(key, Object.fromEntries(values)) : null;
 }
 
+/** The most instances of a service that has spare nodes, for its autoscaler or for a rolling update. */
+function findMost({ is, count = 1 }: JsonObject, nodes: number): number | null {
+  if (isObject(count)) return Number(count['max']);
+  return is === 'service' && nodes > Number(count) ? nodes : null;
+}
+
 /** A part on the sheet: its name, its main settings, and how busy it is. */
 export function PartCard({ card, form, load, groups, isBottleneck, down, ...button }: Props): ReactNode {
   const text = useText();
@@ -44,13 +50,10 @@ export function PartCard({ card, form, load, groups, isBottleneck, down, ...butt
   const here = form.instances.filter(
     (instance) => instance.part === name && instance.region === region && instance.id !== `${name}-control`,
   );
-  // A service that is updated has spare nodes, as one with an autoscaler has.
-  const hasSpare = given['is'] === 'service' && here.length > Number(given['count'] ?? 1);
-  const most = isObject(given['count']) ? given['count']['max'] : here.length;
-  const count =
-    isObject(given['count']) || hasSpare
-      ? text('system.scaled', { count: load?.instances ?? 0, most: summariseValue({ type: 'integer' }, 'max', most) })
-      : here.length > 1 && `×${here.length}`;
+  const most = findMost(given, here.length);
+  const count = most
+    ? text('system.scaled', { count: load?.instances ?? 0, most: summariseValue({ type: 'integer' }, 'max', most) })
+    : here.length > 1 && `×${here.length}`;
   const crashed = here.filter(({ id }) => down.includes(id)).length;
   const percent = Math.round(100 * (load?.utilisation ?? 0));
   return (

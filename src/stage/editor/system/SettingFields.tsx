@@ -105,7 +105,7 @@ function Items({ shape, id, name, value, change }: FieldProps<{ readonly fields:
         <IconButton
           icon="plus"
           name={text('system.add-to', { list: name })}
-          onClick={() => change([...items, added])}
+          onClick={() => change([...items, 'name' in shape.fields ? added : {}])}
         />
       </div>
       {items.map((item, at) => (

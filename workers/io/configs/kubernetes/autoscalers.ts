@@ -12,7 +12,7 @@ const AMOUNT_MAX = 1_000_000;
 
 /** The first of these fields that has a number above 0. */
 function readPositive(fields: readonly Field[], maximum: number): number | undefined {
-  return fields.find(({ value }) => wholeNumberOf(String(value)))?.count(maximum);
+  return fields.find(({ value }) => typeof value !== 'object' && wholeNumberOf(String(value)))?.count(maximum);
 }
 
 /** Busy workers stand for the processor's utilisation, and a consumer's external metric for its backlog. */

@@ -18,8 +18,8 @@ function readPatience(probe: Field): number | undefined {
 /** Per cent of `maxSurge` are rounded up, and those of `maxUnavailable` down (`ResolveFenceposts`). */
 function readUpdate({ kind, body }: Resource, count: number): readonly [surge: number, unavailable: number] {
   const strategy = body.at('spec', kind === 'StatefulSet' ? 'updateStrategy' : 'strategy');
-  if (strategy.at('type').parse((type) => /^(Recreate|RollingUpdate)$/.exec(type)?.[0]) === 'Recreate')
-    return [0, count];
+  const type = strategy.at('type').parse((text) => /^(Recreate|RollingUpdate)$/.exec(text)?.[0]);
+  if (type === 'Recreate') return [0, count];
   const resolve = (key: string, round: (share: number) => number): number => {
     const limit = strategy.at('rollingUpdate', key);
     const percent = limit.parse((text) => /^(\d\d?|100)%$/.exec(text)?.[1]) ?? 25;

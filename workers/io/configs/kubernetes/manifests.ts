@@ -49,7 +49,7 @@ function readWorkload(workload: Resource, cluster: Cluster): Container {
   const services = [...cluster.selected].flatMap(([service, own]) => (own.includes(workload) ? service : []));
   const autoscalers = cluster.list(['ScaledObject', 'HorizontalPodAutoscaler'], namespace);
   const autoscaler = autoscalers.find((one) => one.body.at('spec', 'scaleTargetRef', 'name').value === name);
-  const isOneOff = /Never|OnFailure/.test(String(pod.at('spec', 'restartPolicy').value));
+  const isOneOff = (pod.at('spec', 'restartPolicy').value ?? 'Always') !== 'Always';
   const isJob = is === 'Pod' && (isOneOff || metadata.at('annotations', 'helm.sh/hook').value !== undefined);
   const role = metadata.at('annotations', ROLE_LABEL).text() ?? metadata.at('labels', ROLE_LABEL).text();
   pod.list('metadata', 'annotations');
@@ -112,7 +112,7 @@ function readIngress(ingress: Resource, cluster: Cluster): readonly Container[] 
     cluster.used.add(ingress);
     return isNginx && kind === 'balancer' ? readNginxIngress(name, annotations, leftOut) : {};
   };
-  const common = { ...balancer, is, image: String(stated?.value), isPublic: true, readSettings };
+  const common = { ...balancer, is, image: JSON.stringify(stated?.value ?? ''), isPublic: true, readSettings };
   const services = [...references, ...spec.list('rules', 'backendRefs', 'name')].flatMap((one) => one.text() ?? []);
   return services.map((service) => {
     const target = cluster.resolve(service, namespace);

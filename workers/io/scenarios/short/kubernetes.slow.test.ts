@@ -21,7 +21,7 @@ describe('a Service chooses a pod for each connection', () => {
   test('and chooses again when that connection is reset', () => {
     const [first] = run('count: 4, perConnection: true', '', 1).workers();
     const after = run('count: 4, perConnection: true', `{ at: 2s, crash: ${String(first)} }`, 6);
-    expect([after.workers(3).size, after.workers(3).has(first!)]).toEqual([1, false]);
+    expect([after.workers(3).size, after.workers(3).has(first)]).toEqual([1, false]);
   });
 
   test('unless the call says otherwise', () => {

@@ -15,7 +15,7 @@ export type Replicas = {
 };
 
 /** Within `period` the count may change by so many instances and per cent. Of several policies, the freest holds. */
-type ScalingPolicy = { readonly instances?: number; readonly percent?: number; readonly period: Nanoseconds };
+type ScalingPolicy = { readonly instances?: number; readonly percent?: number; readonly period?: Nanoseconds };
 
 export type ScalingRules = {
   readonly min: number;
@@ -27,10 +27,12 @@ export type ScalingRules = {
   readonly scaleDown?: readonly ScalingPolicy[];
 };
 
+const POLICY_PERIOD = 15 * SECOND;
+
 /** What `behavior.scaleUp` is where a `behavior` does not state it. */
 export const usualScaleUp = [
-  { instances: 4, period: 15 * SECOND },
-  { percent: 100, period: 15 * SECOND },
+  { instances: 4, period: POLICY_PERIOD },
+  { percent: 100, period: POLICY_PERIOD },
 ] as const;
 
 /** Without policies, one decision at most doubles the count, or raises it to this. */
@@ -61,7 +63,7 @@ export function desiredReplicas(replicas: Replicas, reporting: number, load: num
 
 /** The count up to which (`sign` 1) or down to which (−1) each policy lets an autoscaler go now. */
 function listLimits(before: Replicas, policies: readonly ScalingPolicy[], sign: 1 | -1, now: Nanoseconds) {
-  return policies.map(({ instances = 0, percent = 0, period }) => {
+  return policies.map(({ instances = 0, percent = 0, period = POLICY_PERIOD }) => {
     const recent = before.changes.filter(({ at }) => at > now - period);
     const earlier = recent.reduce((count, change) => count - change.count, countReplicas(before));
     return earlier + sign * (instances + Math.ceil((earlier * percent) / 100));
@@ -78,7 +80,8 @@ export function rescale(before: Replicas, desired: number, rules: ScalingRules, 
     ...within(before.proposals, Math.max(stabilisation, upStabilisation)),
     { at: now, count: desired },
   ];
-  const changes = within(before.changes, Math.max(0, ...[...scaleUp, ...scaleDown].map(({ period }) => period)));
+  const periods = [...scaleUp, ...scaleDown].map(({ period = 0 }) => period);
+  const changes = within(before.changes, Math.max(POLICY_PERIOD, ...periods));
   const ceilings = scaleUp.length > 0 ? listLimits(before, scaleUp, 1, now) : [2 * current, GROWTH_LIMIT_MIN];
   const floors = scaleDown.length > 0 ? listLimits(before, scaleDown, -1, now) : [1];
   const most = Math.min(max, Math.max(current, min, ...ceilings));

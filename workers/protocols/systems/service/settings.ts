@@ -83,7 +83,7 @@ const scalingPolicies = {
   fields: {
     instances: { type: 'integer', minimum: 0, maximum: MANY, optional: true },
     percent: { type: 'integer', minimum: 0, maximum: MANY, optional: true },
-    period: { type: 'duration', maximum: HOUR },
+    period: { type: 'duration', maximum: HOUR, optional: true },
   },
 } as const;
 
