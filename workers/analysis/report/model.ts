@@ -3,6 +3,7 @@ import { formatFigure } from '../../core/model/presentation/answer.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { listEndpoints } from '../../core/model/recorded.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { UNLIMITED } from '../../core/model/setting.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
 import { numberOf, type Part } from '../../protocols/systems/parts/part.ts';
@@ -38,8 +39,8 @@ function describePart(part: Part, text: Text): string {
     brokers: numberOf(part, 'brokers') > 1 && numberOf(part, 'brokers'),
     rate: !isReplayed && numberOf(part, 'rate') * numberOf(part, 'scale'),
     users: numberOf(part, 'users'),
-    workers: numberOf(part, 'workers'),
-    connections: numberOf(part, 'connections'),
+    workers: numberOf(part, 'workers') < UNLIMITED && numberOf(part, 'workers'),
+    connections: numberOf(part, 'connections') < UNLIMITED && numberOf(part, 'connections'),
     work: meanWorkOf(part) > 0 && formatDuration(meanWorkOf(part)),
     timeout: numberOf(part, 'timeout') > 0 && formatDuration(numberOf(part, 'timeout')),
     retries: 'retries' in part.settings && numberOf(part, 'retries'),

@@ -73,7 +73,7 @@ export async function writeReport(scenario: Scenario, request: ReportRequest, ca
 ${diagram}${diagram && worst !== undefined && markup`<p>${text(baseline.unit === 'time' ? 'report.diagram.time' : 'report.diagram')}</p>`}
 ${writeSpots(weakSpots, sentences, text)}
 ${writeExpectations(scenario.expect ?? [], weakSpots, sentences, text)}
-<div class="pair">${capacity && writeCapacity(capacity, text)}${assumed}</div>
+<div class="pair">${capacity && writeCapacity(capacity, text, language)}${assumed}</div>
 ${writeMeasured(scenario, text)}
 ${await writeRunAgain(scenario, registry, catalog, request, text)}
 </body></html>

@@ -2,9 +2,10 @@
 import type { Capacity, Spot, WeakSpots } from '../../core/contract/weak-spots.ts';
 import { printPalette, sweepChart } from '../sweep/report/chart.ts';
 import { usualExpectations } from '../sweep/report/limit.ts';
+import { describeKnownLimit, describeNeed, introduceNeeds } from '../sweep/report/prediction-text.ts';
 import { formatRate } from '../weak-spots/report/capacity.ts';
 import { severityOf } from '../weak-spots/report/ranking.ts';
-import type { Sentences } from '../weak-spots/report/sentences.ts';
+import type { Language, Sentences } from '../weak-spots/report/sentences.ts';
 import { markup, type Markup } from './markup.ts';
 import type { Text } from './report.ts';
 
@@ -19,7 +20,14 @@ function listRates({ loads, limit: { value, throughputPerS } }: Capacity): numbe
   );
 }
 
-export function writeCapacity(capacity: Capacity, text: Text): Markup {
+function writePrediction({ prediction }: Capacity['limit'], language: Language): Markup | false {
+  if (!prediction) return false;
+  const needs = prediction.unknown.map((need) => markup`<li>${describeNeed(need, language)}</li>`);
+  const unknown = needs.length > 0 && markup`<p>${introduceNeeds(prediction, language)}</p><ul>${needs}</ul>`;
+  return markup`<p>${describeKnownLimit(prediction, language)}</p>${unknown}`;
+}
+
+export function writeCapacity(capacity: Capacity, text: Text, language: Language): Markup {
   const { loads, expect, limit } = capacity;
   const rates = listRates(capacity);
   const values = rates.map((rate) => ({ value: rate, label: formatRate(rate) }));
@@ -39,7 +47,9 @@ export function writeCapacity(capacity: Capacity, text: Text): Markup {
     text('report.capacity.means', { expect: holds }),
     limit.band !== undefined && text('report.capacity.band', { fewest: fewest!, twice: twice! }),
   ];
-  return markup`<section><h2>${text('report.capacity')}</h2><p>${sentences.filter(Boolean).join(' ')}</p>${svg && { markup: svg }}</section>`;
+  const searched = markup`<p>${sentences.filter(Boolean).join(' ')}</p>${svg && { markup: svg }}`;
+  const isUnlimited = limit.prediction?.limit === null && !limit.beyond;
+  return markup`<section><h2>${text('report.capacity')}</h2>${!isUnlimited && searched}${writePrediction(limit, language)}</section>`;
 }
 
 export function writeSpots({ spots }: WeakSpots, sentences: Sentences, text: Text): Markup {

@@ -1,4 +1,5 @@
 import { attachmentOf } from '../../core/model/attachment.ts';
+import { predict } from '../../core/model/prediction.ts';
 import { INLINE_BYTES_MAX, INLINE_PACKETS_MAX } from '../../io/captures/file.ts';
 import { asScenario } from '../../io/file.ts';
 import { withDeployment } from '../../io/simulate/deployment.ts';
@@ -9,6 +10,7 @@ import { findScenario, load } from '../system/input.ts';
 import { CommandError, jsonText, printable } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { captureOptionsOf, type CaptureFlags } from './capture-options.ts';
+import { predictionLines } from './prediction.ts';
 import { warn } from './warnings.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { shortened } from '../../io/scenarios/short/shorten.ts';
@@ -48,6 +50,7 @@ export async function show(
   const scenario = readScenario(deployment ? withDeployment(fitted, deployment, registry) : fitted, registry);
   const limits = deployment ? warningsOf(deployment, registry).filter(({ key }) => key === 'warning.import-limit') : [];
   warn([...warningsOf(scenario, registry), ...limits], terminal);
+  predictionLines(predict(scenario.source?.document)).forEach((line) => terminal.fail(`netsplit: ${line}`));
   const source = short && shortened(scenario, registry);
   const yaml = source && !json && writeShort(source);
   // An escape would change a text of YAML that has no quotation marks, and JSON is YAML too.

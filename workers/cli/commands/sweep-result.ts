@@ -23,6 +23,7 @@ import { amount, json, list, name, object, probability, time, validated, whole }
 import { readFile } from '../system/input.ts';
 import { table } from '../system/terminal.ts';
 import { mergedShards, SEEDS_MAX } from './shards.ts';
+import { predictionLines } from './prediction.ts';
 
 const axis = object({
   name,
@@ -133,9 +134,10 @@ function limitAnswer({ requestsPerS, beyond }: Limit): string {
 }
 
 function limitLines(
-  { name: setting, isHighest, label, throughputPerS, beyond, band }: Limit,
+  { name: setting, isHighest, label, throughputPerS, beyond, band, prediction }: Limit,
   expect: readonly string[],
 ): readonly string[] {
+  if (prediction?.limit === null && !beyond) return predictionLines(prediction);
   const rate = throughputPerS === null ? '' : ` (${rounded(throughputPerS)} done a second)`;
   const which = `the ${isHighest ? 'highest' : 'lowest'} ${beyond ? 'value' : 'that was tried'}`;
   const missed = beyond?.missed.includes(KEEPS_UP)
@@ -147,6 +149,7 @@ function limitLines(
       ? `No value of ${setting} that was tried meets that.`
       : `Limit: ${setting}=${label}, ${which} that meets that${rate}.`,
     ...(beyond ? [`Missed at ${setting}=${beyond.label}: ${missed}.`] : []),
+    ...predictionLines(prediction),
     ...(band
       ? [
           'This rests on assumed numbers of workers, for which the recording shows no upper limit. Give the real ones with --set.',

@@ -4,23 +4,27 @@ import { listPoolSizes, listRecorded, objectIn, splitSettingName, type PoolSize 
 import { parseDuration, SECOND } from './time.ts';
 
 export type Prediction = {
-  /** The known limit that is reached first, and the load at which it is always in use. Null: none is known. */
-  readonly limit: (PoolSize & { readonly requestsPerS: number }) | null;
+  /**
+   * The known limit that is reached first, and the load at which it is always in use. Null: none is known. `error`: by
+   * this share, another recording of the same length might give another load.
+   */
+  readonly limit: (PoolSize & { readonly requestsPerS: number; readonly error: number }) | null;
   /** The load for which `unknown` holds. */
   readonly requestsPerS: number;
   /** The limits that are not known, each with the least that an instance needs at that load. */
   readonly unknown: readonly (PoolSize & { readonly needed: number })[];
 };
 
-/** How many of them an instance has in use for each request a second to the system. */
-function findDemand(document: JsonObject, { name, kind, value }: PoolSize): number {
+/** `inUse`: by one instance, for each request a second to the system. */
+function findDemand(document: JsonObject, { name, kind, value }: PoolSize) {
   const [part] = splitSettingName(name);
   const { count = 1, is } = objectIn(objectIn(document['parts'])[part]);
   // Workers that do not block are in use only for the part's own time, as its cores are.
   const measured = kind === 'requests' && is === 'service' && value !== null ? `${part}.cores` : name;
-  const { held } = listRecorded(document, 'workers').find((entry) => entry['name'] === measured) ?? {};
+  const { held, error = 0 } = listRecorded(document, 'workers').find((entry) => entry['name'] === measured) ?? {};
   const instances = is === 'service' ? Number(objectIn(count)['max'] ?? count) : 1;
-  return (typeof held === 'string' ? (parseDuration(held) ?? 0) : 0) / SECOND / instances;
+  const time = typeof held === 'string' ? (parseDuration(held) ?? 0) : 0;
+  return { inUse: time / SECOND / instances, error: Number(error) };
 }
 
 /**
@@ -32,15 +36,14 @@ export function predict(document: JsonObject = {}, load?: number): Prediction | 
   if (typeof recorded !== 'number') return null;
   const sizes = listPoolSizes(document);
   const [limit = null] = sizes
-    .map((size) => ({
-      ...size,
-      requestsPerS: Number(((size.value ?? NaN) / findDemand(document, size)).toPrecision(3)),
-    }))
-    .filter(({ requestsPerS }) => Number.isFinite(requestsPerS))
+    .flatMap((size) => {
+      const { inUse, error } = findDemand(document, size);
+      return size.value && inUse ? { ...size, requestsPerS: Number((size.value / inUse).toPrecision(3)), error } : [];
+    })
     .sort((a, b) => a.requestsPerS - b.requestsPerS);
   const requestsPerS = load ?? limit?.requestsPerS ?? recorded;
   const unknown = sizes
     .filter(({ origin }) => origin === 'unknown')
-    .map((size) => ({ ...size, needed: Math.max(1, Math.ceil(requestsPerS * findDemand(document, size))) }));
+    .map((size) => ({ ...size, needed: Math.max(1, Math.ceil(requestsPerS * findDemand(document, size).inUse)) }));
   return { limit, requestsPerS, unknown };
 }

@@ -131,8 +131,8 @@ A model from a trace cannot know what the recorded load does not show:
 - **Contention for the processor.** Work takes as long at every load. The suite's services sleep, so it does not test this; a service that computes slows down earlier than its model.
 - **Locks** and hot rows, which make requests wait for each other only when many run at once.
 - **Garbage collection**, and caches that miss more often, when more requests are in memory.
-- **Limits that were never reached**: pools, queues, rate limits, timeouts and retries. The band covers only the numbers of workers, from the fewest that the trace allows to twice the assumed ones.
-  A system with more room than that saturates beyond the band.
+- **Limits that were never reached**: pools, queues, rate limits, timeouts and retries. The model has none of them until you give them,
+  and says what each pool would need.
 
 ## Kafka
 

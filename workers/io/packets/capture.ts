@@ -114,6 +114,7 @@ export function* captureOf(
   events: number,
   form: CaptureForm,
   written?: (events: number) => void,
+  until = Infinity,
 ): Steps<Uint8Array> {
   // No folds: the tape has already evaluated the checks.
   const kernel = new Kernel({ ...setup, folds: 'none' });
@@ -121,7 +122,7 @@ export function* captureOf(
   const capture = fileWriter(form, setup);
   const blocks = [...capture.begin()];
   while (kernel.world.event < events) {
-    const event = kernel.step();
+    const event = kernel.step(until);
     if (!event) break;
     for (const block of capture.take(event)) blocks.push(block);
     written?.(kernel.world.event);

@@ -2,7 +2,8 @@
 import type { NodeId } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import type { Call } from './calls.ts';
-import { distinct, every, grouped, median, type Message } from './messages.ts';
+import type { TraceModel } from './fit/model.ts';
+import { distinct, every, grouped, median, sum, type Message } from './messages.ts';
 
 const TOPICS_MAX = 20;
 const BROKERS_MAX = 9;
@@ -69,8 +70,16 @@ export class BrokerPart {
     return [...queues].map(([name, own]) => ({ name, bindings: topicsOf(own.flatMap(([, calls]) => calls)) }));
   }
 
-  /** @param messages what the capture has of the broker's protocol */
-  settings(messages: readonly Message[]): JsonObject {
+  /** Each partition gives a group one message at a time, so their number is a limit, known where spans name them. */
+  #fitPartitions(model: TraceModel): JsonObject {
+    const count = this.#transfers.reduce((most, { span }) => Math.max(most, (span?.partition ?? -1) + 1), 0);
+    const [busiest] = [...this.#consumed.keys()].map((host) => model.listTimes(host)).sort((a, b) => sum(b) - sum(a));
+    const seen = count > 0 && count < PARTITIONS_MAX ? { count, isInferred: true } : undefined;
+    return busiest ? model.noteLimit(this.hosts[0]!, 'partitions', busiest, seen) : {};
+  }
+
+  /** @param messages what a capture has of the broker's protocol. A trace has none, and gives its model */
+  settings(messages: readonly Message[], traced: TraceModel | false): JsonObject {
     const { kind } = this.#transfers[0]!;
     const bytes = median(this.#transfers.map((call) => call.bytes));
     const common = { is: kind, ...(bytes ? { messageBytes: bytes } : {}) };
@@ -87,6 +96,7 @@ export class BrokerPart {
       ...common,
       brokers: Math.min(BROKERS_MAX, this.hosts.length),
       partitions: Math.min(PARTITIONS_MAX, partitions),
+      ...(traced && this.#fitPartitions(traced)),
       ...(acks !== -1 && { acks: String(acks), 'enable.idempotence': false }),
     };
   }

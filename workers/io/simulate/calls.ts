@@ -4,6 +4,7 @@ import type { NodeId } from '../../core/model/topology.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import type { Config } from '../../protocols/messaging/capture/state.ts';
 import { kindNames, type KindName } from '../../protocols/systems/parts/kinds.ts';
+import { InputError } from '../text/input-error.ts';
 import { grouped, sum, type LatencyOf, type Message, type Segment } from './messages.ts';
 
 /** A request, or a message that a program gives to a broker or gets from it. */
@@ -21,6 +22,8 @@ export type Call = {
   readonly failed?: boolean;
   /** The latency is the time since the consumer was done with the message before. */
   readonly isSerial?: boolean;
+  /** Of a message that one span has handled among others. */
+  readonly inBatch?: readonly [place: number, count: number];
   /** The topic or the routing key. */
   readonly topic?: string;
   /** The consumer group or the queue, where the recording names it. */
@@ -41,14 +44,17 @@ type Turn = {
   skip: boolean;
 };
 
+/** A simulated balancer makes health checks of its own. */
+export const isHealthCheck = (route: string): boolean =>
+  /(^|[ /_])(health[z-]?(check)?|healthy|ready|readyz|livez|readiness|liveness)\/?$|\bgrpc\.health\./i.test(route);
+
 const turnOf = (request: Segment, method = '', path = ''): Turn => ({
   request,
   route: `${method} ${path}`.trim(),
   answered: null,
   bytes: 0,
   failed: false,
-  // A simulated balancer makes health checks of its own.
-  skip: /^\/(health[z-]?(check)?|readyz?|livez)$/.test(path),
+  skip: isHealthCheck(path),
 });
 
 const textOf = (value: Json | undefined): string => (typeof value === 'object' ? '' : String(value ?? ''));
@@ -156,9 +162,28 @@ export function callsIn(segments: readonly Segment[], latencyOf: LatencyOf): rea
   return [...connections.values()].flatMap((own) => callsOn(own, latencyOf));
 }
 
-/** The requests of an archive or a trace, which name their ends. */
+const MESSAGES_MAX = 1_000_000;
+
+/** The messages of a batch share its time. */
+function splitBatch(call: Call): readonly Call[] {
+  const count = call.span?.batch;
+  if (!count) return [call];
+  const latency = call.latency && call.latency / count;
+  return Array.from({ length: count }, (_, at) => ({
+    ...call,
+    time: call.time + at * (latency ?? 0),
+    latency,
+    inBatch: [at, count],
+  }));
+}
+
+/** The requests of an archive or a trace, which name their ends. @throws InputError */
 export function listedCalls(requests: Config['requests']): readonly Call[] {
-  return requests.flatMap(({ call, name: route, start, phases, status }): Call[] => {
+  const count = sum(requests.map(({ call }) => call?.span?.batch ?? 0));
+  if (count > MESSAGES_MAX) {
+    throw new InputError('value.too-many', { path: 'messaging.batch.message_count', count, maximum: MESSAGES_MAX });
+  }
+  return requests.flatMap(({ call, name: route, start, phases, status }): readonly Call[] => {
     if (!call) return [];
     const { from, to, arrow = 'calls', bytes = 0, topic = '', group, span } = call;
     const kind = kindNames.find((name) => name === call.kind) ?? 'service';
@@ -166,8 +191,7 @@ export function listedCalls(requests: Config['requests']): readonly Call[] {
       start + sum(phases.slice(0, 4)),
       status === 0 || arrow === 'publishes' ? null : sum(phases.slice(4)),
     ];
-    return [
-      { from, arrow, to, kind, time, latency, bytes, topic, group, span, route, failed: status === 0 || status >= 500 },
-    ];
+    const failed = status === 0 || status >= 500;
+    return splitBatch({ from, arrow, to, kind, time, latency, bytes, topic, group, span, route, failed });
   });
 }

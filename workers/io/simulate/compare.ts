@@ -25,7 +25,8 @@ const FLOWS_MAX = 12;
 function captureOfStart(model: Scenario, registry: Registry): Scenario | null {
   const hasMessages = model.processes.some(({ transport }) => transport);
   const scenario = (hasMessages && withSourceSettings(model, { transport: 'tcp' }, registry)) || model;
-  const steps = captureOf({ scenario, seed: scenario.seed, registry, interventions: [] }, EVENTS, 'pcapng');
+  const setup = { scenario, seed: scenario.seed, registry, interventions: [] };
+  const steps = captureOf(setup, EVENTS, 'pcapng', undefined, scenario.horizon);
   let step = steps.next();
   while (!step.done) step = steps.next();
   try {

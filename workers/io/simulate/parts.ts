@@ -1,6 +1,7 @@
 /** A system of parts that makes the recorded calls: a part for each host. */
 import { balancerBefore, TraceModel } from './fit/model.ts';
-import { fitArrivals } from './fit/arrivals.ts';
+import { findSampling, fitArrivals } from './fit/arrivals.ts';
+import { mayHoldUnseen } from './fit/connections.ts';
 import { writeTime } from './fit/times.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
@@ -153,8 +154,9 @@ export function systemSetting(
   const calls = isTrace ? kept : withSpans(kept, new Set(balanced));
   const system = new System(calls, latencyOf, nameOf);
   if (attributed !== recorded) system.guessed.add('proxy');
-  if (isTrace) system.guessed.add('sampling');
-  else if (calls.some(({ span }) => span?.cause !== undefined)) system.guessed.add('causes');
+  if (system.model.pools.some(mayHoldUnseen)) system.guessed.add('hold');
+  if (isTrace && findSampling(system.model.requests) === 1) system.guessed.add('sampling');
+  if (!isTrace && calls.some(({ span }) => span?.cause !== undefined)) system.guessed.add('causes');
   const brokers = system.broker?.hosts ?? [];
   const hosts = [...hostsOf(calls, latencyOf)].filter(([id]) => !brokers.includes(id));
   const parts = Object.fromEntries(
@@ -170,7 +172,10 @@ export function systemSetting(
   }
   return {
     document: {
-      parts: { ...parts, ...(system.broker && { [nameOf(brokers[0]!)]: system.broker.settings(messages) }) },
+      parts: {
+        ...parts,
+        ...(system.broker && { [nameOf(brokers[0]!)]: system.broker.settings(messages, isTrace && system.model) }),
+      },
       links: { pairs },
       until: writeTime(SECOND * Math.max(1, Math.ceil((system.length + TAIL) / SECOND))),
     },

@@ -20,6 +20,13 @@ function withOneBroker(calls: readonly Call[]): readonly Call[] {
   return calls.filter((call) => call.arrow === 'calls' || kept.has(call));
 }
 
+/** A traced call that closes a cycle comes from the clients instead, so that the load behind it stays. */
+function asRequestOf(clients: NodeId | undefined, call: Call): readonly Call[] {
+  if (!call.span || !clients) return [];
+  const { cause: _cause, ...span } = call.span;
+  return [{ ...call, from: clients, span }];
+}
+
 /** Keeps the busiest flows first, except those that close a cycle or exceed the number of parts. */
 function withoutCircles(calls: readonly Call[]): readonly Call[] {
   const callees = new Map<NodeId, readonly NodeId[]>();
@@ -30,6 +37,8 @@ function withoutCircles(calls: readonly Call[]): readonly Call[] {
     return reached.has(end);
   };
   const flows = [...flowsOf(calls).values()];
+  const served = new Set(calls.map(({ arrow, from, to }) => (arrow === 'consumes' ? from : to)));
+  const clients = calls.find(({ from, arrow }) => arrow === 'calls' && !served.has(from))?.from;
   // The host that is called first is nearer to the clients, so the reverse flow is dropped.
   const busiest = new Set(
     flows
@@ -42,7 +51,8 @@ function withoutCircles(calls: readonly Call[]): readonly Call[] {
   );
   return flows.flatMap((flow) => {
     const { from, to, arrow } = flow[0]!;
-    if (!busiest.has(flow) || (arrow === 'calls' && reaches(to, from))) return [];
+    if (!busiest.has(flow)) return [];
+    if (arrow === 'calls' && reaches(to, from)) return flow.flatMap((call) => asRequestOf(clients, call));
     if (arrow === 'calls') callees.set(from, [...(callees.get(from) ?? []), to]);
     return flow;
   });

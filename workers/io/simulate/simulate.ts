@@ -1,17 +1,17 @@
 /** From a capture, an HTTP archive or a trace to a scenario in the short form, which can be cut and changed. */
+import { findSampling } from './fit/arrivals.ts';
 import { compareEndpoints } from './fit/check.ts';
 import { balancerBefore } from './fit/model.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { NodeId, NodeSpec } from '../../core/model/topology.ts';
-import type { JsonObject } from '../../core/util/json.ts';
 import { expandShort } from '../scenarios/short/expand.ts';
 import { warningsOf } from '../scenarios/warnings.ts';
 import { fileError } from '../text/file-error.ts';
 import { RESERVED_NAMES } from '../text/validate.ts';
 import { brokerSetting } from './broker.ts';
 import { compared } from './compare.ts';
-import { grouped } from './messages.ts';
+import { grouped, rateOf, rounded } from './messages.ts';
 import { systemSetting } from './parts.ts';
 import { producerOf } from './roles.ts';
 import type { Setting } from './setting.ts';
@@ -56,7 +56,7 @@ function leftOutOf(hosts: readonly NodeSpec[], { calls, ignored = [] }: Traffic,
   return names.length > LEFT_OUT_MAX ? [...names.slice(0, LEFT_OUT_MAX), `… +${names.length - LEFT_OUT_MAX}`] : names;
 }
 
-function textsOf({ id, text: { en, zh } }: Scenario, { sampled }: Traffic): JsonObject {
+function textsOf({ id, text: { en, zh } }: Scenario, { sampled }: Traffic) {
   const from =
     sampled === undefined
       ? { en: 'it', zh: '记录' }
@@ -82,13 +82,20 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
   const setting = brokerSetting(traffic, hosts, registry) ?? systemSetting(traffic, partNames(hosts));
   if (!setting && traffic.ignored?.length) throw fileError('capture.not-simulated', { names: traffic.ignored });
   if (!setting) throw fileError('capture.no-setting');
-  const document = { ...textsOf(capture, traffic), ...setting.document };
+  const { watch, try: tried, ...names } = textsOf(capture, traffic);
+  const document = { ...names, ...setting.document, watch, try: tried };
   const leftOut = leftOutOf(hosts, traffic, setting);
   const { scenario } = expandShort(document, registry);
   const { traced } = setting;
   const masked = warningsOf(capture, registry).find(({ key }) => key === 'warning.spans-masked')?.args['count'];
+  const sampled = findSampling(traced?.requests ?? []);
   const recorded = {
-    ...(traced && { endpoints: compareEndpoints(traced.listSamples(), scenario, registry), workers: traced.workers }),
+    ...(traced && {
+      requestsPerS: rounded(sampled * rateOf(traced.requests.map(({ time }) => time))),
+      workers: traced.limits,
+      endpoints: compareEndpoints(traced.listSamples(), scenario, registry),
+    }),
+    ...(sampled > 1 && { sampled }),
     ...(traced?.unanswered.length && { unanswered: traced.unanswered }),
     compared: compared(setting, scenario, registry),
     ...(setting.guessed.length > 0 && { guessed: setting.guessed }),

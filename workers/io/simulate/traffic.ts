@@ -6,8 +6,8 @@ import { contentsOf, IndexedCapture } from '../../protocols/messaging/capture/co
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
 import { hexOfPacket } from '../captures/bytes.ts';
 import { INLINE_BYTES_MAX, INLINE_PACKETS_MAX } from '../captures/file.ts';
-import { callsIn, listedCalls, type Call } from './calls.ts';
-import { grouped, segmentsIn, type LatencyOf, type Message } from './messages.ts';
+import { callsIn, isHealthCheck, listedCalls, type Call } from './calls.ts';
+import { distinct, grouped, segmentsIn, type LatencyOf, type Message } from './messages.ts';
 import { isBrokers, transfersIn } from './transfers.ts';
 
 export type Traffic = {
@@ -16,7 +16,7 @@ export type Traffic = {
   /** Those of brokers and their clients. */
   readonly messages: readonly Message[];
   readonly latencyOf: LatencyOf;
-  /** The protocols that were seen and are not simulated. */
+  /** The protocols and the health checks that were seen and are not simulated. */
   readonly ignored?: readonly string[];
   /** Only so many of the first packets were looked at. */
   readonly sampled?: number;
@@ -48,12 +48,24 @@ function firstPackets(attachment: IndexedCapture): readonly Sighting[] {
   return first;
 }
 
+/** The calls that a health check has caused go with it. */
+function withoutHealthChecks(calls: readonly Call[]): Pick<Traffic, 'calls' | 'ignored'> {
+  const checks = calls.filter(({ span }) => span && isHealthCheck(span.endpoint));
+  const caused = grouped(calls, ({ span }) => span?.cause);
+  const dropped = new Set(checks);
+  for (const { span } of dropped) for (const call of caused.get(span!.id) ?? []) dropped.add(call);
+  return {
+    calls: calls.filter((call) => !dropped.has(call)),
+    ignored: distinct(checks.map(({ span }) => span!.endpoint)),
+  };
+}
+
 export function trafficIn(capture: Scenario): Traffic {
   const latencyOf = latenciesOf(capture);
   // Judged when the scenario was read.
   const config = (capture.processes.find(({ protocol }) => protocol === 'capture')?.config ?? {}) as Partial<Config>;
   const listed = listedCalls(contentsOf(config).requests ?? []);
-  if (listed.length > 0) return { calls: byTime(listed), messages: [], latencyOf };
+  if (listed.length > 0) return { ...withoutHealthChecks(byTime(listed)), messages: [], latencyOf };
   const sample = config.attachment instanceof IndexedCapture ? firstPackets(config.attachment) : undefined;
   const segments = segmentsIn(sample ?? config.packets ?? []);
   const ofBrokers = segments.filter(({ format }) => isBrokers(format));

@@ -1,5 +1,7 @@
 /** The calls and messages between services that spans stand for, by OpenTelemetry's semantic conventions. */
 import type { Nanoseconds } from '../../core/model/time.ts';
+import { grouped } from '../../core/util/list.ts';
+import type { Config } from '../../protocols/messaging/capture/state.ts';
 import type { Span } from './spans.ts';
 import type { Placed } from './tree.ts';
 import { maskTokens, maskUrls } from '../text/secrets.ts';
@@ -23,8 +25,8 @@ export type SpanCall = {
   readonly failed: boolean;
   /** The time that is in the caller's span and not in the callee's; null where there is only one. */
   readonly roundTrip: Nanoseconds | null;
-  /** Of a query: the span before it, in which its caller waited for a connection. */
-  readonly checkout?: Placed;
+  /** What the fitting of a model needs besides. */
+  readonly facts: Partial<NonNullable<NonNullable<Config['requests'][number]['call']>['span']>>;
 };
 
 const NAME_LENGTH_MAX = 80;
@@ -37,7 +39,13 @@ function tagOf(span: Span | undefined, ...keys: readonly string[]): string | und
 export const statusOf = (span: Span): string | undefined =>
   tagOf(span, 'http.response.status_code', 'http.status_code');
 
-const hasFailed = (span: Span): boolean => (statusOf(span) ? Number(statusOf(span)) >= 500 : span.failed);
+/** A client's span has the status ERROR after a 404 too, which is an answer. */
+function hasFailed(span: Span): boolean {
+  const status = Number(statusOf(span));
+  return status >= 500 || (span.failed && !(status >= 400));
+}
+
+const hostOf = (span: Span): string | undefined => tagOf(span, 'server.address', 'net.peer.name');
 
 /** What a client's span calls its callee, where that wrote no span. */
 function peerOf(span: Span): { readonly to: string; readonly kind: string } | null {
@@ -46,11 +54,7 @@ function peerOf(span: Span): { readonly to: string; readonly kind: string } | nu
     span.tags.get('url.full') ?? span.tags.get('http.url') ?? '',
   )?.[1];
   const to =
-    tagOf(span, 'peer.service') ??
-    store ??
-    tagOf(span, 'server.address', 'net.peer.name') ??
-    host ??
-    tagOf(span, 'network.peer.address', 'net.peer.ip');
+    tagOf(span, 'peer.service') ?? store ?? hostOf(span) ?? host ?? tagOf(span, 'network.peer.address', 'net.peer.ip');
   if (to === undefined) return null;
   if (/^(redis|valkey|memcache)/i.test(store ?? to)) return { to, kind: 'cache' };
   const isDatabase = store !== undefined || span.tags.has('sql.query') || /^(mysql|postgres|mongo|cassandra)/i.test(to);
@@ -66,7 +70,16 @@ const TOPIC_TAGS = [
   'channel',
 ];
 
-function transferOf(at: Placed): SpanCall {
+function describeMessages(span: Span): SpanCall['facts'] {
+  const batch = Number(tagOf(span, 'messaging.batch.message_count'));
+  const partition = Number(tagOf(span, 'messaging.destination.partition.id', 'messaging.kafka.destination.partition'));
+  return {
+    ...(Number.isSafeInteger(batch) && batch > 1 && { batch }),
+    ...(Number.isSafeInteger(partition) && partition >= 0 && { partition }),
+  };
+}
+
+function transferOf(at: Placed): Omit<SpanCall, 'facts'> {
   const { span, parent, children } = at;
   const isConsumer = span.kind === 'consumer';
   const source = isConsumer && parent?.span.kind === 'producer' ? parent.span : span;
@@ -92,27 +105,35 @@ function transferOf(at: Placed): SpanCall {
   };
 }
 
-/** Some drivers write a span for getting a connection, which is no query. */
-const isCheckout = ({ span }: Placed): boolean =>
-  span.kind === 'client' &&
-  /^(pg(-pool)?\.connect|sql\.connector\.connect|pool\.acquire)$|getConnection$/.test(span.name);
+/** The span in which a caller gets a connection, as pg, SQLAlchemy, JDBC, pgx and others name it. It is no query. */
+export const isCheckout = ({ span }: Placed): boolean =>
+  (span.kind === 'client' || span.kind === 'internal') &&
+  /^((pg(-pool)?\.|sql\.connector\.)?connect|(\w+\.)?pool\.acquire)$|getConnection$/.test(span.name);
 
-/** For a client's span, the checkout that its parent has begun just before it. */
-function findCheckouts(spans: readonly Placed[]): ReadonlyMap<Placed, Placed> {
-  const checkouts = new Map<Placed, Placed>();
-  for (const { children } of spans.filter((parent) => parent.children.some(isCheckout))) {
-    const clients = children.filter(({ span }) => span.kind === 'client').sort((a, b) => a.start - b.start);
-    let [earlier, latest]: (Placed | undefined)[] = [];
-    for (const client of clients) {
-      if (client.start !== latest?.start) [earlier, latest] = [latest, client];
-      if (earlier && isCheckout(earlier)) checkouts.set(client, earlier);
-    }
-  }
-  return checkouts;
+/** The span of the callee, if a client's span has reached exactly one. */
+function findServed({ span, children }: Placed): Placed | undefined {
+  const remote = children.filter((child) => child.span.service !== span.service);
+  const servers = remote.length > 1 ? remote.filter((child) => child.span.kind === 'server') : remote;
+  return span.kind === 'client' && servers.length === 1 ? servers[0] : undefined;
 }
 
-function callOf(at: Placed, checkouts: ReadonlyMap<Placed, Placed>): SpanCall | null {
+/** A broker's client may send in a client's span. Where a producer's span has made the message, that one counts. */
+function isSending({ span, parent }: Placed): boolean {
+  const operation = tagOf(span, 'messaging.operation.type', 'messaging.operation');
+  const isMade = [parent, ...(parent?.children ?? [])].some((other) => other?.span.kind === 'producer');
+  return (operation === 'send' || operation === 'publish') && !isMade;
+}
+
+/** Whether a client's span is a call to something that writes no spans. */
+function isUntracedCall(at: Placed): boolean {
   const { span, parent, children } = at;
+  const isInnermost = children.every((child) => child.span.service === span.service && child.span.kind === 'internal');
+  const isPartOfCall = parent?.span.kind === 'client' && findServed(parent) !== undefined;
+  return isInnermost && !isPartOfCall && !isCheckout(at);
+}
+
+function callOf(at: Placed): Omit<SpanCall, 'facts'> | null {
+  const { span, parent } = at;
   const own = {
     arrow: 'calls',
     kind: 'service',
@@ -126,38 +147,66 @@ function callOf(at: Placed, checkouts: ReadonlyMap<Placed, Placed>): SpanCall | 
   if (span.kind === 'producer' || span.kind === 'consumer') {
     return isNested && parent.span.kind === span.kind ? null : transferOf(at);
   }
+  if (span.kind === 'client' && span.tags.has('messaging.system')) return isSending(at) ? transferOf(at) : null;
   if (parent && !isNested) {
     const call = { ...own, from: parent.span.service, to: span.service };
-    if (parent.span.kind !== 'client' || parent.children.length > 1) return call;
+    if (parent.span.kind !== 'client' || findServed(parent) !== at) return call;
     const { duration } = parent.span;
     // A caller that has given up has failed, whatever its callee answered later.
     const failed = call.failed || hasFailed(parent.span);
-    return {
-      ...call,
-      at: parent,
-      duration,
-      failed,
-      roundTrip: duration >= span.duration ? duration - span.duration : null,
-    };
+    const roundTrip = duration >= span.duration ? duration - span.duration : null;
+    return { ...call, at: parent, duration, failed, roundTrip };
   }
   if (span.kind !== 'client') return parent ? null : { ...own, from: CLIENTS, to: span.service };
-  const isInnermost = children.every((child) => child.span.service === span.service && child.span.kind === 'internal');
-  const peer = isInnermost && !isCheckout(at) ? peerOf(span) : null;
-  const checkout = peer?.kind === 'database' ? checkouts.get(at) : undefined;
-  return peer && { ...own, from: span.service, served: null, ...peer, ...(checkout && { checkout }) };
+  const peer = isUntracedCall(at) ? peerOf(span) : null;
+  return peer && { ...own, from: span.service, served: null, ...peer };
+}
+
+/** Whether a request keeps a thread while it waits; undefined where the span does not name its language. */
+function isBlocking({ language = '', library = '' }: Span): boolean | undefined {
+  const hasEventLoop = /asgi|fastapi|starlette|aiohttp|tornado|netty|webflux|vertx/.test(library);
+  if (hasEventLoop || /^(node|deno|go\b|erlang|rust|dotnet)/i.test(language)) return false;
+  return /python|java|jdk|ruby|php/i.test(language) || undefined;
+}
+
+function describeCall({ arrow, at, served }: Omit<SpanCall, 'facts'>): SpanCall['facts'] {
+  const { sampled, follows } = at.span;
+  const blocks = served ? isBlocking(served.span) : undefined;
+  return {
+    ...(arrow === 'calls' ? follows && { async: true } : describeMessages(at.span)),
+    ...(blocks !== undefined && { blocks }),
+    ...(sampled && { sampled }),
+  };
+}
+
+/** A store is called by its product, such as `postgresql`. Several of one product are told apart by host, then by port. */
+function separateStores(calls: readonly SpanCall[]): readonly SpanCall[] {
+  const separate = (before: readonly SpanCall[], keyOf: (span: Span) => string | undefined, separator: string) => {
+    const keyOfStore = ({ arrow, kind, at: { span } }: SpanCall) =>
+      arrow === 'calls' && kind !== 'service' && !span.tags.has('peer.service') ? keyOf(span) : undefined;
+    const stores = [...grouped(before.filter(keyOfStore), ({ to }) => to)];
+    const several = new Set(stores.flatMap(([to, own]) => (new Set(own.map(keyOfStore)).size > 1 ? to : [])));
+    return before.map((call) =>
+      several.has(call.to) && keyOfStore(call) ? { ...call, to: `${call.to}${separator}${keyOfStore(call)}` } : call,
+    );
+  };
+  const byHost = separate(calls, (span) => hostOf(span)?.replace('127.0.0.1', 'localhost'), '@');
+  return separate(byHost, (span) => tagOf(span, 'server.port', 'net.peer.port'), ':');
 }
 
 export function callsOf(spans: readonly Placed[]): readonly SpanCall[] {
-  const checkouts = findCheckouts(spans);
-  return spans.flatMap((span) => callOf(span, checkouts) ?? []).filter(({ from, to }) => from !== to);
+  const calls = spans.flatMap((span) => callOf(span) ?? []).filter(({ from, to }) => from !== to);
+  return separateStores(calls.map((call) => ({ ...call, facts: describeCall(call) })));
 }
 
-/** The route, or else the span's name without the ids in its path. */
+/** The route; or else the span's name, or the path where the name is only a method, without ids. */
 export function nameEndpoint({ served, at }: SpanCall): string {
   const { span } = served ?? at;
   const [method, route] = [tagOf(span, 'http.request.method', 'http.method'), tagOf(span, 'http.route')];
   if (route !== undefined) return method === undefined ? route : `${method} ${route}`;
-  return withoutIds(span.name);
+  const url = tagOf(span, 'url.path', 'http.target', 'http.path', 'url.full', 'http.url');
+  const path = url?.replace(/^\w+:\/\/[^/]*/, '');
+  return withoutIds(method && path && !span.name.includes('/') ? `${method} ${path}` : span.name);
 }
 
 /** A path without its query, and with `{id}` for numbers and long tokens. */

@@ -11,6 +11,7 @@ import { fileError } from '../text/file-error.ts';
 import { callsOf, findCauses, nameEndpoint, statusOf, type SpanCall } from './calls.ts';
 import type { TraceFormat } from './detect.ts';
 import { columnsOf, describeRequests } from './overview.ts';
+import { describeQueries } from './queries.ts';
 import { spansIn, type Span } from './spans.ts';
 import { forestOf, type Forest, type Placed } from './tree.ts';
 
@@ -67,7 +68,7 @@ function requestsOf({ spans }: Forest, calls: readonly SpanCall[]): Config['requ
   const called = new Set(calls.map(({ at }) => at));
   return [
     ...calls.map((whole, id) => {
-      const { at, served, duration, failed, roundTrip: _roundTrip, checkout, ...call } = whole;
+      const { at, served, duration, failed, roundTrip: _roundTrip, facts, ...call } = whole;
       const cause = causes[id] ?? null;
       const span = {
         id,
@@ -75,7 +76,7 @@ function requestsOf({ spans }: Forest, calls: readonly SpanCall[]): Config['requ
         ...(cause !== null && { cause }),
         ...(served && { instance: instances.get(served.span.instance)!, start: served.start }),
         ...(served && call.arrow === 'calls' && { duration: Math.round(served.span.duration) }),
-        ...(checkout && { waited: at.start - checkout.start }),
+        ...facts,
       };
       const trace = cause === null && { trace: at.span.trace.slice(0, 32) };
       return {
@@ -88,10 +89,10 @@ function requestsOf({ spans }: Forest, calls: readonly SpanCall[]): Config['requ
   ].toSorted((a, b) => a.start - b.start);
 }
 
-function reportOf(format: string, all: number, { spans, orphans, skewed }: Forest, calls: number): readonly Warning[] {
+function reportOf(format: string, { spans, leftOut, orphans, skewed }: Forest, calls: number): readonly Warning[] {
   const traces = new Set(spans.map(({ span }) => span.trace)).size;
   const counted = [
-    ['warning.spans-left-out', all - spans.length],
+    ['warning.spans-left-out', leftOut],
     ['warning.spans-orphans', orphans],
     ['warning.spans-skewed', skewed],
     ['warning.spans-masked', spans.filter(({ span }) => span.isMasked).length],
@@ -114,9 +115,9 @@ export function readSpans(all: readonly Span[], format: string, title: string): 
 
 /** @throws InputError */
 export function replaySpans(all: readonly Span[], format: string, title: string): CapturedRun {
-  const forest = forestOf(all.filter(({ start }) => Number.isFinite(start)));
+  const forest = forestOf(all);
   if (forest.spans.length === 0) throw fileError('spans.empty', { format });
-  const calls = callsOf(forest.spans);
+  const calls = describeQueries(callsOf(forest.spans), forest.spans);
   const [latencyOf, causes] = [latenciesOf(calls), findCauses(calls)];
   const columns = columnsOf(calls, causes);
   const requests = calls.filter((_call, id) => causes[id] === null);
@@ -132,6 +133,6 @@ export function replaySpans(all: readonly Span[], format: string, title: string)
     packets: packets.toSorted((a, b) => a.time - b.time),
     requests: requestsOf(forest, calls),
     overview: describeRequests(title, requests),
-    warnings: reportOf(format, all.length, forest, calls.length),
+    warnings: reportOf(format, forest, calls.length),
   });
 }

@@ -24,12 +24,22 @@ export type Span = {
   readonly duration: Nanoseconds;
   readonly failed: boolean;
   readonly tags: ReadonlyMap<string, string>;
+  readonly namespace?: string | undefined;
+  readonly language?: string | undefined;
+  /** The instrumentation that wrote it. */
+  readonly library?: string | undefined;
+  /** It was kept as one of so many. */
+  readonly sampled?: number | undefined;
+  /** Its parent does not wait for it. */
+  readonly follows?: boolean;
 };
 
 const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 const objectsOf = (value: Json | undefined): readonly JsonObject[] =>
   Array.isArray(value) ? value.filter(isObject) : [];
 const textOf = (value: Json | undefined): string => (typeof value === 'object' ? '' : String(value ?? ''));
+/** Hexadecimal in either case, or Base64. */
+const idOf = (value: Json | undefined): string => textOf(value).replace(/^[\da-f]+$/i, (id) => id.toLowerCase());
 const timeOf = (value: Json | undefined): number => Number(textOf(value)) || Number.NaN;
 
 function kindOf(value: Json | undefined): Span['kind'] {
@@ -49,25 +59,45 @@ function field(object: JsonObject, name: string): Json | undefined {
   return object[name] ?? object[name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)];
 }
 
+const NAME_LENGTH_MAX = 80;
+
 const INSTANCE_TAGS = ['service.instance.id', 'k8s.pod.name', 'container.id', 'host.name', 'hostname'];
 
-const instanceIn = (tags: ReadonlyMap<string, string>): string =>
-  INSTANCE_TAGS.map((key) => tags.get(key)).find(Boolean) ?? '';
+/** What a resource says of its service. Some exporters put the resource among the tags of each span. */
+function describeService(...sources: readonly Span['tags'][]) {
+  const find = (...keys: readonly string[]): string | undefined =>
+    keys.flatMap((key) => sources.map((tags) => tags.get(key))).find(Boolean);
+  return {
+    instance: find(...INSTANCE_TAGS) ?? '',
+    namespace: find('service.namespace', 'k8s.namespace.name')?.slice(0, NAME_LENGTH_MAX),
+    language: find('telemetry.sdk.language', 'process.runtime.name', 'jaeger.version'),
+  };
+}
+
+/** OpenTelemetry's `th` is the share of the traces that are dropped, as a hexadecimal fraction. */
+function readSampling(traceState = '', tags?: Span['tags']): number | undefined {
+  const threshold = /\bot=(?:[^,]*;)?th:([\da-f]{1,14})/.exec(traceState)?.[1];
+  const ofJaeger = tags?.get('sampler.type') === 'probabilistic' ? Number(tags.get('sampler.param')) : 1;
+  const kept = threshold ? 1 - Number.parseInt(threshold, 16) / 16 ** threshold.length : ofJaeger;
+  return kept > 1e-9 && kept < 1 ? 1 / kept : undefined;
+}
 
 function otlpSpans(content: JsonObject): readonly Span[] {
   return objectsOf(field(content, 'resourceSpans') ?? content['batches']).flatMap((batch) => {
     const resource = tagsOf(objectOf(batch['resource'])['attributes']);
     const scopes = objectsOf(field(batch, 'scopeSpans') ?? field(batch, 'instrumentationLibrarySpans'));
-    return scopes
-      .flatMap(({ spans }) => objectsOf(spans))
-      .map((span): Span => {
+    const ofService = describeService(resource);
+    return scopes.flatMap(({ scope, spans }) =>
+      objectsOf(spans).map((span): Span => {
         const start = timeOf(field(span, 'startTimeUnixNano'));
         return {
-          trace: textOf(field(span, 'traceId')),
-          id: textOf(field(span, 'spanId')),
-          parent: textOf(field(span, 'parentSpanId')),
+          trace: idOf(field(span, 'traceId')),
+          id: idOf(field(span, 'spanId')),
+          parent: idOf(field(span, 'parentSpanId')),
           service: resource.get('service.name') ?? '',
-          instance: instanceIn(resource),
+          ...ofService,
+          library: textOf(objectOf(scope)['name']),
+          sampled: readSampling(textOf(field(span, 'traceState'))),
           name: textOf(span['name']),
           kind: kindOf(span['kind']),
           start,
@@ -75,7 +105,8 @@ function otlpSpans(content: JsonObject): readonly Span[] {
           failed: /^2$|error/i.test(textOf(objectOf(span['status'])['code'])),
           tags: tagsOf(span['attributes']),
         };
-      });
+      }),
+    );
   });
 }
 
@@ -86,11 +117,14 @@ function jaegerSpans({ spans, processes }: JsonObject): readonly Span[] {
     const parent = references.find(({ refType }) => refType === 'CHILD_OF') ?? references[0];
     const process = objectOf(span['process'] ?? objectOf(processes)[textOf(span['processID'])]);
     return {
-      trace: textOf(span['traceID']),
-      id: textOf(span['spanID']),
-      parent: textOf(parent?.['spanID'] ?? span['parentSpanID']),
+      trace: idOf(span['traceID']),
+      id: idOf(span['spanID']),
+      parent: idOf(parent?.['spanID'] ?? span['parentSpanID']),
+      follows: parent?.['refType'] === 'FOLLOWS_FROM',
       service: textOf(process['serviceName']),
-      instance: instanceIn(tagsOf(process['tags'])),
+      ...describeService(tagsOf(process['tags']), tags),
+      library: tags.get('otel.scope.name') ?? tags.get('otel.library.name'),
+      sampled: readSampling(tags.get('w3c.tracestate'), tags),
       name: textOf(span['operationName']),
       kind: kindOf(tags.get('span.kind')),
       start: timeOf(span['startTime']) * MICROSECOND,
@@ -107,13 +141,16 @@ function zipkinSpans(span: JsonObject): readonly Span[] {
   const { serviceName, ipv4, ipv6 } = objectOf(span['remoteEndpoint']);
   if (serviceName) tags.set('peer.service', textOf(serviceName));
   if (ipv4 ?? ipv6) tags.set('network.peer.address', textOf(ipv4 ?? ipv6));
+  const ofService = describeService(tags);
   return [
     {
-      trace: textOf(span['traceId']).slice(-16),
-      id: textOf(span['id']),
-      parent: textOf(span['parentId']),
+      trace: idOf(span['traceId']).slice(-16),
+      id: idOf(span['id']),
+      parent: idOf(span['parentId']),
       service: textOf(objectOf(span['localEndpoint'])['serviceName']),
-      instance: instanceIn(tags) || textOf(objectOf(span['localEndpoint'])['ipv4']),
+      ...ofService,
+      library: tags.get('otel.scope.name') ?? tags.get('otel.library.name'),
+      instance: ofService.instance || textOf(objectOf(span['localEndpoint'])['ipv4']),
       name: textOf(span['name']),
       kind: kindOf(span['kind']),
       start: timeOf(span['timestamp']) * MICROSECOND,
@@ -125,8 +162,6 @@ function zipkinSpans(span: JsonObject): readonly Span[] {
 }
 
 const readers = { OpenTelemetry: otlpSpans, Jaeger: jaegerSpans, Zipkin: zipkinSpans };
-
-const NAME_LENGTH_MAX = 80;
 
 function maskName({ name, tags }: Span): string {
   const isCommand = /^(redis|valkey|memcache)/i.test(tags.get('db.system.name') ?? tags.get('db.system') ?? '');

@@ -1,5 +1,6 @@
 /** The spans of traces with their parents and children, on one clock. */
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { grouped } from '../../core/util/list.ts';
 import type { Span } from './spans.ts';
 
 export type Placed = {
@@ -8,16 +9,44 @@ export type Placed = {
   readonly children: Placed[];
   /** Since the first span, and corrected for the skew of its service's clock. */
   start: Nanoseconds;
+  /** The span with which its service began this request or message; null in that span itself. */
+  request: Placed | null;
 };
 
 export type Forest = {
-  /** Parents before their children. Spans that are their own ancestors are not among them. */
+  /** Parents before their children. */
   readonly spans: readonly Placed[];
+  /** Spans that are repeated, have no time, or are their own ancestors. */
+  readonly leftOut: number;
   /** Spans whose parent the file lacks. */
   readonly orphans: number;
   /** Spans that were moved, with all below them. */
   readonly skewed: number;
 };
+
+const isTimed = ({ start }: Span): boolean => Number.isFinite(start);
+
+/** Zipkin takes further tags of a span later, as a span with the same id and without a time. */
+function mergeLateTags(spans: readonly Span[]): readonly Span[] {
+  if (spans.every(isTimed)) return spans;
+  return [...grouped(spans, ({ trace, id, service }) => `${trace} ${id} ${service}`).values()].flatMap((parts) => {
+    const [first, ...others] = parts.filter(isTimed);
+    if (!first) return parts;
+    const merged = [first, ...parts.filter((part) => !isTimed(part))];
+    const tags = new Map(merged.flatMap((part) => [...part.tags]));
+    return [{ ...first, tags, failed: merged.some(({ failed }) => failed) }, ...others];
+  });
+}
+
+/** Services of one name in several namespaces are several services. */
+function qualifyNames(spans: readonly Span[]): readonly Span[] {
+  const named = [...grouped(spans, ({ service }) => service)];
+  const count = (own: readonly Span[]): number => new Set(own.flatMap(({ namespace }) => namespace ?? [])).size;
+  const ambiguous = new Set(named.flatMap(([service, own]) => (count(own) > 1 ? service : [])));
+  return spans.map((span) =>
+    ambiguous.has(span.service) && span.namespace ? { ...span, service: `${span.service}.${span.namespace}` } : span,
+  );
+}
 
 /** In Zipkin, the two ends of a call may share one id: the server's span is then the child of the client's. */
 function linked(spans: readonly Span[]): readonly Placed[] {
@@ -25,7 +54,7 @@ function linked(spans: readonly Span[]): readonly Placed[] {
   const placed = new Map<string, Placed>();
   for (const span of spans) {
     const key = keyOf(span.trace, span.id, span.kind === 'server');
-    if (!placed.has(key)) placed.set(key, { span, parent: null, children: [], start: 0 });
+    if (!placed.has(key)) placed.set(key, { span, parent: null, children: [], start: 0, request: null });
   }
   for (const one of placed.values()) {
     const { trace, id, parent, kind, service } = one.span;
@@ -39,7 +68,7 @@ function linked(spans: readonly Span[]): readonly Placed[] {
 }
 
 /** Some SDKs take the start of a span from a clock of whole milliseconds. */
-const ROUNDING = MILLISECOND;
+export const ROUNDING = MILLISECOND;
 
 /** How far a callee's span has to move to lie within its caller's. */
 function measureOverhang({ span, start, parent }: Placed): Nanoseconds {
@@ -55,7 +84,9 @@ function centerInParent({ span, parent }: Placed): Nanoseconds {
   return parent!.start + room / 2;
 }
 
-export function forestOf(spans: readonly Span[]): Forest {
+export function forestOf(all: readonly Span[]): Forest {
+  const whole = mergeLateTags(all);
+  const spans = qualifyNames(whole.filter(isTimed));
   const roots = linked(spans).filter(({ parent }) => parent === null);
   const first = spans.reduce((least, { start }) => Math.min(least, start), Infinity);
   const ordered = [...roots];
@@ -63,6 +94,8 @@ export function forestOf(spans: readonly Span[]): Forest {
   for (const one of ordered) {
     const { span, parent } = one;
     one.start = parent ? parent.start + (span.start - parent.span.start) : span.start - first;
+    const isWithin = parent?.span.service === span.service && span.kind !== 'server' && span.kind !== 'consumer';
+    one.request = isWithin ? (parent.request ?? parent) : null;
     const overhang = measureOverhang(one);
     const isSkewed = Math.abs(overhang) > ROUNDING;
     if (isSkewed) skewed += 1;
@@ -71,5 +104,6 @@ export function forestOf(spans: readonly Span[]): Forest {
   }
   const earliest = ordered.reduce((least, { start }) => Math.min(least, start), Infinity);
   for (const one of ordered) one.start = Math.round(one.start - earliest);
-  return { spans: ordered, orphans: roots.filter(({ span }) => /[^0]/.test(span.parent)).length, skewed };
+  const orphans = roots.filter(({ span }) => /[^0]/.test(span.parent)).length;
+  return { spans: ordered, leftOut: whole.length - ordered.length, orphans, skewed };
 }

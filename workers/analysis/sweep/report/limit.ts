@@ -1,10 +1,11 @@
 /** "How much can it take?": the search for the last value of a setting at which the expectations hold. */
 import type { Limit, Measurement, SweepAxis, SweepRun } from '../../../core/contract/sweep.ts';
+import { predict } from '../../../core/model/prediction.ts';
 import type { Parameter, Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { quantityOf, writeQuantity } from '../../../core/model/units.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
-import { BAND_CURVES, findSteadyLoad, listBandSettings, type BandCurve } from './prediction.ts';
+import { BAND_CURVES, findSteadyLoad, isUnlimited, listBandSettings, type BandCurve } from './prediction.ts';
 
 /** For a scenario that expects nothing. */
 export const usualExpectations = ['reliability >= 99%', 'state == healthy'];
@@ -72,13 +73,21 @@ class Bisection {
     );
   }
 
+  /** @param saturation the requests a second that a fitted model's known limits allow; 0 for any other scenario */
   async search(
     seeds: readonly number[],
     measure: (value: number, seeds: readonly number[]) => ReturnType<MeasureSeeds>,
+    saturation: number,
   ): Promise<void> {
     this.#measure = measure;
     let seed = seeds[0]!;
-    const load = (await this.#runsAt(this.#present, [seed]))?.[0]?.capacity?.load;
+    if (saturation === Infinity) {
+      await this.#judge(this.#present, seeds);
+      return;
+    }
+    const [run] = (await this.#runsAt(this.#present, [seed])) ?? [];
+    // A run's `load` knows nothing of pools and partitions.
+    const load = Math.max(run?.capacity?.load ?? 0, saturation && (run?.metrics['throughputPerS'] ?? 0) / saturation);
     const estimate =
       load && RATE.test(this.#parameter.name) ? this.#present * Math.min(RANGE, 1.02 / MARGIN / load) : 0;
     await this.#bisect(seed, fitted(this.#parameter, estimate || this.#present), estimate ? SMALL_STEP : 2);
@@ -223,6 +232,8 @@ function readBeyond(
 export class LimitSearch {
   readonly #parameter: Parameter;
   readonly #steadyLoad: JsonObject;
+  /** The scenario's source, if the search is for its highest load. */
+  readonly #loaded: JsonObject;
   readonly #band: Record<BandCurve, JsonObject> | null;
   readonly #bisections: Record<BandCurve, Bisection>;
 
@@ -230,6 +241,7 @@ export class LimitSearch {
   constructor(parameter: Parameter, { source }: Scenario, fixed: readonly string[] = []) {
     this.#parameter = parameter;
     const document = source?.document ?? {};
+    this.#loaded = RATE.test(parameter.name) ? document : {};
     this.#steadyLoad = Object.fromEntries(
       Object.entries(findSteadyLoad(document)).filter(([name]) => !fixed.includes(name)),
     );
@@ -248,10 +260,11 @@ export class LimitSearch {
 
   async run(seeds: readonly number[], measure: MeasureSeeds): Promise<void> {
     const isOfCapacity = [RATE, WORK, CAPACITY].some((names) => names.test(this.#parameter.name));
+    const saturation = isUnlimited(this.#loaded) ? Infinity : (predict(this.#loaded)?.limit?.requestsPerS ?? 0);
     for (const curve of this.curves) {
-      await this.#bisections[curve].search(curve === 'assumed' ? seeds : seeds.slice(0, 1), async (value, chosen) =>
-        measure({ ...this.#settingsAt(value), ...this.#band?.[curve] }, chosen, isOfCapacity),
-      );
+      const measureAt = async (value: number, chosen: readonly number[]) =>
+        measure({ ...this.#settingsAt(value), ...this.#band?.[curve] }, chosen, isOfCapacity);
+      await this.#bisections[curve].search(curve === 'assumed' ? seeds : seeds.slice(0, 1), measureAt, saturation);
     }
   }
 
@@ -271,7 +284,8 @@ export class LimitSearch {
       ),
     );
     const [along, limit] = [{ name: parameter.name, values }, bisections.assumed.limit];
-    if (!band) return { axes: [along], runs, limit };
+    const prediction = predict(this.#loaded, limit.requestsPerS);
+    if (!band) return { axes: [along], runs, limit: { ...limit, ...(prediction && { prediction }) } };
     const across = { name: 'workers', values: BAND_CURVES.map((label) => ({ value: label, label, set: band[label] })) };
     const readEdge = (curve: BandCurve) => ({ ...bisections[curve].limit, set: band[curve] });
     return {

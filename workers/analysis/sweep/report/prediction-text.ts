@@ -14,7 +14,9 @@ export function describeKnownLimit({ limit }: Prediction, language: Language): s
   const text = wordsIn(language);
   if (!limit) return text('limit.none');
   const what = text(`limit.${limit.kind}`, { part: splitSettingName(limit.name)[0] });
-  return text('limit.first', { what, name: limit.name, value: limit.value!, rate: limit.requestsPerS });
+  const first = text('limit.first', { what, name: limit.name, value: limit.value!, rate: limit.requestsPerS });
+  const percent = Math.round(100 * limit.error);
+  return percent < 5 ? first : first + text('limit.chance', { percent });
 }
 
 export function describeNeed({ name, kind, needed }: Prediction['unknown'][number], language: Language): string {
@@ -23,5 +25,5 @@ export function describeNeed({ name, kind, needed }: Prediction['unknown'][numbe
 
 /** The sentence that the needs follow. */
 export function introduceNeeds({ requestsPerS }: Prediction, language: Language): string {
-  return wordsIn(language)('need.all', { rate: requestsPerS });
+  return wordsIn(language)('need.all', { rate: requestsPerS, s: requestsPerS === 1 ? '' : 's' });
 }

@@ -1,7 +1,8 @@
 /** What a search for a limit sets besides: a steady load, and the workers of a model that was fitted to a recording. */
-import { listEndpoints, listPoolSizes, objectIn } from '../../../core/model/recorded.ts';
+import { predict } from '../../../core/model/prediction.ts';
+import { listEndpoints, listPoolSizes, objectIn, splitSettingName } from '../../../core/model/recorded.ts';
 import { parseDuration, SECOND } from '../../../core/model/time.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
 
 /** Time for caches and brokers to settle, in the place of the recording's length. */
 const LENGTH = 20 * SECOND;
@@ -21,6 +22,20 @@ export function listBandSettings(document: JsonObject, fixed: readonly string[])
     fewest: Object.fromEntries(assumed.map(({ name, atLeast }) => [name, atLeast])),
     twice: Object.fromEntries(assumed.map(({ name, value }) => [name, Math.min(100_000, 2 * value!)])),
   };
+}
+
+/** Whether no load is too much for a fitted model: it has no known limit, and nothing was added that could be one. */
+export function isUnlimited(document: JsonObject): boolean {
+  const fitted = listPoolSizes(document).map(({ name }) => splitSettingName(name)[0]);
+  const isFitted = ([name, part]: [string, Json]): boolean =>
+    fitted.includes(name) || ['clients', 'balancer', 'rabbitmq'].some((is) => is === objectIn(part)['is']);
+  const { parts, links } = document;
+  const hasOtherLimit = /"(pool|rateLimit|prefetch|bandwidth|serverLimits|\w+Max)":(?!0[,}]|"unlimited")/;
+  return (
+    predict(document)?.limit === null &&
+    Object.entries(objectIn(parts)).every(isFitted) &&
+    !hasOtherLimit.test(JSON.stringify([parts, links]))
+  );
 }
 
 export function findSlowestP99(document: JsonObject): number {

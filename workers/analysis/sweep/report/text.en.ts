@@ -3,6 +3,7 @@ export const texts = {
   'limit.none': 'The recording shows no limit, so it does not say how much load the system takes.',
   'limit.first':
     'Of the known limits, {what} ({name}={value}) gives way first: by the recorded times, at about {rate} requests a second.',
+  'limit.chance': ' The recording is short, so that may be off by {percent}%.',
   'limit.threads': 'the number of threads of {part}',
   'limit.requests': 'the number of workers of {part}',
   'limit.cores': 'the processor of {part}',
@@ -11,7 +12,7 @@ export const texts = {
   'limit.queries': 'the number of queries that {part} runs at once',
   'limit.partitions': 'the number of partitions of {part}',
   'need.all':
-    'These limits are not known, and the model has none. For {rate} requests a second, each instance needs at least this:',
+    'These limits are not known, and the model has none. For {rate} request{s} a second, each instance needs at least this:',
   'need.threads': '{part} must work on {needed} request{s} at once, with a thread or process for each.',
   'need.requests': '{part} must work on {needed} request{s} at once.',
   'need.cores': 'If its own time is all computing, {part} needs {needed} core{s}.',

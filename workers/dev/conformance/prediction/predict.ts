@@ -1,11 +1,10 @@
 /** What a user does with the trace: fit a model, tell it the sizes of the pools, and run it at other loads. */
 import { measure } from '../../../analysis/sweep/measure.ts';
-import { listBandSettings } from '../../../analysis/sweep/report/prediction.ts';
+import { predict as predictLimit } from '../../../core/model/prediction.ts';
 import { objectIn, withPoolSize } from '../../../core/model/recorded.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { expandShort } from '../../../io/scenarios/short/expand.ts';
-import { withSourceSettings } from '../../../io/scenarios/short/source.ts';
 import { simulated } from '../../../io/simulate/simulate.ts';
 import { readTraces } from '../../../io/traces/read.ts';
 import { registry } from '../../../protocols/registry.ts';
@@ -19,8 +18,8 @@ export type Predicted = {
   readonly phases: readonly Figures[];
   /** When it is saturated. */
   readonly bottleneck: string | null;
-  /** Without the sizes of the pools: the saturation with the fewest workers, and with twice the assumed. */
-  readonly band: readonly number[];
+  /** Without the sizes of the pools: the load at which the first limit that the trace shows is reached, if it shows any. */
+  readonly shown: number | null;
 };
 
 const SEEDS = [1, 2, 3];
@@ -49,10 +48,10 @@ function withLoad(model: JsonObject, load: JsonObject, rest: JsonObject) {
 }
 
 /** @param expected about the result, which tells how long to run */
-function predictSaturation(model: JsonObject, expected: number, set: JsonObject = {}) {
+function predictSaturation(model: JsonObject, expected: number) {
   const until = `${Math.ceil(SATURATING.requests / expected)}s`;
   const closed = withLoad(model, { users: SATURATING.users, think: '1ms' }, { until });
-  const { metrics, bottleneck = null } = measure(withSourceSettings(closed, set, registry)!, registry, {
+  const { metrics, bottleneck = null } = measure(closed, registry, {
     until: null,
     warmUp: { share: 0.2 },
   });
@@ -95,10 +94,9 @@ export function predict(given: Case, { spans, saturation }: Measured): Predicted
   const fitted = simulated(readTraces(unpackSpans(spans), 'OpenTelemetry', 'trace'), registry).source!.document;
   const informed = withRealPools(fitted, given);
   const phases = PHASES.map((phase, at) => predictPhase(at === 0 ? fitted : informed, given, phase, saturation));
-  const { fewest = {}, twice = {} } = listBandSettings(fitted, []) ?? {};
   return {
     ...predictSaturation(informed, saturation),
     phases,
-    band: [fewest, twice].map((set) => predictSaturation(fitted, saturation, set).saturation),
+    shown: predictLimit(fitted)!.limit?.requestsPerS ?? null,
   };
 }

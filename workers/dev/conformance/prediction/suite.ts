@@ -33,9 +33,9 @@ const percent = (share: number): string => `${share < 0 ? '−' : '+'}${Math.rou
 const errorOf = ({ read }: Check, real: Measured, predicted: Predicted): number => read(predicted) / read(real) - 1;
 const isMissed = (check: Check, error: number): boolean => !(Math.abs(error) <= check.tolerance);
 
-/** With the tolerance of a saturation, because each edge is one run. */
-const isInBand = ({ saturation }: Measured, { band: [fewest, twice] }: Predicted): boolean =>
-  fewest! <= 1.1 * saturation && twice! >= 0.9 * saturation;
+/** A trace need not show the limit that gives way, but it must show none below it. */
+const inventsNoLimit = ({ saturation }: Measured, { shown }: Predicted): boolean =>
+  shown === null || shown >= 0.9 * saturation;
 
 /** The connections to the database are a pool of the service that queries it. */
 const nameBottleneck = ({ bottleneck, services }: Case): string =>
@@ -50,9 +50,9 @@ function differences(given: Case, { measured }: Result, { predicted }: Result): 
         ? `${check.name}: ${check.read(real)}; Netsplit has ${check.read(model)} (${percent(error)})`
         : [];
     }),
-    ...(isInBand(real, model)
+    ...(inventsNoLimit(real, model)
       ? []
-      : [`it saturates at ${real.saturation}/s, outside the band ${model.band.join(' to ')}`]),
+      : [`it saturates at ${real.saturation}/s, and the trace alone gives ${model.shown}/s`]),
     ...(model.bottleneck === bottleneck ? [] : [`${bottleneck} gives way first; Netsplit names ${model.bottleneck}`]),
   ];
 }
@@ -90,9 +90,9 @@ function summarize(cases: readonly Compared<Case, Result>[]): string {
       '',
     ],
     [
-      'without the sizes of the pools: saturation within the band',
+      'without the sizes of the pools: no limit below the real one',
       '10%',
-      count(({ real, model }) => isInBand(real, model)),
+      count(({ real, model }) => inventsNoLimit(real, model)),
       '',
       '',
     ],

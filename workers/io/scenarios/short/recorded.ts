@@ -52,13 +52,14 @@ const endpoint = {
 
 /**
  * A limit has a `value` where queueing shows it. Otherwise `atLeast` so many were in use at once, and earlier releases
- * assumed a `value`. `held`: for how long one is in use for each request to the system. `given`: it was confirmed.
- * `overloaded`: nearly all recorded requests waited.
+ * assumed a `value`. `held`: for how long one is in use for each request to the system, and `error`: by what share
+ * chance may have changed that (two standard errors). `given`: it was confirmed. `overloaded`: nearly all recorded requests waited.
  */
 const workers = {
   name: { type: 'text' },
   value: { type: 'integer', optional: true },
   held: { type: 'text', optional: true },
+  error: { type: 'number', minimum: 0, optional: true },
   atLeast: { type: 'integer', optional: true },
   given: { type: 'boolean', optional: true },
   overloaded: { type: 'boolean', optional: true },
@@ -92,6 +93,9 @@ const listOf = (value: Json | undefined): readonly Json[] => itemsOf(value, []).
 const textOf = (value: Json | undefined): string =>
   typeof value === 'string' || typeof value === 'number' ? String(value) : '–';
 
+const naming = (key: ProtocolWarning['key'], list: Json | undefined): readonly ProtocolWarning[] =>
+  listOf(list).length > 0 ? [{ key, args: { names: listOf(list).map(textOf) } }] : [];
+
 function comparisonOf(written: Json): ProtocolWarning {
   const { from, to, recorded, simulated } = objectOf(written);
   const [there, here] = [objectOf(recorded), objectOf(simulated)];
@@ -115,10 +119,7 @@ function endpointWarnings(endpoints: readonly JsonObject[]): readonly ProtocolWa
       args: { name: textOf(name), p50: both('p50'), p99: both('p99'), count: both('count'), failed: both('failed') },
     };
   };
-  return [
-    ...(names.length > 0 ? [{ key: 'warning.model-misses', args: { names } } as const] : []),
-    ...endpoints.map(compare),
-  ];
+  return [...naming('warning.model-misses', names), ...endpoints.map(compare)];
 }
 
 function poolWarnings(sizes: readonly PoolSize[]): readonly ProtocolWarning[] {
@@ -137,7 +138,7 @@ function poolWarnings(sizes: readonly PoolSize[]): readonly ProtocolWarning[] {
     ...tooFew,
     ...(assumed.length > 0 ? [{ key: 'warning.assumed-workers', args: { assumed } } as const] : []),
     ...(inferred.length > 0 ? [{ key: 'warning.inferred-workers', args: { inferred } } as const] : []),
-    ...(names.length > 0 ? [{ key: 'warning.unknown-limits', args: { names } } as const] : []),
+    ...naming('warning.unknown-limits', names),
   ];
 }
 
@@ -145,8 +146,6 @@ export function recordedWarnings(document: JsonObject): readonly ProtocolWarning
   const { compared, endpoints, guessed, leftOut, deployed, notDeployed, masked, sampled } = objectOf(
     document['recorded'],
   );
-  const naming = (key: ProtocolWarning['key'], list: Json | undefined): readonly ProtocolWarning[] =>
-    listOf(list).length > 0 ? [{ key, args: { names: listOf(list).map(textOf) } }] : [];
   return [
     ...listUnansweredParts(document).map((args) => ({ key: 'warning.unanswered', args }) as const),
     ...endpointWarnings(listOf(endpoints).map(objectOf)),

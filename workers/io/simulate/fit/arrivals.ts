@@ -2,7 +2,7 @@
 import { MICROSECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Call } from '../calls.ts';
-import { grouped, rateOf, rounded, sum, variation } from '../messages.ts';
+import { grouped, mean, rateOf, rounded, sum, variation } from '../messages.ts';
 import { writeTime } from './times.ts';
 
 /** Up to this many requests are replayed as recorded, since random arrivals would give other counts. */
@@ -29,6 +29,10 @@ function fitRate(times: readonly Nanoseconds[]): JsonObject {
   return { rate: isSteady ? writeRate(rateOf(times)) : points, ...(isEven && { arrivals: 'constant' }) };
 }
 
+/** For how many requests each of these stands, as the traces state it. */
+export const findSampling = (calls: readonly Call[]): number =>
+  Math.min(1_000_000, rounded(mean(calls.map(({ span }) => span?.sampled ?? 1)) ?? 1));
+
 /** @returns the settings of the clients, and how long their load lasts */
 export function fitArrivals(
   calls: readonly Call[],
@@ -36,7 +40,7 @@ export function fitArrivals(
 ): { settings: JsonObject; length: Nanoseconds } {
   const times = calls.map(({ time }) => time - calls[0]!.time);
   const mix = [...grouped(calls, nameCall)];
-  const isReplayed = calls.length <= REPLAYED_MAX || times.at(-1) === 0;
+  const isReplayed = (calls.length <= REPLAYED_MAX && findSampling(calls) === 1) || times.at(-1) === 0;
   const entries = calls.map(
     (call, at) => `${Math.round(times[at]! / MICROSECOND) / 1e6}s${mix.length > 1 ? ` ${nameCall(call)}` : ''}`,
   );
@@ -44,8 +48,8 @@ export function fitArrivals(
   const shares = mix.map(([to, own]) => [to, `${Number(((100 * own.length) / calls.length).toFixed(3))}%`]);
   return {
     settings: {
-      ...(isReplayed ? { trace } : fitRate(times)),
       calls: mix.length > 1 ? Object.fromEntries(shares) : mix[0]![0],
+      ...(isReplayed ? { trace } : fitRate(times)),
     },
     length: times.at(-1)!,
   };

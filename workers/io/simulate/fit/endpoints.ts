@@ -3,16 +3,20 @@ import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { RESERVED_NAMES } from '../../text/validate.ts';
 import type { Call } from '../calls.ts';
-import { grouped, mean, median, rounded } from '../messages.ts';
+import { grouped, mean, median, rounded, sum } from '../messages.ts';
+import type { Lease } from './connections.ts';
 import { fitTimes, writeTime } from './times.ts';
-import { endOfCall, isAwaited, type Visit } from './visits.ts';
+import { areParallel, sumAlong, type Visit } from './visits.ts';
 import type { Workers } from './workers.ts';
 
 const ENDPOINTS_MAX = 20;
+const STATEMENTS_MAX = 100;
+/** Work below this share of a request's time is not worth percentiles, or a step of its own. */
+const SLIGHT = 0.02;
 const CALLS_MAX = 150;
 /** An endpoint whose requests take at most so many ways becomes one endpoint for each. */
 const WAYS_MAX = 3;
-const MESSAGES = 'messages';
+export const MESSAGES = 'messages';
 
 /** The callees that a request has asked, each once. */
 const wayOf = ({ made }: Visit): readonly string[] => [...new Set(made.map(({ to }) => to))].sort();
@@ -24,7 +28,7 @@ function findBreak({ call, made }: Visit): number {
 }
 
 function nameEndpoint({ arrow, span }: Call): string {
-  const name = arrow === 'consumes' ? MESSAGES : span!.endpoint.replaceAll(';', ',').trim().slice(0, 60) || '/';
+  const name = arrow === 'consumes' ? MESSAGES : span!.endpoint.replaceAll(';', ',').trim().slice(0, 80) || '/';
   return RESERVED_NAMES.includes(name) ? `${name}()` : name;
 }
 
@@ -37,7 +41,7 @@ export function assignEndpoints(visits: readonly Visit[]): ReadonlyMap<Call, str
   const busiest = new Set(
     [...byName]
       .sort(([, a], [, b]) => b.length - a.length)
-      .slice(0, ENDPOINTS_MAX)
+      .slice(0, visits[0]!.call.kind === 'database' ? STATEMENTS_MAX : ENDPOINTS_MAX)
       .map(([name]) => name),
   );
   return new Map(
@@ -95,17 +99,14 @@ function overlap(one: Slot, other: Slot): boolean {
   const pairs = [...one.calls].flatMap(([visit, call]) =>
     other.calls.has(visit) ? [[call, other.calls.get(visit)!] as const] : [],
   );
-  // Rounded clocks let a call begin a moment before the one before it ends.
-  const isTogether = ([a, b]: readonly [Call, Call]): boolean =>
-    Math.min(endOfCall(a), endOfCall(b)) - Math.max(a.time, b.time) > 0.25 * Math.min(a.latency ?? 0, b.latency ?? 0);
-  return mostly(pairs.map(isTogether));
+  return mostly(pairs.map(([a, b]) => areParallel(a, b)));
 }
 
 /** Its callee went on working, so the failure is the caller's timeout. */
 const hasTimedOut = ({ failed, latency, span }: Call): boolean =>
   failed === true && (span?.duration ?? 0) > (latency ?? Infinity);
 
-function writeCall(slot: Slot, visits: readonly Visit[]): JsonObject {
+function writeCall(slot: Slot, visits: readonly Visit[], kept: ReadonlySet<Call>): JsonObject {
   const { to, calls } = slot;
   const place = Math.round(placeOf(slot));
   // A failure ends a request in the model too, so the share is of those that got so far.
@@ -116,47 +117,73 @@ function writeCall(slot: Slot, visits: readonly Visit[]): JsonObject {
     call: to,
     ...(timeout && { timeout: writeTime(timeout) }),
     ...(calls.size < requests && { share: rounded(calls.size / requests) }),
-    ...(mostly([...calls].map(([visit, call]) => !isAwaited(call, visit))) && { async: true }),
+    ...(mostly([...calls].map(([visit, call]) => !visit.awaited.includes(call))) && { async: true }),
+    ...(mostly([...calls.values()].map((call) => kept.has(call))) && { hold: true }),
     ...(mostly(failed.map(([visit]) => !visit.call.failed)) && { optional: true }),
   };
 }
 
+const isSlight = (times: readonly Nanoseconds[], visits: readonly Visit[]): boolean =>
+  sum(times) <= SLIGHT * sum(visits.map(({ start, end }) => end - start));
+
 /** The own time of a request is one step, because its pieces between the calls are not independent of each other. */
-export function fitWork(visits: readonly Visit[], waitOf: (visit: Visit) => Nanoseconds): JsonObject {
+export function fitWork(visits: readonly Visit[], workOf: (visit: Visit) => Nanoseconds): JsonObject {
   const errors = visits.filter(
     ({ call, made }) => call.failed && !hasTimedOut(call) && !made.some(({ failed }) => failed),
   ).length;
-  const work = fitTimes(visits.map((visit) => Math.max(0, visit.own - waitOf(visit))));
+  const times = visits.map((visit) => Math.max(0, workOf(visit)));
+  const work = isSlight(times, visits) && new Set(times).size > 1 ? writeTime(mean(times)!) : fitTimes(times);
   return { work, ...(errors > 0 && { errors: rounded(errors / visits.length) }) };
 }
 
-export function fitEndpoints(
-  visits: readonly Visit[],
-  { waitOf, tails }: { readonly waitOf: (visit: Visit) => Nanoseconds; readonly tails: Workers['tails'] },
-  endpoints: ReadonlyMap<Call, string>,
-  nameCall: (call: Call) => string,
-  last: readonly Json[],
-): JsonObject {
-  const fitSteps = (own: readonly Visit[]): readonly Json[] => {
-    const groups: Slot[][] = [];
-    for (const slot of listSlots(own, nameCall)) {
-      if (groups.at(-1)?.some((other) => overlap(slot, other))) groups.at(-1)!.push(slot);
-      else groups.push([slot]);
-    }
-    const calls = groups.map((group) => group.map((slot) => writeCall(slot, own)));
-    const tailOf = (visit: Visit): Nanoseconds => tails?.get(visit) ?? 0;
-    return [
-      fitWork(own, (visit) => waitOf(visit) + tailOf(visit)),
-      ...calls.map((parallel) => (parallel.length > 1 ? { parallel } : parallel[0]!)),
-      ...(own.some(tailOf) ? [{ work: fitTimes(own.map(tailOf)) }] : []),
-      ...last,
-    ];
-  };
+type Fitting = {
+  readonly endpoints: ReadonlyMap<Call, string>;
+  readonly nameCall: (call: Call) => string;
+  readonly workOf: (visit: Visit) => Nanoseconds;
+  readonly tails: Workers['tails'];
+  readonly leases: readonly Lease[];
+  /** The steps that every endpoint ends with. */
+  readonly last: readonly Json[];
+};
+
+type ByVisit = ReadonlyMap<Visit, readonly Lease[]>;
+
+/** The calls of an endpoint in their order, with those that are made at once together. */
+function listCallSteps(visits: readonly Visit[], nameCall: Fitting['nameCall'], kept: ReadonlySet<Call>) {
+  const groups: Slot[][] = [];
+  for (const slot of listSlots(visits, nameCall)) {
+    if (groups.at(-1)?.some((other) => overlap(slot, other))) groups.at(-1)!.push(slot);
+    else groups.push([slot]);
+  }
+  const write = (slot: Slot): JsonObject => writeCall(slot, visits, kept);
+  return groups.map((group): JsonObject => (group.length > 1 ? { parallel: group.map(write) } : write(group[0]!)));
+}
+
+/** The work that is done with a connection in hand is a step of its own, after the query that takes the connection. */
+function fitSteps(visits: readonly Visit[], { nameCall, workOf, tails, last }: Fitting, held: ByVisit): Json[] {
+  const leasesOf = (visit: Visit): readonly Lease[] => held.get(visit) ?? [];
+  const steps = listCallSteps(visits, nameCall, new Set(visits.flatMap(leasesOf).flatMap(({ kept }) => kept)));
+  const tailOf = ({ call }: Visit): Nanoseconds => tails?.get(call) ?? 0;
+  const idleIn = ({ start, end, calls }: Lease): Nanoseconds =>
+    end - start - sumAlong(calls, ({ latency }) => latency ?? 0);
+  const heldWorkOf = (visit: Visit): Nanoseconds =>
+    Math.max(0, Math.min(workOf(visit), sum(leasesOf(visit).map(idleIn))));
+  const holding = isSlight(visits.map(heldWorkOf), visits) ? -1 : steps.findIndex(({ hold }) => hold);
+  return [
+    fitWork(visits, (visit) => workOf(visit) - tailOf(visit) - (holding < 0 ? 0 : heldWorkOf(visit))),
+    ...(holding < 0 ? steps : steps.toSpliced(holding + 1, 0, { work: fitTimes(visits.map(heldWorkOf)) })),
+    ...(visits.some(tailOf) ? [{ work: fitTimes(visits.map(tailOf)) }] : []),
+    ...last,
+  ];
+}
+
+export function fitEndpoints(visits: readonly Visit[], fitting: Fitting): JsonObject {
+  const holding = fitting.leases.filter(({ kept }) => kept.length > 0);
+  const held = grouped(holding, ({ visit }) => visit);
   // A consumer handles its messages with its first endpoint.
   const messagesFirst = visits.toSorted(
     (a, b) => Number(b.call.arrow === 'consumes') - Number(a.call.arrow === 'consumes'),
   );
-  return Object.fromEntries(
-    [...grouped(messagesFirst, ({ call }) => endpoints.get(call)!)].map(([name, own]) => [name, fitSteps(own)]),
-  );
+  const endpoints = [...grouped(messagesFirst, ({ call }) => fitting.endpoints.get(call)!)];
+  return Object.fromEntries(endpoints.map(([name, own]) => [name, fitSteps(own, fitting, held)]));
 }

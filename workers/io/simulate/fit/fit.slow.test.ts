@@ -56,7 +56,7 @@ test('a model made at 40% utilisation finds the workers, and predicts the delay 
     parts: { back: { workers: 3 }, front: { endpoints: { browse: [{}], 'buy/{id}': [{}, { call: 'back/pay' }] } } },
     recorded: {
       endpoints: expect.not.arrayContaining([expect.objectContaining({ misses: true })]),
-      workers: expect.arrayContaining([{ name: 'back.workers', value: 3 }]),
+      workers: expect.arrayContaining([expect.objectContaining({ name: 'back.workers', value: 3 })]),
     },
   });
   const { kernel } = runOf(applySettings(model, { set: { scale: 2, until: 300e9 } }, registry));
@@ -139,7 +139,7 @@ function fitOutcomes(outcomeOf: (request: number) => Outcome) {
 
 test('the timeouts of calls to a dead service are no queue at one worker, and are named', () => {
   expect(fitOutcomes(() => ({ waited: 2000, failed: true }))).toMatchObject({
-    recorded: { workers: expect.arrayContaining([{ name: 'pay.workers', value: 14, atLeast: 1 }]) },
+    parts: { pay: { workers: 'unlimited' } },
     warnings: expect.arrayContaining([{ key: 'warning.unanswered', args: { name: 'pay', count: 120, of: 120 } }]),
   });
 });
@@ -180,20 +180,39 @@ test('a model that fails less often than its recording says that it misses it', 
 });
 
 test.each([1, 2])('where nothing waits, no limit is inferred (seed %i)', (seed) => {
-  const { recorded } = modelOf(record(36, 600, 1000, seed)).source!.document;
-  expect(recorded).toMatchObject({ workers: [{ atLeast: expect.any(Number) }, { atLeast: expect.any(Number) }] });
+  const { parts } = modelOf(record(36, 600, 1000, seed)).source!.document;
+  expect(parts).toMatchObject({ front: { workers: 'unlimited' }, back: { workers: 'unlimited' } });
 });
 
-test('the limit of a model with assumed workers has a band, which closes when they are given', async () => {
+const SEARCH = ['--limit', '--expect', 'delayP99Ms<1000', '--seeds', '1', '--until', '10s'];
+
+test('without a known limit the commands say so and search for none, until the user gives one', async () => {
   const trace = temporaryFile('trace.json', JSON.stringify(record(36, 600, 1000).spans));
-  const model = temporaryFile('model.yaml', (await say(['show', trace, '--simulate', '--short'])).out);
-  const search = ['sweep', model, '--limit', '--expect', 'delayP99Ms<1000', '--seeds', '1', '--until', '10s', '--json'];
-  const { limit } = JSON.parse((await say([...search, '--set', 'front.workers=200'])).out);
-  expect(limit.band.fewest.set).toEqual({ 'back.workers': expect.any(Number) });
+  const { out, error } = await say(['show', trace, '--simulate', '--short']);
+  expect(error).toMatch(/shows no limit, so[^]*back must work on 2 requests at once.*--set back\.workers=N/);
+  const model = temporaryFile('model.yaml', out);
+  expect((await say(['sweep', model, ...SEARCH])).out).toContain('The recording shows no limit');
+  const { limit } = JSON.parse((await say(['sweep', model, ...SEARCH, '--json', '--set', 'back.workers=3'])).out);
+  // Three workers of 100 ms serve 30 requests a second, and the recording sends them 12 of its 36.
+  expect(limit).toMatchObject({
+    value: expect.closeTo(2.5, 0),
+    beyond: { bottleneck: 'back' },
+    prediction: { limit: { name: 'back.workers', requestsPerS: expect.closeTo(90, -1.3) } },
+  });
+  expect(limit).not.toHaveProperty('band');
+});
+
+test('the model of an earlier release keeps the band around its assumed workers', async () => {
+  const model = temporaryFile(
+    'model.yaml',
+    `
+parts:
+  clients: { is: clients, rate: 10/s, calls: back }
+  back: { is: service, workers: 4, work: 100ms }
+recorded: { workers: [{ name: back.workers, value: 4, atLeast: 2 }] }`,
+  );
+  const { limit } = JSON.parse((await say(['sweep', model, ...SEARCH, '--json'])).out);
+  expect(limit.band.fewest.set).toEqual({ 'back.workers': 2 });
   expect(limit.band.fewest.value).toBeLessThan(limit.value);
   expect(limit.band.twice.value).toBeGreaterThan(limit.value);
-  const given = JSON.parse((await say([...search, '--set', 'front.workers=200', '--set', 'back.workers=3'])).out);
-  expect(given.limit).not.toHaveProperty('band');
-  // Three workers of 100 ms serve 30 requests a second, and the recording sends them 12.
-  expect(given.limit).toMatchObject({ value: expect.closeTo(2.5, 0), beyond: { bottleneck: 'back' } });
 });

@@ -29,7 +29,7 @@ function callShop({ came, ended }: Served, id: number): Call {
 
 function fitShop(calls: readonly Call[]) {
   const model = new TraceModel(calls, () => 0, String);
-  return { part: model.fitServer('shop', []), workers: model.workers };
+  return { part: model.fitServer('shop', []), workers: model.limits.slice(0, 1) };
 }
 
 test('a caller has the pool for which its queries have waited, although its database is met after it', () => {
@@ -50,10 +50,31 @@ test.each([
   { size: 8, utilisation: 1.5, spread: 10, flags: { overloaded: true } },
 ])('$size workers are found at a utilisation of $utilisation', ({ size, utilisation, spread, flags }) => {
   const { workers } = fitShop(serve(size, utilisation, spread).map(callShop));
-  expect(workers).toEqual([{ name: 'shop.workers', value: size, ...flags }]);
+  expect(workers).toEqual([
+    { name: 'shop.workers', value: size, held: expect.any(String), error: expect.any(Number), ...flags },
+  ]);
 });
 
 test('requests that overlap and take equally long are no queue at a few fast workers', () => {
   const { workers } = fitShop(serve(40, 0.2, 1).map(callShop));
   expect(workers).toMatchObject([{ atLeast: expect.any(Number) }]);
+});
+
+test.each([
+  { users: 3, think: 0, spread: 50 },
+  { users: 12, think: 0, spread: 10 },
+  { users: 7, think: 1000, spread: 10 },
+  { users: 12, think: 30, spread: 10 },
+  { users: 7, think: 300, spread: 60 },
+])('$users users who think for $think ms are no queue at a service without a limit', ({ users, think, spread }) => {
+  let seed = 7;
+  const uniform = () => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
+  const nextAt = Array.from({ length: users }, (_, user) => user);
+  const served = Array.from({ length: 400 }, () => {
+    const came = Math.min(...nextAt);
+    const ended = came + 100 + spread * (2 * uniform() - 1);
+    nextAt[nextAt.indexOf(came)] = ended + think + 1;
+    return { came, began: came, ended };
+  });
+  expect(fitShop(served.map(callShop)).part).toMatchObject({ workers: 'unlimited' });
 });

@@ -1,5 +1,6 @@
 /** A request at the service that handles it, with the calls that it has caused. */
-import type { Nanoseconds } from '../../../core/model/time.ts';
+import { MICROSECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { ROUNDING } from '../../traces/tree.ts';
 import type { Call } from '../calls.ts';
 import { grouped, type LatencyOf } from '../messages.ts';
 
@@ -10,21 +11,32 @@ export type Visit = {
   readonly end: Nanoseconds;
   /** In the order of their times. */
   readonly made: readonly Call[];
+  readonly awaited: readonly Call[];
   /** The time in which it waits for no call: work, and queueing before it. */
   readonly own: Nanoseconds;
   /** From its start to its first call, or to its end. */
   readonly lead: Nanoseconds;
   /** From the end of its last call to its own end. */
   readonly tail: Nanoseconds;
-  /** What the call takes at its caller beyond the span and the link's round trip, with the wait for a connection. */
+  /** What the call takes at its caller beyond the span and the link's round trip. */
   readonly before: Nanoseconds;
 };
 
 export const endOfCall = ({ time, latency }: Call): Nanoseconds => time + (latency ?? 0);
 
 /** Clocks round, so a call that ends a little after its request was still awaited. */
-export const isAwaited = (call: Call, { start, end }: Pick<Visit, 'start' | 'end'>): boolean =>
-  endOfCall(call) <= end + 0.02 * (end - start);
+const isAwaited = (call: Call, start: Nanoseconds, end: Nanoseconds): boolean =>
+  !call.span?.async && endOfCall(call) <= end + Math.max(roundingBetween(start, call.time), 0.02 * (end - start));
+
+/** Two starts that are whole milliseconds apart come from a clock that rounds. */
+function roundingBetween(a: Nanoseconds, b: Nanoseconds): Nanoseconds {
+  return (Math.abs(a - b) + MICROSECOND) % ROUNDING <= 2 * MICROSECOND ? ROUNDING : 0;
+}
+
+export function areParallel(a: Call, b: Call): boolean {
+  const overlap = Math.min(endOfCall(a), endOfCall(b)) - Math.max(a.time, b.time);
+  return overlap > Math.max(roundingBetween(a.time, b.time), 0.25 * Math.min(a.latency ?? 0, b.latency ?? 0));
+}
 
 /**
  * The failed calls of which a callee has no span, although it writes spans or answers nothing at all. It was down or
@@ -41,44 +53,53 @@ function modelledTime({ from, to, latency, span }: Call, latencyOf: LatencyOf): 
   return Math.min(latency ?? 0, (span?.duration ?? Infinity) + 2 * latencyOf(from, to));
 }
 
-/** What a call takes beyond its modelled time, such as opening a connection, counts as the caller's own. */
-function timeInCalls(calls: readonly Call[], latencyOf: LatencyOf): Nanoseconds {
-  let [sum, longest, until] = [0, 0, -Infinity];
+/** The sum of a time over calls, in which of parallel calls only the longest counts. */
+export function sumAlong(calls: readonly Call[], timeOf: (call: Call) => Nanoseconds): Nanoseconds {
+  let [sum, longest, latest] = [0, 0, calls[0]];
   for (const call of calls) {
-    if (call.time >= until) [sum, longest] = [sum + longest, 0];
-    longest = Math.max(longest, modelledTime(call, latencyOf));
-    until = Math.max(until, endOfCall(call));
+    if (!areParallel(latest!, call)) [sum, longest] = [sum + longest, 0];
+    longest = Math.max(longest, timeOf(call));
+    if (endOfCall(call) > endOfCall(latest!)) latest = call;
   }
   return sum + longest;
 }
 
+/** The messages of a batch share its time and its calls. */
+function visitOf(call: Call, caused: readonly Call[], latencyOf: LatencyOf): Visit {
+  const { arrow, span, time, latency, from, to, inBatch: [place, count] = [0, 1] } = call;
+  const length = span!.duration ?? Math.max(0, (latency ?? 0) - (arrow === 'calls' ? 2 * latencyOf(from, to) : 0));
+  const first = span!.start ?? time;
+  const [start, end] = [first + place * length, first + (place + 1) * length];
+  const allAwaited = new Set(caused.filter((each) => isAwaited(each, first, first + count * length)));
+  const made = caused.filter((_, at) => at % count === place);
+  const awaited = made.filter((each) => allAwaited.has(each));
+  // What a call takes beyond its modelled time, such as opening a connection, counts as the caller's own.
+  const own = Math.max(0, length - sumAlong([...allAwaited], (each) => modelledTime(each, latencyOf)) / count);
+  return {
+    call,
+    instance: span!.instance ?? 0,
+    start,
+    end,
+    made,
+    awaited,
+    own,
+    lead: Math.max(0, Math.min(end, awaited[0]?.time ?? end) - start),
+    tail: Math.max(0, end - (awaited.length > 0 ? endOfCall(awaited.at(-1)!) : end)),
+    before: (latency ?? 0) - modelledTime(call, latencyOf),
+  };
+}
+
 /** @returns the visits by the host that handles them */
 export function listVisits(calls: readonly Call[], latencyOf: LatencyOf): ReadonlyMap<string, readonly Visit[]> {
+  // Of two calls that follow each other within one tick of the clock, the shorter was first.
+  const ordered = calls.toSorted((a, b) => a.time - b.time || endOfCall(a) - endOfCall(b));
   const caused = grouped(
-    calls.filter(({ arrow }) => arrow === 'calls'),
+    ordered.filter(({ arrow }) => arrow === 'calls'),
     ({ span }) => span?.cause,
   );
-  const visits = calls.flatMap((call): Visit | [] => {
-    const { arrow, span, time, latency, from, to } = call;
-    if (arrow === 'publishes' || !span) return [];
-    const start = span.start ?? time;
-    const end =
-      start + (span.duration ?? Math.max(0, (latency ?? 0) - (arrow === 'calls' ? 2 * latencyOf(from, to) : 0)));
-    const made = caused.get(span.id) ?? [];
-    const awaited = made.filter((each) => isAwaited(each, { start, end }));
-    const own = Math.max(0, end - start - timeInCalls(awaited, latencyOf));
-    return {
-      call,
-      instance: span.instance ?? 0,
-      start,
-      end,
-      made,
-      own,
-      lead: Math.max(0, (awaited[0]?.time ?? end) - (awaited[0]?.span?.waited ?? 0) - start),
-      tail: Math.max(0, end - (awaited.length > 0 ? endOfCall(awaited.at(-1)!) : end)),
-      before: (span.waited ?? 0) + (latency ?? 0) - modelledTime(call, latencyOf),
-    };
-  });
+  const visits = calls.flatMap((call) =>
+    call.arrow === 'publishes' || !call.span ? [] : visitOf(call, caused.get(call.span.id) ?? [], latencyOf),
+  );
   return grouped(
     visits.toSorted((a, b) => a.start - b.start),
     ({ call }) => (call.arrow === 'calls' ? call.to : call.from),

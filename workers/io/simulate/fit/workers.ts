@@ -3,12 +3,13 @@
  * arrival, a request cannot begin before a worker is free. The n under which every request can have begun in time, and
  * which explains why some took longer, is the instance's.
  */
-import type { Nanoseconds } from '../../../core/model/time.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { partitionPoint } from '../../../core/util/binary-search.ts';
+import type { Call } from '../calls.ts';
 import { grouped, mean, median, sum } from '../messages.ts';
 import type { Visit } from './visits.ts';
 
-export type Waits = ReadonlyMap<Visit, Nanoseconds>;
+export type Waits = ReadonlyMap<Call, Nanoseconds>;
 
 export type Workers = {
   /** The number, or where no limit shows, the fewest that the recording allows. */
@@ -31,8 +32,12 @@ const TOLERANCE = 0.05;
 const [CONVINCING, RULED_OUT] = [7, -4];
 /** Fewer requests that have waited may be chance. */
 const WAITING_MIN = 3;
+/** At a part that is less busy, a pause of the process is likelier than a queue. */
+const UTILISATION_MIN = 0.1;
 /** At an overloaded part, this share of the requests waits, besides the first that each worker takes. */
 const OVERLOADED = 0.95;
+
+type Interval = Pick<Visit, 'start' | 'end'>;
 
 /** A time for which a request needs a worker. `lead` is the part of it in which it may have waited for one. */
 type Job = Pick<Visit, 'start' | 'lead' | 'end'> & {
@@ -105,7 +110,9 @@ function weighEvidence(jobs: readonly Job[], waits: ReadonlyMap<Job, Nanoseconds
       const longer = 1 + works.length - partitionPoint(works, (work) => work < wait - slack);
       return explained - Math.log(longer / (1 + works.length));
     };
-    return sum(own.map(weigh));
+    // Waits that shorten all times alike explain nothing, as among users who have fallen into step.
+    const shift = mean(own.map(({ lead }) => lead))! - usual;
+    return sum(own.map(weigh)) - (own.length * shift ** 2) / (2 * variance);
   });
   return sum(ofKinds);
 }
@@ -163,21 +170,23 @@ function listPossible(visits: readonly Visit[], isBlocking: boolean) {
     const slack = findSlack(rough);
     const ofJobs = findWaits(instances, count, slack);
     if (!ofJobs) continue;
-    const waits = new Map<Visit, Nanoseconds>();
-    for (const [{ visit }, wait] of ofJobs) waits.set(visit, (waits.get(visit) ?? 0) + wait);
+    const waits = new Map<Call, Nanoseconds>();
+    for (const [{ visit }, wait] of ofJobs) waits.set(visit.call, (waits.get(visit.call) ?? 0) + wait);
     const tails = new Map(
-      jobs.filter(({ isTail }) => isTail).map((job) => [job.visit, job.lead - (ofJobs.get(job) ?? 0)]),
+      jobs.filter(({ isTail }) => isTail).map((job) => [job.visit.call, job.lead - (ofJobs.get(job) ?? 0)]),
     );
     const [evidence, fit] = [weighEvidence(jobs, ofJobs, slack), weighFit(jobs, ofJobs, slack)];
     // Where most jobs would have waited, too few show the work by itself for the evidence to be trusted alone.
     if (2 * ofJobs.size > jobs.length && fit < RULED_OUT) continue;
-    possible.push({ count, isBlocking, waits, tails, evidence, fit });
+    const busy = sum(jobs.map((job) => job.end - job.start - (ofJobs.get(job) ?? 0)));
+    const utilisation = busy / (count * instances.length * (jobs.at(-1)!.end - jobs[0]!.start));
+    possible.push({ count, isBlocking, waits, tails, evidence, fit, utilisation });
   }
   return possible;
 }
 
 /** The most requests that were within their spans at once, in one instance. */
-function countMostAtOnce(instances: readonly (readonly Visit[])[], slack: Nanoseconds): number {
+export function countMostAtOnce(instances: readonly (readonly Interval[])[], slack: Nanoseconds): number {
   const counts = instances.map((visits) => {
     const steps = visits.flatMap(({ start, end }) => [[start, 1] as const, [end - slack, -1] as const]);
     let [now, most] = [0, 1];
@@ -189,34 +198,59 @@ function countMostAtOnce(instances: readonly (readonly Visit[])[], slack: Nanose
   return Math.max(...counts);
 }
 
+/** A thread or a connection that was asked for at `came`, and in use from `start` to `end`. */
+export type Use = Interval & { readonly call: Call; readonly came: Nanoseconds };
+
+/** A waiting request begins within this time of another's end, in this share of the cases. */
+const HANDOVER = { time: 5 * MILLISECOND, share: 0.8 };
+
+/** The uses that begin just when another one ends. */
+function listHandedOver(uses: readonly Use[], window: Nanoseconds): readonly Use[] {
+  const ends = uses.map(({ end }) => end).sort((a, b) => a - b);
+  const countEnds = (until: Nanoseconds): number => partitionPoint(ends, (end) => end <= until);
+  return uses.filter(({ start }) => countEnds(start + window / 4) > countEnds(start - window));
+}
+
 /**
- * A pool of threads or of connections lets a request wait before its span begins. Then the spans at once never exceed
- * the pool, and a request that comes while it is full begins just when another ends.
+ * A pool of threads or of connections lets a request wait before its span begins. Then the uses at once never exceed
+ * the pool, and a request that comes while it is full begins just when another ends, more often than by chance.
+ * @param instances the uses of each pool, in the order of their starts
  */
-export function inferPool(instances: readonly (readonly Visit[])[]): { count: number; waitsBefore: Waits } | null {
-  const slack = TOLERANCE * mean(instances.flat().map(({ start, end }) => end - start))!;
+export function inferPool(instances: readonly (readonly Use[])[]) {
+  const usual = mean(instances.flat().map(({ start, end }) => end - start))!;
+  const slack = Math.max(TOLERANCE * usual, Math.min(MILLISECOND, usual / 4));
   const count = countMostAtOnce(instances, slack);
-  const freeAt = count <= TRIED_MAX && assignWorkers(instances, count, () => Infinity);
-  const foundFull = [...(freeAt || [])].filter(([{ start, before }, free]) => free > start - before + 2 * slack);
-  const handedOver = foundFull.filter(([{ start }, free]) => start - free < slack);
-  if (handedOver.length < Math.max(WAITING_MIN, 0.7 * foundFull.length)) return null;
-  return { count, waitsBefore: new Map(foundFull.map(([visit, free]) => [visit, free - visit.start + visit.before])) };
+  const freeAt = [...((count <= TRIED_MAX && assignWorkers(instances, count, () => Infinity)) || [])];
+  const window = Math.min(HANDOVER.time, 2 * slack);
+  const handedOver = new Set(instances.flatMap((uses) => listHandedOver(uses, window)));
+  const weigh = (use: Use): number => {
+    const endsPerTime = Math.max(count / usual, 1 / (use.start - use.came - slack));
+    const chance = Math.min(HANDOVER.share, 1 - Math.exp(-window * endsPerTime));
+    return Math.log(handedOver.has(use) ? HANDOVER.share / chance : (1 - HANDOVER.share) / (1 - chance));
+  };
+  const hasWaited = ({ came, start }: Use, until = start): boolean => Math.min(start, until) > came + 2 * slack;
+  const evidence = sum(freeAt.flatMap(([use, free]) => (hasWaited(use, free) ? weigh(use) : [])));
+  const measureWait = (use: Use, free: Nanoseconds): Nanoseconds =>
+    Math.max(0, (hasWaited(use) && handedOver.has(use) ? use.start : Math.min(use.start, free)) - use.came);
+  const waitsBefore: Waits = new Map(freeAt.map(([use, free]) => [use.call, measureWait(use, free)]));
+  return evidence > CONVINCING ? { count, evidence, waitsBefore } : null;
 }
 
 export function inferWorkers(visits: readonly Visit[]): Workers {
   const instances = [...grouped(visits, ({ instance }) => instance).values()];
   const calls = visits.some(({ made }) => made.length > 0);
   const plain = { isInferred: true, isBlocking: calls, waits: new Map(), waitsBefore: new Map() };
-  const pool = inferPool(instances);
+  const pool = inferPool(instances.map((own) => own.map((visit) => ({ ...visit, came: visit.start - visit.before }))));
   if (pool) return { ...plain, ...pool };
-  const held = listPossible(visits, calls);
+  const [held, most] = [listPossible(visits, calls), countMostAtOnce(instances, 0)];
   const [best] = [...held, ...(calls ? listPossible(visits, false) : [])]
     .filter(({ waits, evidence }) => waits.size >= WAITING_MIN && evidence > CONVINCING)
+    .filter(({ count, utilisation }) => count < most && utilisation >= UTILISATION_MIN)
     .toSorted((a, b) => b.fit - a.fit);
   if (best) {
     const isOverloaded = best.waits.size >= OVERLOADED * (visits.length - best.count * instances.length);
     return { ...plain, ...best, isOverloaded };
   }
-  const count = held.find(({ evidence }) => evidence > RULED_OUT)?.count ?? countMostAtOnce(instances, 0);
+  const count = held.find(({ evidence }) => evidence > RULED_OUT)?.count ?? most;
   return { ...plain, count, isInferred: false };
 }

@@ -30,11 +30,11 @@ export const texts = {
     'The recording shows no limit for these, so they are assumed: {assumed}. They decide how much load the system takes: set the real numbers. A worker is taken to wait for its calls (“blocking”).',
   'warning.too-few-workers':
     '{name} is {value}, but an instance held {atLeast} requests at once in the recording. If its workers are free during calls, as in Node.js or Go, turn “blocking” off.',
-  'warning.inferred-workers':
-    'Inferred from requests that waited for each other: {inferred}. That waiting is not counted as work.',
+  'warning.inferred-workers': 'The recording shows these limits: {inferred}. Waiting for them is not counted as work.',
   'warning.unknown-limits':
     'The recording shows no limit for these, so the model has none: {names}. The real system may give way there first.',
-  'warning.sampled': 'The traces say that one request in {sampled} was recorded, so “scale” is {sampled}.',
+  'warning.sampled':
+    'The traces say that one request in {sampled} was recorded. For the real load, set “scale” to {sampled}.',
   'warning.guessed-hold':
     'Guessed: whether a service keeps its database connection while it calls another. No span says so. Check “hold” beside its queries.',
   'warning.guessed-sampling': 'The load is that of the recorded traces. If one in ten was sampled, set “scale” to 10.',

@@ -87,8 +87,18 @@ const request = {
           instance: { type: 'integer', minimum: 0, optional: true },
           start: { type: 'duration', optional: true },
           duration: { type: 'duration', optional: true },
-          /** For a connection of the caller's pool, before the call. */
+          /** The caller asked its pool for a connection so long before the call, and got it after `checkout`. */
           waited: { type: 'duration', optional: true },
+          checkout: { type: 'duration', optional: true },
+          /** Whether the caller kept the connection after this query, where the spans say so. */
+          hold: { type: 'boolean', optional: true },
+          async: { type: 'boolean', optional: true },
+          /** Whether the callee's runtime keeps a thread for each request, where it is known. */
+          blocks: { type: 'boolean', optional: true },
+          /** One of so many traces was recorded. */
+          sampled: { type: 'number', minimum: 1, optional: true },
+          batch: { type: 'integer', minimum: 2, optional: true },
+          partition: { type: 'integer', minimum: 0, optional: true },
         },
       },
     },

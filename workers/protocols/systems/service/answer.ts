@@ -2,10 +2,9 @@
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { extended } from '../../../core/util/json.ts';
 import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
-import { tableKeys } from '../../../core/util/table.ts';
 import type { Status } from '../../balancing/balance/state.ts';
 import type { Handled } from '../../shared/layers/application.ts';
-import { releaseHeld } from './pools.ts';
+import { releaseAllHeld } from './pools.ts';
 import type { HttpResponse, Instance, Job, Outcome, Process, Redirect } from './state.ts';
 import { startThinking } from './thinking.ts';
 
@@ -44,7 +43,7 @@ export function answer(self: Process, instance: Instance, job: Job, outcome: Out
       isAnswered: true,
     });
   } else releaseWorker(instance, id);
-  if (instance.pools.size > 0) for (const node of tableKeys(instance.pools)) releaseHeld(instance, node, id);
+  releaseAllHeld(instance, id);
   if (isOk) instance.done++;
   else instance.failed++;
   const took = (self.monotonic - job.arrivedAt) / MILLISECOND;

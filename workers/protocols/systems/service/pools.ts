@@ -47,6 +47,10 @@ export function releaseHeld(instance: Instance, node: NodeId, job: number): bool
   return isHeld;
 }
 
+export function releaseAllHeld(instance: Instance, job: number): void {
+  if (instance.pools.size > 0) for (const node of tableKeys(instance.pools)) releaseHeld(instance, node, job);
+}
+
 export function joinPoolQueue(self: Process, instance: Instance, node: NodeId, id: number): void {
   const waiting = numberMapSet(poolFor(instance, node).waiting, id, { id, since: self.monotonic });
   updatePool(instance, node, { waiting });

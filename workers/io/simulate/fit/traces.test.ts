@@ -1,0 +1,361 @@
+// Traces in the shapes that real instrumentations write, and the parts that are fitted to them.
+import { describe, expect, test } from 'vitest';
+import { predict } from '../../../core/model/prediction.ts';
+import { withPoolSize } from '../../../core/model/recorded.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { registry } from '../../../protocols/registry.ts';
+import { warningsOf } from '../../scenarios/warnings.ts';
+import { readTraces } from '../../traces/read.ts';
+import { systemSetting } from '../parts.ts';
+import { simulated } from '../simulate.ts';
+import { trafficIn } from '../traffic.ts';
+
+type Tags = { readonly [key: string]: string | number };
+
+/** Times in ms. A span is a server's unless it says otherwise, and belongs to the service of its parent. */
+type Written = {
+  readonly name: string;
+  readonly at: number;
+  readonly took: number;
+  readonly service?: string;
+  readonly kind?: 'client' | 'internal' | 'producer' | 'consumer';
+  readonly tags?: Tags;
+  readonly resource?: Tags;
+  readonly library?: string;
+  readonly more?: JsonObject;
+  readonly below?: readonly Written[];
+};
+
+const attributesOf = (tags: Tags) =>
+  Object.entries(tags).map(([key, value]) => ({ key, value: { stringValue: String(value) } }));
+
+function otlp(roots: readonly Written[], language = 'nodejs'): Scenario {
+  let ids = 0xa0;
+  const write = (span: Written, traceId: string, parentSpanId: string, above: string): readonly Json[] => {
+    const { name, at, took, service = above, kind = 'server', tags = {}, library = '', below = [] } = span;
+    const spanId = (ids++).toString(16);
+    const times = { startTimeUnixNano: 1e15 + 1e6 * at, endTimeUnixNano: 1e15 + 1e6 * (at + took) };
+    const own = { traceId, spanId, parentSpanId, name, kind, ...times, attributes: attributesOf(tags), ...span.more };
+    const attributes = attributesOf({ 'service.name': service, 'telemetry.sdk.language': language, ...span.resource });
+    return [
+      { resource: { attributes }, scopeSpans: [{ scope: { name: library }, spans: [own] }] },
+      ...below.flatMap((child) => write(child, traceId, spanId.toUpperCase(), service)),
+    ];
+  };
+  const resourceSpans = roots.flatMap((root, at) => write(root, String(at + 1), '', 'shop'));
+  return readTraces({ resourceSpans }, 'OpenTelemetry', 'trace');
+}
+
+const settingOf = (trace: Scenario) => systemSetting(trafficIn(trace), String)!;
+const partsOf = (trace: Scenario) => settingOf(trace).document['parts'] as JsonObject;
+
+/** One request a second. */
+const each = <Each>(count: number, write: (at: number, number: number) => Each): Each[] =>
+  Array.from({ length: count }, (_, number) => write(1000 * number, number));
+
+const POSTGRESQL = { 'db.system.name': 'postgresql' };
+const query = (text: string, at: number, took: number, tags: Tags = {}): Written => ({
+  name: 'query',
+  kind: 'client',
+  at,
+  took,
+  tags: { ...POSTGRESQL, 'db.query.text': text, ...tags },
+});
+const checkout = (name: string, at: number, took: number): Written => ({
+  name,
+  kind: 'client',
+  at,
+  took,
+  tags: POSTGRESQL,
+});
+const pay = (at: number, took: number): Written => ({ name: 'pay', service: 'pay', at, took });
+
+/** Poisson arrivals that hold one of `size` things for 100 to 300 ms, at a utilisation of 75%. */
+function queueFor(size: number, write: (came: number, began: number, took: number) => Written): readonly Written[] {
+  let [seed, came] = [1, 0];
+  const uniform = () => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
+  const freeAt = Array.from({ length: size }, () => 0);
+  return Array.from({ length: 150 }, () => {
+    came -= (200 * Math.log(uniform())) / (3 * 0.75);
+    const [first, took] = [Math.min(...freeAt), 100 + 200 * uniform()];
+    const began = Math.max(came, first + 0.5);
+    freeAt[freeAt.indexOf(first)] = began + took;
+    return write(came, began, took);
+  });
+}
+
+/** A request that asks for a connection after 5 ms, and has it while `pay` works. */
+function transactions(size: number, spans: (came: number, began: number, ended: number) => readonly Written[]) {
+  return queueFor(size, (came, began, took) => ({
+    name: 'buy',
+    at: came - 5,
+    took: began + took - came + 5,
+    below: [...spans(came, began, began + took), pay(began + 11, took - 16)],
+  }));
+}
+
+const insert = (began: number): Written => query('INSERT INTO orders VALUES (1)', began + 1, 9);
+const update = (ended: number): Written => query('UPDATE orders SET paid = 1', ended - 4, 4);
+
+const stacks: readonly (readonly [string, string, Parameters<typeof transactions>[1]])[] = [
+  [
+    'pg',
+    'nodejs',
+    (came, began, ended) => [
+      checkout('pg-pool.connect', came, began - came),
+      query('BEGIN', began, 0.5),
+      insert(began),
+      query('COMMIT', ended - 4, 4),
+    ],
+  ],
+  [
+    'SQLAlchemy beside psycopg2',
+    'python',
+    (came, began, ended) => [
+      checkout('connect', came, began - came),
+      insert(began),
+      { ...insert(began + 0.1), took: 8, library: 'psycopg2' },
+      update(ended),
+    ],
+  ],
+  [
+    'SQLAlchemy, whose commit has no span',
+    'python',
+    (came, began) => [checkout('connect', came, began - came), insert(began)],
+  ],
+  ['HikariCP, whose checkout has no span', 'java', (_came, began, ended) => [insert(began), update(ended)]],
+  [
+    'database/sql',
+    'go',
+    (_came, began, ended) => [query('BEGIN', began, 0.5), insert(began), query('COMMIT', ended - 4, 4)],
+  ],
+];
+
+describe.each(stacks)('a transaction around a call, traced by %s', (_name, language, spans) => {
+  test('gives the size of a pool that was full, and holds its connection', () => {
+    const { shop } = partsOf(otlp(transactions(3, spans), language));
+    expect(shop).toMatchObject({ pool: 3, workers: 'unlimited', blocking: ['python', 'java'].includes(language) });
+    expect(shop).toHaveProperty(
+      'endpoints.buy',
+      expect.arrayContaining([{ call: 'postgresql/INSERT orders', hold: true }]),
+    );
+  });
+
+  test('gives no limit where nobody has waited', () => {
+    expect(partsOf(otlp(transactions(100, spans), language))).toMatchObject({ shop: { pool: 'unlimited' } });
+  });
+});
+
+test('a connection is taken for as long as its transaction lasts, without the wait for it', () => {
+  const { document } = simulated(otlp(transactions(3, stacks[0]![2])), registry).source!;
+  // Three connections of 200 ms serve 15 requests a second, of which `pay` then has 2.8 at once.
+  expect(predict(document)).toMatchObject({
+    limit: { name: 'shop.pool', value: 3, requestsPerS: expect.closeTo(15, -0.3) },
+    unknown: expect.arrayContaining([expect.objectContaining({ name: 'pay.cores', needed: 3 })]),
+  });
+  expect(predict(withPoolSize(document, 'pay.cores', 1))!.limit).toMatchObject({ name: 'pay.cores', origin: 'given' });
+});
+
+test('a call after a query is reported where no span says whether the connection was kept', () => {
+  expect(settingOf(otlp(transactions(100, stacks[2]![2]), 'python')).guessed).toContain('hold');
+  expect(settingOf(otlp(transactions(100, stacks[0]![2]))).guessed).not.toContain('hold');
+});
+
+test('work between two queries of a transaction is done with the connection in hand', () => {
+  const below = (at: number) => [query('BEGIN', at + 2, 1), query('COMMIT', at + 53, 1)];
+  expect(partsOf(otlp(each(3, (at) => ({ name: 'buy', at, took: 54, below: below(at) }))))).toHaveProperty(
+    'shop.endpoints.buy',
+    [
+      { work: { min: '2ms', max: '2ms' } },
+      { call: 'postgresql/BEGIN', hold: true },
+      { work: { min: '50ms', max: '50ms' } },
+      { call: 'postgresql/COMMIT' },
+    ],
+  );
+});
+
+test('threads that are all taken show as a gap between the caller’s span and the server’s', () => {
+  const requests = queueFor(3, (came, began, took) => {
+    const whole = { at: came - 1, took: began + took - came + 2 };
+    return { name: 'buy', ...whole, below: [{ name: 'POST', kind: 'client', ...whole, below: [pay(began, took)] }] };
+  });
+  expect(partsOf(otlp(requests, 'python'))).toMatchObject({ shop: { workers: 'unlimited' }, pay: { workers: 3 } });
+});
+
+test('queries whose starts are rounded to milliseconds follow each other', () => {
+  const below = (at: number) => [
+    query('SELECT 1', at + 1, 90.7),
+    query('SELECT 1', at + 91, 0.6),
+    query('SELECT 1', at + 92, 90),
+  ];
+  const { shop } = partsOf(otlp(each(3, (at) => ({ name: 'list', at, took: 184.3, below: below(at) }))));
+  expect(shop).toHaveProperty('endpoints.list', [
+    { work: { min: '3ms', max: '3ms' } },
+    ...each(3, () => ({ call: 'postgresql/SELECT' })),
+  ]);
+});
+
+test('queries differ by caller and statement, but not by their values', () => {
+  const asking = (service: string, text: string, at: number): Written => ({
+    name: 'get',
+    service,
+    at,
+    took: 9,
+    below: [query(text, at, 5)],
+  });
+  const requests = each(3, (at, number) => [
+    asking('shop', `SELECT a FROM items WHERE key = 'secret ${number}'`, at),
+    asking('shop', 'SELECT sum(a) FROM items', at + 100),
+    asking('reports', 'SELECT sum(a) FROM items', at + 200),
+  ]);
+  const { endpoints } = partsOf(otlp(requests.flat()))['postgresql'] as JsonObject;
+  expect(Object.keys(endpoints!)).toEqual(['SELECT items (shop)', 'SELECT items 2 (shop)', 'SELECT items (reports)']);
+});
+
+test('hosts tell databases apart, and namespaces services', () => {
+  const requests = ['eu', 'us'].map((place, at): Written => ({
+    name: 'get',
+    at: 1000 * at,
+    took: 9,
+    resource: { 'service.namespace': place },
+    below: [
+      {
+        ...query('SELECT 1', 1000 * at, 5, { 'server.address': `${place}-db` }),
+        resource: { 'service.namespace': place },
+      },
+    ],
+  }));
+  expect(Object.keys(partsOf(otlp(requests))).join()).toMatch(
+    /^clients,shop.eu,postgresql.eu-db,shop.us,postgresql.us-db$/,
+  );
+});
+
+test('health checks are left out with their calls, and routes come from paths', () => {
+  const get = (path: string, at: number, below: readonly Written[] = []): Written => ({
+    name: 'GET',
+    at,
+    took: 9,
+    tags: { 'http.request.method': 'GET', 'url.path': path },
+    below,
+  });
+  const trace = otlp(
+    each(2, (at) => [get(`/items/${at}`, at), get('/healthz', at + 50, [query('SELECT 1', at + 51, 1)])]).flat(),
+  );
+  expect(partsOf(trace)).toEqual({
+    clients: expect.objectContaining({ calls: 'shop/GET /items/{id}' }),
+    shop: expect.anything(),
+  });
+  expect(trafficIn(trace).ignored).toEqual(['GET /healthz']);
+});
+
+test.each([
+  [200, 1],
+  [404, undefined],
+])('a span with the status ERROR and HTTP %i gives errors: %s', (status, errors) => {
+  const more = { status: { code: 2 } };
+  const trace = otlp([{ name: 'get', at: 0, took: 9, tags: { 'http.response.status_code': status }, more }]);
+  expect(partsOf(trace)).toHaveProperty('shop.endpoints.get', [{ work: expect.anything(), errors }]);
+});
+
+test('a client’s span with a further child is paired with its server’s', () => {
+  const below: Written[] = [{ name: 'tcp.connect', kind: 'internal', at: 1, took: 1 }, pay(2, 90)];
+  const client: Written = { name: 'POST', kind: 'client', at: 1, took: 50, more: { status: { code: 2 } }, below };
+  expect(partsOf(otlp([{ name: 'buy', at: 0, took: 60, below: [client] }]))).toHaveProperty(
+    'shop.endpoints.buy.1.timeout',
+    '50ms',
+  );
+});
+
+test('a stated sampling rate is named, and the needs are those of the whole load', () => {
+  const model = simulated(
+    otlp(each(10, (at) => ({ name: 'get', at, took: 9, more: { traceState: 'ot=th:fd70a4' } }))),
+    registry,
+  );
+  expect(model.source!.document).toMatchObject({
+    parts: { clients: { rate: '1/s' } },
+    recorded: { requestsPerS: 100 },
+  });
+  const warnings = warningsOf(model, registry).filter(({ key }) => key.includes('sampl'));
+  expect(warnings).toEqual([{ key: 'warning.sampled', args: { sampled: 100 } }]);
+});
+
+test('a call back to a caller keeps the load behind it', () => {
+  const back: Written = { name: 'notify', service: 'shop', at: 2, took: 5, below: [query('SELECT 1', 3, 1)] };
+  const { clients } = partsOf(otlp([{ name: 'buy', at: 0, took: 10, below: [{ ...pay(1, 8), below: [back] }] }]));
+  expect(clients).toHaveProperty('calls', { 'shop/buy': '50%', 'shop/notify': '50%' });
+});
+
+describe('messages', () => {
+  const kafka = (kind: Written['kind'] & string, at: number, took: number, tags: Tags = {}): Written => ({
+    name: 'orders',
+    kind,
+    at,
+    took,
+    tags: { 'messaging.system': 'kafka', 'messaging.destination.name': 'orders', ...tags },
+  });
+  const billing = (at: number, took: number, tags: Tags = {}): Written => ({
+    ...kafka('consumer', at, took, tags),
+    service: 'billing',
+  });
+
+  test('of a batch share its time, and partitions are a limit only where spans name them', () => {
+    const batches = (tags: Tags) =>
+      partsOf(otlp(each(2, (at) => billing(at, 400, { 'messaging.batch.message_count': 5, ...tags }))));
+    expect(batches({})).toMatchObject({
+      billing: { endpoints: { messages: [{ work: { max: '80ms' } }] } },
+      kafka: { partitions: 'unlimited' },
+    });
+    expect(batches({ 'messaging.destination.partition.id': 5 })).toMatchObject({ kafka: { partitions: 6 } });
+  });
+
+  test('may be sent and settled in a client’s span, and their consumer is compared with its recording', () => {
+    const requests = each(4, (at): Written[] => [
+      { name: 'buy', at, took: 9, below: [kafka('client', at + 1, 2, { 'messaging.operation.type': 'send' })] },
+      {
+        ...billing(at + 9, 20, { 'messaging.destination.partition.id': 0 }),
+        more: { status: { code: 2 } },
+        below: [kafka('client', at + 25, 2, { 'messaging.operation.type': 'settle' })],
+      },
+    ]);
+    const { parts, recorded } = simulated(otlp(requests.flat()), registry).source!.document;
+    expect(Object.keys(parts!).toSorted()).toEqual(['billing', 'clients', 'kafka', 'shop']);
+    const figures = expect.objectContaining({ count: 4, failed: 4, p50: '20ms' });
+    expect(recorded).toHaveProperty(
+      'endpoints',
+      expect.arrayContaining([{ name: 'billing/messages', recorded: figures, simulated: figures }]),
+    );
+  });
+});
+
+test('Jaeger: a span that follows from its parent is not awaited, and the resource may stand among a span’s tags', () => {
+  const data = each(2, (at, number) => {
+    const span = (spanID: string, serviceName: string, duration: number, references: Json) => ({
+      traceID: String(at + 1),
+      spanID,
+      operationName: 'send',
+      startTime: 1e15 + 1000 * at,
+      duration,
+      references,
+      process: { serviceName },
+      tags: [{ key: 'service.instance.id', value: `i${number}` }],
+    });
+    return {
+      spans: [span('a', 'shop', 9000, []), span('b', 'mail', 5000, [{ refType: 'FOLLOWS_FROM', spanID: 'a' }])],
+    };
+  });
+  expect(partsOf(readTraces({ data }, 'Jaeger', 'trace'))).toMatchObject({
+    shop: { count: 2, endpoints: { send: [{ work: { max: '9ms' } }, { call: 'mail/send', async: true }] } },
+  });
+});
+
+test('Zipkin: tags that come later belong to their span', () => {
+  const span = { traceId: '1', id: '1', localEndpoint: { serviceName: 'shop' } };
+  const parts = [
+    { ...span, name: 'get', kind: 'SERVER', timestamp: 1e15, duration: 9000 },
+    { ...span, tags: { error: 'late' } },
+  ];
+  const trace = readTraces(parts, 'Zipkin', 'trace');
+  expect(partsOf(trace)).toHaveProperty('shop.endpoints.get.0.errors', 1);
+  expect(warningsOf(trace, registry).map(({ key }) => key)).not.toContain('warning.spans-left-out');
+});
