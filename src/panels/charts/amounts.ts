@@ -1,6 +1,6 @@
 import type { ChartUnit } from '../../../workers/core/model/presentation/chart.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import { formatCount, formatInstant, formatNumber } from '../../base/i18n/format.ts';
+import { formatBandwidth, formatCount, formatInstant, formatNumber } from '../../base/i18n/format.ts';
 
 // Numbers and units are written the same way in both languages.
 
@@ -30,6 +30,12 @@ export function latency(time: Nanoseconds): Amount {
 function formatLatency(time: Nanoseconds): string {
   const { number, unit } = latency(time);
   return `${number} ${unit}`;
+}
+
+/** Bits per second to three digits, in the unit that needs the fewest. */
+export function bandwidth(bitsPerSecond: number): Amount {
+  const [number = '', unit = ''] = formatBandwidth(Number(bitsPerSecond.toPrecision(3))).split(/\s/);
+  return { number, unit };
 }
 
 /** The unit for a time axis that ends at `end`. */

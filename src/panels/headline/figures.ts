@@ -4,7 +4,7 @@ import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
 import { isWell } from '../../../workers/core/model/work/state.ts';
 import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { translateOr, type Translate } from '../../base/i18n/text.ts';
-import { formatAmount, latency, type Amount } from '../charts/amounts.ts';
+import { bandwidth, formatAmount, latency, type Amount } from '../charts/amounts.ts';
 
 export type Figure = {
   /** `delay`, `throughput`, `reliability`, `key`, or the name of a metric. */
@@ -133,8 +133,10 @@ export function metricFigure(id: string, metric: string, text: Translate): Figur
   const whole = translateOr(`metric.${metric}`, metric);
   const [, name = whole, unit = ''] = UNIT_AT_END.exec(whole) ?? [];
   const definition = translateOr(`metric.${metric}.how`, '');
-  const amountOf = (value: number): Amount =>
-    metric.endsWith('Ms') && value > 0 ? latency(value * MILLISECOND) : { number: formatNumber(value, 3), unit };
+  const amountOf = (value: number): Amount => {
+    if (metric.endsWith('Ms') && value > 0) return latency(value * MILLISECOND);
+    return metric.endsWith('Mbps') ? bandwidth(value * 1e6) : { number: formatNumber(value, 3), unit };
+  };
   const valueIn = ({ metrics }: HeadlineReading): number | null => metrics[metric] ?? null;
   return {
     id,
