@@ -8,7 +8,7 @@ export const texts = {
   'multi-paxos.message.Heartbeat': '心跳',
   'multi-paxos.message.Accept': '接受请求',
   'multi-paxos.message.Prepare': '准备请求',
-  'multi-paxos.badge': '“B1”：第 1 轮竞选（轮次）',
+  'multi-paxos.badge': '“B1”：轮次 1，即一次竞选',
   'multi-paxos.strip': '轮次 1 的已选定条目',
   'multi-paxos.recover.sentence': '<n>{node}</n> 重启，从磁盘读出了自己的承诺和各槽位已接受的命令。',
   'multi-paxos.recover.why': '<v>ballot</v>= <b>{ballot}</b>；最新槽位 <b>{slots}</b>。哪些已选定，需要重新得知',
