@@ -12,17 +12,18 @@ const folderOf = (path: string): string | undefined => /^workers\/protocols\/([^
 const isScenario = (path: string): boolean =>
   /^workers\/protocols\/(?!shared\/)[^/]+\/(scenarios|parts)(\/|\.ts$)/.test(path);
 const isPublic = (path: string): boolean => path === `${PROTOCOLS}/${folderOf(path)}/public.ts`;
-/** A system's balancer is that of `balance`, so one implementation of each policy and rule serves both. */
-const buildsOn = (path: string): string | undefined =>
-  path.startsWith(`${PROTOCOLS}/systems/service/`) ? 'balancing' : undefined;
+/** A system's balancer is that of `balance`. The page loads its appearance and texts apart from its handlers. */
+const buildsOn = (path: string, target: string): boolean =>
+  path.startsWith(`${PROTOCOLS}/systems/service/`) &&
+  /\/balancing\/(public|balancer|balance\/view|(balance\/)?text\.\w+)\.ts$/.test(target);
 
 /** The imports of a file that reach into another family, except those of a scenario from a `public.ts`. */
 function forbiddenImports(file: SourceFile): string[] {
   const own = folderOf(file.path);
   if (own === undefined) return [];
-  const allowedFolders = [undefined, 'shared', own, buildsOn(file.path)];
+  const allowedFolders = [undefined, 'shared', own];
   return importsOf(file)
-    .filter(({ target }) => !allowedFolders.includes(folderOf(target)))
+    .filter(({ target }) => !allowedFolders.includes(folderOf(target)) && !buildsOn(file.path, target))
     .filter(({ target }) => !(isScenario(file.path) && isPublic(target)))
     .map(({ specifier }) => `${file.path} imports ${specifier}: move it to shared/, or use the family's public.ts`);
 }
@@ -58,6 +59,8 @@ test.each([
   ['brokers/mqtt/protocol.ts', '../../consensus/public.ts', 1],
   ['brokers/scenarios/build.ts', '../../consensus/scenarios/build.ts', 1],
   ['shared/scenarios/builder.ts', '../../consensus/public.ts', 1],
+  ['systems/service/calls.ts', '../../balancing/balance/state.ts', 1],
+  ['systems/service/calls.ts', '../../balancing/balancer.ts', 0],
   ['brokers/scenarios/build.ts', '../../consensus/public.ts', 0],
   ['brokers/mqtt/protocol.ts', '../../shared/layers/socket.ts', 0],
   ['brokers/mqtt/protocol.ts', '../workload.ts', 0],

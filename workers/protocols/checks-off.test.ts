@@ -8,7 +8,7 @@ import type { JsonObject } from '../core/util/json.ts';
 import { setupOf } from '../dev/testing/small.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
 import { builtinScenarios, registry } from './registry.ts';
-import { at } from './routing/testing/run.ts';
+import { at } from '../dev/testing/run.ts';
 
 function indexOf(id: string, set: JsonObject, interventions: readonly AddressedIntervention[] = [], until = SECOND) {
   const scenario = builtinScenarios.find((each) => each.id === id)!;

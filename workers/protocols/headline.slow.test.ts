@@ -5,7 +5,7 @@ import type { HeadlineFigures } from '../core/model/headline.ts';
 import type { JsonObject } from '../core/util/json.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
 import { builtinScenarios, registry } from './registry.ts';
-import { run } from './routing/testing/run.ts';
+import { run } from '../dev/testing/run.ts';
 
 type Pair = {
   readonly begins: string;

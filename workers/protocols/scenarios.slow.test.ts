@@ -6,7 +6,7 @@ import { tableGet, tableKeys } from '../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../core/model/time.ts';
 import type { JsonObject } from '../core/util/json.ts';
 import { builtinScenarios, families, registry } from './registry.ts';
-import { at, metric, run, violations } from './routing/testing/run.ts';
+import { at, metric, run, violations } from '../dev/testing/run.ts';
 
 const named = (id: string) => builtinScenarios.find((scenario) => scenario.id === id)!;
 const costs = (id: string): string[] =>

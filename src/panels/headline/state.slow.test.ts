@@ -3,7 +3,7 @@ import { judgedBy } from '../../../workers/core/model/headline.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
-import { continueRun, run } from '../../../workers/protocols/routing/testing/run.ts';
+import { continueRun, run } from '../../../workers/dev/testing/run.ts';
 import { happens } from '../../../workers/protocols/shared/scenarios/builder.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { figuresOf } from './figures.ts';

@@ -1,4 +1,5 @@
 // Invariants, metrics, quiescence, deadlines, and runs that stop themselves.
+import { isNote } from '../model/note.ts';
 import type { MetricName } from '../model/presentation/texts.ts';
 import { describe, expect, test } from 'vitest';
 import type { Invariant, Metric, Trigger } from '../model/invariant.ts';
@@ -107,7 +108,7 @@ describe('folds', () => {
   });
 
   test('an event that is asked for by its input and by several of its notes is seen once', () => {
-    const on = ['timer', 'chatter.asked', 'chatter.impatient', 'start', 'chatter.started'] as const;
+    const on: Trigger[] = ['timer', 'chatter.asked', 'chatter.impatient', 'start', 'chatter.started'];
     const seen: number[] = [];
     const metric: Metric = {
       name: 'seen' as MetricName,
@@ -121,7 +122,7 @@ describe('folds', () => {
     const events = eventsOf(kernel, SECOND);
     const asked = events.filter(
       ({ input, effects }) =>
-        on.includes(input.kind) || effects.some((effect) => effect.kind === 'note' && on.includes(effect.key)),
+        on.includes(input.kind) || effects.some((effect) => isNote(effect) && on.includes(effect.key)),
     );
     expect(seen).toEqual(asked.map((event) => event.event));
   });

@@ -3,7 +3,7 @@ import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { registry } from '../../protocols/registry.ts';
-import { continueRun, type Run } from '../../protocols/routing/testing/run.ts';
+import { continueRun, type Run } from '../testing/run.ts';
 import { setupOf } from '../testing/small.ts';
 
 /** A comparison reads events and states only, so the kernel computes no invariants, metrics or charts. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
-import { metric, notes, run, violations, type Run } from '../routing/testing/run.ts';
+import { metric, notes, run, violations, type Run } from '../../dev/testing/run.ts';
 import { stateOf, termsOf } from './raft/testing/scripted.ts';
 import { consensusScenarios } from './scenarios.ts';
 

@@ -4,7 +4,7 @@ import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { warningsOf, writtenWarning } from '../../io/scenarios/warnings.ts';
 import { registry } from '../registry.ts';
-import { run } from '../routing/testing/run.ts';
+import { run } from '../../dev/testing/run.ts';
 import { family } from './scenarios.ts';
 import { consulStop as consul, zookeeperStop as zookeeper } from './scenarios/graceful-stop.ts';
 

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../core/model/time.ts';
 import { tableGet } from '../../core/util/table.ts';
-import { at, network, run, violations } from './testing/run.ts';
+import { at, run, violations } from '../../dev/testing/run.ts';
+import { network } from './testing/network.ts';
 
 const triangle = [
   ['a', 'b'],

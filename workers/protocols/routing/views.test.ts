@@ -12,7 +12,8 @@ import { texts as dijkstraTexts } from './dijkstra/text.en.ts';
 import { texts as linkStateTexts } from './link-state/text.en.ts';
 import { texts as probeTexts } from './probe/text.en.ts';
 import { texts as routingTexts } from './text.en.ts';
-import { at, network, received, run, stateOf, type Run } from './testing/run.ts';
+import { at, received, run, type Run } from '../../dev/testing/run.ts';
+import { network, stateOf } from './testing/network.ts';
 
 const texts: { readonly [key: string]: string } = {
   ...dijkstraTexts,

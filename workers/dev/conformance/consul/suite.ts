@@ -6,7 +6,7 @@ import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
 import type { Command } from '../../../protocols/coordination/consul/state.ts';
 import { cutsAround, registryScenario } from '../../../protocols/coordination/scenarios/consul-build.ts';
 import { registry } from '../../../protocols/registry.ts';
-import { at, notes, received, type Run } from '../../../protocols/routing/testing/run.ts';
+import { at, notes, received, type Run } from '../../testing/run.ts';
 import { runBare } from '../run.ts';
 import { installCondaPackages, installDebianPackage } from '../programs.ts';
 import type { Simulated, Suite } from '../suite.ts';

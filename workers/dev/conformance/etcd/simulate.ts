@@ -6,7 +6,7 @@ import { expandShort } from '../../../io/scenarios/short/expand.ts';
 import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
 import type { State } from '../../../protocols/consensus/raft/state.ts';
 import { registry } from '../../../protocols/registry.ts';
-import { continueRun } from '../../../protocols/routing/testing/run.ts';
+import { continueRun } from '../../testing/run.ts';
 import { bareKernel } from '../run.ts';
 import type { Simulated } from '../suite.ts';
 import { ANSWERED_IN, ASKED_AFTER, range, type Case, type Outcome, type Result } from './cases.ts';

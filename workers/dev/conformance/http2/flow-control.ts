@@ -3,7 +3,7 @@ import { createServer } from 'node:http2';
 import { connect, type Socket } from 'node:net';
 import { DAY, SECOND } from '../../../core/model/time.ts';
 import { LARGEST, USUAL_WINDOW } from '../../../protocols/messaging/http/settings.ts';
-import { notes } from '../../../protocols/routing/testing/run.ts';
+import { notes } from '../../testing/run.ts';
 import { runBare } from '../run.ts';
 import type { Random, Suite } from '../suite.ts';
 import { listen, LOOPBACK } from './loopback.ts';

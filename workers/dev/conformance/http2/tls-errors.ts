@@ -5,7 +5,7 @@ import { connect, createServer } from 'node:tls';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { Config } from '../../../protocols/messaging/tls/state.ts';
-import { at, notes, type Run } from '../../../protocols/routing/testing/run.ts';
+import { at, notes, type Run } from '../../testing/run.ts';
 import { runBare } from '../run.ts';
 import { installDebianPackage } from '../programs.ts';
 import type { Suite } from '../suite.ts';

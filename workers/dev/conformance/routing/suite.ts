@@ -7,7 +7,7 @@ import { tableForEach } from '../../../core/util/table.ts';
 import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
 import { registry } from '../../../protocols/registry.ts';
 import { plainNode, routingScenario } from '../../../protocols/routing/scenarios/build.ts';
-import { at, continueRun, violations, type Run } from '../../../protocols/routing/testing/run.ts';
+import { at, continueRun, violations, type Run } from '../../testing/run.ts';
 import { link } from '../../../protocols/shared/scenarios/topology.ts';
 import { setupOf } from '../../testing/small.ts';
 import type { Simulated, Suite } from '../suite.ts';

@@ -5,7 +5,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
 import { zookeeperScenario } from '../../../protocols/coordination/scenarios/zookeeper-build.ts';
 import { registry } from '../../../protocols/registry.ts';
-import { at } from '../../../protocols/routing/testing/run.ts';
+import { at } from '../../testing/run.ts';
 import { notesIn } from '../../../protocols/shared/folds/notes.ts';
 import { numbered } from '../../../protocols/shared/scenarios/topology.ts';
 import { runBare } from '../run.ts';

@@ -7,7 +7,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { run } from '../../routing/testing/run.ts';
+import { run } from '../../../dev/testing/run.ts';
 import { damagedPieces, lastCopy, manyPeers } from '../scenarios/file-sharing.ts';
 import { hashOf } from './file.ts';
 import type { State } from './state.ts';

@@ -6,7 +6,7 @@ import { survivableFaults } from '../../../core/model/fault.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { run } from '../../routing/testing/run.ts';
+import { run } from '../../../dev/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { fleetBroker, sensorFleet } from '../scenarios/fleet.ts';
 import type { GatewayState, LogState } from './state.ts';

@@ -5,7 +5,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import { survivableFaults } from '../../../core/model/fault.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { run } from '../../routing/testing/run.ts';
+import { run } from '../../../dev/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { fastClock, twoPrimaries } from '../scenarios/multi-primary.ts';
 import { multiPrimaryView } from './panels.ts';

@@ -8,7 +8,7 @@ import { VIOLATIONS_MAX } from '../../../core/model/invariant.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { run } from '../../routing/testing/run.ts';
+import { run } from '../../../dev/testing/run.ts';
 import { lostWrite, ownWrites } from '../scenarios/replication.ts';
 import { entryAt } from './log.ts';
 import type { ServerState } from './state.ts';

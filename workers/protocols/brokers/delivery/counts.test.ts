@@ -6,7 +6,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { scenarioOf } from '../../../dev/testing/small.ts';
 import { builtinScenarios } from '../../registry.ts';
-import { notes, run } from '../../routing/testing/run.ts';
+import { notes, run } from '../../../dev/testing/run.ts';
 import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import { counts, deployment, quorum, runFor } from '../rabbitmq/testing/deployment.ts';
 

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { emptyTable, tableSet } from '../../../core/util/table.ts';
 import { builtinScenarios } from '../../registry.ts';
-import { run } from '../../routing/testing/run.ts';
+import { run } from '../../../dev/testing/run.ts';
 import { deliveries } from './deliveries.ts';
 import { noLedger, record, type Copy } from './ledger.ts';
 

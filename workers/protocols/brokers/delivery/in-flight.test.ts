@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { builtinScenarios } from '../../registry.ts';
-import { at, run, violations } from '../../routing/testing/run.ts';
+import { at, run, violations } from '../../../dev/testing/run.ts';
 import { noLedger, record } from './ledger.ts';
 
 test('of two copies that leave together, the one whose connection is reset is the one that is lost', () => {

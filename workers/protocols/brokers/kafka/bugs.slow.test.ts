@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Intervention } from '../../../core/model/intervention.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { at, run } from '../../routing/testing/run.ts';
+import { at, run } from '../../../dev/testing/run.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { registry } from '../../registry.ts';
 import { exactlyOnce } from '../scenarios/kafka/exactly-once.ts';

@@ -5,7 +5,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { registry } from '../../registry.ts';
-import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { consumerProtocol } from '../scenarios/kafka/consumer-protocol.ts';
 import { controllers } from '../scenarios/kafka/controllers.ts';
 import { deadLeader } from '../scenarios/kafka/dead-leader.ts';

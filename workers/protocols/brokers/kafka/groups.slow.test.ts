@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Intervention } from '../../../core/model/intervention.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { metric, notes, violations, type Run } from '../../routing/testing/run.ts';
+import { metric, notes, violations, type Run } from '../../../dev/testing/run.ts';
 import { numbersHandled, play, upTo } from './testing/cluster.ts';
 
 const alone = { consumers: ['c1'], 'num.partitions': 1 };

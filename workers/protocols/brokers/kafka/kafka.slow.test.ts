@@ -7,7 +7,7 @@ import type { Intervention } from '../../../core/model/intervention.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { exactlyOnce } from '../scenarios/kafka/exactly-once.ts';
 import { allBatches } from './log.ts';
 import type { Message } from './messages.ts';

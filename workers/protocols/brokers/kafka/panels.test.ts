@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SECOND } from '../../../core/model/time.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
-import { notes, run } from '../../routing/testing/run.ts';
+import { notes, run } from '../../../dev/testing/run.ts';
 import { deadLeader } from '../scenarios/kafka/dead-leader.ts';
 import { exactlyOnce } from '../scenarios/kafka/exactly-once.ts';
 import { lagsIn } from './checks.ts';

@@ -1,7 +1,7 @@
 // Each rule that can be turned off is missed by a check.
 import { expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { at, run, violations } from '../../routing/testing/run.ts';
+import { at, run, violations } from '../../../dev/testing/run.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { registry } from '../../registry.ts';
 import { lastWill } from '../scenarios/mqtt/last-will.ts';

@@ -1,7 +1,7 @@
 // What mosquitto 2.0 was seen to do. Each test names the observation that it repeats.
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { at, notes, received } from '../../routing/testing/run.ts';
+import { at, notes, received } from '../../../dev/testing/run.ts';
 import { isMatch, subscriptionOf } from './filters.ts';
 import { converse, got, payloads } from './testing/clients.ts';
 

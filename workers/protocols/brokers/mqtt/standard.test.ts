@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { at, notes, type Run } from '../../routing/testing/run.ts';
+import { at, notes, type Run } from '../../../dev/testing/run.ts';
 import type { Message, Publish } from './state.ts';
 import { converse, got, payloads } from './testing/clients.ts';
 

@@ -8,7 +8,7 @@ import type { AddressedIntervention } from '../../../core/model/intervention.ts'
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, run, violations } from '../../routing/testing/run.ts';
+import { at, run, violations } from '../../../dev/testing/run.ts';
 import { poison } from '../scenarios/rabbitmq/poison.ts';
 import { brokerRestart } from '../scenarios/rabbitmq/restart.ts';
 import { topicExchange } from '../scenarios/rabbitmq/topic.ts';

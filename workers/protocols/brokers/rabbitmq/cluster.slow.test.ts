@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
-import { notes } from '../../routing/testing/run.ts';
+import { notes } from '../../../dev/testing/run.ts';
 import { deadLettersTo, queue } from '../scenarios/rabbitmq/build.ts';
 import { counts, deployment, numbersIn, quorum, runFor } from './testing/deployment.ts';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { tableValues } from '../../../core/util/table.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { at } from '../../routing/testing/run.ts';
+import { at } from '../../../dev/testing/run.ts';
 import { noLedger, record } from '../delivery/ledger.ts';
 import { binding, deadLettersTo, queue } from '../scenarios/rabbitmq/build.ts';
 import { policiesOf } from './definitions/policies.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { at } from '../../routing/testing/run.ts';
+import { at } from '../../../dev/testing/run.ts';
 import { matches } from '../../shared/streams/topics.ts';
 import type { Message } from './state.ts';
 import { play, published, timeOf, type Step } from './testing/by-hand.ts';

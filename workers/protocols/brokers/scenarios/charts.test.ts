@@ -5,7 +5,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { markEvent } from '../../../core/tape/marks.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
-import { metric, notes, run, violations } from '../../routing/testing/run.ts';
+import { metric, notes, run, violations } from '../../../dev/testing/run.ts';
 import type { BrokerState } from '../rabbitmq/state.ts';
 import { compaction } from './kafka/compaction.ts';
 import { deadLeader } from './kafka/dead-leader.ts';

@@ -4,7 +4,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { metric, notes, run, type Run } from '../../routing/testing/run.ts';
+import { metric, notes, run, type Run } from '../../../dev/testing/run.ts';
 import { exactlyOnce } from './kafka/exactly-once.ts';
 import { rebalance } from './kafka/rebalance.ts';
 

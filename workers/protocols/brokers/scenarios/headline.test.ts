@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { SECOND } from '../../../core/model/time.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
-import { notes, run } from '../../routing/testing/run.ts';
+import { notes, run } from '../../../dev/testing/run.ts';
 import { topics } from './kafka/topics.ts';
 import { mqttShutdown } from './mqtt/shutdown.ts';
 import { memoryAlarm } from './rabbitmq/memory-alarm.ts';

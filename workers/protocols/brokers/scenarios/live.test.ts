@@ -1,7 +1,7 @@
 // Settings that are changed while a run plays.
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../core/model/time.ts';
-import { at, metric, notes, run, violations } from '../../routing/testing/run.ts';
+import { at, metric, notes, run, violations } from '../../../dev/testing/run.ts';
 import type { Message } from '../mqtt/state.ts';
 import { prefetch } from './rabbitmq/prefetch.ts';
 import { sensors } from './mqtt/sensors.ts';

@@ -5,7 +5,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { actions } from '../../../dev/testing/small.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
-import { metric, notes, run, violations } from '../../routing/testing/run.ts';
+import { metric, notes, run, violations } from '../../../dev/testing/run.ts';
 
 test.each<[id: string, set: JsonObject, last: string, handled: number, lost: number]>([
   ['broker-mqtt-pipeline', {}, 'gallery', 17, 3],

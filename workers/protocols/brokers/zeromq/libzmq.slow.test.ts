@@ -4,7 +4,7 @@ import type { AddressedIntervention } from '../../../core/model/intervention.ts'
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { scenarioOf } from '../../../dev/testing/small.ts';
-import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import type { State } from './state.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../core/model/time.ts';
-import { notes, run } from '../../routing/testing/run.ts';
+import { notes, run } from '../../../dev/testing/run.ts';
 import { zeromqScenarios } from '../scenarios/zeromq.ts';
 
 test('a message for a peer that is down is told as queued, not as sent', () => {

@@ -5,7 +5,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { count } from '../scenarios/count.ts';
 import { blocked, refused, split, threePhase, twoPhase } from '../scenarios/two-phase.ts';

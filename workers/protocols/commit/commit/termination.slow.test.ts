@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { AddressedIntervention } from '../../../core/model/intervention.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { backup } from '../scenarios/two-phase.ts';
 import type { State } from './state.ts';
 

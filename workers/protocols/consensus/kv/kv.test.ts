@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
-import { at, metric, notes, run, violations } from '../../routing/testing/run.ts';
+import { at, metric, notes, run, violations } from '../../../dev/testing/run.ts';
 import { kvView } from './panels.ts';
 import { kv } from './protocol.ts';
 import type { Operation, State } from './state.ts';

@@ -2,7 +2,7 @@
 // none does.
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { run, violations } from '../../routing/testing/run.ts';
+import { run, violations } from '../../../dev/testing/run.ts';
 import { snapshot } from '../scenarios/snapshot.ts';
 import { raftBugs } from './bugs.ts';
 import { campaign, actions, join, ms, propose, split, stateOf, termsOf, withLogs } from './testing/scripted.ts';

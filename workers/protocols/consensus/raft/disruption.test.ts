@@ -1,7 +1,7 @@
 // Pre-Vote (dissertation, section 9.6), the leader that steps down (6.2), and the vote that defends a leader (4.2.3).
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { raftOn } from '../public.ts';
 import { raftScenario } from '../scenarios/build.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../../core/model/time.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { notes, run, violations } from '../../routing/testing/run.ts';
+import { notes, run, violations } from '../../../dev/testing/run.ts';
 import { campaign, actions, join, ms, propose, split, stateOf, termsOf, withLogs } from './testing/scripted.ts';
 
 describe('Figure 7: "When the leader at the top comes to power, it is possible that any of scenarios (a–f) could occur in follower logs"', () => {

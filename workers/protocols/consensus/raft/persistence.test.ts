@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { AddressedIntervention } from '../../../core/model/intervention.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { at, notes, run, violations } from '../../routing/testing/run.ts';
+import { at, notes, run, violations } from '../../../dev/testing/run.ts';
 import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { raftOn } from '../public.ts';
 import { raftScenario } from '../scenarios/build.ts';

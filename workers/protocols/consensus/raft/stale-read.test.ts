@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { notes, run, violations } from '../../routing/testing/run.ts';
+import { notes, run, violations } from '../../../dev/testing/run.ts';
 import { meshOf, nodesOf } from '../../shared/scenarios/topology.ts';
 import type { Operation } from '../kv/state.ts';
 import { kvOn, raftOn } from '../public.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import { run } from '../../routing/testing/run.ts';
+import { run } from '../../../dev/testing/run.ts';
 import { jsonSize } from '../../shared/packets/json-size.ts';
 import { consensusScenarios } from '../scenarios.ts';
 import { command as commandEntry, Lone } from './testing/lone.ts';

@@ -5,7 +5,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, notes, received, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, received, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { consulStop } from '../scenarios/graceful-stop.ts';
 import { lockDelay } from '../scenarios/lock-delay.ts';

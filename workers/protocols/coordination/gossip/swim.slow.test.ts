@@ -4,7 +4,7 @@ import { huntSeed } from '../../../analysis/hunt/hunt.ts';
 import { faultKinds } from '../../../core/model/fault.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, notes, run } from '../../routing/testing/run.ts';
+import { at, notes, run } from '../../../dev/testing/run.ts';
 import { gossipChaos } from '../scenarios/gossip-chaos.ts';
 import { rumours } from '../scenarios/rumours.ts';
 import { gossipBugs } from './checks.ts';

@@ -3,7 +3,7 @@ import { tableChunks } from '../../../core/util/table.ts';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
-import { at, notes, received, run, type Run } from '../../routing/testing/run.ts';
+import { at, notes, received, run, type Run } from '../../../dev/testing/run.ts';
 import { leaveOrDie } from '../scenarios/leave-or-die.ts';
 import { gossipView } from './panels.ts';
 import type { State } from './state.ts';

@@ -6,7 +6,7 @@ import { Kernel } from '../../../core/kernel/kernel.ts';
 import { survivableFaults } from '../../../core/model/fault.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
-import { run, violations } from '../../routing/testing/run.ts';
+import { run, violations } from '../../../dev/testing/run.ts';
 
 const scenarioOf = (id: string) => builtinScenarios.find((each) => each.id === id)!;
 

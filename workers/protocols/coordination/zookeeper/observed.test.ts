@@ -5,7 +5,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { hexOf } from '../../../wire/kinds/hex.ts';
 import { encode } from '../../../wire/codec.ts';
 import { zookeeper } from '../../../wire/codecs/services/zookeeper.ts';
-import { at, notes, run, type Run } from '../../routing/testing/run.ts';
+import { at, notes, run, type Run } from '../../../dev/testing/run.ts';
 import { zookeeperScenario } from '../scenarios/zookeeper-build.ts';
 import { fieldsOf } from './bytes.ts';
 import type { Change, Database, Message, Write } from './state.ts';

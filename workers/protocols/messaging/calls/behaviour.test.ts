@@ -4,7 +4,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MICROSECOND, MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { deadline } from '../scenarios/web/calls.ts';
 

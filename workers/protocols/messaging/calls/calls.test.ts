@@ -5,7 +5,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { cancellation, deadline } from '../scenarios/web/calls.ts';
 import { sizeOf } from './bytes.ts';
 import { callsCharts } from './charts.ts';

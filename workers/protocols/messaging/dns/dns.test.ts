@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { run } from '../../routing/testing/run.ts';
+import { run } from '../../../dev/testing/run.ts';
 import { phases } from '../scenarios/web/phases.ts';
 
 /** Notes of the lookup and of its end, each with its time (ms). */

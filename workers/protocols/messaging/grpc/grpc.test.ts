@@ -7,7 +7,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { encode } from '../../../wire/codec.ts';
 import { grpc as grpcWire } from '../../../wire/codecs/web/grpc.ts';
 import { registry } from '../../registry.ts';
-import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { stream } from '../scenarios/stream.ts';
 import { grpcStreamBytes, sizeOf } from './bytes.ts';
 import type { Data } from './state.ts';

@@ -6,7 +6,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { chunks } from '../scenarios/web/chunks.ts';
 import { eavesdropper } from '../scenarios/web/eavesdropper.ts';
 import { flowControl } from '../scenarios/web/flow-control.ts';

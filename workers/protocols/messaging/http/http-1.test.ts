@@ -5,7 +5,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { encode } from '../../../wire/codec.ts';
 import { http1 } from '../../../wire/codecs/web/http1.ts';
-import { notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { registry } from '../../registry.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { chunks } from '../scenarios/web/chunks.ts';

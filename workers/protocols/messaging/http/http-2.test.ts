@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { registry } from '../../registry.ts';
 import { flowControl } from '../scenarios/web/flow-control.ts';
 import { goAway } from '../scenarios/web/go-away.ts';

@@ -4,7 +4,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { registry } from '../../registry.ts';
-import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { pageLoad } from '../scenarios/web/page-load.ts';
 import { sizeOf } from './size.ts';
 

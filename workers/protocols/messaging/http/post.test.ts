@@ -6,7 +6,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { encode } from '../../../wire/codec.ts';
 import { http1 } from '../../../wire/codecs/web/http1.ts';
 import { registry } from '../../registry.ts';
-import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { post } from '../scenarios/web/post.ts';
 import { httpBytes } from './bytes.ts';
 import type { Message } from './state.ts';

@@ -5,7 +5,7 @@ import type { AddressedIntervention } from '../../../core/model/intervention.ts'
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { goAway } from '../scenarios/web/go-away.ts';
 import { post } from '../scenarios/web/post.ts';
 

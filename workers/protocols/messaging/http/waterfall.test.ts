@@ -6,7 +6,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { run } from '../../routing/testing/run.ts';
+import { run } from '../../../dev/testing/run.ts';
 import { chunks } from '../scenarios/web/chunks.ts';
 import { eavesdropper } from '../scenarios/web/eavesdropper.ts';
 import { goAway } from '../scenarios/web/go-away.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { at } from '../../routing/testing/run.ts';
+import { at } from '../../../dev/testing/run.ts';
 import { broadcast as broadcastScenario } from '../scenarios/broadcast.ts';
 import { network, runTo } from './testing/network.ts';
 

@@ -4,7 +4,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { overUdp } from '../scenarios/web/over-udp.ts';
 
 function loaded(

@@ -6,7 +6,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { LinkDirection } from '../../../core/model/topology.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { lineOf } from '../../../dev/testing/small.ts';
-import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { socketScenario } from '../scenarios/tcp/build.ts';
 import { cubeRoot } from './congestion/cubic.ts';
 import type { Segment } from './state.ts';

@@ -4,7 +4,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { notes, received, run, violations, type Run } from '../../routing/testing/run.ts';
+import { notes, received, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { hello } from '../scenarios/tcp/hello.ts';
 import { socket } from '../scenarios/tcp/socket.ts';
 import { tcpView } from './panels.ts';

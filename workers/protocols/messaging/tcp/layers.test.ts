@@ -4,7 +4,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, metric, notes, received, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, metric, notes, received, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { raftOverTcp } from '../scenarios/tcp/raft-over-tcp.ts';
 import { refused } from '../scenarios/tcp/refused.ts';
 

@@ -1,6 +1,6 @@
 // What notes and the chart say of connections.
 import { expect, test, vi } from 'vitest';
-import { notes, run } from '../../routing/testing/run.ts';
+import { notes, run } from '../../../dev/testing/run.ts';
 import { hello } from '../scenarios/tcp/hello.ts';
 import { pageLoad } from '../scenarios/web/page-load.ts';
 import { tcpCharts } from './charts.ts';

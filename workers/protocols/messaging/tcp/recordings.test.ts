@@ -13,7 +13,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { at, run } from '../../routing/testing/run.ts';
+import { at, run } from '../../../dev/testing/run.ts';
 import { socket } from '../scenarios/tcp/socket.ts';
 import type { Request, Segment } from './state.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, notes, received, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, received, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { hello } from '../scenarios/tcp/hello.ts';
 import { post } from '../scenarios/web/post.ts';
 

@@ -6,7 +6,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { courierAt, courierEntry, couriers, drops, errand } from '../../../dev/testing/courier.ts';
 import { eventsOf, lineOf, scenarioOf, setupOf } from '../../../dev/testing/small.ts';
-import { at } from '../../routing/testing/run.ts';
+import { at } from '../../../dev/testing/run.ts';
 import { tcpDefinition } from './definition.ts';
 import type { SocketCall } from '../../shared/layers/socket.ts';
 

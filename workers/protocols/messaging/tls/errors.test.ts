@@ -4,7 +4,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { registry } from '../../registry.ts';
-import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { eavesdropper } from '../scenarios/web/eavesdropper.ts';
 
 function loaded(set: JsonObject, config: JsonObject = {}, actions: Parameters<typeof run>[2] = []): Run {

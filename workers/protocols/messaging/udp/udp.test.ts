@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { notes, received, run } from '../../routing/testing/run.ts';
+import { notes, received, run } from '../../../dev/testing/run.ts';
 import { socket } from '../scenarios/tcp/socket.ts';
 
 test('instead of TCP: no handshake, nothing again, and nobody waits for what is lost', () => {

@@ -9,7 +9,7 @@ import type { Scenario, WorkloadRequest } from '../../../core/model/scenario.ts'
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { registry } from '../../registry.ts';
-import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { logPanel } from '../log.ts';

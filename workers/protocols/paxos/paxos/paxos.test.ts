@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { paxosBugs } from './bugs.ts';
 import { paxosView } from './panels.ts';

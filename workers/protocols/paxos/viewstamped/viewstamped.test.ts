@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { placesFrom } from '../log.ts';
 import { amnesia, viewChange, viewChaos } from '../scenarios/viewstamped.ts';

@@ -4,7 +4,8 @@ import { tableForEach, tableGet, tableKeys, tableSet, tableValues } from '../../
 import { SECOND } from '../../../core/model/time.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { textbook } from '../scenarios/textbook.ts';
-import { at, network, notes, run, violations, type Run } from '../testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
+import { network } from '../testing/network.ts';
 import type { State } from './state.ts';
 
 type Edge = readonly [a: string, b: string, costThere: number, costBack: number];

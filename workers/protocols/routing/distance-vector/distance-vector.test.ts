@@ -11,7 +11,7 @@ import { distanceVector, plainNode, routingScenario } from '../scenarios/build.t
 import { countToInfinity } from '../scenarios/count-to-infinity.ts';
 import { loopOfThree } from '../scenarios/loop-of-three.ts';
 import { Recorder } from '../testing/recorder.ts';
-import { at, notes, received, run, violations, type Run } from '../testing/run.ts';
+import { at, notes, received, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { distanceVector as protocol } from './protocol.ts';
 import { distanceVectorSettings } from './settings.ts';
 import type { Config, Message, State, Timer } from './state.ts';

@@ -3,7 +3,8 @@ import { tableGet, tableKeys } from '../../../core/util/table.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { linkStateWithProbe } from '../scenarios/build.ts';
 import { twoAreas } from '../scenarios/two-areas.ts';
-import { at, network, notes, run, stateOf, violations, type Run } from '../testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
+import { network, stateOf } from '../testing/network.ts';
 import { areaStatesOf } from './area-states.ts';
 import { linkStateWarnings } from './checks/warnings.ts';
 

@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import { tableGet } from '../../../core/util/table.ts';
 import { SECOND } from '../../../core/model/time.ts';
-import { at, network, notes, run, stateOf, type Run } from '../testing/run.ts';
+import { at, notes, run, type Run } from '../../../dev/testing/run.ts';
+import { network, stateOf } from '../testing/network.ts';
 import { compareInstances } from './lsa.ts';
 import { findLsaRecord } from './records.ts';
 import type { LinkDescription, State } from './state.ts';

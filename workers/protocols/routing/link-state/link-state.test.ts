@@ -7,7 +7,8 @@ import { link as linkBetween } from '../../shared/scenarios/topology.ts';
 import { plainNode } from '../scenarios/build.ts';
 import { ring } from '../scenarios/ring.ts';
 import { twoWays } from '../scenarios/two-ways.ts';
-import { at, metric, network, notes, received, ringOf, run, stateOf, violations, type Run } from '../testing/run.ts';
+import { at, metric, notes, received, run, violations, type Run } from '../../../dev/testing/run.ts';
+import { network, ringOf, stateOf } from '../testing/network.ts';
 import { INITIAL_SEQUENCE, MAX_AGE, MAX_LINK_METRIC, MAX_SEQUENCE } from './constants.ts';
 import { heldAt, findLsaRecord } from './records.ts';
 

@@ -9,7 +9,7 @@ import { plainNode, routingScenario } from '../scenarios/build.ts';
 import { badGadget, goodGadget, undecidedGadget } from '../scenarios/gadgets.ts';
 import { routeLeak } from '../scenarios/route-leak.ts';
 import { Recorder } from '../testing/recorder.ts';
-import { at, metric, notes, received, run, violations, type Run } from '../testing/run.ts';
+import { at, metric, notes, received, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { pathVectorInvariants } from './checks.ts';
 import { stableOutcomes } from './outcomes.ts';
 import { pathVector } from './protocol.ts';

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { LinkDirection } from '../../../core/model/topology.ts';
 import { routingScenarios } from '../scenarios.ts';
-import { at, metric, network, notes, run } from '../testing/run.ts';
+import { at, metric, notes, run } from '../../../dev/testing/run.ts';
+import { network } from '../testing/network.ts';
 
 /** A line a–b–c with Dijkstra's routes and a stream from a to c. */
 function line(direction: Partial<LinkDirection> = {}, config: { readonly [name: string]: number } = {}) {

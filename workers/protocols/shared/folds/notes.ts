@@ -3,6 +3,9 @@ import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Metric } from '../../../core/model/invariant.ts';
 import { isNote, type Note, type NoteKey, type Notes } from '../../../core/model/note.ts';
 import type { MetricName } from '../../../core/model/presentation/texts.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+
+export const durationInNote = (milliseconds: number): Nanoseconds => Math.round(milliseconds * MILLISECOND);
 
 /** The notes of an event, in their order: all, or those with these keys. */
 export function notesIn<Key extends NoteKey = NoteKey>({ effects }: TapeEvent, keys?: readonly Key[]): Note<Key>[] {

@@ -2,7 +2,7 @@
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { extended } from '../../../core/util/json.ts';
 import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
-import type { Status } from '../../balancing/balance/state.ts';
+import type { Status } from '../../balancing/balancer.ts';
 import type { Handled } from '../../shared/layers/application.ts';
 import { releaseAllHeld } from './pools.ts';
 import type { HttpResponse, Instance, Job, Outcome, Process, Redirect } from './state.ts';

@@ -1,9 +1,14 @@
 /** The balancer of `balance` as a part: behind another balancer, and in front of instances that come and go. */
 import type { NodeId } from '../../../core/model/topology.ts';
-import { updateAvailableServers, serverWeight } from '../../balancing/balance/balancer/available.ts';
-import { receiveAtBalancer, reconfigureBalancer, startBalancer } from '../../balancing/balance/balancer/balancer.ts';
-import { admitWaiting } from '../../balancing/balance/balancer/forwarding.ts';
-import type { BalancerState } from '../../balancing/balance/state.ts';
+import {
+  updateAvailableServers,
+  serverWeight,
+  receiveAtBalancer,
+  reconfigureBalancer,
+  startBalancer,
+  admitWaiting,
+  type BalancerState,
+} from '../../balancing/balancer.ts';
 import type { Message, Process } from './state.ts';
 
 /** A server that its control plane has taken out has the weight 0. */

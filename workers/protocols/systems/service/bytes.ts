@@ -1,14 +1,15 @@
 /** HTTP/1.1, as `balance` writes it. A database's answer names its connection, and the caller gives that back. */
-import { headerLength, balanceMessageSize as sizeOfHttp } from '../../balancing/balance/size.ts';
-import type { MessageBytes } from '../../../core/model/bytes.ts';
 import {
+  headerLength,
+  balanceMessageSize as sizeOfHttp,
   fieldsOfHead,
   httpHead,
   lengthAsText,
   lengthOfHead,
   percentEncode,
   type Head,
-} from '../../balancing/balance/codec.ts';
+} from '../../balancing/balancer.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { ControlMessage, Message } from './state.ts';
 
 const isControl = (message: Message): message is ControlMessage =>

@@ -4,7 +4,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { extended } from '../../../core/util/json.ts';
 import { numberMapFirst, numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
-import type { RequestContext } from '../../balancing/balance/state.ts';
+import type { RequestContext } from '../../balancing/balancer.ts';
 import type { StoreOperation } from '../../shared/layers/application.ts';
 import { judgeRetry } from '../../shared/requests/calls.ts';
 import { breakerAdmits, breakerCounts, isBreakerClosed } from './breaker.ts';

@@ -4,7 +4,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import { UNLIMITED } from '../../../core/model/setting.ts';
 import type { Field, Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, TextRef, View } from '../../../core/model/presentation/view.ts';
-import { balancerPanels, balancerView } from '../../balancing/balance/panels.ts';
+import { balancerPanels, balancerView } from '../../balancing/balancer.ts';
 import type { Cache, InstanceState, Message, State } from './state.ts';
 import { serviceAppearance } from './view.ts';
 

@@ -14,8 +14,12 @@ import type { Json } from '../../../core/util/json.ts';
 import type { Consumed, StoreResult } from '../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
-import { disconnectBalancer, expireAtBalancer } from '../../balancing/balance/balancer/balancer.ts';
-import type { BalancerState, Timer as BalancerTimer } from '../../balancing/balance/state.ts';
+import {
+  disconnectBalancer,
+  expireAtBalancer,
+  type BalancerState,
+  type Timer as BalancerTimer,
+} from '../../balancing/balancer.ts';
 import { receiveAtBalancerPart, reconfigureBalancerPart, startBalancerPart } from './balancer.ts';
 import { sizeOf } from './bytes.ts';
 import { makeRequest } from './clients.ts';

@@ -5,7 +5,7 @@ import type { Chart, ChartFold, ChartLine } from '../../../core/model/presentati
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
-import { durationInNote } from '../../balancing/balance/checks/metrics.ts';
+import { durationInNote } from '../../shared/folds/notes.ts';
 
 type Measure = 'done' | 'failed' | 'delay' | 'calls';
 

@@ -2,7 +2,7 @@ import { disciplines } from '../../shared/requests/queue.ts';
 import { pickSettings, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { ALPHA_MIN, distributions } from '../../shared/variates.ts';
-import { balancerSettings, balanceSettings } from '../../balancing/balance/settings.ts';
+import { balancerSettings, balanceSettings } from '../../balancing/public.ts';
 import { cacheSettings } from './cache.ts';
 
 const HOUR = 3600 * SECOND;

@@ -6,7 +6,7 @@ import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { TokenBucket } from '../../shared/requests/token-bucket.ts';
-import type { BalancerState, Message as Http, Timer as BalancerTimer } from '../../balancing/balance/state.ts';
+import type { BalancerState, Message as Http, Timer as BalancerTimer } from '../../balancing/balancer.ts';
 import type { JobQueue } from '../../shared/requests/queue.ts';
 import type { serviceRequests, serviceSettings } from './settings.ts';
 

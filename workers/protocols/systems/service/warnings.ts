@@ -2,7 +2,7 @@
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
-import { departureWarnings } from '../../balancing/balance/departures.ts';
+import { departureWarnings } from '../../balancing/balancer.ts';
 import type { LinkDirection } from '../../../core/model/topology.ts';
 
 /** Ten segments: TCP sends more only after a round trip, until its window has grown (RFC 6928). */

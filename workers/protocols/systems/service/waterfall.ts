@@ -5,7 +5,7 @@ import type { ChartFold, Waterfall, WaterfallSpan } from '../../../core/model/pr
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import type { Publish } from '../../shared/layers/application.ts';
-import { durationInNote } from '../../balancing/balance/checks/metrics.ts';
+import { durationInNote } from '../../shared/folds/notes.ts';
 import { messageTrace } from './trace.ts';
 
 type Span = Omit<WaterfallSpan, 'depth'> & { readonly id: string; readonly parent: string };

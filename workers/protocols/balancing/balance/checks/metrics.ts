@@ -1,5 +1,6 @@
 /** The metrics of a run: throughput, latency, and the servers' shares. */
 import type { MetricName } from '../../../../core/model/presentation/texts.ts';
+import { durationInNote } from '../../../shared/folds/notes.ts';
 import { isNote } from '../../../../core/model/note.ts';
 import { numberMapGet, numberMapValues } from '../../../../core/util/number-map.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
@@ -50,8 +51,6 @@ function dropped({ drops: { timeouts, errors, overloads, limited, forgotten } }:
 function inSystem(requests: Requests): number {
   return requests.arrived - requests.done - dropped(requests);
 }
-
-export const durationInNote = (milliseconds: number): Nanoseconds => Math.round(milliseconds * MILLISECOND);
 
 function followed(before: Requests, event: TapeEvent): Requests {
   let { arrived, done, drops, retries } = before;

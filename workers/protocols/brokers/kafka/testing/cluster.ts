@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../../core/util/json.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
 import type { Intervention } from '../../../../core/model/intervention.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { at, notes, run, type Run } from '../../../routing/testing/run.ts';
+import { at, notes, run, type Run } from '../../../../dev/testing/run.ts';
 import { kafkaScenario } from '../../scenarios/kafka/build.ts';
 
 export function clusterOf(config: JsonObject = {}, more: Partial<Scenario> = {}): Scenario {

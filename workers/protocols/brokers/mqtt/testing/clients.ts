@@ -3,7 +3,7 @@ import type { AddressedIntervention } from '../../../../core/model/intervention.
 import type { JsonObject } from '../../../../core/util/json.ts';
 import type { ProcessSpec } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import { received, run, type Run } from '../../../routing/testing/run.ts';
+import { received, run, type Run } from '../../../../dev/testing/run.ts';
 import { scenarioOf } from '../../../../dev/testing/small.ts';
 import { link, nodesOf } from '../../../shared/scenarios/topology.ts';
 import type { Publish, Request } from '../state.ts';

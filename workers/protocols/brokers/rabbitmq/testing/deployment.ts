@@ -3,7 +3,7 @@ import type { Intervention } from '../../../../core/model/intervention.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { JsonObject } from '../../../../core/util/json.ts';
-import { at, metric, notes, run, violations, type Run } from '../../../routing/testing/run.ts';
+import { at, metric, notes, run, violations, type Run } from '../../../../dev/testing/run.ts';
 import { clusterScenario, rabbitScenario, withOwnSettings } from '../../scenarios/rabbitmq/build.ts';
 
 const untitled = { title: '', watch: '', try: '' };

@@ -2,7 +2,7 @@
 // once).
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../../core/model/time.ts';
-import { metric, notes, run } from '../../../routing/testing/run.ts';
+import { metric, notes, run } from '../../../../dev/testing/run.ts';
 import { deadConsumer } from './dead-consumer.ts';
 
 const done = run(deadConsumer, 35 * SECOND);

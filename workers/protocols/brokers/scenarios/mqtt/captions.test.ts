@@ -3,7 +3,7 @@ import { SECOND } from '../../../../core/model/time.ts';
 import type { JsonObject } from '../../../../core/util/json.ts';
 import { applySettings } from '../../../../io/scenarios/settings.ts';
 import { registry } from '../../../registry.ts';
-import { notes, run } from '../../../routing/testing/run.ts';
+import { notes, run } from '../../../../dev/testing/run.ts';
 import { lastWill } from './last-will.ts';
 import { session } from './session.ts';
 

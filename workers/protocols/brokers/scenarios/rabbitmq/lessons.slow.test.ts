@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../core/model/scenario.ts';
 import type { JsonObject } from '../../../../core/util/json.ts';
 import { applySettings } from '../../../../io/scenarios/settings.ts';
 import { registry } from '../../../registry.ts';
-import { notes, type Run } from '../../../routing/testing/run.ts';
+import { notes, type Run } from '../../../../dev/testing/run.ts';
 import { counts, runFor } from '../../rabbitmq/testing/deployment.ts';
 import { homeNode } from './home-node.ts';
 import { memoryAlarm } from './memory-alarm.ts';

@@ -1,7 +1,7 @@
 // rabbitmq.com/docs/dlx: a message that is rejected too often goes on to the dead letters, and is not lost.
 import { expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { at, metric, run } from '../../../routing/testing/run.ts';
+import { at, metric, run } from '../../../../dev/testing/run.ts';
 import { poison } from './poison.ts';
 
 test('who has rejected a message has nothing of it to lose, also where the broker was down and never heard of that', () => {

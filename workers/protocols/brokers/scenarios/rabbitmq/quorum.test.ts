@@ -2,7 +2,7 @@
 // minority.
 import { expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { at, metric, notes, run } from '../../../routing/testing/run.ts';
+import { at, metric, notes, run } from '../../../../dev/testing/run.ts';
 import { quorumQueue } from './quorum.ts';
 
 test('the leader dies, and every message is handled', () => {

@@ -1,7 +1,7 @@
 // Numbers of a run, against a count of its tape.
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND } from '../../../../core/model/time.ts';
-import { at, metric, notes, run } from '../../../routing/testing/run.ts';
+import { at, metric, notes, run } from '../../../../dev/testing/run.ts';
 import { joint } from '../../scenarios/membership.ts';
 import { small } from '../../scenarios/small.ts';
 import type { Message } from '../state.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
-import { run, violations } from '../../../routing/testing/run.ts';
+import { run, violations } from '../../../../dev/testing/run.ts';
 import { joint as jointScenario } from '../../scenarios/membership.ts';
 import type { Config, Configuration, Message } from '../state.ts';
 import { command, Lone } from '../testing/lone.ts';

@@ -6,7 +6,7 @@ import type { AddressedIntervention, Intervention } from '../../../../core/model
 import type { Scenario, WorkloadRequest } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { at, type Run } from '../../../routing/testing/run.ts';
+import { at, type Run } from '../../../../dev/testing/run.ts';
 import { meshOf, nodesOf } from '../../../shared/scenarios/topology.ts';
 import { raftOn } from '../../public.ts';
 import { raftScenario } from '../../scenarios/build.ts';

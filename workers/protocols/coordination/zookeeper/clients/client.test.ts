@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { AddressedIntervention } from '../../../../core/model/intervention.ts';
 import { SECOND } from '../../../../core/model/time.ts';
 import type { JsonObject } from '../../../../core/util/json.ts';
-import { at, notes, run, type Run } from '../../../routing/testing/run.ts';
+import { at, notes, run, type Run } from '../../../../dev/testing/run.ts';
 import { zookeeperStop } from '../../scenarios/graceful-stop.ts';
 import { zookeeperScenario } from '../../scenarios/zookeeper-build.ts';
 

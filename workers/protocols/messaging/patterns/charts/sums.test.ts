@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { applySettings } from '../../../../io/scenarios/settings.ts';
 import { registry } from '../../../registry.ts';
-import { run } from '../../../routing/testing/run.ts';
+import { run } from '../../../../dev/testing/run.ts';
 import { delivery } from '../../scenarios/delivery.ts';
 import { waitOrSend } from '../../scenarios/wait-or-send.ts';
 

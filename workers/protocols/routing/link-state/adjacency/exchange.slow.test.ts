@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../../core/model/time.ts';
-import { at, network, run, stateOf, violations } from '../../testing/run.ts';
+import { at, run, violations } from '../../../../dev/testing/run.ts';
+import { network, stateOf } from '../../testing/network.ts';
 import type { Message } from '../state.ts';
 
 test('more headers than fit into one packet come in several, and so do the requests (RFC 2328, 10.6 and 10.9)', () => {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../../../core/model/time.ts';
-import { at, network, notes, ringOf, run, stateOf, violations, type Run } from '../../testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../../../dev/testing/run.ts';
+import { network, ringOf, stateOf } from '../../testing/network.ts';
 import { INITIAL_SEQUENCE } from '../constants.ts';
 import { findLsaRecord } from '../records.ts';
 import type { Message, NeighbourPhase } from '../state.ts';

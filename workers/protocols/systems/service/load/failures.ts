@@ -6,7 +6,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { isObject } from '../../../../core/util/json.ts';
 import { joinNames } from '../../../../core/util/names.ts';
 import { tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
-import { durationInNote } from '../../../balancing/balance/checks/metrics.ts';
+import { durationInNote } from '../../../shared/folds/notes.ts';
 import { configOf } from '../../../shared/folds/access.ts';
 import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
 import { service } from '../protocol.ts';

@@ -5,7 +5,7 @@ import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { numberMapGet, numberMapValues } from '../../../../core/util/number-map.ts';
 import { tableValues } from '../../../../core/util/table.ts';
-import type { ForwardedRequest } from '../../../balancing/balance/state.ts';
+import type { ForwardedRequest } from '../../../balancing/balancer.ts';
 import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { queuedJobs } from '../../../shared/requests/queue.ts';
 import { poolFor } from '../pools.ts';

@@ -1,0 +1,15 @@
+/** The balancer as systems of parts run it, so that one implementation of each policy and rule serves both families. */
+export { serverWeight, updateAvailableServers } from './balance/balancer/available.ts';
+export {
+  disconnectBalancer,
+  expireAtBalancer,
+  receiveAtBalancer,
+  reconfigureBalancer,
+  startBalancer,
+} from './balance/balancer/balancer.ts';
+export { admitWaiting } from './balance/balancer/forwarding.ts';
+export { fieldsOfHead, httpHead, lengthAsText, lengthOfHead, percentEncode, type Head } from './balance/codec.ts';
+export { departureWarnings } from './balance/departures.ts';
+export { balancerPanels, balancerView } from './balance/panels.ts';
+export { balanceMessageSize, headerLength } from './balance/size.ts';
+export type { BalancerState, ForwardedRequest, Message, RequestContext, Status, Timer } from './balance/state.ts';
