@@ -4,7 +4,7 @@ import { fileError, type FileProblemKey } from './file-error.ts';
 import { type InputError, shown } from './input-error.ts';
 
 /** Deeper than anything we read; enough to keep every recursive reader from running out of stack. */
-const DEPTH_MAX = 200;
+export const DEPTH_MAX = 200;
 
 /** What may come next: in `key-or-end` and `value-or-end` the bracket just opened may also close. */
 type Expected =
@@ -173,6 +173,11 @@ export function parseJson<Long>(text: string, long: (digits: string) => Long): J
 export function parseJson<Long>(text: string, long?: (digits: string) => Long): JsonWith<Long | number> {
   assertShallow(text);
   if (long && /(?<![\d.])\d{16}/.test(text)) return new TokenReader(text, long).read();
+  return parseShallowJson(text);
+}
+
+/** `parseJson` for a text whose depth has been checked. */
+export function parseShallowJson(text: string): Json {
   try {
     return JSON.parse(text) as Json;
   } catch {

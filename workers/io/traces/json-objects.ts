@@ -3,15 +3,18 @@ import type { Json } from '../../core/util/json.ts';
 import { SAVED_BYTES_MAX, type TextPlace } from '../text/decode.ts';
 import { fileError } from '../text/file-error.ts';
 import { InputError, shown } from '../text/input-error.ts';
-import { parseJson } from '../text/json-text.ts';
+import { DEPTH_MAX, parseShallowJson } from '../text/json-text.ts';
 
 /** The key of the list that makes up nearly all of a download. */
 const LONG_LIST = /"(data|resourceSpans|resource_spans|batches)"\s*:\s*$/;
 
-/** `parseJson` for a text that begins at a place of its file. */
+const [NEWLINE, QUOTE, BACKSLASH] = [0x0a, 0x22, 0x5c];
+const [OPEN_BRACKET, CLOSE_BRACKET, OPEN_BRACE, CLOSE_BRACE] = [0x5b, 0x5d, 0x7b, 0x7d];
+
+/** Parses a text that begins at a place of its file. */
 function parseAt(text: string, start: TextPlace): Json {
   try {
-    return parseJson(text);
+    return parseShallowJson(text);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const [line, column] = [Number(error.args['line']), Number(error.args['column'])];
@@ -24,8 +27,10 @@ function parseAt(text: string, start: TextPlace): Json {
 export class ObjectCutter {
   #depth = 0;
   #line = 1;
-  #column = 0;
-  #state: 'outside' | 'string' | 'escape' = 'outside';
+  /** Counted from the start of the current piece. */
+  #lineStart = 0;
+  #isInString = false;
+  #isEscaped = false;
   /** The object that has begun, with its text from earlier pieces. */
   #open: { text: string; readonly depth: number; readonly place: TextPlace } | null = null;
   #list: { readonly key: string; readonly depth: number } | null = null;
@@ -36,9 +41,10 @@ export class ObjectCutter {
     for (let at = this.#findBracket(text, 0); at < text.length; at = this.#findBracket(text, at + 1)) {
       const [bracket, open] = [text[at], this.#open];
       this.#depth += bracket === '{' || bracket === '[' ? 1 : -1;
+      if (this.#depth > DEPTH_MAX) throw fileError('json.too-deep', { maximum: DEPTH_MAX, ...this.#placeOf(at) });
       if (bracket === '{' && !open) {
         from = at;
-        this.#open = { text: '', depth: this.#depth, place: this.#place };
+        this.#open = { text: '', depth: this.#depth, place: this.#placeOf(at) };
       } else if (open && this.#depth < open.depth) {
         const object = parseAt(open.text + text.slice(from, at + 1), open.place);
         this.#open = null;
@@ -48,6 +54,7 @@ export class ObjectCutter {
         if (key !== undefined) [this.#open, this.#list] = [null, { key, depth: this.#depth }];
       } else if (this.#list && this.#depth < this.#list.depth) this.#list = null;
     }
+    this.#lineStart -= text.length;
     if (this.#open) this.#open.text += text.slice(from);
     const bytes = this.#open?.text.length ?? 0;
     if (bytes > SAVED_BYTES_MAX) throw new InputError('file.too-large', { bytes, maximum: SAVED_BYTES_MAX });
@@ -56,28 +63,27 @@ export class ObjectCutter {
   /** @throws InputError where a bracket is still open */
   finish(): void {
     if (this.#open) parseAt(this.#open.text, this.#open.place);
-    if (this.#depth > 0) throw fileError('json.ends-early', { line: this.#line, column: this.#column + 1 });
+    if (this.#depth > 0) throw fileError('json.ends-early', this.#placeOf(0));
   }
 
-  get #place(): TextPlace {
-    return { line: this.#line, column: this.#column };
+  #placeOf(offset: number): TextPlace {
+    return { line: this.#line, column: offset - this.#lineStart + 1 };
   }
 
   /** The offset of the next bracket outside strings, or else the text's length. */
   #findBracket(text: string, from: number): number {
     for (let at = from; at < text.length; at++) {
-      const character = text[at]!;
-      this.#column += 1;
-      if (this.#state === 'escape') this.#state = 'string';
-      else if (this.#state === 'string') {
-        if (character === '"') this.#state = 'outside';
-        else if (character === '\\') this.#state = 'escape';
-      } else if (character === '{' || character === '[') return at;
-      else if (character === '\n') [this.#line, this.#column] = [this.#line + 1, 0];
-      else if (this.#depth === 0 && character.trim() !== '') {
-        throw fileError('json.expected-end', { ...this.#place, found: shown(text.slice(at, at + 20)) });
-      } else if (character === '}' || character === ']') return at;
-      else if (character === '"') this.#state = 'string';
+      const code = text.charCodeAt(at);
+      if (this.#isEscaped) this.#isEscaped = false;
+      else if (this.#isInString) {
+        if (code === QUOTE) this.#isInString = false;
+        else if (code === BACKSLASH) this.#isEscaped = true;
+      } else if (code === OPEN_BRACE || code === OPEN_BRACKET) return at;
+      else if (code === NEWLINE) [this.#line, this.#lineStart] = [this.#line + 1, at + 1];
+      else if (this.#depth === 0 && text[at]!.trim() !== '') {
+        throw fileError('json.expected-end', { ...this.#placeOf(at), found: shown(text.slice(at, at + 20)) });
+      } else if (code === CLOSE_BRACE || code === CLOSE_BRACKET) return at;
+      else if (code === QUOTE) this.#isInString = true;
     }
     return text.length;
   }
