@@ -6,12 +6,16 @@ import { expect, test } from './support/test.ts';
 
 type Files = Parameters<FileChooser['setFiles']>[0];
 
-async function simulate(page: Page, recording: Files): Promise<void> {
+async function open(page: Page, recording: Files): Promise<void> {
   await openGallery(page);
   const chooser = page.waitForEvent('filechooser');
   await button(page, 'Open a file').click();
   await (await chooser).setFiles(recording);
   await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+}
+
+async function simulate(page: Page, recording: Files): Promise<void> {
+  await open(page, recording);
   await button(page, 'Simulate this setting').click();
 }
 
@@ -26,6 +30,7 @@ test(
   { tag: '@journey' },
   async ({ page }) => {
     await simulate(page, 'workers/io/fixtures/recorded/three-hosts.pcap');
+    await page.getByText('Table and notes').click(WORK);
     await expect(page.getByRole('row', { name: /^10\.1\.0\.4\// })).toContainText(/22(\.\d)?ms \| 22(\.\d)?ms/, WORK);
     await expect(
       page
@@ -36,25 +41,54 @@ test(
   },
 );
 
-test('a trace gives a prediction, which asks for the number that it rests on', async ({ page }) => {
-  const dialog = await openPrediction(page, 'workers/io/fixtures/models/trace-narrow-spread.json');
-  await expect(dialog.getByRole('row', { name: /^p99 149 ms/ })).toBeVisible();
-  await expect(dialog).toContainText('This rests on assumed numbers of workers', WORK);
+/** Every 400 ms a request of 100 ms, for which `shop` calls `stock`. The last of forty fails. */
+function zipkinFile(name: string, first: number): { name: string; mimeType: string; buffer: Buffer } {
+  const spans = Array.from({ length: 20 }, (_, at) => first + at).flatMap((number) => {
+    const span = { traceId: `c0ffee${number}`, name: 'get', kind: 'SERVER', timestamp: 1e15 + 4e5 * number };
+    const tags = number === 39 ? { error: '' } : {};
+    return [
+      { ...span, id: 'a', duration: 1e5, localEndpoint: { serviceName: 'shop' }, tags },
+      { ...span, id: 'b', parentId: 'a', duration: 1e5, localEndpoint: { serviceName: 'stock' } },
+    ];
+  });
+  return { name, mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(spans)) };
+}
+
+test('two files of traces show their requests, and their model asks for the limits that they do not show', async ({
+  page,
+}) => {
+  await open(page, [zipkinFile('early.json', 0), zipkinFile('late.json', 20)]);
+  await expect(page.getByText('40 requests in 15.7 s, of which 1 failed. Delay: p50 100 ms')).toBeVisible(WORK);
+  await expect(page.getByRole('tab', { name: 'Timeline' })).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Packets' })).toBeHidden();
+  await button(page, 'Failed').click();
+  const waterfall = page.getByRole('table', { name: /c0ffee39/ });
+  await expect(waterfall.getByRole('row')).toHaveText([/shop get.*failed, 100 ms/, /stock get.*100 ms/]);
+
+  await button(page, 'Simulate this setting').click();
+  const fit = page.getByText('the model matches the recording');
+  await expect(fit).toBeVisible(WORK);
+  const row = page.getByRole('row', { name: /^stock\/get/ });
+  await expect(row).toBeHidden();
+  await fit.click();
+  await expect(row).toContainText(/100ms \| 100ms/);
+
+  await button(page, 'Compare and predict').click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('The recording shows no limit');
   await isAccessible(page);
-  await dialog.getByLabel('Highest acceptable p99').fill('1000');
-  await dialog.getByLabel(/even\.workers.*What is the real number/).fill('10');
+  await dialog.getByLabel('stock: threads').fill('2');
   await page.keyboard.press('Enter');
-  // Ten workers of 100 ms serve 100 requests a second.
-  await expect(dialog).toContainText(/about (8[5-9]|9\d)[.\d]* requests a second\. The limit is even/, WORK);
-  await expect(dialog).toContainText('set by you');
-  await expect(dialog).not.toContainText('This rests on assumed');
+  // Two threads of 100 ms serve 20 requests a second, and then two requests are in the shop.
+  await expect(dialog).toContainText(/threads of stock .* at about 20 requests a second/, WORK);
+  await expect(dialog).toContainText(/shop must work on 2 requests at once/);
 });
 
 test('workers that a trace cannot tell from blocking ones are freed by a switch, which raises the limit', async ({
   page,
 }) => {
   const dialog = await openPrediction(page, 'workers/io/fixtures/models/trace-two-routes.json');
-  for (const part of ['shop', 'stock', 'pay']) await dialog.getByLabel(`${part}.workers`).fill('4');
+  for (const part of ['shop', 'stock', 'pay']) await dialog.getByLabel(`${part}: threads`).fill('4');
   await dialog.getByLabel('Highest acceptable p99').fill('1000');
   await page.keyboard.press('Enter');
   // Every second request holds one of shop's workers for two calls of 100 ms: at most 40 requests a second.
@@ -77,7 +111,7 @@ test('too few workers are put down to blocking only at a service that makes call
   });
   const buffer = Buffer.from(JSON.stringify(spans));
   const dialog = await openPrediction(page, { name: 'trace.json', mimeType: 'application/json', buffer });
-  const [shop, stock] = [dialog.getByLabel('shop.workers'), dialog.getByLabel('stock.workers')];
+  const [shop, stock] = [dialog.getByLabel('shop: threads'), dialog.getByLabel('stock: threads')];
   await shop.fill('1');
   await stock.fill('1');
   await page.keyboard.press('Enter');
@@ -88,6 +122,8 @@ test('too few workers are put down to blocking only at a service that makes call
 test('in a small window the downloads stay beside the metric, and no finding is squeezed', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 500 });
   const dialog = await openPrediction(page, 'workers/io/fixtures/models/trace-two-routes.json');
+  await dialog.getByLabel('shop: threads').fill('4');
+  await page.keyboard.press('Enter');
   const download = (await dialog.getByRole('button', { name: 'Download SVG' }).boundingBox())!;
   const metric = (await dialog.getByRole('combobox', { name: 'Metric' }).boundingBox())!;
   expect(download.y).toBeLessThan(metric.y + metric.height);

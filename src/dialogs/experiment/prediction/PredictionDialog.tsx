@@ -1,8 +1,8 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { findSlowestP99 } from '../../../../workers/analysis/sweep/report/prediction.ts';
+import { findSlowestP99, isUnlimited } from '../../../../workers/analysis/sweep/report/prediction.ts';
 import { predict } from '../../../../workers/core/model/prediction.ts';
-import { withPartSettings, withPoolSize } from '../../../../workers/core/model/recorded.ts';
+import { listEndpoints, withPartSettings, withPoolSize } from '../../../../workers/core/model/recorded.ts';
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
 import { MILLISECOND } from '../../../../workers/core/model/time.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
@@ -27,6 +27,12 @@ function suggestLimit({ source }: Scenario): number {
   return decade * [1, 2, 5, 10].find((digit) => digit * decade >= least)!;
 }
 
+/** In percent. The model has the recorded failures at every load, so twice as many are allowed. */
+function suggestReliability({ source }: Scenario): number {
+  const shares = listEndpoints(source!.document).map(({ recorded }) => recorded.failed / recorded.count);
+  return Math.max(0, 99 - Math.round(200 * Math.max(0, ...shares)));
+}
+
 /** @returns why the search cannot begin */
 async function searchHighestLoad(
   session: Session,
@@ -34,7 +40,7 @@ async function searchHighestLoad(
   p99: number,
   isStale: () => boolean,
 ): Promise<Problem | null> {
-  const expect = [`delayP99Ms < ${p99}`, 'reliability >= 99%'];
+  const expect = [`delayP99Ms < ${p99}`, `reliability >= ${suggestReliability(scenario)}%`];
   const asked = { vary: [{ name: 'scale', values: '1' }], seeds: 2, until: '', warmUp: '10%' };
   const [variables, plan] = await Promise.all([
     session.simulator.variables({ scenario }),
@@ -52,13 +58,14 @@ export function PredictionDialog({ session, open, close }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const scenario = useStore(session.store, (state) => state.info.scenario);
+  const warnings = useStore(session.store, (state) => state.info.warnings);
   const latest = useStore(experiments, (all) => all.get(experimentAddress()));
   // A new object starts the search again, also with the same limit.
   const [limit, setLimit] = useState(() => ({ p99: suggestLimit(scenario) }));
   const [refused, refuse] = useState<Problem | null>(null);
   const source = scenario.source!;
   const prediction = predict(source.document);
-  const hasLimit = prediction?.limit !== null;
+  const hasLimit = !isUnlimited(source.document);
   const experiment = hasLimit ? latest : undefined;
   useEffect(() => {
     let isStale = false;
@@ -85,7 +92,7 @@ export function PredictionDialog({ session, open, close }: Props): ReactNode {
     >
       <div className="predictionparts">
         <div className="predictionanswer">
-          {prediction ? <Limits prediction={prediction} /> : null}
+          {prediction ? <Limits prediction={prediction} warnings={warnings} /> : null}
           {experiment ? <Results experiment={experiment} open={(request) => (close(), open(request))} /> : null}
         </div>
         <Assumptions
