@@ -134,6 +134,33 @@ A model from a trace cannot know what the recorded load does not show:
 - **Limits that were never reached**: pools, queues, rate limits, timeouts and retries. The model has none of them until you give them,
   and says what each pool would need.
 
+### A shop with auto-instrumentation
+
+Nobody instruments these systems by hand. k6 asks a shop of three services and PostgreSQL, OpenTelemetry's auto-instrumentation reports to Jaeger through its Zipkin port,
+and the model is fitted to Jaeger's download of at most 500 traces. \`orders\` gives way: it keeps a connection while another service charges a card.
+The model's load is that of its sentence on what gives way. Figures beyond the tolerance are bold.
+
+${summaryOf(results, 'prediction-shop')}
+
+Each real figure is one run of 80 s on a busy machine, so the delays vary widely: both Flask shops had a lower p99 at 85% than at 70%. The fitting was developed with these downloads at hand.
+At a low load, SQLAlchemy's spans do not show that a connection is kept during a call. The model gives it back, warns that this is a guess, and is far too hopeful.
+
+The Python shops need \`opentelemetry-instrument\` and its \`python3\` on the \`PATH\`, with \`gunicorn\`, \`flask\`, \`requests\`, \`psycopg2\`, \`sqlalchemy<2.1\`, \`opentelemetry-distro\`,
+\`opentelemetry-exporter-zipkin-json\` and the instrumentations of these libraries.
+
+### Other traces
+
+These were tried once, and are in no fixture. Only for the first two is the real limit known.
+
+| Traces | Result |
+| --- | --- |
+| A larger shop in Node, with Redis and two pools; it saturates at 16.3 requests a second | The right pool. 16.3 from 1,509 traces at a low load and the sizes of the pools; 14.5 (−11%) from 280 traces at a high load alone, with a p99 of its busiest query more than twice the recorded one |
+| Jaeger's HotROD 1.31, which saturates at 3.3 at the lock of its database | The database at 3.3 from traces at 85%, and "no limit" at 30%. Most of its repeated calls are lost, so p50 is 20% to 28% too low; the model warns |
+| DeathStarBench's hotel reservation, 1,000 files of the TraceWeaver project | All 6 endpoints match. No limit shows |
+| DeathStarBench's media service, from the same project | The entry point matches. 10 of 12 endpoints miss, those that were looked at by about 1 ms in 2 to 4 ms; the model warns |
+| The OpenTelemetry demo: an excerpt with 17 requests, from the tests of otlp2parquet | 5 of 15 endpoints miss, with a warning. Too short: the partition of Kafka that it names as the limit means nothing |
+| Ten files of Zipkin's \`zipkin-lens/testdata\`, of one to five requests | All open and give a model. Six match. Four, Yelp's and SmartThings' among them, are too slow at half of their endpoints or more, and warn |
+
 ## Kafka
 
 No Kafka broker is run, because neither Debian nor conda-forge has one. The model takes its rules and defaults from the source and tests of Kafka 4.0 and from the KIPs.

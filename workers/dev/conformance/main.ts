@@ -53,7 +53,8 @@ if (unknown !== undefined) {
 const first = options.seed ?? Math.floor(Math.random() * 1e9);
 
 for (const suite of suites) {
-  if (command.args.length > 0 && !command.args.includes(suite.name)) continue;
+  // `prediction` stands for `prediction-shop` too.
+  if (command.args.length > 0 && !command.args.some((name) => `${suite.name}-`.startsWith(`${name}-`))) continue;
   const system = await suite.prepare();
   const observations = await observe(suite, first, options.cases);
   if (options.record) writeFixture(suite.name, { system, observations });

@@ -5,6 +5,7 @@ import { etcdSuite } from './etcd/suite.ts';
 import { flowControlSuite } from './http2/flow-control.ts';
 import { tlsErrorsSuite } from './http2/tls-errors.ts';
 import { mqttSuite } from './mqtt/suite.ts';
+import { shopSuite } from './prediction/shop/suite.ts';
 import { predictionSuite } from './prediction/suite.ts';
 import { rabbitmqSuite } from './rabbitmq/suite.ts';
 import { convergenceSuite } from './routing/convergence/suite.ts';
@@ -32,4 +33,5 @@ export const suites: readonly Suite[] = [
   consulSuite,
   tsharkSuite,
   predictionSuite,
+  shopSuite,
 ];
