@@ -45,13 +45,13 @@ export const captureView: ProtocolView<State, Recorded> = {
     {
       kind: 'fields',
       id: 'packets',
-      title: { key: part === 'service' ? 'capture.panel.calls' : 'capture.panel.packets' },
+      title: { key: part === 'traced' ? 'capture.panel.calls' : 'capture.panel.packets' },
       fields: [
         { name: 'capture.field.sent', value: String(sent.packets) },
         { name: 'capture.field.bytes-sent', value: String(sent.bytes) },
         { name: 'capture.field.received', value: String(received.packets) },
         { name: 'capture.field.bytes-received', value: String(received.bytes) },
-      ].filter(({ name }) => part !== 'service' || !name.includes('bytes')),
+      ].filter(({ name }) => part !== 'traced' || !name.includes('bytes')),
     },
   ],
 };

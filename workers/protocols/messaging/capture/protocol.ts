@@ -47,7 +47,7 @@ function noteSent(self: Node, packet: Sighting, number: number): void {
 const countOpen = ({ open = 0 }: State, change: number) => change !== 0 && { open: open + change };
 
 function partOf({ brokers, publishers, consumers, services }: Config, node: NodeId): State['part'] {
-  if (services.includes(node)) return 'service';
+  if (services.includes(node)) return 'traced';
   if (brokers.includes(node)) return 'broker';
   if (publishers.includes(node)) return 'publisher';
   return consumers.includes(node) ? 'consumer' : 'host';

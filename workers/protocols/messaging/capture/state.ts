@@ -28,7 +28,7 @@ export type Kept = { readonly attempts: number; readonly held: boolean };
 export type Queue = { readonly name: string; /** By their numbers, in their order. */ readonly messages: Table<Kept> };
 
 export type State = {
-  readonly part: 'host' | 'service' | 'publisher' | 'broker' | 'consumer';
+  readonly part: 'host' | 'traced' | 'publisher' | 'broker' | 'consumer';
   /** Of a broker. */
   readonly queues: readonly Queue[];
   /** Of a service: the calls that it has got and not yet answered. */

@@ -17,7 +17,7 @@ export const captureAppearance: ProtocolAppearance<Recorded> = {
     publisher: { name: 'capture.node.host', outline: 'tag', column: 0, setting: 'publishers' },
     broker: { name: 'capture.node.broker', outline: 'frame', column: 1, abreast: true, setting: 'brokers' },
     consumer: { name: 'capture.node.host', outline: 'circle', column: 2, setting: 'consumers' },
-    service: { name: 'capture.node.service', outline: 'frame', column: 0, setting: 'services' },
+    traced: { name: 'capture.node.service', outline: 'frame', column: 0, setting: 'services' },
     host: { name: 'capture.node.host', outline: 'tag' },
   },
   glyphs: {},
