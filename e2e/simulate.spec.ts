@@ -115,7 +115,9 @@ test('too few workers are put down to blocking only at a service that makes call
   await shop.fill('1');
   await stock.fill('1');
   await page.keyboard.press('Enter');
-  await expect(shop).toHaveAccessibleName(/requests at once\. .* do not block in calls\.$/, WORK);
+  // Workers that do not block are no threads, and their field says so.
+  const free = dialog.getByLabel('shop: requests at once');
+  await expect(free).toHaveAccessibleName(/requests at once\. .* do not block in calls\.$/, WORK);
   await expect(stock).toHaveAccessibleName(/requests at once\.$/);
 });
 
