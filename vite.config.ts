@@ -249,6 +249,12 @@ export default defineConfig({
     // For what hangs. No test is about time, and a busy machine is no failure.
     testTimeout: 120_000,
     hookTimeout: 120_000,
+    coverage: {
+      include: ['{workers,src}/**/*.{ts,tsx}'],
+      exclude: ['workers/dev/**', '**/testing/**'],
+      reporter: ['text-summary', 'html'],
+      reportsDirectory: 'build/coverage',
+    },
     // Node would otherwise be asked to import a package's gzipped file itself.
     server: { deps: { inline: [/\?gzip/] } },
   },
