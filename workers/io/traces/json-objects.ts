@@ -55,8 +55,9 @@ export class ObjectCutter {
       } else if (this.#list && this.#depth < this.#list.depth) this.#list = null;
     }
     this.#lineStart -= text.length;
-    if (this.#open) this.#open.text += text.slice(from);
-    const bytes = this.#open?.text.length ?? 0;
+    if (!this.#open) return;
+    this.#open.text += text.slice(from);
+    const bytes = this.#open.text.length;
     if (bytes > SAVED_BYTES_MAX) throw new InputError('file.too-large', { bytes, maximum: SAVED_BYTES_MAX });
   }
 
