@@ -37,8 +37,8 @@ export function initialState(source: Source, info: RunInfo, options: SessionOpti
     hidden: recorded?.hidden ? hiddenAmong(facts, recorded.hidden) : (facts.belowSubject ?? []),
     hover: null,
     tool: 'select',
-    // Of all recordings only traces have charts, and their waterfall is what people look for.
-    drawer: options.drawer ?? (facts.isCapture && facts.charts ? 'charts' : 'closed'),
+    // Of all recordings only traces have charts. In a low window their waterfall would cover the stage.
+    drawer: options.drawer ?? (facts.isCapture && facts.charts && globalThis.innerHeight >= 700 ? 'charts' : 'closed'),
     idle: false,
     problem: null,
     stoppedAt: null,
