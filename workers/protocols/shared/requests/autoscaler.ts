@@ -76,10 +76,8 @@ export function rescale(before: Replicas, desired: number, rules: ScalingRules, 
   const current = countReplicas(before);
   const within = (all: readonly Counted[], time: Nanoseconds) => all.filter(({ at }) => at > now - time);
   const proposed = (time: Nanoseconds) => [desired, ...within(before.proposals, time).map(({ count }) => count)];
-  const proposals = [
-    ...within(before.proposals, Math.max(stabilisation, upStabilisation)),
-    { at: now, count: desired },
-  ];
+  const remembered = within(before.proposals, Math.max(stabilisation, upStabilisation));
+  const proposals = [...remembered, { at: now, count: desired }];
   const periods = [...scaleUp, ...scaleDown].map(({ period = 0 }) => period);
   const changes = within(before.changes, Math.max(POLICY_PERIOD, ...periods));
   const ceilings = scaleUp.length > 0 ? listLimits(before, scaleUp, 1, now) : [2 * current, GROWTH_LIMIT_MIN];

@@ -1,5 +1,6 @@
 /** A part of a system as somebody has described it, and what follows from that alone. */
 import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Settings } from '../../../core/model/setting.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { countFirst } from '../../shared/requests/autoscaler.ts';
@@ -59,11 +60,11 @@ export function shareOf(part: Part, at: number): number {
 }
 
 /** The part's settings with its kind's defaults, as far as a protocol has settings of these names. */
-export function settingsFor(part: Part, declared: { readonly [name: string]: { readonly default: Json } }): JsonObject {
+export function settingsFor(part: Part, declared: Settings, except: readonly string[] = []): JsonObject {
   const names = Object.keys(partKinds[part.is].settings).sort();
-  const differs = (name: string): boolean =>
-    Object.hasOwn(declared, name) && (settingOf(part, name) !== declared[name]!.default || name in presetFor(part));
-  return Object.fromEntries(names.filter(differs).map((name) => [name, settingOf(part, name)!]));
+  const shared = names.filter((name) => Object.hasOwn(declared, name) && !except.includes(name));
+  const differs = (name: string) => settingOf(part, name) !== declared[name]!.default || name in presetFor(part);
+  return Object.fromEntries(shared.filter(differs).map((name) => [name, settingOf(part, name)!]));
 }
 
 const numberedIfSeveral = (name: string, count: number): readonly string[] =>

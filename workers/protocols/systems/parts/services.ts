@@ -39,18 +39,10 @@ function serversNamed(parts: readonly Part[], balancer: Part, setting: string): 
 }
 
 function balancerConfig(parts: readonly Part[], part: Part): JsonObject {
-  const {
-    timeout: _timeout,
-    retries: _retries,
-    ejectMost: _share,
-    panicThreshold: _panic,
-    backups: _backups,
-    draining: _draining,
-    ...own
-  } = settingsFor(part, serviceSettings);
+  const converted = ['timeout', 'retries', 'ejectMost', 'panicThreshold', 'backups', 'draining'];
   const users = parts.filter(({ is }) => is === 'clients').map((clients) => numberOf(clients, 'keys'));
   return {
-    ...own,
+    ...settingsFor(part, serviceSettings, converted),
     balancers: instancesOf(part),
     servers: endsOf(parts, part, 'calls').flatMap(instancesOf),
     attempts: numberOf(part, 'retries') + 1,
@@ -69,10 +61,7 @@ function balancerConfig(parts: readonly Part[], part: Part): JsonObject {
 /** The load of clients, times their `scale`. */
 function loadSettings(part: Part): JsonObject {
   const scale = numberOf(part, 'scale');
-  const { curve, trace } = part.settings as {
-    readonly curve?: readonly RatePoint[];
-    readonly trace?: readonly Traced[];
-  };
+  const { curve, trace } = part.settings as { curve?: readonly RatePoint[]; trace?: readonly Traced[] };
   const sooner = (time: number): number => Math.round(time / scale);
   const users = numberOf(part, 'users');
   return {
@@ -106,17 +95,10 @@ function brokerSettings(parts: readonly Part[], part: Part): JsonObject {
 
 function instanceConfig(parts: readonly Part[], part: Part): JsonObject {
   const nodes = instancesOf(part);
-  const {
-    keys: _keys,
-    skew: _skew,
-    replication: _mode,
-    deregisterAfter: _after,
-    ...own
-  } = settingsFor(part, serviceSettings);
   const { percentiles } = part.settings;
   const controlPlane = controlPlaneOf(part);
   const common = {
-    ...own,
+    ...settingsFor(part, serviceSettings, ['keys', 'skew', 'replication', 'deregisterAfter']),
     ...(percentiles && { percentiles }),
     ...(controlPlane && { controlPlane }),
     ...callSettings(parts, part),
