@@ -7,12 +7,19 @@ const ADDRESS_NAME = /(ADDR(ESS)?(ES)?|HOSTS?|HOSTNAME|URLS?|URI|DSN|ENDPOINT|SE
 const OWN_HOST = /^(localhost|127\.0\.0\.1|0\.0\.0\.0|true|false|\d+)$/;
 
 /** A bare word may be anything, so it counts only under a name such as `DB_HOST`. */
-export function findHosts([name, value = '']: Variable): readonly string[] {
+function findHosts([name, value = '']: Variable): readonly string[] {
   const pieces = value.slice(0, 2000).split(/(?=\/\/|@)|[,;=\s("']/);
   return pieces.flatMap((piece) => {
     const [, before, host, after] = /^(\/\/|@)?([\w.-]+)(:\d+(?=$|[/?)])|(?=$|\/))/.exec(piece) ?? [];
     return host && (ADDRESS_NAME.test(name) || before || after || host.includes('.svc')) ? host : [];
   });
+}
+
+/** With each host the scheme of its URL, such as `mongodb`, or an empty one. */
+export function findAddresses(variable: Variable): readonly (readonly [host: string, scheme: string])[] {
+  const urls = (variable[1] ?? '').slice(0, 2000).matchAll(/\b([a-z]+):\/\/(?:[^\s/@]*@)?([\w.-]+)/g);
+  const schemes = new Map([...urls].map(([, scheme, host]) => [host, scheme]));
+  return findHosts(variable).map((host) => [host, schemes.get(host) ?? '']);
 }
 
 /** Whether a variable stands for a call to something that is not in the file. */

@@ -43,10 +43,10 @@ function readLifecycle(service: Field): JsonObject {
   };
 }
 
-function readContainer(service: Field, hosts: ReadonlyMap<string, string>, jobs: readonly string[]): Container {
+function readContainer(service: Field, hosts: ReadonlyMap<string, string>, jobs: readonly Field[]): Container {
   const { name } = service;
   // A service with `profiles` runs only when one of them is asked for (compose-spec, "Profiles").
-  const isOff = listTexts(service, 'profiles').length > 0 || jobs.includes(name);
+  const isOff = listTexts(service, 'profiles').length > 0 || jobs.some((job) => job.name === name);
   const readCount = (field: Field) => field.parse((text) => wholeNumberOf(withDefaults(text)));
   const words = [...listTexts(service, 'command'), ...listTexts(service, 'entrypoint')];
   const links = listTexts(service, 'links').map((link) => link.split(':')[0]!);
@@ -82,9 +82,7 @@ export function importCompose(text: string): Imported {
   const services = file.at('services').read().children;
   const hosts = new Map(services.flatMap((service) => listHostNames(service).map((host) => [host, service.name])));
   const needed = services.flatMap((service) => service.at('depends_on').children);
-  const jobs = needed.flatMap((one) =>
-    one.at('condition').value === 'service_completed_successfully' ? one.name : [],
-  );
+  const jobs = needed.filter((one) => one.at('condition').value === 'service_completed_successfully');
   const imported = importContainers(services.map((service) => readContainer(service, hosts, jobs)));
   return { ...imported, leftOut: [...imported.leftOut, ...file.listUnread(HARMLESS)] };
 }

@@ -31,9 +31,21 @@ describe('Compose', () => {
     ['app: { image: acme/admin-console-ui }', 'service'],
     ['app: { image: acme/report-exporter }', 'service'],
     ['setup: { image: ours, expose: [80] }', 'service'],
+    ['grafana-server: { build: ./grafana, ports: [3000] }', undefined],
+    ['registry: { image: acme/shop-discovery-server, ports: [8761] }', undefined],
+    ['grafana: { image: ours }', 'service'],
     ['db-migrate: { image: ours }', undefined],
     ['app: { image: prom/node-exporter }', undefined],
   ])('%s is a %s', (service, kind) => expect(compose(web, service).parts[service.split(':')[0]!]?.['is']).toBe(kind));
+
+  test('the scheme of an address tells a store, and says nothing of other hosts in the value', () => {
+    const { parts } = compose(
+      'web: { ports: [80], command: "--store=mongodb://me:pw@papers:10260 --api=http://api" }',
+      'papers: { image: ours }',
+      'api: { image: ours }',
+    );
+    expect(parts).toMatchObject({ papers: { is: 'database' }, api: { is: 'service' } });
+  });
 
   test('brokers of one name are a cluster, and others stand beside it', () => {
     const { parts } = compose(
@@ -119,6 +131,11 @@ describe('Kubernetes', () => {
   ])('a port for gRPC of a Service with %j keeps callers at one pod: %s', (spec, isKept) => {
     const { parts } = read(deployment('api'), service('api', { ports: [{ name: 'grpc' }], ...spec }));
     expect(parts['api']!['perConnection']).toBe(isKept);
+  });
+
+  test('callers are taken to use the first port, so a later one for gRPC is only named', () => {
+    const { parts, names } = read(deployment('api'), service('api', { ports: [{ name: 'http' }, { name: 'grpc' }] }));
+    expect([parts['api']!['perConnection'], names]).toEqual([undefined, ['ports.grpc (api)']]);
   });
 
   test('probes, the strategy and the grace period are read, and all else is named', () => {

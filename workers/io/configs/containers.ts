@@ -3,7 +3,7 @@ import type { Json, JsonObject } from '../../core/util/json.ts';
 import { brokerKinds, partKinds, type KindName } from '../../protocols/systems/parts/kinds.ts';
 import { PARTS_MAX } from '../scenarios/short/parts.ts';
 import { fileError } from '../text/file-error.ts';
-import { findHosts, leadsElsewhere, type Variable } from './addresses.ts';
+import { findAddresses, leadsElsewhere, type Variable } from './addresses.ts';
 import { freeName, limitTo, type Imported, type Omission } from './imported.ts';
 import { findProxy, guessKind, isTool } from './roles.ts';
 
@@ -41,15 +41,18 @@ type Service = {
 };
 
 const SERVICES_MAX = 60;
+const CLIENTS = { is: 'clients', rate: '20/s' };
 
 const isProgram = ({ kind }: Service): boolean => kind === 'service' || kind === 'balancer';
 const isBroker = ({ kind }: Service): boolean => brokerKinds.includes(kind);
 const isCalled = (service: Service, all: readonly Service[]): boolean => all.some(({ needs }) => needs.has(service));
 
-function listAddressed({ name, variables, resolve }: Container): readonly string[] {
-  const addressed = variables.flatMap(findHosts).flatMap((host) => resolve?.(host) ?? []);
-  return addressed.filter((other) => other !== name);
+function listAddresses({ name, variables, resolve }: Container) {
+  const addresses = variables.flatMap(findAddresses).map(([host, scheme]) => ({ to: resolve?.(host) ?? name, scheme }));
+  return addresses.filter(({ to }) => to !== name);
 }
+
+const listNeeded = (one: Container): readonly string[] => [...one.dependsOn, ...listAddresses(one).map(({ to }) => to)];
 
 /** Copies of a database's container do not replicate each other. */
 function countInstances({ name, replicas }: Container, kind: KindName, leftOut: Omission[], before = 0): number {
@@ -67,19 +70,19 @@ function reachedFrom(starts: Iterable<Service>): ReadonlySet<Service> {
 /** Brokers are one cluster if their names differ only in a number or a letter, or if one names the other. */
 function areClustered(one: Container, other: Container): boolean {
   const stem = ({ name }: Container): string => name.replace(/[-_]?\d+$|[-_][a-z]$/, '');
-  const names = (from: Container, to: Container) => [...from.dependsOn, ...listAddressed(from)].includes(to.name);
-  return stem(one) === stem(other) || names(one, other) || names(other, one);
+  return stem(one) === stem(other) || listNeeded(one).includes(other.name) || listNeeded(other).includes(one.name);
 }
 
 /** By their names in the file. Several names may stand for one part. */
 function listServices(containers: readonly Container[], taken: Set<string>, leftOut: Omission[]) {
   const services = new Map<string, Service>();
   const tools = new Set(containers.filter(isTool).map(({ name }) => name));
-  const addressed = new Set(containers.flatMap(listAddressed));
+  const addresses = containers.flatMap(listAddresses);
   for (const container of containers) {
     const { name, is, dependsOn } = container;
-    const isCaller = [...dependsOn, ...listAddressed(container)].some((other) => !tools.has(other));
-    const kind = guessKind(container, isCaller, addressed.has(name));
+    const isCaller = listNeeded(container).some((other) => !tools.has(other));
+    const schemes = addresses.flatMap(({ to, scheme }) => (to === name ? scheme : []));
+    const kind = guessKind(container, isCaller, schemes);
     const selected = dependsOn.flatMap((other) => services.get(other) ?? []);
     const cluster = [...services.values()].find(
       (other) => other.kind === kind && isBroker(other) && areClustered(other.container, container),
@@ -108,7 +111,7 @@ function connect(containers: readonly Container[], services: ReadonlyMap<string,
     const { name, dependsOn, variables, resolve } = container;
     const service = services.get(name);
     if (service?.container !== container) continue;
-    for (const wanted of [...dependsOn, ...(isProgram(service) ? listAddressed(container) : [])]) {
+    for (const wanted of isProgram(service) ? listNeeded(container) : dependsOn) {
       const other = services.get(wanted);
       if (other === service || (other ? service.needs.has(other) : known.has(wanted))) continue;
       const hasClient = other && isBroker(other) && [...service.needs].some(({ kind }) => kind === other.kind);
@@ -187,10 +190,8 @@ function partsOf(all: readonly Service[], taken: Set<string>, leftOut: Omission[
   const unfed = brokers.filter((broker) => !requested.has(broker));
   const unread = brokers.filter((broker) => !sources.includes(broker));
   return Object.fromEntries([
-    ...entries.map(({ name }) =>
-      added(entries.length > 1 ? `${name}-users` : 'users', { is: 'clients', rate: '20/s', calls: name }),
-    ),
-    ...unfed.map(({ name }) => added('producer', { is: 'clients', rate: '20/s', publishes: name })),
+    ...entries.map(({ name }) => added(entries.length > 1 ? `${name}-users` : 'users', { ...CLIENTS, calls: name })),
+    ...unfed.map(({ name }) => added('producer', { ...CLIENTS, publishes: name })),
     ...all.map((service, at) => [service.name, writePart(service, sources[at], leftOut)]),
     ...unread.map(({ name }) => added('consumer', { is: 'service', consumes: name })),
   ]);
@@ -207,5 +208,6 @@ export function importContainers(containers: readonly Container[]): Imported {
   connect(containers, services, leftOut);
   const all = [...new Set(services.values())];
   completeCalls(all);
-  return { document: { parts: partsOf(all, taken, leftOut), until: '20s' }, leftOut, guessesRoles: true };
+  const selectors = all.flatMap(({ name, container }) => (container.is === 'Service' ? name : []));
+  return { document: { parts: partsOf(all, taken, leftOut), until: '20s' }, leftOut, guessesRoles: true, selectors };
 }

@@ -17,6 +17,8 @@ export type Imported = {
   readonly leftOut: readonly Omission[];
   /** What each part is was guessed, and a label can correct that. */
   readonly guessesRoles?: true;
+  /** The balancers that stand for a Service of Kubernetes. */
+  readonly selectors?: readonly string[];
 };
 
 /** A number within its limit. Going beyond it is noted in `leftOut`. */

@@ -232,9 +232,10 @@ test('the services of a Compose file become parts by their images', async () => 
 
 test('workloads become parts, which call the Services that their variables and ConfigMaps name', async () => {
   const pod = { is: 'service', restartBackOff: '10s' };
+  const ingress = { is: 'balancer', like: 'nginx', connectTimeout: '5s', retries: 2 };
   expect((await documentOf('shop.yaml', manifests))?.['parts']).toEqual({
     users: { is: 'clients', rate: '20/s', calls: 'web-svc-ingress' },
-    'web-svc-ingress': { is: 'balancer', like: 'nginx', connectTimeout: '5s', retries: 2, calls: 'web' },
+    'web-svc-ingress': { ...ingress, maxFails: [0], retryAt: 'any', calls: 'web' },
     web: { ...pod, count: { min: 2, max: 6, target: '60%' }, deregisterAfter: '50s', calls: 'api' },
     api: { ...pod, count: 3, deregisterAfter: '6s', calls: 'db' },
     db: { is: 'database' },
@@ -260,6 +261,13 @@ test('manifests that were copied from a web page, with no-break spaces, give the
 test('a workload without a name is listed as left out', async () => {
   const document = await documentOf('shop.yaml', `${manifests}\n---\nkind: Pod\nmetadata: { generateName: job- }`);
   expect(document).toHaveProperty('imported.leftOut', expect.arrayContaining(['Pod (metadata.name)']));
+});
+
+test('a warning says that the balancer for a Service is no weak spot of the cluster', async () => {
+  const pods = ['a', 'b'].map((name) => `kind: Pod\nmetadata: { name: ${name}, labels: { app: x } }`);
+  const service = 'apiVersion: v1\nkind: Service\nmetadata: { name: api }\nspec: { selector: { app: x } }';
+  const scenario = await open('shop.yaml', [service, ...pods].join('\n---\n'));
+  expect(warningsOf(scenario, registry)).toContainEqual({ key: 'warning.selector', args: { name: 'api' } });
 });
 
 test('a label corrects a guessed role', async () => {

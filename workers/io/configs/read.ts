@@ -9,7 +9,7 @@ const LIMITS_MAX = 100;
 /** @throws InputError */
 export function expandImported(
   system: string,
-  { document, leftOut, guessesRoles }: Imported,
+  { document, leftOut, guessesRoles, selectors = [] }: Imported,
   fileName: string,
   registry: Registry,
 ): Scenario {
@@ -20,6 +20,7 @@ export function expandImported(
     leftOut: listNames(leftOut),
     ...(limits.length > 0 && { limits }),
     ...(guessesRoles && { guessesRoles }),
+    ...(selectors.length > 0 && { selectors }),
   };
   return expandShort({ title: `${system}: ${fileName.replace(/^.*[/\\]/, '')}`, ...document, imported }, registry)
     .scenario;

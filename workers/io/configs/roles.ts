@@ -9,9 +9,9 @@ const ROLES: readonly KindName[] = ['service', 'balancer', 'cache', 'database', 
 
 /** The images of tools beside the system, which serve none of its requests. */
 const TOOL =
-  /^(pgadmin4?|phpmyadmin|adminer|redis-commander|redisinsight|mongo-express|kafka-ui|kafdrop|akhq|redpandadata-console|prometheus|grafana|alertmanager|loki|promtail|tempo|cadvisor|jaeger(tracing)?(-.*)?|zipkin(-slim)?|kibana|logstash|filebeat|fluentd|fluent-bit|(opentelemetry-collector|otelcol)(-.*)?|(cp-)?(zookeeper|schema-registry|kafka-(connect|rest)|enterprise-control-center)|watchtower|portainer(-.e)?|mailhog|mailpit|certbot|flagd|consul|k6|locust|ingress-nginx-controller|(node|redis|postgres|mysqld|mongodb|kafka|rabbitmq|nginx-prometheus|blackbox)[-_]exporter)$/;
+  /^(pgadmin4?|phpmyadmin|adminer|redis-commander|redisinsight|mongo-express|kafka-ui|kafdrop|akhq|redpandadata-console|prometheus|grafana|alertmanager|loki|promtail|tempo|cadvisor|jaeger(tracing)?(-.*)?|zipkin(-slim)?|kibana|logstash|filebeat|fluentd|fluent-bit|(opentelemetry-collector|otelcol)(-.*)?|(cp-)?(zookeeper|schema-registry|kafka-(connect|rest)|enterprise-control-center)|watchtower|portainer(-.e)?|mailhog|mailpit|maildev|mailcatcher|seq|certbot|flagd|consul|(.*-)?(config|discovery|eureka)-server|eureka|k6|locust|ingress-nginx-controller|(node|redis|postgres|mysqld|mongodb|kafka|rabbitmq|nginx-prometheus|blackbox)[-_]exporter)(-server)?$/;
 
-/** One-off jobs, load generators, and tools that are built from sources. */
+/** One-off jobs and load generators. */
 const JOB =
   /^(init|setup|migrate|seed)[-_]|(^|[-_])(init|setup|migrat(e|or|ions?)|seed(er)?|load[-_]?(gen|generator|test)|locust|k6)$/;
 
@@ -42,20 +42,20 @@ function nameImage(image = ''): string {
   return path.slice(isVague ? -2 : -1).join('-');
 }
 
-export const isTool = ({ image }: Container): boolean => TOOL.test(nameImage(image));
+export const isTool = ({ name, image = name }: Container): boolean => TOOL.test(nameImage(image));
 
 /** The proxy that a container runs, if a balancer can be like it. */
 export function findProxy({ name, image = name }: Container): string | undefined {
-  const named = /nginx|openresty|haproxy|envoy/.exec(image.toLowerCase())?.[0];
-  return named === 'openresty' ? 'nginx' : named;
+  return /nginx|openresty|haproxy|envoy/.exec(image.toLowerCase())?.[0].replace('openresty', 'nginx');
 }
 
 /**
  * A word in a name is weak evidence: `orders-db` is a database only if it calls nobody, and `seed` is a job only if it
  * has no port and nobody has its address.
+ * @param schemes those of the addresses by which others name it
  * @returns null for what serves no requests
  */
-export function guessKind(container: Container, isCaller: boolean, isAddressed: boolean): KindName | null {
+export function guessKind(container: Container, isCaller: boolean, schemes: readonly string[]): KindName | null {
   const { name, role, ports } = container;
   if (role !== undefined) {
     const kind = ROLES.find((known) => known === role) ?? null;
@@ -63,9 +63,11 @@ export function guessKind(container: Container, isCaller: boolean, isAddressed: 
     throw fileError('config.role', { place: name, label: ROLE_LABEL, roles: [...ROLES, 'none'] });
   }
   const image = nameImage(container.image);
-  const isUnreached = ports.length === 0 && !container.isPublic && !isAddressed;
+  const isUnreached = ports.length === 0 && !container.isPublic && schemes.length === 0;
   if (isTool(container) || (isUnreached && (JOB.test(name) || JOB.test(image)))) return null;
-  return PROXY.test(image || name) ? 'balancer' : (guessStore(container, image, isCaller) ?? 'service');
+  if (PROXY.test(image || name)) return 'balancer';
+  const spoken = stores.find(({ word }) => !isCaller && schemes.some((scheme) => word.test(scheme)));
+  return guessStore(container, image, isCaller) ?? spoken?.kind ?? 'service';
 }
 
 function guessStore({ name, ports, variables }: Container, image: string, isCaller: boolean): KindName | undefined {

@@ -28,10 +28,8 @@ function readTarget(spec: Field, broker: string | undefined): JsonObject {
   if (backlog) return { backlog };
   const cpu = spec.list('metrics', 'resource').filter((resource) => resource.at('name').value === 'cpu');
   const places = cpu.flatMap((one) => [one.at('target', 'averageUtilization'), one.at('targetAverageUtilization')]);
-  const percent = readPositive(
-    [...places, ...ofTriggers('cpu', 'value'), spec.at('targetCPUUtilizationPercentage')],
-    100,
-  );
+  const targets = [...places, ...ofTriggers('cpu', 'value'), spec.at('targetCPUUtilizationPercentage')];
+  const percent = readPositive(targets, 100);
   return percent ? { target: `${percent}%` } : {};
 }
 

@@ -37,10 +37,10 @@ function listResources(body: Field): readonly Resource[] {
 
 const isExposed = ({ body }: Resource): boolean => /LoadBalancer|NodePort/.test(body.at('spec', 'type').text() ?? '');
 
-/** gRPC keeps one connection. Behind a headless Service, its clients are taken to balance by themselves. */
-function keepsConnections({ body }: Resource): boolean {
-  const names = ['name', 'appProtocol'].flatMap((key) => body.list('spec', 'ports', key));
-  return body.at('spec', 'clusterIP').value !== 'None' && names.some((one) => /grpc|h2c|http2/i.test(one.text() ?? ''));
+/** For each port, whether it is gRPC's, which keeps one connection. Clients of a headless Service balance by themselves. */
+function listGrpcPorts({ body }: Resource): readonly boolean[] {
+  const isGrpc = (port: Field) => /grpc|h2c|http2/i.test(`${port.at('name').text()} ${port.at('appProtocol').text()}`);
+  return body.at('spec', 'clusterIP').value === 'None' ? [] : body.list('spec', 'ports').map(isGrpc);
 }
 
 function readWorkload(workload: Resource, cluster: Cluster): Container {
@@ -70,9 +70,11 @@ function readWorkload(workload: Resource, cluster: Cluster): Container {
       for (const used of [workload, ...services, ...(scaled ? [autoscaler!] : [])]) cluster.used.add(used);
       const sidecars = pod.list('spec', 'containers').filter((other) => other !== container);
       leftOut.push(...sidecars.map((one) => ({ name: `sidecar ${one.read().at('name').text()}`, owner: name })));
+      const grpc = kind === 'service' ? services.flatMap(listGrpcPorts) : [];
+      if (grpc.indexOf(true) > 0) leftOut.push({ name: 'ports.grpc', owner: name });
       return {
         ...(scaled && { count: scaled }),
-        ...(kind === 'service' && services.some(keepsConnections) && { perConnection: true }),
+        ...(grpc[0] && { perConnection: true }),
         ...((kind === 'service' || kind === 'cache') && readLifecycle(workload, Math.max(count, scaled?.min ?? 0))),
       };
     },
@@ -85,7 +87,7 @@ const balancer = { role: 'balancer', image: '', replicas: 1, ports: [], variable
 function readSelector(service: Resource, workloads: readonly Resource[], cluster: Cluster): Container {
   const [name, dependsOn] = [cluster.name(service), workloads.map((workload) => cluster.name(workload))];
   const readSettings: Container['readSettings'] = (_outline, leftOut) => {
-    if (keepsConnections(service)) leftOut.push({ name: 'perConnection', owner: name });
+    if (listGrpcPorts(service).includes(true)) leftOut.push({ name: 'ports.grpc', owner: name });
     return { policy: 'random', healthInterval: '0s', connectionsMax: 0 };
   };
   return { ...balancer, name, is: 'Service', isPublic: isExposed(service), dependsOn, readSettings };
@@ -97,7 +99,9 @@ const ingressDefaults: { readonly [key: string]: string } = { connect_timeout: '
 function readNginxIngress(name: string, annotations: Field, leftOut: Omission[]): JsonObject {
   const annotated = (key: string) => annotations.at(`nginx.ingress.kubernetes.io/proxy-${key.replaceAll('_', '-')}`);
   const said = (key: string) => (annotated(key).text() ?? ingressDefaults[key])?.trim().split(/\s+/);
-  return balancerSettings({ name, like: 'nginx', settings: failoverSettings(said, 'proxy_', leftOut) }, leftOut);
+  const settings = failoverSettings(said, 'proxy_', leftOut);
+  // Its balancer (rootfs/etc/nginx/lua/balancer.lua) remembers neither failures nor the pods that a request has tried.
+  return { ...balancerSettings({ name, like: 'nginx', settings }, leftOut), maxFails: [0], retryAt: 'any' };
 }
 
 /** A balancer for each Service that an Ingress or an HTTPRoute leads to. An Ingress without a class is nginx's. */

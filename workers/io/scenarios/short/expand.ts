@@ -59,6 +59,7 @@ export const plainKeys = {
         optional: true,
       },
       guessesRoles: { type: 'boolean', optional: true },
+      selectors: { type: 'text', list: true, optional: true },
     },
     default: null,
   },
@@ -194,7 +195,8 @@ function readProcesses(
 function importWarnings({ imported }: JsonObject): ProtocolWarning[] {
   if (!isObject(imported) || typeof imported['from'] !== 'string') return [];
   const { from } = imported;
-  const names = itemsOf(imported['leftOut'], []).flatMap(([name]) => (typeof name === 'string' ? name : []));
+  const listed = (key: string) => [imported[key]].flat().filter((name) => typeof name === 'string');
+  const names = listed('leftOut');
   const limits = itemsOf(imported['limits'], []).flatMap(([limit]) => {
     const { name, maximum } = objectOf(limit);
     return typeof name === 'string' && typeof maximum === 'number' ? { name, maximum } : [];
@@ -204,6 +206,7 @@ function importWarnings({ imported }: JsonObject): ProtocolWarning[] {
     ...(names.length > 0 ? [{ key: 'warning.left-out', args: { from, names, count: names.length } } as const] : []),
     ...limits.map((limit) => ({ key: 'warning.import-limit', args: { from, ...limit } }) as const),
     ...(imported['guessesRoles'] === true ? [{ key: 'warning.guessed-roles', args: {} } as const] : []),
+    ...listed('selectors').map((name) => ({ key: 'warning.selector', args: { name } }) as const),
   ];
 }
 

@@ -106,7 +106,8 @@ export const texts = {
   'warning.guessed-workers':
     'Guessed: each server has enough workers for the recorded load. The load at which it saturates is not known.',
   'warning.guessed-roles':
-    'What each container is, and who uses a store that nobody names, was guessed from images, names, ports and variables. Calls that the file does not show are missing: draw them on the page, or write them under “calls”. To correct a role, give the container the label “netsplit.role”: service, balancer, cache, database, kafka, rabbitmq, mqtt or none.',
+    'What each container is, whom it calls, and whether it publishes or consumes was guessed from images, names, ports, addresses and dependencies. Calls may be missing or too many: correct them on the page, or under “calls”. To correct a role, give the container the label “netsplit.role”: service, balancer, cache, database, kafka, rabbitmq, mqtt or none.',
+  'warning.selector': '“{name}” stands for a Kubernetes Service. It can fail here, but is no weak spot of the cluster.',
   'warning.guessed-proxy':
     'Guessed: calls over loopback that lie within the requests to another program are that program’s calls.',
   'warning.guessed-causes':

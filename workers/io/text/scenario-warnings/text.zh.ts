@@ -93,7 +93,8 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.late-events': '运行在 {until} 结束（"until"），有 {count} 项干预排在这之后。',
   'warning.guessed-workers': '推测：每台服务器的工作线程都足以应付记录中的负载；它在多大负载下饱和无从得知。',
   'warning.guessed-roles':
-    '各容器的角色，以及没人提到的存储归谁使用，是根据镜像、名称、端口和环境变量推测的。文件里看不出的调用需要补上：在页面上连线，或写在 calls 下。要更正角色，请给容器加上标签 netsplit.role，取值为 service、balancer、cache、database、kafka、rabbitmq、mqtt 或 none。',
+    '各容器的角色、它调用谁、是发布还是消费消息，都是根据镜像、名称、端口、地址和依赖推测的。调用可能有遗漏，也可能多余：请在页面上或在 calls 下更正。要更正角色，请给容器加上标签 netsplit.role，取值为 service、balancer、cache、database、kafka、rabbitmq、mqtt 或 none。',
+  'warning.selector': '“{name}”代表 Kubernetes 的 Service。它在这里可以出故障，但不是真实集群的薄弱点。',
   'warning.guessed-proxy': '推测：发生在另一个程序处理请求期间的回环调用，是由那个程序发出的。',
   'warning.guessed-causes': '推测：每次调用由哪个请求引起。数据包里没有这项信息，只有请求很少重叠时才能凭时间判断。',
   'warning.deployed': '实例数取自部署清单：{names}。',
