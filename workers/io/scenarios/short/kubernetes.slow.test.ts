@@ -88,6 +88,12 @@ describe('a rolling update', () => {
     expect([ran.seconds('deregister').length, ran.workers(25).size, ran.headline.failed]).toEqual([count, count, 0]);
   });
 
+  test('keeps to maxUnavailable with instances that the control plane has lost sight of', () => {
+    const events = '{ at: 1s, partition: api-control }, { at: 9s, rolling-update: api }, { at: 15s, heal: all }';
+    const { headline, workers } = run('count: 3, deregisterAfter: 5s, readyAfter: 2s', events, 50, 'rate: 4/s');
+    expect([headline.failed, workers(42).has('api-4'), workers(42).size]).toEqual([0, true, 3]);
+  });
+
   test('fails the requests that outlast the grace period', () => {
     const failed = (grace: string) =>
       run(`count: 2, workers: 100, work: 4s, distribution: constant, gracePeriod: ${grace}`, update).headline.failed;

@@ -8,8 +8,8 @@ function beginRollout({ config: { revision } }: Process, { replicas, rollout }: 
 }
 
 /**
- * Retires old instances as far as `maxUnavailable` allows, and starts new ones as far as `maxSurge` does. A retired
- * instance goes to the end of the order, so its node serves again for a later new one.
+ * Retires old instances as far as `maxUnavailable` allows, unready ones first, and starts new ones as far as `maxSurge`
+ * does. A retired instance goes to the end of the order, so its node serves again for a later new one.
  */
 export function advanceRollout(self: Process, control: Control): Control {
   const { revision, maxSurge, maxUnavailable, readyAfter, autoscaling, instances } = self.config;
@@ -18,10 +18,10 @@ export function advanceRollout(self: Process, control: Control): Control {
   const { replicas, absent } = control;
   // With both limits at 0 nothing could move.
   const least = rollout.count - (maxSurge + maxUnavailable === 0 ? 1 : maxUnavailable);
-  const spare = Math.max(0, instances.length - absent.length - least);
-  const serving = rollout.outdated.filter((node) => !absent.includes(node));
-  const outdated = serving.slice(spare);
-  const retired = rollout.outdated.filter((node) => !outdated.includes(node));
+  const unready = rollout.outdated.filter((node) => absent.includes(node));
+  const spare = Math.max(0, instances.length - absent.length + unready.length - least);
+  const retired = [...new Set([...unready, ...rollout.outdated])].slice(0, spare);
+  const outdated = rollout.outdated.filter((node) => !retired.includes(node));
   const total = countReplicas(replicas) - retired.length;
   const most = Math.min(instances.length, rollout.count + Math.min(maxSurge, outdated.length));
   const readyAt = self.monotonic + Math.max(readyAfter, autoscaling?.startup ?? 0);
