@@ -34,6 +34,8 @@ export type Call = {
   readonly span?: NonNullable<Config['requests'][number]['call']>['span'];
 };
 
+export const listRequests = (calls: readonly Call[]): readonly Call[] => calls.filter(({ arrow }) => arrow === 'calls');
+
 /** A request, and its answer as far as it has come. */
 type Turn = {
   readonly request: Segment;

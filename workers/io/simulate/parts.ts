@@ -7,7 +7,7 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts'
 import type { NodeId } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { BrokerPart, topicsOf } from './broker-part.ts';
-import type { Call } from './calls.ts';
+import { listRequests, type Call } from './calls.ts';
 import { distinct, grouped, mean, median, rateOf, rounded, variation, type LatencyOf } from './messages.ts';
 import { withLoopbackCallers, withSpans } from './causes.ts';
 import { fitted } from './roles.ts';
@@ -120,10 +120,7 @@ class System {
 
 function hostsOf(calls: readonly Call[], latencyOf: LatencyOf): ReadonlyMap<NodeId, Host> {
   const made = grouped(calls, ({ from }) => from);
-  const asked = grouped(
-    calls.filter(({ arrow }) => arrow === 'calls'),
-    ({ to }) => to,
-  );
+  const asked = grouped(listRequests(calls), ({ to }) => to);
   const atServer = (call: Call): Call =>
     call.latency === null ? call : { ...call, latency: Math.max(0, call.latency - 2 * latencyOf(call.from, call.to)) };
   const ids = distinct(calls.flatMap(({ from, arrow, to }) => (arrow === 'calls' ? [from, to] : [from])));

@@ -1,8 +1,8 @@
 /** Which of the recorded calls a system of parts can hold. */
 import type { NodeId } from '../../core/model/topology.ts';
-import type { Call } from './calls.ts';
+import { listRequests, type Call } from './calls.ts';
 import { distinct, grouped } from './messages.ts';
-import type { Guess } from './setting.ts';
+import type { Setting } from './setting.ts';
 import { flowsOf } from './traffic.ts';
 
 const HOSTS_MAX = 90;
@@ -60,10 +60,7 @@ function withoutCircles(calls: readonly Call[]): readonly Call[] {
 
 /** A host that receives few requests and sends many is a client. */
 function withoutStrayRequests(calls: readonly Call[]): readonly Call[] {
-  const asked = grouped(
-    calls.filter(({ arrow }) => arrow === 'calls'),
-    ({ to }) => to,
-  );
+  const asked = grouped(listRequests(calls), ({ to }) => to);
   const clients = [...flowsOf(calls).values()].flatMap((flow) => {
     const { from, arrow } = flow[0]!;
     return arrow !== 'consumes' && flow.length > REPEATS_MAX * (asked.get(from)?.length ?? Infinity) ? [from] : [];
@@ -85,14 +82,10 @@ function publishesInTurn(published: readonly Call[], inputs: readonly Call[]): b
 
 /** Where a host publishes at a pace of its own, its producer becomes a part of its own. */
 function withOwnProducers(calls: readonly Call[]): readonly Call[] {
-  const published = grouped(
-    calls.filter(({ arrow }) => arrow === 'publishes').toSorted((a, b) => a.time - b.time),
-    ({ from }) => from,
-  );
-  const inputs = grouped(
-    calls.filter(({ arrow }) => arrow !== 'publishes'),
-    ({ from, arrow, to }) => (arrow === 'calls' ? to : from),
-  );
+  const sent = calls.filter(({ arrow }) => arrow === 'publishes').toSorted((a, b) => a.time - b.time);
+  const received = calls.filter(({ arrow }) => arrow !== 'publishes');
+  const published = grouped(sent, ({ from }) => from);
+  const inputs = grouped(received, ({ from, arrow, to }) => (arrow === 'calls' ? to : from));
   const apart = [...published].flatMap(([host, own]) =>
     inputs.has(host) && !publishesInTurn(own, inputs.get(host)!) ? [host] : [],
   );
@@ -116,10 +109,7 @@ function unseenPublishes(calls: readonly Call[]): readonly Call[] {
   });
 }
 
-export function fitted(recorded: readonly Call[]): {
-  readonly calls: readonly Call[];
-  readonly guessed: readonly Guess[];
-} {
+export function fitted(recorded: readonly Call[]): Pick<Setting, 'calls' | 'guessed'> {
   const calls = withoutCircles(withoutStrayRequests(withOwnProducers(withOneBroker(recorded))));
   const unseen = unseenPublishes(calls);
   return {

@@ -87,7 +87,9 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
   const leftOut = leftOutOf(hosts, traffic, setting);
   const { scenario } = expandShort(document, registry);
   const { traced } = setting;
-  const masked = warningsOf(capture, registry).find(({ key }) => key === 'warning.spans-masked')?.args['count'];
+  const warnings = new Map(warningsOf(capture, registry).map(({ key, args }) => [key, args]));
+  const masked = warnings.get('warning.spans-masked')?.['count'];
+  const guessed = [...setting.guessed, ...(warnings.has('warning.spans-orphans') ? ['parents'] : [])];
   const sampled = findSampling(traced?.requests ?? []);
   const recorded = {
     ...(traced && {
@@ -98,7 +100,7 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
     ...(sampled > 1 && { sampled }),
     ...(traced?.unanswered.length && { unanswered: traced.unanswered }),
     compared: compared(setting, scenario, registry),
-    ...(setting.guessed.length > 0 && { guessed: setting.guessed }),
+    ...(guessed.length > 0 && { guessed }),
     ...(leftOut.length > 0 && { leftOut }),
     ...(typeof masked === 'number' && { masked }),
   };

@@ -70,6 +70,7 @@ function describeService(...sources: readonly Span['tags'][]) {
   return {
     instance: find(...INSTANCE_TAGS) ?? '',
     namespace: find('service.namespace', 'k8s.namespace.name')?.slice(0, NAME_LENGTH_MAX),
+    library: find('otel.scope.name', 'otel.library.name'),
     language: find('telemetry.sdk.language', 'process.runtime.name', 'jaeger.version'),
   };
 }
@@ -123,7 +124,6 @@ function jaegerSpans({ spans, processes }: JsonObject): readonly Span[] {
       follows: parent?.['refType'] === 'FOLLOWS_FROM',
       service: textOf(process['serviceName']),
       ...describeService(tagsOf(process['tags']), tags),
-      library: tags.get('otel.scope.name') ?? tags.get('otel.library.name'),
       sampled: readSampling(tags.get('w3c.tracestate'), tags),
       name: textOf(span['operationName']),
       kind: kindOf(tags.get('span.kind')),
@@ -149,7 +149,6 @@ function zipkinSpans(span: JsonObject): readonly Span[] {
       parent: idOf(span['parentId']),
       service: textOf(objectOf(span['localEndpoint'])['serviceName']),
       ...ofService,
-      library: tags.get('otel.scope.name') ?? tags.get('otel.library.name'),
       instance: ofService.instance || textOf(objectOf(span['localEndpoint'])['ipv4']),
       name: textOf(span['name']),
       kind: kindOf(span['kind']),

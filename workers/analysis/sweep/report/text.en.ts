@@ -12,7 +12,7 @@ export const texts = {
   'limit.queries': 'the number of queries that {part} runs at once',
   'limit.partitions': 'the number of partitions of {part}',
   'need.all':
-    'These limits are not known, and the model has none. For {rate} request{s} a second, each instance needs at least this:',
+    'These limits are not known, and the model has none. For {rate} request{s} a second, each instance needs this on average, and more for peaks:',
   'need.threads': '{part} must work on {needed} request{s} at once, with a thread or process for each.',
   'need.requests': '{part} must work on {needed} request{s} at once.',
   'need.cores': 'If its own time is all computing, {part} needs {needed} core{s}.',

@@ -11,7 +11,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'limit.connections': '{part} 的连接数',
   'limit.queries': '{part} 的并发查询数',
   'limit.partitions': '{part} 的分区',
-  'need.all': '下列上限未知，模型中不作限制。要承受每秒 {rate} 个请求，每个实例至少要满足：',
+  'need.all': '下列上限未知，模型中不作限制。要承受每秒 {rate} 个请求，每个实例的平均需求如下，高峰时还需要更多：',
   'need.threads': '{part} 要同时处理 {needed} 个请求，每个占用一个线程或进程。',
   'need.requests': '{part} 要同时处理 {needed} 个请求。',
   'need.cores': '如果 {part} 自身的耗时全是计算，需要 {needed} 个 CPU 核。',

@@ -20,6 +20,7 @@ export const GUESSES = [
   'proxy',
   'causes',
   'hold',
+  'parents',
 ] as const;
 
 const figures = {
@@ -129,8 +130,8 @@ function poolWarnings(sizes: readonly PoolSize[]): readonly ProtocolWarning[] {
     );
   const [assumed, inferred] = [list('assumed'), list('inferred')];
   const names = sizes.flatMap(({ name, origin }) => (origin === 'unknown' ? name : []));
-  const tooFew = sizes.flatMap(({ name, value, atLeast, isBlocking }) =>
-    isBlocking && atLeast !== null && value !== null && value < atLeast
+  const tooFew = sizes.flatMap(({ name, kind, value, atLeast }) =>
+    kind !== 'requests' && atLeast !== null && value !== null && value < atLeast
       ? ({ key: 'warning.too-few-workers', args: { name, value, atLeast } } as const)
       : [],
   );

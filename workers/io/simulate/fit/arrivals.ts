@@ -44,12 +44,11 @@ export function fitArrivals(
   const entries = calls.map(
     (call, at) => `${Math.round(times[at]! / MICROSECOND) / 1e6}s${mix.length > 1 ? ` ${nameCall(call)}` : ''}`,
   );
-  const trace = entries.join('; ');
   const shares = mix.map(([to, own]) => [to, `${Number(((100 * own.length) / calls.length).toFixed(3))}%`]);
   return {
     settings: {
       calls: mix.length > 1 ? Object.fromEntries(shares) : mix[0]![0],
-      ...(isReplayed ? { trace } : fitRate(times)),
+      ...(isReplayed ? { trace: entries.join('; ') } : fitRate(times)),
     },
     length: times.at(-1)!,
   };

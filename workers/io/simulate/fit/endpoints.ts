@@ -5,8 +5,9 @@ import { RESERVED_NAMES } from '../../text/validate.ts';
 import type { Call } from '../calls.ts';
 import { grouped, mean, median, rounded, sum } from '../messages.ts';
 import type { Lease } from './connections.ts';
+import type { Queueing } from './queueing.ts';
 import { fitTimes, writeTime } from './times.ts';
-import { areParallel, sumAlong, type Visit } from './visits.ts';
+import { areParallel, type Visit } from './visits.ts';
 import type { Workers } from './workers.ts';
 
 const ENDPOINTS_MAX = 20;
@@ -61,9 +62,8 @@ export function assignEndpoints(visits: readonly Visit[]): ReadonlyMap<Call, str
         ways.length <= WAYS_MAX &&
         own.every(({ call }) => call.span!.cause === undefined);
       const nameFor = (visit: Visit): string => (isDivided ? `${name} (${Math.max(0, findWay(visit)) + 1})` : name);
-      return own.map(
-        (visit) => [visit.call, busiest.has(name) || name === MESSAGES ? nameFor(visit) : 'other'] as const,
-      );
+      const isNamed = busiest.has(name) || name === MESSAGES;
+      return own.map((visit) => [visit.call, isNamed ? nameFor(visit) : 'other'] as const);
     }),
   );
 }
@@ -79,10 +79,8 @@ function listSlots(visits: readonly Visit[], nameCall: (call: Call) => string): 
     for (const [to, calls] of grouped(visit.made, nameCall)) {
       for (const [number, call] of calls.entries()) {
         const key = `${number} ${to}`;
-        slots
-          .set(key, slots.get(key) ?? { to, calls: new Map() })
-          .get(key)!
-          .calls.set(visit, call);
+        if (!slots.has(key)) slots.set(key, { to, calls: new Map() });
+        slots.get(key)!.calls.set(visit, call);
       }
     }
   }
@@ -106,7 +104,7 @@ function overlap(one: Slot, other: Slot): boolean {
 const hasTimedOut = ({ failed, latency, span }: Call): boolean =>
   failed === true && (span?.duration ?? 0) > (latency ?? Infinity);
 
-function writeCall(slot: Slot, visits: readonly Visit[], kept: ReadonlySet<Call>): JsonObject {
+function writeCall(slot: Slot, visits: readonly Visit[], kept: ReadonlySet<Call>, { ownPoolOf }: Fitting): JsonObject {
   const { to, calls } = slot;
   const place = Math.round(placeOf(slot));
   // A failure ends a request in the model too, so the share is of those that got so far.
@@ -115,6 +113,7 @@ function writeCall(slot: Slot, visits: readonly Visit[], kept: ReadonlySet<Call>
   const timeout = median([...calls.values()].filter(hasTimedOut).map(({ latency }) => latency!));
   return {
     call: to,
+    ...ownPoolOf([...calls.values()][0]!),
     ...(timeout && { timeout: writeTime(timeout) }),
     ...(calls.size < requests && { share: rounded(calls.size / requests) }),
     ...(mostly([...calls].map(([visit, call]) => !visit.awaited.includes(call))) && { async: true }),
@@ -128,9 +127,8 @@ const isSlight = (times: readonly Nanoseconds[], visits: readonly Visit[]): bool
 
 /** The own time of a request is one step, because its pieces between the calls are not independent of each other. */
 export function fitWork(visits: readonly Visit[], workOf: (visit: Visit) => Nanoseconds): JsonObject {
-  const errors = visits.filter(
-    ({ call, made }) => call.failed && !hasTimedOut(call) && !made.some(({ failed }) => failed),
-  ).length;
+  const failures = visits.filter(({ call }) => call.failed && !hasTimedOut(call));
+  const errors = failures.filter(({ made }) => !made.some(({ failed }) => failed)).length;
   const times = visits.map((visit) => Math.max(0, workOf(visit)));
   const work = isSlight(times, visits) && new Set(times).size > 1 ? writeTime(mean(times)!) : fitTimes(times);
   return { work, ...(errors > 0 && { errors: rounded(errors / visits.length) }) };
@@ -139,7 +137,8 @@ export function fitWork(visits: readonly Visit[], workOf: (visit: Visit) => Nano
 type Fitting = {
   readonly endpoints: ReadonlyMap<Call, string>;
   readonly nameCall: (call: Call) => string;
-  readonly workOf: (visit: Visit) => Nanoseconds;
+  readonly ownPoolOf: (call: Call) => JsonObject | undefined;
+  readonly queueing: Queueing;
   readonly tails: Workers['tails'];
   readonly leases: readonly Lease[];
   /** The steps that every endpoint ends with. */
@@ -149,25 +148,23 @@ type Fitting = {
 type ByVisit = ReadonlyMap<Visit, readonly Lease[]>;
 
 /** The calls of an endpoint in their order, with those that are made at once together. */
-function listCallSteps(visits: readonly Visit[], nameCall: Fitting['nameCall'], kept: ReadonlySet<Call>) {
+function listCallSteps(visits: readonly Visit[], fitting: Fitting, kept: ReadonlySet<Call>) {
   const groups: Slot[][] = [];
-  for (const slot of listSlots(visits, nameCall)) {
+  for (const slot of listSlots(visits, fitting.nameCall)) {
     if (groups.at(-1)?.some((other) => overlap(slot, other))) groups.at(-1)!.push(slot);
     else groups.push([slot]);
   }
-  const write = (slot: Slot): JsonObject => writeCall(slot, visits, kept);
+  const write = (slot: Slot): JsonObject => writeCall(slot, visits, kept, fitting);
   return groups.map((group): JsonObject => (group.length > 1 ? { parallel: group.map(write) } : write(group[0]!)));
 }
 
 /** The work that is done with a connection in hand is a step of its own, after the query that takes the connection. */
-function fitSteps(visits: readonly Visit[], { nameCall, workOf, tails, last }: Fitting, held: ByVisit): Json[] {
+function fitSteps(visits: readonly Visit[], fitting: Fitting, held: ByVisit): Json[] {
+  const [{ tails, last }, { workOf, workInLease }] = [fitting, fitting.queueing];
   const leasesOf = (visit: Visit): readonly Lease[] => held.get(visit) ?? [];
-  const steps = listCallSteps(visits, nameCall, new Set(visits.flatMap(leasesOf).flatMap(({ kept }) => kept)));
+  const steps = listCallSteps(visits, fitting, new Set(visits.flatMap(leasesOf).flatMap(({ kept }) => kept)));
   const tailOf = ({ call }: Visit): Nanoseconds => tails?.get(call) ?? 0;
-  const idleIn = ({ start, end, calls }: Lease): Nanoseconds =>
-    end - start - sumAlong(calls, ({ latency }) => latency ?? 0);
-  const heldWorkOf = (visit: Visit): Nanoseconds =>
-    Math.max(0, Math.min(workOf(visit), sum(leasesOf(visit).map(idleIn))));
+  const heldWorkOf = (visit: Visit): Nanoseconds => Math.min(workOf(visit), sum(leasesOf(visit).map(workInLease)));
   const holding = isSlight(visits.map(heldWorkOf), visits) ? -1 : steps.findIndex(({ hold }) => hold);
   return [
     fitWork(visits, (visit) => workOf(visit) - tailOf(visit) - (holding < 0 ? 0 : heldWorkOf(visit))),
@@ -181,9 +178,8 @@ export function fitEndpoints(visits: readonly Visit[], fitting: Fitting): JsonOb
   const holding = fitting.leases.filter(({ kept }) => kept.length > 0);
   const held = grouped(holding, ({ visit }) => visit);
   // A consumer handles its messages with its first endpoint.
-  const messagesFirst = visits.toSorted(
-    (a, b) => Number(b.call.arrow === 'consumes') - Number(a.call.arrow === 'consumes'),
-  );
+  const rankOf = ({ call }: Visit): number => (call.arrow === 'consumes' ? 0 : 1);
+  const messagesFirst = visits.toSorted((a, b) => rankOf(a) - rankOf(b));
   const endpoints = [...grouped(messagesFirst, ({ call }) => fitting.endpoints.get(call)!)];
   return Object.fromEntries(endpoints.map(([name, own]) => [name, fitSteps(own, fitting, held)]));
 }

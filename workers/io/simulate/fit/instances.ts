@@ -32,10 +32,8 @@ function isLeastConnections(visits: readonly Visit[]): boolean {
   let [choices, followed] = [0, 0];
   for (const { call, instance } of visits) {
     for (const [other, ends] of open) {
-      open.set(
-        other,
-        ends.filter((end) => end > call.time),
-      );
+      const later = ends.filter((end) => end > call.time);
+      open.set(other, later);
     }
     const counts = [...open.values()].map(({ length }) => length);
     if (Math.min(...counts) < Math.max(...counts)) {

@@ -1,4 +1,5 @@
 /** The parts of a recording. Spans say which request has caused which call, so each endpoint is fitted by itself. */
+import { UNLIMITED } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
@@ -18,6 +19,8 @@ const PARTS_MAX = 95;
 
 /** What a recording shows of a limit. */
 type Seen = Pick<Workers, 'count' | 'isInferred' | 'isOverloaded'>;
+
+const writeSize = (seen?: Seen): number | string => (seen?.isInferred ? seen.count : 'unlimited');
 
 export const balancerBefore = (host: NodeId): NodeId => `${host}-lb`;
 
@@ -94,7 +97,7 @@ export class TraceModel {
       error: Number(((2 * Math.sqrt(Math.max(0, variance))) / (total || 1)).toFixed(2)),
       ...(seen?.isOverloaded && { overloaded: true }),
     });
-    return { [setting]: seen?.isInferred ? seen.count : 'unlimited' };
+    return { [setting]: writeSize(seen) };
   }
 
   listTimes(host: NodeId): readonly Nanoseconds[] {
@@ -103,6 +106,12 @@ export class TraceModel {
 
   readonly #listLeased = ({ leases }: Pool): readonly Nanoseconds[] =>
     [...grouped(leases, ({ visit }) => visit).values()].map((own) => sum(own.map(this.#queueing.timeOfLease)));
+
+  /** First the pool that gives way first, which is the service's `pool`. Those of unknown size count as equally large. */
+  #listPools(host: NodeId): readonly Pool[] {
+    const demandOf = (pool: Pool): number => sum(this.#listLeased(pool)) / (pool.isInferred ? pool.count : UNLIMITED);
+    return this.#queueing.pools.get(host)!.toSorted((a, b) => demandOf(b) - demandOf(a));
+  }
 
   #fitLimits(host: NodeId, is: Call['kind']): JsonObject {
     const [workers, times] = [this.#queueing.workers.get(host)!, this.listTimes(host)];
@@ -116,8 +125,7 @@ export class TraceModel {
     const ofWorkers = this.noteLimit(host, 'workers', times, workers);
     if (is === 'cache') return ofWorkers;
     const visits = this.#answered.get(host)!;
-    // A service has one size for its pools: the largest.
-    const [pool] = this.#queueing.pools.get(host)!.toSorted((a, b) => b.count - a.count);
+    const [pool] = this.#listPools(host);
     this.noteLimit(host, 'cores', visits.map(this.#queueing.workOf));
     const isBlocking = workers.isBlocking && (workers.isInferred || visits[0]?.call.span!.blocks !== false);
     // Whether it blocks is no question for a service that calls nobody, unless its runtime has no threads to ask for.
@@ -130,10 +138,13 @@ export class TraceModel {
   }
 
   #fitEndpoints(host: NodeId, publishes: readonly string[]): JsonObject {
+    const [first, ...others] = this.#listPools(host);
+    const ownPools = new Map(first?.isInferred ? others.map((own) => [own.database, { pool: writeSize(own) }]) : []);
     return fitEndpoints(this.#visits.get(host)!, {
       endpoints: this.#endpoints,
       nameCall: this.nameCall,
-      workOf: this.#queueing.workOf,
+      ownPoolOf: ({ to }) => ownPools.get(to),
+      queueing: this.#queueing,
       tails: this.#queueing.workers.get(host)!.tails,
       leases: this.#queueing.pools.get(host)!.flatMap(({ leases }) => leases),
       last: publishes.map((publish) => ({ publish })),

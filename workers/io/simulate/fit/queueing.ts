@@ -57,10 +57,16 @@ export class Queueing {
   /** For how long a request would have held its worker if nobody had waited. */
   readonly timeOf = ({ call, start, end }: Visit): Nanoseconds => Math.max(0, end - start - this.#delayOf(call));
 
-  /** The same for a connection. */
-  readonly timeOfLease = ({ call, calls, start, end }: Lease): Nanoseconds =>
-    Math.max(
-      0,
-      end - start - sumAlong(calls, (each) => this.#delayOf(each) + (each === call ? 0 : this.waitBefore(each))),
-    );
+  /** A lease without the waits before its later calls, and without a further time of each call. */
+  #shorten({ call, calls, start, end }: Lease, timeOf: (call: Call) => Nanoseconds): Nanoseconds {
+    const taken = sumAlong(calls, (each) => timeOf(each) + (each === call ? 0 : this.waitBefore(each)));
+    return Math.max(0, end - start - taken);
+  }
+
+  /** For how long it would have held its connection. */
+  readonly timeOfLease = (lease: Lease): Nanoseconds => this.#shorten(lease, this.#delayOf);
+
+  /** The part of a request's work that it does with the connection in hand, such as opening another for a call. */
+  readonly workInLease = (lease: Lease): Nanoseconds =>
+    this.#shorten(lease, (call) => (call.latency ?? 0) - (this.#visits.get(call)?.before ?? 0));
 }

@@ -5,6 +5,7 @@ import { withPoolSize } from '../../../core/model/recorded.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { registry } from '../../../protocols/registry.ts';
+import { recordedWarnings } from '../../scenarios/short/recorded.ts';
 import { warningsOf } from '../../scenarios/warnings.ts';
 import { readTraces } from '../../traces/read.ts';
 import { systemSetting } from '../parts.ts';
@@ -173,6 +174,45 @@ test('work between two queries of a transaction is done with the connection in h
       { call: 'postgresql/COMMIT' },
     ],
   );
+});
+
+test('what a call takes beyond its callee’s span, such as a handshake, is done with the connection in hand', () => {
+  const requests = each(3, (at, number): Written => {
+    const handshake = number === 0 ? 0 : 30;
+    const below = [pay(at + 3 + handshake, 50)];
+    const client: Written = { name: 'POST', kind: 'client', at: at + 3, took: handshake + 50, below };
+    const steps = [query('BEGIN', at + 2, 1), client, query('COMMIT', at + handshake + 53, 1)];
+    return { name: 'buy', at, took: handshake + 54, below: steps };
+  });
+  expect(partsOf(otlp(requests))).toHaveProperty('shop.endpoints.buy', [
+    { work: { min: '2ms', max: '2ms' } },
+    { call: 'postgresql/BEGIN', hold: true },
+    { work: expect.objectContaining({ max: expect.stringMatching(/^3\d(\.\d)?ms$/) }) },
+    { call: 'pay/pay' },
+    { call: 'postgresql/COMMIT' },
+  ]);
+});
+
+test('a full pool is a limit beside a larger one to another database, which keeps its own size', () => {
+  const reports = each(8, (_at, number): Written => {
+    const below = [query('SELECT 1', number + 1, 50, { 'db.system.name': 'mysql' })];
+    return { name: 'report', at: number, took: 52, below };
+  });
+  const { document } = simulated(otlp([...transactions(3, stacks[0]![2]), ...reports]), registry).source!;
+  expect(document).toHaveProperty('parts.shop.endpoints.report.1', { call: 'mysql/SELECT', pool: 'unlimited' });
+  expect(predict(document)!.limit).toMatchObject({ name: 'shop.pool', value: 3 });
+});
+
+test('a given pool that is smaller than what the recording had in use is reported', () => {
+  const { document } = simulated(otlp(transactions(100, stacks[0]![2])), registry).source!;
+  const tooFew = { key: 'warning.too-few-workers', args: expect.objectContaining({ name: 'shop.pool' }) };
+  expect(recordedWarnings(withPoolSize(document, 'shop.pool', 2))).toContainEqual(tooFew);
+  expect(recordedWarnings(withPoolSize(document, 'shop.pool', 50))).not.toContainEqual(tooFew);
+});
+
+test('a model says that its traces lack spans', () => {
+  const trace = otlp([{ name: 'get', at: 0, took: 9, more: { parentSpanId: 'ff' } }]);
+  expect(warningsOf(simulated(trace, registry), registry)).toContainEqual({ key: 'warning.guessed-parents', args: {} });
 });
 
 test('threads that are all taken show as a gap between the caller’s span and the server’s', () => {

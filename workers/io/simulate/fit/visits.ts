@@ -1,7 +1,7 @@
 /** A request at the service that handles it, with the calls that it has caused. */
 import { MICROSECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { ROUNDING } from '../../traces/tree.ts';
-import type { Call } from '../calls.ts';
+import { listRequests, type Call } from '../calls.ts';
 import { grouped, type LatencyOf } from '../messages.ts';
 
 export type Visit = {
@@ -92,16 +92,11 @@ function visitOf(call: Call, caused: readonly Call[], latencyOf: LatencyOf): Vis
 /** @returns the visits by the host that handles them */
 export function listVisits(calls: readonly Call[], latencyOf: LatencyOf): ReadonlyMap<string, readonly Visit[]> {
   // Of two calls that follow each other within one tick of the clock, the shorter was first.
-  const ordered = calls.toSorted((a, b) => a.time - b.time || endOfCall(a) - endOfCall(b));
-  const caused = grouped(
-    ordered.filter(({ arrow }) => arrow === 'calls'),
-    ({ span }) => span?.cause,
-  );
+  const ordered = listRequests(calls).toSorted((a, b) => a.time - b.time || endOfCall(a) - endOfCall(b));
+  const caused = grouped(ordered, ({ span }) => span?.cause);
   const visits = calls.flatMap((call) =>
     call.arrow === 'publishes' || !call.span ? [] : visitOf(call, caused.get(call.span.id) ?? [], latencyOf),
   );
-  return grouped(
-    visits.toSorted((a, b) => a.start - b.start),
-    ({ call }) => (call.arrow === 'calls' ? call.to : call.from),
-  );
+  const byStart = visits.toSorted((a, b) => a.start - b.start);
+  return grouped(byStart, ({ call }) => (call.arrow === 'calls' ? call.to : call.from));
 }

@@ -29,7 +29,7 @@ export const texts = {
   'warning.assumed-workers':
     'The recording shows no limit for these, so they are assumed: {assumed}. They decide how much load the system takes: set the real numbers. A worker is taken to wait for its calls (“blocking”).',
   'warning.too-few-workers':
-    '{name} is {value}, but an instance held {atLeast} requests at once in the recording. If its workers are free during calls, as in Node.js or Go, turn “blocking” off.',
+    '{name} is {value}, but an instance had {atLeast} in use at once in the recording. If it has several processes, give their sum. Workers that are free during calls, as in Node.js or Go, need “blocking” off.',
   'warning.inferred-workers': 'The recording shows these limits: {inferred}. Waiting for them is not counted as work.',
   'warning.unknown-limits':
     'The recording shows no limit for these, so the model has none: {names}. The real system may give way there first.',
@@ -37,6 +37,8 @@ export const texts = {
     'The traces say that one request in {sampled} was recorded. For the real load, set “scale” to {sampled}.',
   'warning.guessed-hold':
     'Guessed: whether a service keeps its database connection while it calls another. No span says so. Check “hold” beside its queries.',
+  'warning.guessed-parents':
+    'Guessed: spans whose parent is missing are requests of clients. Spans arrive some seconds late, so download a period that ended a minute ago.',
   'warning.guessed-sampling': 'The load is that of the recorded traces. If one in ten was sampled, set “scale” to 10.',
   'warning.compared':
     '{from} → {to}: recorded {rate} and {latency}; first simulated {simulatedRate} and {simulatedLatency}.',

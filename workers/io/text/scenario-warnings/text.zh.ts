@@ -26,12 +26,13 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.assumed-workers':
     '记录中看不出下列上限，只能假设：{assumed}。它们决定系统能承受多大负载，请填入真实数值。模型假定线程在调用期间一直被占用（“blocking”）。',
   'warning.too-few-workers':
-    '{name} 是 {value}，但记录中一个实例曾同时处理 {atLeast} 个请求。如果线程在调用期间不被占用（如 Node.js、Go），请关闭“blocking”。',
+    '{name} 是 {value}，但记录中一个实例曾同时占用 {atLeast} 个。如果它有多个进程，请填各进程之和。如果线程在调用期间不被占用（如 Node.js、Go），请关闭“blocking”。',
   'warning.inferred-workers': '记录中能看出这些上限：{inferred}。排队时间不计入处理时间。',
   'warning.unknown-limits': '记录中看不出下列上限，模型中不作限制：{names}。真实系统可能先在这些地方饱和。',
   'warning.sampled': '链路数据表明每 {sampled} 个请求只记录了一个。要得到真实负载，请把“scale”设为 {sampled}。',
   'warning.guessed-hold':
     '推测：服务在调用其他服务期间是否仍占用数据库连接。Span 中没有这一信息，请检查各查询旁的“hold”。',
+  'warning.guessed-parents': '推测：缺少父 span 的 span 是客户端的请求。Span 上报有延迟，请下载一分钟前已结束的时段。',
   'warning.guessed-sampling': '负载按记录下来的链路计算。如果采样率是十分之一，请把“scale”设为 10。',
   'warning.compared': '{from} → {to}：记录中为 {rate}、{latency}；最初的模拟为 {simulatedRate}、{simulatedLatency}。',
   'warning.not-simulated': '记录中有、但没有模拟的：{names}。',
