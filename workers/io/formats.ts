@@ -139,7 +139,7 @@ const isTyped = (start: string): boolean => !NESTED_START.test(start) && hasType
 const readTyped = network(async () => (await import('./graphs/typed-edges.ts')).readTypedEdges);
 const readTable = network(async () => (await import('./graphs/edge-list.ts')).readGraphTable);
 
-/** The first that recognises a file reads it, so a format with a sure sign stands before one that is known by its shape. */
+/** The first that recognises a file reads it, so a format with a sure sign precedes one that is known by its shape. */
 export const formats: readonly Format[] = [
   {
     name: 'pcap, pcapng',
@@ -371,7 +371,7 @@ export function parseText(name: string, text: string, isMasked: boolean): Parsed
   const format = formats.find(({ recognises }) => recognises[syntax]?.(file)) ?? formats.find(hasEnding);
   if (format?.read) return format.read(file, format.name);
   if (syntax === 'json') throw fileError(otherUse(text) ?? 'file.unknown-document');
-  // What stands before the JSON is named with its place.
+  // What precedes the JSON is named with its place.
   if (/\.json$/i.test(file.name)) parseJson(text);
   const lists = { graphs: namesOf('graph'), traffic: namesOf('traffic'), configurations: namesOf('configuration') };
   throw fileError(otherUse(text) ?? 'file.unknown-format', lists);

@@ -261,7 +261,7 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     this.#end += count;
   }
 
-  /** Refuses what stands behind the last field. */
+  /** Refuses any bytes after the last field. */
   finish(): void {
     if (this.left > 0) throw new WireError('wire.left', { offset: this.#place, left: this.left });
   }

@@ -98,7 +98,7 @@ export interface Wire<Conversation = unknown> {
   /** As many as there are, up to the end. */
   repeat(first: string, body: () => void): void;
   /**
-   * Fields whose names stand before them in the message, up to the end or as many as `count` says. The body is for the
+   * Fields whose names precede them in the message, up to the end or as many as `count` says. The body is for the
    * one of a name.
    */
   entries(key: Kind<Octets>, body: (name: string) => void, count?: Kind<number>): void;

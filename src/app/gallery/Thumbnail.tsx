@@ -31,7 +31,7 @@ type Place = (node: string) => Point;
 
 type Props = { readonly scenario: Scenario; readonly poster: Poster | undefined };
 
-/** A scenario's network, laid out as on the stage, and what happens in it as soon as that is known. */
+/** A gallery card's picture: the scenario's network, with a moment of its run once `poster` has loaded. */
 export function Thumbnail({ scenario, poster }: Props): ReactNode {
   const { topology, processes } = scenario;
   const scene = useMemo(

@@ -1,4 +1,4 @@
-/** Names of what can be done with a run, and what stands on the sheet of keys. */
+/** Names of the commands on a run, and the texts of the list of shortcuts. */
 export const texts = {
   'command.play': 'Play or pause',
   'command.forward': 'Step forward',

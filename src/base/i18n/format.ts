@@ -62,7 +62,7 @@ export function formatPercent(share: number): string {
   return `${formatNumber(share * 100)}%`;
 }
 
-/** As it stands at the beginning of a sentence. */
+/** Capitalises the first letter, as at the beginning of a sentence. */
 export function capital(words: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }

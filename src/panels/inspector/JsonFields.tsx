@@ -14,7 +14,7 @@ const namesIn = (field: string, names: DisplayNames): DisplayNames => (PAYLOADS.
 type Props = {
   readonly value: Json;
   readonly without?: string;
-  /** What stands between a field's name and its value. */
+  /** A remark to show between a field's name and its value. */
   readonly note?: (field: string) => string | null;
 };
 

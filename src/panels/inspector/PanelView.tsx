@@ -143,7 +143,7 @@ function DrawnCell({ session, cell, end }: CellProps): ReactNode {
   );
 }
 
-/** `HSTN 902, IPLS 548`, and what stands after it. */
+/** A list such as `HSTN 902, IPLS 548`, followed by `after`. */
 function listText(nodes: NodeList, names: DisplayNames, after: string): string {
   const items = nodes.map(({ node, value }) =>
     value === undefined ? names.node(node) : `${names.node(node)} ${value}`,

@@ -29,7 +29,7 @@ export type LoadedLesson = {
 
 export type ControllerState = {
   readonly loaded: LoadedLesson | null;
-  /** Of the current branch in the current task; null while the learner has done nothing. */
+  /** The current task's verdict on the current branch; null while the learner has done nothing. */
   readonly verdict: Verdict | null;
   /** The verdict is out of date: the worker is running the current branch. */
   readonly isJudging: boolean;

@@ -1,4 +1,4 @@
-/** What stands around the texts of a lesson. */
+/** English UI text around a lesson's own content. */
 export const texts = {
   'lesson.next': 'Next',
   'lesson.back': 'Back',

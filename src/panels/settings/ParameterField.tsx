@@ -17,7 +17,7 @@ type Props = {
   readonly label?: string;
   /** The id of its field in the document. */
   readonly id: string;
-  /** What stands in the field, as it is typed. */
+  /** The field's text, as typed. */
   readonly value: string;
   /** The scenario's own value, if it differs from the field's. */
   readonly own: string | null;

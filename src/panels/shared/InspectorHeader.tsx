@@ -34,7 +34,7 @@ export function InspectorHeader({ session, picture, title, subtitle, children }:
 
 type ActProps = { readonly icon: IconName; readonly name: string; readonly disabled?: boolean } & (
   | { readonly onClick: () => void; readonly submits?: false }
-  /** It sends the form that it stands in. */
+  /** The button submits its form. */
   | { readonly onClick?: undefined; readonly submits: true }
 );
 

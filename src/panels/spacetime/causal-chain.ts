@@ -10,7 +10,7 @@ import type { Arrow } from './model/piece.ts';
 import { toPlace } from './model/plan.ts';
 import type { View } from './model/view.ts';
 
-/** Of a number's disc (px). */
+/** The radius of a numbered disc (px). */
 const RADIUS = 8;
 /** Room before the cause and after the effect, as a part of the stretch between them. */
 const MARGIN = 0.08;

@@ -7,7 +7,7 @@ import type { Size } from '../layout/geometry.ts';
 /** Half the size of a frame (px). */
 export type FrameSize = { readonly halfWidth: number; readonly halfHeight: number };
 
-/** Columns with frames among them, from left to right: what stands there, and how many. */
+/** One column of the stage, which may be a frame: its shape and its nodes. */
 type Column = { readonly shape: string; readonly abreast: boolean; readonly nodes: readonly NodeId[] };
 
 /**

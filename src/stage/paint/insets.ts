@@ -35,7 +35,7 @@ export function isCrowdedMesh({ nodes: { length }, links }: Scene): boolean {
   return length > SOME && length <= LABELLED_MAX && 2 * links.length === length * (length - 1);
 }
 
-/** Where nothing stands beside nodes but a word. */
+/** The margins for nodes that have only a one-word label beside them. */
 function tightInsets({ width, height }: Size, hasDiscs: boolean): Insets {
   // Each of two runs on a phone has a chip below its name, and no key.
   if (!hasDiscs && width <= PHONE_WIDTH && height < PHONE_HEIGHT) return { top: 80, right: 30, bottom: 34, left: 26 };

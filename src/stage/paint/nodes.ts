@@ -38,7 +38,7 @@ export type NodeLayer = {
   element(index: number): SVGGElement | undefined;
 };
 
-/** @param above lies over the nodes: where only some of them have words, these stand there */
+/** @param above the layer over the nodes, which holds the labels if only some nodes have one */
 export function mountNodes(svg: SVGSVGElement, above: SVGSVGElement): NodeLayer {
   const marks = new MarkGroups<NodeMark>(select(svg).append('g').node()!, ({ spec }) =>
     select(document.createElementNS(svg.namespaceURI, 'g') as SVGGElement)

@@ -3,7 +3,7 @@ import type { StagePicture } from '../picture.ts';
 
 /** Schedules drawing: at once, except that thousands of marks moved by the camera are spread over several frames. */
 export type Painter = {
-  /** Draws what is there: only what differs from what was drawn before is written. */
+  /** Draws the current state, and touches only the elements that have changed. */
   readonly redraw: () => void;
   /** Suspends the pending redraws while the camera is still moving. */
   readonly wait: () => void;

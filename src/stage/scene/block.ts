@@ -3,7 +3,7 @@ import type { Strip, TableColumn } from '../../../workers/core/model/presentatio
 import { textWidth, type LabelOffset } from '../layout/geometry.ts';
 import { layOutStrip } from './strip.ts';
 
-/** What stands below the name of a node's role. The table's headings are translated. */
+/** The details below a node's role. The table's headings are translated. */
 export type Block = {
   readonly strip: Strip | null;
   readonly table: readonly TableColumn[] | null;

@@ -9,7 +9,7 @@ export type SearchView = {
   readonly search: Search;
   /** Fits the nodes' boxes to the room on the stage. */
   resize(nodes: readonly NodeMark[], scale: number, stage: Size): void;
-  /** Draws what stands in the nodes, and the link that is being tried. */
+  /** Draws the distances inside the nodes, and the link that is being tried. */
   draw(scene: Scene): void;
   /** Size of the letters on links, where nodes have their distances written in them (px); null elsewhere. */
   readonly costSize: number | null;

@@ -41,7 +41,7 @@ export class Facts {
   readonly #by = new Map<number, string>();
   /** Messages that another protocol carries, and where they were sent. */
   readonly #carried = new Map<string, number>();
-  /** Of notes, by their keys. */
+  /** The weight of each note, by its key. */
   readonly #weights: ReadonlyMap<string, number>;
   /** By protocol. */
   readonly #fixedTimers: ReadonlyMap<string | null, readonly string[] | undefined>;

@@ -95,7 +95,7 @@ export class Explorer {
   /** For each state in which the system can begin, how each process has started. */
   readonly #beginnings: (readonly Outcome[])[] = [];
   readonly #states = new Rows();
-  /** From which state each one was reached first; the step is found again by going on from there. */
+  /** The state from which each state was first reached. The step between them is recomputed when needed. */
   readonly #parents: number[] = [];
   readonly #depths: number[] = [];
   readonly #broken = new Map<string, Broken>();

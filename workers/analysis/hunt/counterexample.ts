@@ -25,7 +25,7 @@ export function counterexample(hunt: Hunt, seed: number, small: boolean): Omit<C
   return { recording: recorded(hunt, seed, all, trial.outcome), time: trial.outcome.time, args: trial.outcome.args };
 }
 
-/** A run up to a violation, as a recording that stands there. */
+/** A recording of the run that opens at the violation. */
 export function recorded(
   { scenario, registry }: Hunt,
   seed: number,

@@ -62,7 +62,7 @@ function valueText(value: Json): string {
   return `{${fields.map(([name, part]) => `${name}: ${valueText(part)}`).join(', ')}}`;
 }
 
-/** Of a long list only the length is told, and of any other long value the beginning. */
+/** A long list is shown by its length, and any other long value by its beginning. */
 function shortValueText(value: Json, say: Say): string {
   const text = valueText(value);
   const isLongList = text.length > VALUE_MAX && Array.isArray(value);

@@ -1,4 +1,4 @@
-/** From what was typed to the points of a sweep. Everything here throws an InputError for what does not fit. */
+/** Turns the user's options into the points of a sweep. Invalid options throw an InputError. */
 import { checkExpectation } from '../../io/scenarios/expectations.ts';
 import type { SweepAxis, SweepPlan, SweepRequest, Variable, Varied, WarmUp } from '../../core/contract/sweep.ts';
 import type { Registry } from '../../core/model/protocol.ts';

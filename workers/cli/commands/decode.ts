@@ -56,7 +56,7 @@ function lineOf(text: string, place: string): Line {
   return { place, sender: arrow === '<' ? 'server' : 'client', bytes };
 }
 
-/** What stands in a file, or the message itself. */
+/** The messages in the file `name`, or `name` itself if it is a message in hexadecimal digits. */
 function messagesOf(name: string): readonly Line[] {
   const typed = /^\s*[<>]?[\s\da-f]+$/i.test(name);
   if (typed && !existsSync(name)) return [lineOf(name, '')];

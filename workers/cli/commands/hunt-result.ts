@@ -1,4 +1,4 @@
-/** What a hunt, or one share of it, found; and shares put together. */
+/** The result of a hunt or of one shard, and the merging of shards. */
 import * as v from 'valibot';
 import type { Recording } from '../../service/contract.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
@@ -16,7 +16,7 @@ const schema = object({
   /** The version of this document. */
   hunt: v.literal(1),
   scenario: name,
-  /** SHA-256 of the scenario as it ran, with its settings: only shares of one hunt are put together. */
+  /** SHA-256 of the scenario as it ran, with its settings: only shards of one hunt are merged. */
   of: name,
   bugs: names,
   faults: names,
@@ -24,7 +24,7 @@ const schema = object({
   effort: v.optional(whole, 0),
   seeds: object({ first: whole, last: whole }),
   shardCount: whole,
-  /** Which shares of the seeds are in it, from 1 on. */
+  /** The numbers of the shards in this result, counted from 1. */
   shards: list(whole, SEEDS_MAX),
   /** Only where the hunt was interrupted before all of its seeds were tried. */
   interrupted: v.exactOptional(v.literal(true)),

@@ -230,7 +230,7 @@ function mergedFiles(files: readonly string[], registry: Registry): HuntResult {
   return merged(files.map((file) => [file, readResult(file, registry)] as const));
 }
 
-/** Tries many seeds with random faults, or puts the results of shares together. @returns 1 when one failed */
+/** Tries many seeds with random faults, or merges the results of shards. @returns 1 when one failed */
 export async function hunt(
   name: string | undefined,
   options: HuntOptions,

@@ -79,7 +79,7 @@ export async function inBatches<Item>(
   );
 }
 
-/** SHA-256 of a scenario with its settings: only shares of the same work are put together. */
+/** SHA-256 of a scenario with its settings: only shards of the same work are merged. */
 export function fingerprintOf(scenario: object): string {
   return createHash('sha256').update(JSON.stringify(scenario)).digest('hex');
 }
@@ -95,10 +95,10 @@ export function checkScenarioOrMerge(name: string | undefined, merge: readonly s
 type Sharded = { readonly shards: readonly number[]; readonly shardCount: number };
 
 /**
- * The shares that these results hold, in ascending order.
+ * The shards that these results hold, in ascending order.
  * @param results by the files that they come from
  * @param same the parts in which all must agree, with their names
- * @throws CommandError where they are of different work, or one share comes twice
+ * @throws CommandError where they are of different work, or one shard comes twice
  */
 export function mergedShards<Result extends Sharded>(
   results: readonly (readonly [file: string, result: Result])[],

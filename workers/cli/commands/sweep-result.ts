@@ -1,4 +1,4 @@
-/** What a sweep, or one share of it, measured; shares put together; and the result as a table and a chart. */
+/** The result of a sweep or of one shard: merging shards, and printing a table and a chart. */
 import { KEEPS_UP } from '../../analysis/sweep/report/limit.ts';
 import * as v from 'valibot';
 import { RUNS_MAX, VALUES_MAX } from '../../analysis/sweep/plan.ts';
@@ -57,7 +57,7 @@ const schema = object({
   until: v.nullable(time),
   warmUp: v.union([object({ share: probability }), object({ time })]),
   shardCount: whole,
-  /** Which shares of the runs are in it, from 1 on. */
+  /** The numbers of the shards in this result, counted from 1. */
   shards: list(whole, SEEDS_MAX),
   interrupted: v.exactOptional(v.literal(true)),
   seconds: amount,
@@ -79,7 +79,7 @@ export type SweepResult = Omit<Document, 'points' | 'expectations' | 'axes' | 'r
   readonly limit?: Limit;
 };
 
-/** @throws CommandError where a file is no result, or the results are not shares of one sweep */
+/** @throws CommandError where a file is no result, or the results are not shards of one sweep */
 export function mergedFiles(files: readonly string[]): SweepResult {
   const read = (_name: string, bytes: Uint8Array): SweepResult =>
     validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of a sweep');

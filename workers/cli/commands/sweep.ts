@@ -249,7 +249,7 @@ function cautionsOf(
   return Object.entries(cautions).flatMap(([code, text]) => (text ? [{ code, text }] : []));
 }
 
-/** Measures a scenario over the values of settings, or puts the results of shares together. */
+/** Measures a scenario over the values of settings, or merges the results of shards. */
 export async function sweep(
   name: string | undefined,
   options: SweepOptions,

@@ -1,4 +1,4 @@
-/** What a search for weak spots, or one share of it, has found; shares put together; and the result as text. */
+/** The result of a search for weak spots or of one shard: merging shards, and printing the result. */
 import * as v from 'valibot';
 import { rankSpots, severityOf } from '../../analysis/weak-spots/report/ranking.ts';
 import { Sentences } from '../../analysis/weak-spots/report/sentences.ts';
@@ -77,7 +77,7 @@ const schema = object({
   spots: list(spot, 100_000),
 });
 
-/** @throws CommandError where a file is no result, or the results are not shares of one search */
+/** @throws CommandError where a file is no result, or the results are not shards of one search */
 export function mergeWeakSpots(files: readonly string[]): WeakSpotsResult {
   const read = (_name: string, bytes: Uint8Array): WeakSpotsResult =>
     validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of weak-spots');

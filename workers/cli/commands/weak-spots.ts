@@ -84,7 +84,7 @@ export async function findWeakSpots(
   };
 }
 
-/** Ranks the single failures of a scenario, or puts the results of shares together. */
+/** Ranks the single failures of a scenario, or merges the results of shards. */
 export async function weakSpots(
   name: string | undefined,
   options: WeakSpotsOptions,

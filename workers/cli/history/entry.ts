@@ -71,7 +71,7 @@ function timeOf(value: Value | undefined): number | bigint | null {
   });
 }
 
-/** What stands where an operation should, and how one looks. */
+/** The error for an entry that is no operation, with an example of a valid one. */
 export function noOperation(found: unknown): CommandError {
   return new CommandError(
     'found {found}; an operation is expected, such as {"type": "invoke", "client": 1, "op": "put", "key": "x", "value": 5}',

@@ -136,7 +136,7 @@ const faults: { readonly [fault in HistoryFault]: string } = {
 
 export type HistoryFile = {
   readonly operations: readonly HistoryOperation[];
-  /** What stands at each place of the history. */
+  /** The entry at each position of the history. */
   readonly events: readonly Placed<unknown>[];
   /** What the values of the operations stand for. */
   readonly values: Values;

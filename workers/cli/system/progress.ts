@@ -8,8 +8,8 @@ const ERASE_LINE = '\r\u001b[K';
 type Screen = { readonly columns: number; write(text: string): unknown };
 
 /**
- * Shows a text in the place of the one before; the empty text erases the line.
- * Other words are shown at once, and the same words with other numbers at intervals: a caller need not keep time.
+ * Shows a text on one line of the terminal, replacing the previous text; the empty text erases the line.
+ * Updates that change only numbers are throttled, so a caller may report as often as it likes.
  */
 export function progressLine(screen: Screen, now = (): number => performance.now()): (text: string) => void {
   let shown = { words: '', at: 0 };

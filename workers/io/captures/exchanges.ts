@@ -143,7 +143,7 @@ export class Exchanges {
     const key = isFirst ? `${from} ${srcPort} ${to} ${dstPort}` : `${to} ${dstPort} ${from} ${srcPort}`;
     const { syn = false, ack = false } = tcp?.flags ?? {};
     let connection = this.#connections.get(key);
-    // A SYN that is sent again belongs to the handshake; after that, the ports serve for another connection.
+    // A SYN during the handshake is a retransmission. A later SYN reuses the ports for a new connection.
     if (!connection || (syn && !ack && connection.opened === null)) {
       connection = { opened: syn && !ack ? time : null, connect: null, waiting: [], streams: new Map() };
       this.#connections.set(key, connection);

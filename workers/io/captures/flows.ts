@@ -4,7 +4,7 @@ import type { Header } from './headers.ts';
 import type { Named } from './naming.ts';
 import { senderOf, type Place } from './transport/connections.ts';
 
-/** Of packets outside any connection. `seenAt` is the number of an interface. */
+/** The origin of a packet outside any connection. `seenAt` is the number of an interface. */
 type Connectionless = { readonly seenAt: number; readonly sender: Sender };
 
 /** One direction of a connection, or the datagrams from one address to a port of another. */

@@ -22,7 +22,7 @@ export type Flags = {
 export type Header = {
   readonly src: string;
   readonly dst: string;
-  /** The number of what stands above IP (IANA). */
+  /** The IP protocol number (IANA). */
   readonly protocol: number;
   readonly srcPort: number;
   readonly dstPort: number;

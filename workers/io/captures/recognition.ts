@@ -156,5 +156,5 @@ const transportNames: { readonly [protocol: number]: string } = {
   [OSPF]: 'ospf',
 };
 
-/** What an analyser calls what stands above IP. */
+/** A packet analyser's name for the protocol above IP. */
 export const transportName = (protocol: number): string => transportNames[protocol] ?? 'ip';

@@ -112,7 +112,7 @@ function fromNeighbours(rows: readonly GraphRow[]): GraphRow[] | null {
   );
 }
 
-/** Parts the edges from what stands around them: titles, counts, a line that names the nodes, a contest's questions. */
+/** Separates the edges from other lines: titles, counts, a list of the nodes, a contest's questions. */
 function partsOf(all: readonly GraphRow[], width: number) {
   const ends = endsIn(all.filter(({ fields }) => fields.length === width));
   const isEdge = ({ fields }: Row): boolean =>
@@ -228,7 +228,7 @@ function readEdges(table: EdgeTable, name: string): Graph {
 export function readGraphTable(text: string, name: string): Graph {
   refuseDenseMatrix(text);
   const rows = graphRows(text);
-  // Nodes may be called u and v, or start and end: then a number stands behind them, or they come again.
+  // Nodes may be called u and v, or start and end: then a number follows them, or they come again.
   const isNames = (fields: readonly string[]): boolean =>
     endColumns(fields) !== null &&
     (fields.length > 2

@@ -19,7 +19,7 @@ function valueOf(key: Key, text: string): Attribute {
   return numeric ? (numberOf(text) ?? text) : text;
 }
 
-/** Keys stand before the graph; some programs write them into it. */
+/** Keys precede the graph; some programs write them into it. */
 function keysOf(elements: readonly XmlElement[]): Keys {
   const keys = new Map<string, Key>();
   for (const element of elements) {

@@ -51,10 +51,10 @@ export class Capture implements FileWriter {
     return this.#framer.hasLeftOut;
   }
 
-  /** What stands before the first packet. */
+  /** The file's header. */
   *begin(): Iterable<Uint8Array> {
     yield sectionBlock(`Netsplit, ${this.#title}`);
-    // Editcap and mergecap refuse a file in which another block stands before the first interface.
+    // Editcap and mergecap refuse a file in which another block precedes the first interface.
     for (const link of this.#links) yield* this.#interface(link, ETHERNET);
     yield namesBlock(this.#nodes);
   }

@@ -4,7 +4,7 @@ import type { TapeEvent } from '../../core/model/event.ts';
 export interface FileWriter {
   /** Whether messages without a wire format are missing from the file. */
   readonly hasLeftOut?: boolean;
-  /** What stands before the first event. */
+  /** The file's header. */
   begin(): Iterable<Uint8Array>;
   /** @param event with the state after it */
   take(event: TapeEvent): Iterable<Uint8Array>;

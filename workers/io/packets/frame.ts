@@ -29,7 +29,7 @@ export type Envelope = {
   };
   /** The fields of the header above IP; null where the payload begins at once. */
   readonly transport: JsonObject | null;
-  /** Whether Ethernet's checksum stands behind the packet, as on the wire. */
+  /** Whether Ethernet's checksum follows the packet, as on the wire. */
   readonly isChecked: boolean;
 };
 

@@ -1,4 +1,4 @@
-/** What stands in a packet, layer by layer. */
+/** Decodes a packet, layer by layer. */
 import type { Source } from '../captures/transport/conversation.ts';
 import { headerOf, MESSAGE_LINK } from '../captures/headers.ts';
 import type { Layer } from '../../core/contract/types.ts';
@@ -87,7 +87,7 @@ function dataLayer(bytes: Uint8Array, start: number, end: number, name = 'data')
   return { name, offset: start, length: end - start, fields: moved(fields, start) };
 }
 
-/** Of a message in several packets, only a part stands in this one. */
+/** Shifts a field by `by` bytes and clips it to this packet, since a message may span several packets. */
 function broughtTo<
   Place extends { readonly offset: number; readonly length: number; readonly fields?: readonly Field[] },
 >(start: number, end: number, place: Place, by: number): Place {

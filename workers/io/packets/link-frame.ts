@@ -56,7 +56,7 @@ export type Frame = {
   readonly captured: number | null;
   /** Messages of other protocols that end in it. */
   readonly carried?: readonly CarriedMessage[];
-  /** Of a captured packet. */
+  /** Hints for decoding; only a captured packet has them. */
   readonly hints?: Hints;
   /** A person has put `message` in the place of the one that was sent. */
   readonly changed?: true;

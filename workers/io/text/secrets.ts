@@ -42,7 +42,7 @@ export function maskStatement(text: string): string {
     .replace(/(= ?)\w[^\s,;&)]*/g, `$1${MASK}`);
 }
 
-/** Of a command to Redis and its like, the verb and the key stay. */
+/** A command to Redis or a similar store keeps its verb and its key. */
 export const maskCommand = (text: string): string => text.replace(/^(auth|\S+ \S+) .*/is, `$1 ${MASK}`);
 
 /** Headers that say how a message is carried and cached. Any other may hold a credential. */
@@ -51,7 +51,7 @@ const OPEN_HEADER =
 
 export const maskHeader = (name: string, value: string): string => (OPEN_HEADER.test(name) ? value : MASK);
 
-/** Of JSON the keys and the structure stay, and of any other text only the length. */
+/** JSON keeps its keys and its structure, and any other text only its length. */
 export function maskBody(text: string): string {
   try {
     JSON.parse(text);

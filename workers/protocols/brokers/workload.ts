@@ -47,7 +47,7 @@ export const workloadSettings = {
   publishFrom: { type: 'duration', default: 0, maximum: DAY, ...workload },
 } as const satisfies Settings;
 
-/** Of the brokers whose clients can serve a process above them (`shared/layers/application.ts`). */
+/** Settings of brokers whose clients can serve an application layer (`shared/layers/application.ts`). */
 export const applicationSettings = {
   /** The protocol that makes and handles the messages, in the place of the workload; empty: none. */
   application: { type: 'text', default: '', fixed: true },

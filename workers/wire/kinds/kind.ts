@@ -1,4 +1,4 @@
-/** How a value stands in bytes. */
+/** How a value is encoded in bytes. */
 import type { Json } from '../../core/util/json.ts';
 
 /** Names of numbers, such as `{ 3: 'Publish Message' }`. */

@@ -18,7 +18,7 @@ export function octetsOf(bytes: Uint8Array, readable: (text: string) => boolean 
   return text !== null && readable(text) ? text : { hex: hexOf(bytes) };
 }
 
-/** A value as bytes stand in JSON, or undefined where it is something else. */
+/** The value as octets, or undefined if it is not the JSON form of bytes. */
 export function asOctets(given: Json | undefined): Octets | undefined {
   if (typeof given === 'string') return given;
   const spelled = isObject(given) ? given['hex'] : undefined;

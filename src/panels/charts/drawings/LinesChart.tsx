@@ -155,8 +155,8 @@ function Marks({ run: { chart, names }, drawn: { line, isHeavy }, x, y, labelled
 }
 
 /**
- * A count that only rises, such as a ballot, would flatten out against an axis from 0: in a period it is drawn from its
- * lowest value.
+ * A count that only rises, such as a ballot, would flatten out against an axis from 0. So if the chart shows only a
+ * part of the run (`isPeriod`), the axis begins at the lowest value.
  */
 function scaleOf(
   lines: readonly ChartLine[],

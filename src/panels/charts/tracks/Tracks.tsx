@@ -32,7 +32,7 @@ import './tracks.css';
 /** Room for the names of the lanes (px), and below which width there is none beside the drawing. */
 const [LEFT, RIGHT] = [78, 10];
 const NARROW = 500;
-/** From which width the column of the findings is wider, and what lies between it and the drawings (px). */
+/** The chart width from which the column of findings widens, and that column's gap to the drawings (px). */
 const [ROOMY, GAP] = [860, 24];
 const ZOOM = 2;
 

@@ -68,7 +68,7 @@ export function swapped<Item>(items: readonly Item[], one: number, other: number
   return items.with(one, items[other]!).with(other, items[one]!);
 }
 
-/** Of a text in both languages, only the one that is being read changes. */
+/** Editing a bilingual text changes only the current language. */
 export function rewritten(text: LessonText, language: keyof InEachLanguage, words: string): LessonText {
   return typeof text === 'string' ? words : { ...text, [language]: words };
 }

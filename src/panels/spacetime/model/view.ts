@@ -114,7 +114,7 @@ export class Viewer {
     store.setState(({ lengths }) => ({ lengths: { ...lengths, [kind]: span.end - span.start } }));
   }
 
-  /** Back to how it was shown at first. */
+  /** Resets the view. */
   home(): void {
     this.camera = null;
     const { scenario } = this.session.store.getState().info;

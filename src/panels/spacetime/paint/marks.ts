@@ -119,7 +119,7 @@ export function paintValues(pen: Pen, now: number, kind: AxisKind, colours: Spac
   }
 }
 
-/** The buttons that zoom stand at the left of the axis, so broad (px). */
+/** The width of the zoom buttons at the left of the axis (px). */
 const BUTTONS = 56;
 
 /** Half the width of what is written at the playhead, at least (px). */

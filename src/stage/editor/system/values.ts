@@ -1,4 +1,4 @@
-/** The values of settings as they stand in fields and in the short form. */
+/** Converts the values of settings between form fields and the short form. */
 import type { Range, Shape } from '../../../../workers/core/model/setting.ts';
 import { quantityOf, readQuantity, writeQuantity } from '../../../../workers/core/model/units.ts';
 import { isObject, type Json } from '../../../../workers/core/util/json.ts';

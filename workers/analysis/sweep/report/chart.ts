@@ -40,7 +40,7 @@ type Drawn = Mark & { readonly low: number; readonly high: number; readonly isUn
 
 const MARGIN = { top: 46, bottom: 44, left: 52, right: 20 } as const;
 const LINE_HEIGHT = 15;
-/** Of a Latin character at 12 px, on the generous side. */
+/** A generous estimate of a Latin character's width in a 12 px font. */
 const CHARACTER_WIDTH = 7;
 /** A narrower chart has the names of its curves above the plot. */
 const NARROW = 520;

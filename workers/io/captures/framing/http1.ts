@@ -51,7 +51,7 @@ function bodyOf(head: string): Body {
 export class Http1Framer implements Framer {
   /** The protocol that follows the last response: its name in `Upgrade`, or '' behind CONNECT. */
   upgrade: string | null = null;
-  /** Of the requests that wait for their responses. */
+  /** The methods of the requests that wait for their responses. */
   #methods: string[] = [];
   readonly #bodies: { [sender in Sender]: Body } = { client: null, server: null };
   /** The body of a request that waits for "100 Continue" is a message of its own. */

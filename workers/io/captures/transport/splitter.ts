@@ -27,7 +27,7 @@ export interface Listener {
 }
 
 export class Splitter {
-  /** Of the next byte, counted from the first one that was seen. */
+  /** The offset of the next byte, counted from the first one that was seen. */
   position = 0;
   /** Whether the next byte is known to begin or continue a message. */
   isInStep = false;
@@ -112,7 +112,7 @@ export class Splitter {
     this.#listener.message(span);
   }
 
-  /** @returns where the next message begins; what stands before it, from `start` on, is data */
+  /** @returns where the next message begins; what precedes it, from `start` on, is data */
   #seek(bytes: Uint8Array, start: number, first: number): number {
     let at = first;
     while (at < bytes.length && !this.#listener.isStart(bytes, at)) at += 1;

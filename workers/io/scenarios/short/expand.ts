@@ -39,7 +39,7 @@ export const plainKeys = {
   horizon: { type: 'duration', default: null },
   /** Default: by the delays of the run. */
   overdueAfter: { type: 'duration', default: null, minimum: 1 },
-  /** Of the calls between parts. */
+  /** How calls between parts travel. */
   transport: { type: 'text', choices: transports, default: 'messages' },
   seed: { type: 'integer', default: 1, minimum: 0 },
   ttl: { type: 'integer', default: 64, minimum: 1, maximum: 255 },

@@ -31,7 +31,7 @@ type Target = {
   readonly key: string;
   /** The value in the scenario; null where there is no single one. */
   readonly present: Json;
-  /** What a parameter for it shows at first. */
+  /** The default of the parameter that is made for this setting. */
   readonly usual?: Json;
   readonly set: (document: JsonObject, value: Json) => JsonObject;
 };

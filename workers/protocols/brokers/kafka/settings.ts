@@ -129,7 +129,7 @@ export const kafkaSettings = {
   retries: { type: 'integer', default: INT_MAX, minimum: 0, maximum: INT_MAX, ...producing },
   'retry.backoff.ms': { ...interval, default: 100, ...producing },
   'delivery.timeout.ms': { ...interval, default: 120_000, ...producing },
-  /** Of producers and consumers alike. */
+  /** Applies to both producers and consumers. */
   'request.timeout.ms': { ...interval, default: 30_000, ...producing },
 
   // Consumers

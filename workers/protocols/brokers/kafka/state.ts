@@ -77,7 +77,7 @@ export type Replica = {
   readonly highWatermark: number;
   readonly written: Table<Written>;
   readonly aborted: readonly Aborted[];
-  /** Of a leader only. */
+  /** Only a leader tracks its followers. */
   readonly followers: readonly Follower[];
   readonly epochStart: number;
   /** In-sync replicas for which the controller was asked, and since when. */

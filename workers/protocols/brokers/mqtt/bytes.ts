@@ -63,7 +63,7 @@ function connectFields({
   };
 }
 
-/** Of most messages only the length matters: they are zeros. */
+/** Most payloads are zeros, since only their length matters. */
 function publishFields({ id, attempt, qos, retain, topic, bytes, text }: Publish): JsonObject {
   return {
     hdrflags: { msgtype: PUBLISH, dupflag: attempt > 1, qos, retain },

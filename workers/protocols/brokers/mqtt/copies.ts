@@ -64,7 +64,7 @@ export function offer(self: Process, session: Session, copy: Copy): Session {
   return fill(self, { ...session, queued, queue: tableSet(queue, numberKey(queued), copy) });
 }
 
-/** Sends what waits for a client, as far as it has room. */
+/** Sends a client's queued messages, as far as the client has room for them. */
 export function fill(self: Process, session: Session): Session {
   const { connection, room } = session;
   if (connection === null || session.queue.size === 0) return session;

@@ -17,7 +17,7 @@ export const rabbitmqSettings = {
   brokers: { type: 'node', list: true, default: [], fixed: true },
   /** Exchanges, queues, bindings and policies, as `rabbitmqctl export_definitions` writes them. */
   definitions: { type: 'json', default: { queues: [{ name: 'work', durable: true }] }, fixed: true },
-  /** Of durable queues without `x-queue-type`, in vhosts without a default of their own. */
+  /** The type of durable queues without `x-queue-type`, in vhosts without a default of their own. */
   default_queue_type: { type: 'text', choices: queueTypes, default: 'classic', fixed: true, ...policy },
 
   /** A policy for all queues, where their own arguments say nothing else. 0: none. */
@@ -81,7 +81,7 @@ export const rabbitmqSettings = {
   mandatory: { type: 'boolean', default: false, ...client },
   /** Delivery mode 2. In turn, where there are several. */
   persistent: { type: 'boolean', list: true, default: [true] },
-  /** Of each message in turn; −1: it has none. */
+  /** The priority of each message, in turn; −1: none. */
   priority: { type: 'integer', list: true, default: [], minimum: -1, maximum: 255 },
   /** The TTL of each message, in turn; 0: none. */
   expiration: { type: 'duration', list: true, default: [], maximum: 365 * DAY },

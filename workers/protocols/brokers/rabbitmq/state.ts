@@ -288,7 +288,7 @@ export type Publication = {
   readonly cause?: { readonly tag: number; readonly connection: number };
 };
 
-/** A program: what it publishes, and what it was sent. */
+/** The state of a RabbitMQ client: the messages that it publishes, and its deliveries. */
 export type ClientState = {
   readonly role: 'client';
   readonly part: 'producer' | 'consumer' | 'program';

@@ -74,7 +74,7 @@ export class Transcripts {
   readonly #running = new Map<string, readonly Running[]>();
   #inspected: Running | null = null;
   readonly #limit: number;
-  /** Of the run that began last. */
+  /** The budget of the latest run. */
   #budget: Budget;
 
   /** @param keepsSteps false for runs that only go forward, which then need no memory for their past */

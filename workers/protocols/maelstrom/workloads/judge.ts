@@ -7,7 +7,7 @@ export type Verdict = Checked & {
   readonly valid: Validity;
   /** With the stricter findings too. */
   readonly strictlyValid: Validity;
-  /** Of the operations that Maelstrom counts. */
+  /** The number of operations by outcome, as Maelstrom counts them. */
   readonly counts: { readonly [outcome in Outcome | 'all']: number };
 };
 

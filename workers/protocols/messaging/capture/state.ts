@@ -29,7 +29,7 @@ export type Queue = { readonly name: string; /** By their numbers, in their orde
 
 export type State = {
   readonly part: 'host' | 'traced' | 'publisher' | 'broker' | 'consumer';
-  /** Of a broker. */
+  /** Only a broker has queues. */
   readonly queues: readonly Queue[];
   /** Of a service: the calls that it has got and not yet answered. */
   readonly open?: number;

@@ -17,7 +17,7 @@ const looks: readonly Pick<Span, 'kind' | 'text'>[] = [
   { kind: 'works', text: '' },
 ];
 
-/** Of a longer list, this many are shown at a time: those among which the playhead is. */
+/** A longer list shows only this many rows, around the playhead. */
 const ROWS_MAX = 100;
 
 function rowOf({ name, status, outcome, start, phases }: Config['requests'][number], number: number): ActivityRow {

@@ -22,7 +22,7 @@ export function make(self: Process, state: State): State {
   return pump(self, { ...state, outgoing: { ...state.outgoing, made } });
 }
 
-/** Sends what was made and fits into the window. */
+/** Sends the waiting messages as DATA frames, as far as the flow-control window allows. */
 function pump(self: Process, before: State): State {
   const { config } = self;
   const { role, peer } = before;

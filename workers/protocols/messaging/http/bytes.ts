@@ -135,7 +135,7 @@ function isControl(message: Message): message is Control {
   return message.kind !== 'GET' && message.kind !== 'POST' && message.kind !== 'Data';
 }
 
-/** What stands before the bytes of the file; nothing where an answer goes on. */
+/** The bytes that precede the response's body; none if the response has already begun. */
 export function headOf(message: Message): readonly JsonObject[] {
   if (isControl(message)) return controlFrames(message);
   if (message.kind === 'Data' && message.from > 0) return [];

@@ -92,7 +92,7 @@ export type BrowserState = {
   readonly failed: number;
   /** Requests of HTTP/2 on the connection to each server. */
   readonly streams: { readonly [server: NodeId]: number };
-  /** Of the windows of connections: bytes that were read and not given back. */
+  /** For each connection, the bytes that were read but not yet returned to its flow-control window. */
   readonly owed: { readonly [server: NodeId]: number };
   /** Whether the server has sent GOAWAY. */
   readonly leaves: boolean;
@@ -105,7 +105,7 @@ export type BrowserState = {
  */
 export type Answer = {
   readonly request: Request;
-  /** Of a POST. */
+  /** Only a POST has an outcome. */
   readonly outcome?: Outcome;
   readonly number: number;
   readonly written: number;

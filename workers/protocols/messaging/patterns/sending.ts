@@ -53,7 +53,7 @@ function mostOf(self: Process): number {
   return window === 0 ? Infinity : window;
 }
 
-/** Sends what it has to send, as far as it may. */
+/** Sends the messages that are due, as far as the pattern allows. */
 export function sendDue(self: Process, state: State): State {
   let after = state;
   while (after.begun < after.due && after.open < mostOf(self)) {

@@ -108,7 +108,7 @@ function isAsWritten({ effects }: TapeEvent, worldView: WorldView): boolean {
   });
 }
 
-/** Whether nothing is missing of what the program has read; where a gap was, it may have read no further. */
+/** Whether the program has read no further than the first byte that has not arrived. */
 function isWhole(arrivals: Arrivals, event: TapeEvent, worldView: WorldView): boolean {
   const came = received(event);
   if (!came) return true;

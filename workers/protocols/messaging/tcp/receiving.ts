@@ -146,7 +146,7 @@ function offerMore({ receiving }: Draft, { config }: ConnectionEffects, length: 
   receiving.quick = Math.max(receiving.quick, 1);
 }
 
-/** Up to where the program reads now: all that is in order, or as many messages as it wants. */
+/** The position up to which the program reads now: all data in order, or as many messages as it wants. */
 export function readableUntil({ receiving }: Connection | Draft): number {
   const { next, read, pieces, appetite } = receiving;
   if (appetite === null) return next;

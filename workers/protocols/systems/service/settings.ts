@@ -188,7 +188,7 @@ export const serviceSettings = {
   blocking: { type: 'boolean', default: false },
   /** So many instances of each part are called at once, and all must answer. */
   fanOut: { type: 'integer', default: 1, minimum: 1, maximum: 1000 },
-  /** Of each attempt; 0: none. */
+  /** The timeout of each attempt; 0: none. */
   timeout: { type: 'duration', default: 0, maximum: HOUR },
   /** The caller's timeout is a deadline: a request that is past it is dropped, and calls get only the time left. */
   deadlines: { type: 'boolean', default: false },

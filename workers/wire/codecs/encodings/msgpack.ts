@@ -1,4 +1,4 @@
-/** MessagePack (msgpack.org): each value stands behind a byte that says what it is, and how long. */
+/** MessagePack (msgpack.org): each value follows a byte that says what it is, and how long. */
 import type { Json } from '../../../core/util/json.ts';
 import type { Input, Kind, Output } from '../../kinds/kind.ts';
 import { double, float, i16, i32, i64, i8, u16, u32, u64, u8 } from '../../kinds/numbers.ts';

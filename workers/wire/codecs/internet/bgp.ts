@@ -134,7 +134,7 @@ function path(wire: Wire, isWide: boolean): void {
   );
 }
 
-/** The lengths of the prefixes, if so many bytes stand before each; null where the bytes are no such list. */
+/** The lengths of the prefixes, if so many bytes precede each; null where the bytes are no such list. */
 function prefixLengths(bytes: Uint8Array, before: number): readonly number[] | null {
   const lengths: number[] = [];
   let at = 0;

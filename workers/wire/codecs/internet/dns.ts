@@ -185,7 +185,7 @@ function serviceName(name: string): { readonly part: Part; readonly service: str
 }
 
 function record(wire: Wire, names: Names, key: string): void {
-  // The type stands behind the name, and decides how the name is shown.
+  // The type follows the name, and decides how the name is shown.
   const end = labelsAt(names.bytes, wire.position - names.start)?.end ?? 0;
   const ahead = wire.given('type') ?? readFrom(u16, names.bytes.subarray(end));
   const { part, service, proto } = serviceName(key);
@@ -225,7 +225,7 @@ function section(
   });
 }
 
-/** What only answers say stands between what both say. */
+/** The flags that only responses use lie between those that queries use too. */
 function flags(bits: Bits): void {
   const answers = bits.number('response', 0x8000) === 1;
   bits.number('opcode', 0x7800, opcodes);
@@ -264,5 +264,5 @@ function message(wire: Wire): void {
 
 export const dns: Codec = { begin: null, message };
 
-/** Pointers count from the start of the message, which stands behind its length (section 4.2.2). */
+/** Pointers count from the start of the message, which follows its length (section 4.2.2). */
 export const dnsOverTcp: Codec = { begin: null, message: (wire) => wire.sized('length', u16, () => message(wire)) };

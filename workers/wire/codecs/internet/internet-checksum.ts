@@ -1,4 +1,4 @@
-/** The checksum of IP and of what stands above it (RFC 1071). */
+/** The checksum of IP and of the protocols above it (RFC 1071). */
 
 /** The sum of all pairs of bytes, which other sums can be added to. */
 export function pairsOf(bytes: Uint8Array): number {

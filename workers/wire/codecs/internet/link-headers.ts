@@ -1,4 +1,4 @@
-/** What stands before IP where it is not Ethernet, or not Ethernet alone. */
+/** The link-layer headers other than plain Ethernet. */
 import { mac } from '../../kinds/addresses.ts';
 import { u16, u32, u8 } from '../../kinds/numbers.ts';
 import { hex } from '../../kinds/octets.ts';

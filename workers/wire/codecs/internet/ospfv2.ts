@@ -215,7 +215,7 @@ const messages: { readonly [type: number]: (wire: Wire) => void } = {
   5: headsAlone,
 };
 
-/** Appendix D: nothing, a password, or a digest that stands behind the packet. */
+/** Appendix D: nothing, a password, or a digest that follows the packet. */
 function authentication(wire: Wire): number {
   const type = wire.field('type', u16, { 0: 'Null', 1: 'Simple password', 2: 'Cryptographic' });
   if (type === 2) {

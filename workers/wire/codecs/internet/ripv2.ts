@@ -9,7 +9,7 @@ import type { Wire } from '../../wire.ts';
 /** Address families that say what an entry is. */
 const AUTHENTICATION = 0xffff;
 const UNSPECIFIED = 0;
-/** Ways to authenticate. The digest itself stands behind the last route, as if it were another way. */
+/** Ways to authenticate. The digest itself follows the last route, as if it were another way. */
 const [TRAILER, DIGEST] = [1, 3] as const;
 
 function authentication(wire: Wire): void {

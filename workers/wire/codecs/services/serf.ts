@@ -44,7 +44,7 @@ const TAGS = 0xff;
 const COORDINATE = 1;
 const NIL = 0xc0;
 
-/** The first byte of what stands behind a length. */
+/** The first byte after a length prefix. */
 const firstInside: Kind<number> = {
   expected: '',
   read: (input) => (bytesHead.read(input) > 0 ? (input.peek() ?? -1) : -1),

@@ -147,7 +147,7 @@ function bindingOf(declared: JsonObject): Binding {
   };
 }
 
-/** Of two with one name the first holds, as in an import. */
+/** If two definitions have the same name, the first wins, as in RabbitMQ's import. */
 function distinct<Named extends { readonly name: string }>(all: readonly Named[]): readonly Named[] {
   const seen = new Set<string>();
   return all.filter(({ name }) => !seen.has(name) && seen.add(name));
