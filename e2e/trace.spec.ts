@@ -1,4 +1,4 @@
-// Requests that come by a trace from a file: docs/file-formats.md, "Traces of requests".
+// Requests that come by a trace from a file: docs/request-logs.md.
 import type { Locator, Page } from 'playwright/test';
 import { button, openScenario, settle, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';

@@ -1,4 +1,4 @@
-// Histories as other tools write them: docs/file-formats.md, "Histories of clients".
+// Histories as other tools write them: docs/histories.md.
 import { describe, expect, test } from 'vitest';
 import { fixture } from '../../io/testing/read.ts';
 import { say, temporaryFile } from '../testing/terminal.ts';

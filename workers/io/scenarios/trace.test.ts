@@ -1,4 +1,4 @@
-// Traces from a file: docs/file-formats.md, "Traces of requests".
+// Traces from a file: docs/request-logs.md.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';

@@ -54,10 +54,14 @@ export async function writeReadersFiles(folder: string): Promise<void> {
   write('my-system.yaml', first('yaml', 'docs/guide.md'));
   for (const name of ['before.yaml', 'after.yaml']) write(name, SMALL_SYSTEM);
   write('election.js', first('js', 'docs/algorithms.md'));
-  write('morning.csv', 'time\n0.1\n0.2\n');
+  write('morning.csv', first('csv', 'docs/request-logs.md'));
+  write('roads.csv', first('csv', 'docs/networks.md'));
+  write('compose.yaml', first('yaml', 'docs/configurations.md'));
+  write('history.jsonl', first('jsonl', 'docs/histories.md'));
   write('messages.txt', '> c000\n< d000\n');
-  write('my-network.graphml', first('xml', 'docs/file-formats.md').replace('Bern', 'A').replace('Basel', 'B'));
+  write('my-network.graphml', first('xml', 'docs/networks.md').replace('Bern', 'A').replace('Basel', 'B'));
   write('node.js', FORGETFUL_NODE);
+  copy('trace.json', 'workers/io/fixtures/models/trace-two-routes.json');
   copy('large.pcap', 'workers/io/fixtures/recorded/kafka-4.pcap');
   copy('orders.pcapng', 'workers/io/fixtures/recorded/running-broker.pcap');
   copy('host.pcap', 'workers/io/fixtures/recorded/running-other-port.pcap');
