@@ -3,7 +3,7 @@ import type { Json, JsonObject } from '../core/util/json.ts';
 /** A field of a message, and the bytes in which it stands. */
 export interface Field {
   readonly name: string;
-  /** What it holds. A mere group of fields holds nothing itself. */
+  /** The field's value. A group of fields has none. */
   readonly value?: Json;
   /** What a number stands for, such as "Publish Message" for 3. */
   readonly meaning?: string;

@@ -11,7 +11,7 @@ export interface Packing {
   readonly unpack: (bytes: Uint8Array) => Uint8Array | null;
   /** Absent where the form is only read. */
   readonly pack?: (bytes: Uint8Array) => Uint8Array;
-  /** What it is called in a refusal. */
+  /** The name that error messages use. */
   readonly name: string;
 }
 

@@ -27,7 +27,7 @@ export type PaletteEntry = {
   /** Stands at its end: a time, a family, a number. */
   readonly aside?: string;
   readonly keys?: string;
-  /** It changes the run. */
+  /** Whether the command changes the run. */
   readonly isIntervention?: boolean;
   /** What lights up on the stage while it is pointed at, and the links that it would cut. */
   readonly about?: Selection;

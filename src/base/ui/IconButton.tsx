@@ -3,7 +3,7 @@ import { Icon, type IconName } from './icons.tsx';
 
 type Props = Omit<ComponentProps<'button'>, 'name'> & {
   readonly icon: IconName;
-  /** What it does, in words: its accessible name and its tip. */
+  /** The button's accessible name and tooltip. */
   readonly name: string;
   /** The key that does the same, shown in the tip only. */
   readonly shortcut?: string;

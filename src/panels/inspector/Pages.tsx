@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 
-/** So many rows at a time: a table of 754 routes is never drawn at once. */
+/** Rows per page: a table of 754 routes is never drawn at once. */
 const PAGE = 100;
 
 type Props<Row> = {

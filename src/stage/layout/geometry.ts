@@ -22,7 +22,7 @@ export type Curve = {
   readonly straight: boolean;
   /** The point from which the curve runs straight to its end, and that point's fraction of the curve. */
   readonly bend?: Bend;
-  /** It leads around nodes that stand between its ends. */
+  /** The path bends around nodes that lie between its ends. */
   readonly around?: true;
 };
 

@@ -22,7 +22,7 @@ export type Voters = readonly (readonly NodeId[])[];
 export type Islands = {
   /** The number of voters. */
   readonly voters: number;
-  /** So many of them make a majority: ⌊n / 2⌋ + 1, of the larger group where there are two. */
+  /** The size of a majority: ⌊n / 2⌋ + 1, of the larger group where there are two. */
   readonly majority: number;
   /** Ordered by first voter. Islands without a running voter are omitted. */
   readonly list: readonly Island[];

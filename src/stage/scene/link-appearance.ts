@@ -33,7 +33,7 @@ type LinkFacts = {
   readonly lit: boolean;
   readonly preview: boolean;
   readonly tree: boolean;
-  /** It leads to a client, or its client does not use it. */
+  /** The link leads to a client, or its client does not use it. */
   readonly faint: boolean;
   readonly folded: boolean;
   readonly lane: LaneRole | null;

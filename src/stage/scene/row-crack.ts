@@ -2,7 +2,7 @@
 import { OUTSIDE, type CrackRoom } from './crack.ts';
 import type { Box, Point } from '../layout/geometry.ts';
 
-/** It keeps this far from the corner of a frame that it turns round (px). */
+/** The crack's distance from the corner of a frame that it goes around (px). */
 const CORNER = 6;
 
 type Range = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };

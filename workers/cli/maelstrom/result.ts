@@ -34,7 +34,7 @@ export type ShownFinding = {
   /** Its place on the tape. */
   readonly at: Moment;
   readonly operations: readonly ShownOperation[];
-  /** Of a node that has failed: the end of its log, which mostly says why. */
+  /** For a node that has failed: the end of its log, which mostly says why. */
   readonly log?: readonly string[];
 };
 

@@ -23,7 +23,7 @@ export type PoolSize = {
    * models of earlier releases have `assumed` numbers.
    */
   readonly origin: 'inferred' | 'given' | 'unknown' | 'assumed';
-  /** So many were in use at once in the recording, where it shows no limit. */
+  /** The most that were in use at once, if the recording shows no limit. */
   readonly atLeast: number | null;
   /** Whether a worker is blocked while it calls other services; null for other limits, and where it makes no calls. */
   readonly isBlocking: boolean | null;

@@ -18,7 +18,7 @@ export type Flags = {
   readonly push: boolean;
 };
 
-/** Of a packet in a tunnel: the innermost headers. */
+/** For a packet in a tunnel: the innermost headers. */
 export type Header = {
   readonly src: string;
   readonly dst: string;

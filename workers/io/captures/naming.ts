@@ -6,7 +6,7 @@ import { decodeUtf8 } from '../../wire/kinds/utf8.ts';
 export type Named = {
   readonly name: string;
   readonly about: string;
-  /** What it says, where that could be read. */
+  /** The message's fields, if they could be decoded. */
   readonly fields?: JsonObject;
   /** Its bytes in a stream. */
   readonly length?: number;

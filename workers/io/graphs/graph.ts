@@ -49,7 +49,7 @@ export type FoundNode = {
   readonly id: string;
   readonly attributes: ReadonlyMap<string, Attribute>;
   readonly place: FilePosition;
-  /** It is a frame around others: a node only where an edge ends at it. */
+  /** A group drawn around other nodes. It becomes a node only if an edge ends at it. */
   readonly frame?: boolean;
 };
 

@@ -15,9 +15,9 @@ export type Payload = {
   readonly format: string | null;
   readonly sender: Sender;
   readonly conversation: Json;
-  /** Of a packet that was read as part of a stream: the messages that end in it. */
+  /** For a packet that was read as part of a stream: the messages that end in it. */
   readonly read?: { readonly sources: readonly Source[]; readonly position: number };
-  /** Of an altered packet: what earlier packets have of its first message. */
+  /** For an altered packet: what earlier packets have of its first message. */
   readonly begun?: Uint8Array;
 };
 

@@ -30,7 +30,7 @@ export interface Output {
 export interface Kind<Value extends Json> {
   /** How many bytes a kind looks at that it leaves to the next one. */
   readonly looksAt?: number;
-  /** What it may hold, in a notation that stands in a sentence of any language. */
+  /** The allowed values, in a notation that fits into a sentence of any language. */
   readonly expected: string;
   read(input: Input): Value;
   /** A value that somebody gave, in the form of this kind; undefined where it is none. */

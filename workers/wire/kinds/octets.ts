@@ -49,11 +49,11 @@ function octetsKind(size: number | null, readable?: (text: string) => boolean): 
 
 /** All bytes up to the end of what is being read, as text where a person could read it. */
 export const octets = octetsKind(null);
-/** So many bytes. */
+/** A fixed number of bytes. */
 export const octetsOfSize = (size: number): Kind<Octets> => octetsKind(size);
 /** All bytes up to the end, which should be text. */
 export const text = octetsKind(null, () => true);
-/** So many bytes that are never text: keys, random numbers. */
+/** A fixed number of bytes that are never text: keys, random numbers. */
 export const rawOfSize = (size: number): Kind<Octets> => octetsKind(size, () => false);
 /** All bytes up to the end, never as text. */
 export const raw = octetsKind(null, () => false);
@@ -120,7 +120,7 @@ export function hex(size: number): Kind<string> {
   };
 }
 
-/** So many bytes as digits alone: signatures, passwords, checksums. */
+/** A fixed number of bytes as digits alone: signatures, passwords, checksums. */
 export function digits(size: number): Kind<string> {
   return {
     expected: '00'.repeat(Math.min(size, 8)),

@@ -7,7 +7,7 @@ import { mergeOrders } from './merge-orders.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { RunLabel } from '../../settings/RunLabel.tsx';
 
-/** So many rows fit into a low drawer. */
+/** The number of rows that fit into a low drawer. */
 const ROWS = 6;
 
 /** The figures of two runs in one table: their tracks stand too far apart to be compared by eye. */

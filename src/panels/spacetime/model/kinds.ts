@@ -13,7 +13,7 @@ export type ArrowKind = {
   readonly name: string;
   readonly glyph: MessageGlyph;
   readonly line: LineStyle;
-  /** It carries nothing, such as a heartbeat: drawn a little paler. */
+  /** A message without payload, such as a heartbeat, is drawn paler. */
   readonly small: boolean;
 };
 

@@ -46,7 +46,7 @@ export type Life = {
   /** The role of the highest process that has one. */
   readonly role: string | null;
   readonly process: string | null;
-  /** It leads the others in its term. */
+  /** Whether the node is the leader of its term. */
   readonly leads: boolean;
   /** The term that it is in, where its protocol has terms. */
   readonly term: number | null;

@@ -18,7 +18,7 @@ const MARGIN = 1.1;
 const RANGE = 1024;
 /** The first step away from a value that is expected to be near the limit. Each next step is twice as long. */
 const SMALL_STEP = 1.04;
-/** It ends when the two values lie so close. The edges of a band are rough anyway. */
+/** The search ends when its bounds are this close. The edges of a band are rough anyway. */
 const PRECISION = 0.02;
 const EDGE_PRECISION = 0.1;
 /** Settings for which more is harder, and for which more is easier. Others are searched in both directions. */

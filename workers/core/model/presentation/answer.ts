@@ -6,7 +6,7 @@ import type { Nanoseconds } from '../time.ts';
 import type { NodeId } from '../topology.ts';
 import type { LessonText } from './lesson.ts';
 
-/** So many figures stand beneath an answer. */
+/** The number of figures shown beneath an answer. */
 export const FIGURES_SHOWN = 3;
 
 /** The keys of an `AnswerFigure` that say what it measures. A figure has at most one of them. */

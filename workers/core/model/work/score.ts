@@ -6,7 +6,7 @@ import type { Nanoseconds } from '../time.ts';
 
 /** What a bad unit adds, where a good one takes 1 off: only failures above 4% accumulate. */
 const BAD = 25;
-/** So many bad units in a row are an outage. */
+/** The number of bad units in a row that make an outage. */
 const ALARM = 5;
 const FULL = ALARM * BAD;
 

@@ -7,9 +7,9 @@ import { chainOf, MORE, NONE, type Framing } from './framing.ts';
 export type Part = {
   readonly length: number;
   readonly isLast: boolean;
-  /** Of a first part: as `Framing.head`. */
+  /** For a first part: as `Framing.head`. */
   readonly head?: number;
-  /** Of a first part: what the codec must know to read the message, where the framer keeps that. */
+  /** For a first part: what the codec must know to read the message, where the framer keeps that. */
   readonly conversation?: Json;
   /** For a response: the number of earlier requests whose responses fell into a gap of the capture. */
   readonly unanswered?: number;

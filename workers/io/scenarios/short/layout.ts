@@ -22,7 +22,7 @@ function inColumns({ nodes }: System): readonly (readonly [NodeId, DrawingPositi
   });
 }
 
-/** So many regions stand side by side; more take two rows. */
+/** The most regions in one row; more take two rows. */
 const ABREAST_MAX = 4;
 
 /** Each region is a ring. Whole numbers, so that every JavaScript engine gives the same. */

@@ -19,7 +19,7 @@ export const rollingRestartSettings = {
   drain: { type: 'duration', default: 0, maximum: DAY },
   /** The wait between one node's return and the start of the next node's turn. */
   wait: { type: 'duration', default: SECOND, maximum: DAY },
-  /** So many nodes at a time. */
+  /** The number of nodes that restart together. */
   batch: { type: 'integer', default: 1, minimum: 1 },
 } as const satisfies Settings;
 

@@ -21,7 +21,7 @@ export type Message = ({ readonly kind: 'Batch' } & Batch) | { readonly kind: 'S
 export type GatewayState = {
   readonly role: 'gateway';
   readonly devices: number;
-  /** Of the newest rounds of reports: how many were sent, and how many were heard. */
+  /** For the newest rounds of reports: how many were sent, and how many were heard. */
   readonly rounds: readonly { readonly sent: number; readonly heard: number }[];
   /** Turns of the devices so far: they report one after the other. */
   readonly turn: number;
@@ -41,7 +41,7 @@ export type GatewayState = {
 
 export type LogState = {
   readonly role: 'log';
-  /** Of each gateway: readings that are written down, and the numbers of its newest batches. */
+  /** For each gateway: readings that are written down, and the numbers of its newest batches. */
   readonly from: { readonly [gateway: NodeId]: { readonly readings: number; readonly numbers: readonly number[] } };
   readonly newest: readonly { readonly gateway: NodeId; readonly readings: number; readonly alarms: number }[];
 };

@@ -64,7 +64,7 @@ export type ServerState = {
   readonly applied: number;
   /** What the rows of the clients hold, as far as the log is applied. */
   readonly rows: { readonly [client: NodeId]: number };
-  /** Of a primary: how far each replica has its log. */
+  /** For a primary: how far each replica has its log. */
   readonly received: readonly { readonly node: NodeId; readonly length: number }[];
   readonly pending: readonly Pending[];
   readonly readings: readonly Reading[];

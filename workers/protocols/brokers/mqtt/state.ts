@@ -93,7 +93,7 @@ export type ClientState = {
   readonly waiting: Table<Copy>;
   /** The maximum number of QoS 1 and 2 messages in flight to the broker. */
   readonly room: number;
-  /** What it has subscribed to, or wants to. */
+  /** The client's subscriptions, made or intended. */
   readonly subscriptions: readonly Subscription[];
   /**
    * Changes of subscriptions made while offline, still to be sent to a broker that has kept the session. Without `qos`:

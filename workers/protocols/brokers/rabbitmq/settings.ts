@@ -31,7 +31,7 @@ export const rabbitmqSettings = {
     live: { at: 'brokers', step: 'one' },
   },
   overflow: { type: 'text', choices: overflows, default: 'drop-head', ...policy, live: { at: 'brokers' } },
-  /** Of quorum queues: how often a message may come back. 0: the version's default; −1: no limit. */
+  /** For quorum queues: how often a message may come back. 0: the version's default; −1: no limit. */
   'delivery-limit': {
     type: 'integer',
     default: 0,

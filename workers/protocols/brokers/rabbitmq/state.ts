@@ -186,13 +186,13 @@ export type Queue = {
   /** The bodies of the ready messages, and of all. */
   readonly readyBytes: number;
   readonly bytes: number;
-  /** Of a quorum queue: the messages taken since normal priority last had its turn. */
+  /** For a quorum queue: the messages taken since normal priority last had its turn. */
   readonly streak: number;
-  /** Of a classic queue whose head has overtaken others: until then its expiry goes unnoticed. Otherwise null. */
+  /** For a classic queue whose head has overtaken others: until then its expiry goes unnoticed. Otherwise null. */
   readonly dormantUntil: Nanoseconds | null;
   /** In round-robin order. */
   readonly consumers: readonly Consumer[];
-  /** Of a quorum queue: the channels that publish to it, and whether it refuses them for being full. */
+  /** For a quorum queue: the channels that publish to it, and whether it refuses them for being full. */
   readonly publishers: readonly (ChannelId & { readonly isRefused: boolean })[];
 };
 

@@ -82,7 +82,7 @@ export type Rotation = { readonly pipes: readonly number[]; readonly turn: numbe
 
 export type State = {
   readonly role: 'producer' | 'worker' | 'consumer';
-  /** Of a worker: the socket from which it reads. */
+  /** For a worker: the socket from which it reads. */
   readonly socket: SocketType;
   /**
    * Before its program has opened the socket (`starting`) and once it has closed it (`lingering`), nobody can connect.

@@ -45,7 +45,7 @@ export type ManagerState = {
   readonly hasAsked: boolean;
   /** No node that answered knows the outcome, and no outcome has come since. */
   readonly blocked: boolean;
-  /** It has been down since it voted, so it may have missed a pre-commit. */
+  /** The node has been down since it voted, so it may have missed a pre-commit. */
   readonly recovered: boolean;
   /** With three phases: how far it is in replacing the coordinator. */
   readonly termination: Termination | null;

@@ -11,7 +11,7 @@ import { noCharts, lineChart } from '../../shared/charts/readings.ts';
 import { notesIn, notesOf } from '../../shared/folds/notes.ts';
 import type { Config } from './state.ts';
 
-/** So many answers of a row are remembered. */
+/** The number of answers kept for each row. */
 const KEPT = 60;
 
 function withAnswer(

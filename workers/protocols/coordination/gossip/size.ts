@@ -30,7 +30,7 @@ const ENTRY =
   FLAG +
   VERSIONS;
 const EXCHANGE = named('Join', 'Nodes', 'UserStateLen') + 2 * FLAG;
-/** Of several messages in one packet: their number, and a length for each. */
+/** For several messages in one packet: their number, and a length for each. */
 const [COMPOUND, LENGTH] = [2, 2];
 const CHECKSUM = 5;
 

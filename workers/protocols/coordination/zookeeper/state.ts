@@ -271,7 +271,7 @@ export type ServerState = {
   readonly votes: boolean;
   readonly standing: Standing;
   readonly disk: Disk;
-  /** What it has delivered: everything up to `delivered`. */
+  /** The data after all transactions up to `delivered`. */
   readonly database: Database;
   readonly delivered: Zxid;
   readonly round: number;

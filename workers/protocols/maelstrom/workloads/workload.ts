@@ -63,7 +63,7 @@ export type Finding = {
   readonly args: NoteArgs;
   /** The operations that show it. The end of the last one is its place on the tape. */
   readonly operations: readonly Operation[];
-  /** What it makes of the verdict. */
+  /** The verdict that this finding causes. */
   readonly valid: false | 'unknown';
   /** Maelstrom does not count it. */
   readonly isStricter?: true;
@@ -83,7 +83,7 @@ export type StableLatency = {
 export type Checked = {
   readonly findings: readonly Finding[];
   readonly stableLatencyMs?: StableLatency;
-  /** Of transactions: Adya's and Elle's names of the anomalies that were looked for. */
+  /** For transactions: Adya's and Elle's names of the anomalies that were looked for. */
   readonly anomaliesChecked?: readonly string[];
 };
 

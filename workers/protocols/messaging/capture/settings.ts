@@ -10,17 +10,17 @@ const sighting = {
   to: { type: 'node', list: true },
   /** As analysers call it: `amqp`. */
   protocol: { type: 'text' },
-  /** What it says: `basic.deliver`. */
+  /** The message's name, such as `basic.deliver`. */
   name: { type: 'text' },
   about: { type: 'text', optional: true },
   /** Bytes on the wire. */
   length: { type: 'integer', minimum: 0 },
   /** The number of the packet that it retransmits; its own if the original was not captured. */
   repeats: { type: 'integer', minimum: 1, optional: true },
-  /** Of a trace: what it is, and the number of the request that it begins or ends. */
+  /** For a trace: what it is, and the number of the request that it begins or ends. */
   step: { type: 'text', choices: ['call', 'message', 'answer', 'failure'], optional: true },
   request: { type: 'integer', minimum: 0, optional: true },
-  /** It did not arrive. */
+  /** The packet did not arrive. */
   lost: { type: 'boolean', optional: true },
   /**
    * The packet's effect on its broker's queues: it enqueues a message, delivers one with or without acknowledgement, or

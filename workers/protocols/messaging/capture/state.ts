@@ -31,7 +31,7 @@ export type State = {
   readonly part: 'host' | 'traced' | 'publisher' | 'broker' | 'consumer';
   /** Only a broker has queues. */
   readonly queues: readonly Queue[];
-  /** Of a service: the calls that it has got and not yet answered. */
+  /** For a service: the calls that it has got and not yet answered. */
   readonly open?: number;
   /** The number of its next packet; null after the last. */
   readonly next: number | null;

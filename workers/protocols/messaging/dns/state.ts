@@ -27,7 +27,7 @@ export type State = {
     readonly since: Nanoseconds;
     readonly attempt: number;
   } | null;
-  /** Of the resolver: names that it knows, and queries for one that it is still asking for. */
+  /** For the resolver: names that it knows, and queries for one that it is still asking for. */
   readonly cache: readonly string[];
   readonly waiting: readonly { readonly from: NodeId; readonly query: Query }[];
 };

@@ -37,7 +37,7 @@ export type Message =
   | Data
   /** It has been handled, or taken in. `spent`: how long the receiver had it. */
   | (MessageId & { readonly kind: 'Reply' | 'Ack'; readonly attempt: number; readonly spent: Nanoseconds })
-  /** It came by another way before: broadcasts of this origin need not take this link. */
+  /** The message had already come by another way: broadcasts of this origin need not take this link. */
   | (MessageId & { readonly kind: 'Prune'; readonly attempt: number })
   /** Broadcasts of this origin shall take this link again. */
   | { readonly kind: 'Graft'; readonly origin: NodeId };

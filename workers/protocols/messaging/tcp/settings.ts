@@ -10,9 +10,9 @@ export const tcpSettings = {
   from: { type: 'node', default: '', fixed: true },
   to: { type: 'node', default: '', fixed: true },
   bytes: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000_000, fixed: true },
-  /** What it sends instead of that many bytes. */
+  /** A text that the program sends instead of filler bytes. */
   text: { type: 'text', default: '', fixed: true },
-  /** It writes so many bytes at a time; 0: all at once. */
+  /** The size of each of the program's writes; 0: all at once. */
   writeBytes: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000, fixed: true },
   /** How long it waits between two writes. */
   writeInterval: { type: 'duration', default: 0, maximum: DAY, fixed: true },

@@ -51,7 +51,7 @@ export type Segment = {
   readonly echo?: Nanoseconds;
   /** What has arrived beyond the gap, the newest first. Bytes below `ack` came twice (RFC 2883). */
   readonly sack?: readonly Range[];
-  /** Of a SYN: the most bytes of data in a segment, and whether selective acknowledgements are understood. */
+  /** For a SYN: the most bytes of data in a segment, and whether selective acknowledgements are understood. */
   readonly options?: { readonly segmentBytes: number; readonly sack: boolean };
   readonly carries?: readonly Piece[];
 };

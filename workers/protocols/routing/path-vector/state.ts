@@ -44,7 +44,7 @@ export type Neighbour = {
   readonly received: number;
   /** Updates that have arrived behind a lost one, and wait for it. */
   readonly early: readonly Update[];
-  /** What it offers (Adj-RIB-In), and what it was told (Adj-RIB-Out). */
+  /** The routes that the neighbour offers (Adj-RIB-In), and those sent to it (Adj-RIB-Out). */
   readonly offers: Table<Offer>;
   readonly told: Table<Offer>;
   /** Destinations with a pending update for this neighbour. */

@@ -13,7 +13,7 @@ export type SpanRow = {
 };
 export type SpanRows = readonly SpanRow[];
 
-/** So many spans and marks of a node are remembered. */
+/** The number of spans and marks kept for each node. */
 const KEPT = 100;
 
 export function emptyRow(node: NodeId): SpanRow {

@@ -1,7 +1,7 @@
 /** Numbers for jobs and calls. */
 import type { Disk, Instance, Process } from './state.ts';
 
-/** So many numbers are reserved with one write to the disk. */
+/** How many ids are reserved with one write to the disk. */
 const BLOCK = 1000;
 
 export function nextId(self: Process, instance: Instance): number {

@@ -72,7 +72,7 @@ const stepFields = {
 
 const endpointFields = {
   name: { type: 'text' },
-  /** Of clients: the share of their requests. */
+  /** For clients: the share of their requests. */
   share: { type: 'number', minimum: 0, maximum: 1, optional: true },
   steps: { type: 'object', list: true, fields: stepFields },
 } as const;
@@ -202,7 +202,7 @@ export const serviceSettings = {
   poolMin: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, isAdded: true },
   /** How long a call waits for a connection of its pool; 0: for ever. */
   poolTimeout: { type: 'duration', default: 30 * SECOND, maximum: HOUR, isAdded: true },
-  /** Of a database: the connections that the callers' pools may hold open; 0: as many as `workers`. */
+  /** For a database: the connections that the callers' pools may hold open; 0: as many as `workers`. */
   maxConnections: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, isAdded: true },
   /** After so many failures in a row, calls to a part fail at once for `breakerTime`; 0: no circuit breaker. */
   breaker: { type: 'integer', default: 0, minimum: 0, maximum: MANY },
@@ -217,7 +217,7 @@ export const serviceSettings = {
   /** The protocol on a database's node that replicates its writes; empty: none. */
   replication: { type: 'text', default: '', fixed: true },
 
-  /** Of a part's control plane: the instances that it watches, and the nodes that it tells which of them to call. */
+  /** For a part's control plane: the instances that it watches, and the nodes that it tells which of them to call. */
   instances: addedNodes,
   callers: addedNodes,
   /** An instance that has been silent for so long is no longer called; 0: it stays. */
@@ -234,7 +234,7 @@ export const serviceSettings = {
   revision: { type: 'integer', default: 0, minimum: 0, isAdded: true },
   maxSurge: { type: 'integer', default: 1, minimum: 0, maximum: 200, isAdded: true },
   maxUnavailable: { type: 'integer', default: 0, minimum: 0, maximum: 200, isAdded: true },
-  /** Of an instance: its control plane. */
+  /** For an instance: its control plane. */
   controlPlane: { type: 'node', default: '', fixed: true, isAdded: true },
   /** The instances that have not been started at the beginning. */
   standby: addedNodes,

@@ -209,7 +209,7 @@ export type InstanceState = {
   readonly part: string;
   /** The last number given to a job or a call. */
   readonly ids: number;
-  /** Of clients: how many requests they have made, and when the last one came. */
+  /** For clients: how many requests they have made, and when the last one came. */
   readonly begun: number;
   readonly since: Nanoseconds;
   readonly workers: number;
@@ -237,7 +237,7 @@ export type InstanceState = {
   readonly absent: readonly NodeId[];
   /** By the callee's node. */
   readonly pools: Table<Pool>;
-  /** Of a database: the connections that each caller's pool holds open. */
+  /** For a database: the connections that each caller's pool holds open. */
   readonly held: Table<number>;
   readonly control: Control | null;
 };

@@ -7,7 +7,7 @@ export type Header = readonly [name: Octets, value: Octets];
 export type HeaderTable = {
   readonly headers: readonly Header[];
   readonly maximum: number;
-  /** It may have older headers than these, which were not captured. */
+  /** The table may have older headers than these, which were not captured. */
   readonly isPartial?: true;
 };
 

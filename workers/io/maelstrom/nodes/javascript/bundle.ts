@@ -10,7 +10,7 @@ const Trailer = v.object({
   name: v.string(),
   /** File names by specifier. */
   imports: v.optional(v.record(v.string(), v.string())),
-  /** Of the main file: the program's arguments. */
+  /** For the main file: the program's arguments. */
   args: v.optional(v.array(v.string())),
 });
 
