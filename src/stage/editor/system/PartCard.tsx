@@ -28,16 +28,19 @@ type Props = Omit<ComponentProps<'button'>, 'form'> & {
 
 function summarise({ name, settings }: KindOfPart, given: JsonObject, text: Translate): string | null {
   const present = { ...defaultsOf(settings, given), ...given };
-  const values = Object.entries(settings).map(([key, shape]) => [key, summariseValue(shape, key, present[key])]);
+  const values = Object.entries(settings).map(([key, shape]) => [
+    key,
+    present[key] === 'unlimited' ? '∞' : summariseValue(shape, key, present[key]),
+  ]);
   const variant = listEndpoints(given).size > 0 ? '.steps' : given['users'] ? '.users' : given['trace'] ? '.log' : '';
   const key = `system.summary.${name}${variant}`;
   return hasText(key) ? text(key, Object.fromEntries(values)) : null;
 }
 
 /** The most instances of a service that has spare nodes, for its autoscaler or for a rolling update. */
-function findMost({ is, count = 1 }: JsonObject, nodes: number): number | null {
+function findMost({ count = 1 }: JsonObject, kind: KindOfPart | undefined, nodes: number): number | null {
   if (isObject(count)) return Number(count['max']);
-  return is === 'service' && nodes > Number(count) ? nodes : null;
+  return kind?.settings['maxSurge'] && nodes > Number(count) ? nodes : null;
 }
 
 /** A part on the sheet: its name, its main settings, and how busy it is. */
@@ -50,7 +53,7 @@ export function PartCard({ card, form, load, groups, isBottleneck, down, ...butt
   const here = form.instances.filter(
     (instance) => instance.part === name && instance.region === region && instance.id !== `${name}-control`,
   );
-  const most = findMost(given, here.length);
+  const most = findMost(given, kind, here.length);
   const count = most
     ? text('system.scaled', { count: load?.instances ?? 0, most: summariseValue({ type: 'integer' }, 'max', most) })
     : here.length > 1 && `×${here.length}`;

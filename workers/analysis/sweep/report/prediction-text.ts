@@ -15,8 +15,7 @@ export function describeKnownLimit({ limit }: Prediction, language: Language): s
   if (!limit) return text('limit.none');
   const what = text(`limit.${limit.kind}`, { part: splitSettingName(limit.name)[0] });
   const first = text('limit.first', { what, name: limit.name, value: limit.value!, rate: limit.requestsPerS });
-  const percent = Math.round(100 * limit.error);
-  return percent < 5 ? first : first + text('limit.chance', { percent });
+  return first + text('limit.chance', { percent: Math.max(1, Math.round(100 * limit.error)) });
 }
 
 export function describeNeed({ name, kind, needed }: Prediction['unknown'][number], language: Language): string {

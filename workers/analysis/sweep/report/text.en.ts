@@ -3,7 +3,7 @@ export const texts = {
   'limit.none': 'The recording shows no limit, so it does not say how much load the system takes.',
   'limit.first':
     'Of the known limits, {what} ({name}={value}) gives way first: by the recorded times, at about {rate} requests a second.',
-  'limit.chance': ' The recording is short, so that may be off by {percent}%.',
+  'limit.chance': ' Chance may move that by {percent}%, and another mix of requests or a busier machine by more.',
   'limit.threads': 'the number of threads of {part}',
   'limit.requests': 'the number of workers of {part}',
   'limit.cores': 'the processor of {part}',

@@ -64,10 +64,13 @@ function withoutUsualGaps(leases: readonly Lease[]): readonly Lease[] {
   });
 }
 
-/** The habit under which a full pool explains the waits best. Without one, a thread keeps its connection for its next query. */
+/**
+ * The habit under which a full pool explains the waits best. Without one, a thread keeps its connection to the end of its
+ * request, as Django, Rails, Spring and Flask-SQLAlchemy do unless told otherwise.
+ */
 export function fitPool(visits: readonly Visit[], database: NodeId): Pool {
-  const habits = visits[0]!.call.span!.blocks ? [keepsForNextQuery, returnsAtOnce] : [returnsAtOnce, keepsForNextQuery];
-  const fits = [...habits, keepsToTheEnd].map((habit) => {
+  const habits = [returnsAtOnce, keepsForNextQuery, keepsToTheEnd];
+  const fits = (visits[0]!.call.span!.blocks ? habits.toReversed() : habits).map((habit) => {
     const all = withoutUsualGaps(visits.flatMap((visit) => listLeases(visit, database, habit)));
     const leases = all.toSorted((a, b) => a.start - b.start);
     const instances = [...grouped(leases, ({ visit }) => visit.instance).values()];

@@ -203,6 +203,16 @@ test('a full pool is a limit beside a larger one to another database, which keep
   expect(predict(document)!.limit).toMatchObject({ name: 'shop.pool', value: 3 });
 });
 
+test('a span that a stall has ended late does not make its pool larger', () => {
+  const late = ({ below = [], ...request }: Written): Written => ({
+    ...request,
+    took: request.took + 30,
+    below: below.map((span, at) => (at === below.length - 2 ? { ...span, took: span.took + 30 } : span)),
+  });
+  const requests = transactions(3, stacks[0]![2]);
+  expect(partsOf(otlp(requests.with(75, late(requests[75]!))))).toMatchObject({ shop: { pool: 3 } });
+});
+
 test('a given pool that is smaller than what the recording had in use is reported', () => {
   const { document } = simulated(otlp(transactions(100, stacks[0]![2])), registry).source!;
   const tooFew = { key: 'warning.too-few-workers', args: expect.objectContaining({ name: 'shop.pool' }) };

@@ -7,6 +7,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { partitionPoint } from '../../../core/util/binary-search.ts';
 import type { Call } from '../calls.ts';
 import { grouped, mean, median, sum } from '../messages.ts';
+import { percentileOfSorted } from './times.ts';
 import type { Visit } from './visits.ts';
 
 export type Waits = ReadonlyMap<Call, Nanoseconds>;
@@ -36,6 +37,8 @@ const WAITING_MIN = 3;
 const UTILISATION_MIN = 0.1;
 /** At an overloaded part, this share of the requests waits, besides the first that each worker takes. */
 const OVERLOADED = 0.95;
+
+const ascending = (a: number, b: number): number => a - b;
 
 type Interval = Pick<Visit, 'start' | 'end'>;
 
@@ -99,7 +102,7 @@ function assignWorkers<Each extends Pick<Job, 'end'>>(
 /** How much likelier the times are with these waits than without any, as a logarithm. */
 function weighEvidence(jobs: readonly Job[], waits: ReadonlyMap<Job, Nanoseconds>, slack: Nanoseconds): number {
   const ofKinds = [...grouped(jobs, ({ kind }) => kind).values()].map((own) => {
-    const works = own.map((job) => job.lead - (waits.get(job) ?? 0)).sort((a, b) => a - b);
+    const works = own.map((job) => job.lead - (waits.get(job) ?? 0)).sort(ascending);
     const usual = mean(works)!;
     const variance = Math.max(slack ** 2, mean(works.map((work) => (work - usual) ** 2))!);
     const weigh = (job: Job): number => {
@@ -122,7 +125,7 @@ function weighEvidence(jobs: readonly Job[], waits: ReadonlyMap<Job, Nanoseconds
  * taken from the distance between its neighbours (Vasicek's estimate of entropy), so no shape is assumed.
  */
 function estimateLikelihood(times: readonly Nanoseconds[], slack: Nanoseconds): number {
-  const sorted = times.toSorted((a, b) => a - b);
+  const sorted = times.toSorted(ascending);
   const reach = Math.ceil(Math.sqrt(sorted.length));
   const blur = 1 + (slack * reach) / sorted.length;
   const timeAt = (at: number): Nanoseconds => sorted[Math.max(0, Math.min(sorted.length - 1, at))]!;
@@ -185,17 +188,17 @@ function listPossible(visits: readonly Visit[], isBlocking: boolean) {
   return possible;
 }
 
+/** For each interval of one instance, how many were open when it began, itself included. */
+function countOpenAtStarts(intervals: readonly Interval[], slack: Nanoseconds): readonly number[] {
+  const starts = intervals.map(({ start }) => start).sort(ascending);
+  const ends = intervals.map(({ end }) => end - slack).sort(ascending);
+  const countUntil = (times: readonly Nanoseconds[], until: Nanoseconds) => partitionPoint(times, (at) => at <= until);
+  return intervals.map(({ start }) => Math.max(1, countUntil(starts, start) - countUntil(ends, start)));
+}
+
 /** The most requests that were within their spans at once, in one instance. */
 export function countMostAtOnce(instances: readonly (readonly Interval[])[], slack: Nanoseconds): number {
-  const counts = instances.map((visits) => {
-    const steps = visits.flatMap(({ start, end }) => [[start, 1] as const, [end - slack, -1] as const]);
-    let [now, most] = [0, 1];
-    for (const [, step] of steps.toSorted(([a, up], [b, down]) => a - b || up - down)) {
-      most = Math.max(most, (now += step));
-    }
-    return most;
-  });
-  return Math.max(...counts);
+  return instances.flatMap((own) => countOpenAtStarts(own, slack)).reduce((most, open) => Math.max(most, open), 1);
 }
 
 /** A thread or a connection that was asked for at `came`, and in use from `start` to `end`. */
@@ -206,29 +209,35 @@ const HANDOVER = { time: 5 * MILLISECOND, share: 0.8 };
 
 /** The uses that begin just when another one ends. */
 function listHandedOver(uses: readonly Use[], window: Nanoseconds): readonly Use[] {
-  const ends = uses.map(({ end }) => end).sort((a, b) => a - b);
+  const ends = uses.map(({ end }) => end).sort(ascending);
   const countEnds = (until: Nanoseconds): number => partitionPoint(ends, (end) => end <= until);
   return uses.filter(({ start }) => countEnds(start + window / 4) > countEnds(start - window));
 }
 
 /**
- * A pool of threads or of connections lets a request wait before its span begins. Then the uses at once never exceed
- * the pool, and a request that comes while it is full begins just when another ends, more often than by chance.
+ * A pool of threads or of connections lets a request wait before its span begins. Then a request that comes while the
+ * pool is full begins just when another ends, more often than by chance, and the uses at that moment give the pool's size.
  * @param instances the uses of each pool, in the order of their starts
  */
 export function inferPool(instances: readonly (readonly Use[])[]) {
   const usual = mean(instances.flat().map(({ start, end }) => end - start))!;
   const slack = Math.max(TOLERANCE * usual, Math.min(MILLISECOND, usual / 4));
-  const count = countMostAtOnce(instances, slack);
-  const freeAt = [...((count <= TRIED_MAX && assignWorkers(instances, count, () => Infinity)) || [])];
   const window = Math.min(HANDOVER.time, 2 * slack);
   const handedOver = new Set(instances.flatMap((uses) => listHandedOver(uses, window)));
+  const hasWaited = ({ came, start }: Use, until = start): boolean => Math.min(start, until) > came + 2 * slack;
+  const [uses, open] = [instances.flat(), instances.flatMap((own) => countOpenAtStarts(own, slack))];
+  const whenFull = open.filter((_count, at) => handedOver.has(uses[at]!) && hasWaited(uses[at]!));
+  // Not the highest count: a process that stalls ends a span late, which looks like one more in use.
+  const count =
+    whenFull.length === 0
+      ? Infinity
+      : Math.max(percentileOfSorted(open.sort(ascending), 99), percentileOfSorted(whenFull.sort(ascending), 90));
+  const freeAt = [...((count <= TRIED_MAX && assignWorkers(instances, count, () => Infinity)) || [])];
   const weigh = (use: Use): number => {
     const endsPerTime = Math.max(count / usual, 1 / (use.start - use.came - slack));
     const chance = Math.min(HANDOVER.share, 1 - Math.exp(-window * endsPerTime));
     return Math.log(handedOver.has(use) ? HANDOVER.share / chance : (1 - HANDOVER.share) / (1 - chance));
   };
-  const hasWaited = ({ came, start }: Use, until = start): boolean => Math.min(start, until) > came + 2 * slack;
   const evidence = sum(freeAt.flatMap(([use, free]) => (hasWaited(use, free) ? weigh(use) : [])));
   const measureWait = (use: Use, free: Nanoseconds): Nanoseconds =>
     Math.max(0, (hasWaited(use) && handedOver.has(use) ? use.start : Math.min(use.start, free)) - use.came);

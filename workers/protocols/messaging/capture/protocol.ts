@@ -22,7 +22,9 @@ function waitBehind(self: Node, number: number): number | null {
 
 function noteSpan(self: Node, key: 'capture.span-sent' | 'capture.span-got', packet: Sighting): void {
   const { from, to, name, about = '', step = 'call', request = null } = packet;
-  self.note(key, { from, to: to[0] ?? null, name, about, request, form: step });
+  const args = { from, to: to[0] ?? null, name, about, request, step };
+  if (key === 'capture.span-got' || step === 'call') self.note(key, args);
+  else self.note(key, { ...args, form: step });
 }
 
 function noteSent(self: Node, packet: Sighting, number: number): void {

@@ -94,12 +94,12 @@ export const traceHeadline = timedByNotes({
   },
   startsAtOnce: () => true,
   notes: {
-    'capture.span-sent'(work, { form, request }) {
-      if (request !== null && (form === 'call' || form === 'message')) work.request(String(request));
+    'capture.span-sent'(work, { step, request }) {
+      if (request !== null && (step === 'call' || step === 'message')) work.request(String(request));
     },
-    'capture.span-got'(work, { form, request }) {
-      if (request !== null && form === 'answer') work.deliver(String(request));
-      if (request !== null && form === 'failure') work.fail(String(request));
+    'capture.span-got'(work, { step, request }) {
+      if (request !== null && step === 'answer') work.deliver(String(request));
+      if (request !== null && step === 'failure') work.fail(String(request));
     },
   },
 });

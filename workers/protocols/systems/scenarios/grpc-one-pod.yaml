@@ -1,8 +1,8 @@
 id: system-grpc-one-pod
 family: system
 title:
-  en: 'gRPC on Kubernetes: one pod gets every call'
-  zh: Kubernetes 上的 gRPC：调用全落在一个 Pod 上
+  en: 'Kubernetes: one pod gets every call'
+  zh: Kubernetes：调用全落在一个 Pod 上
 watch:
   en: 'A Service chooses a pod for each connection, and gRPC sends all calls over one. Three of the four pods of api stay idle.'
   zh: 'Service 按连接选 Pod，而 gRPC 的所有调用都走同一条连接。api 的四个 Pod 里有三个一直闲着。'
