@@ -124,7 +124,6 @@ ${summaryOf(results, 'prediction')}
 Changes to the fitting are checked against these ten systems, so a new system may be predicted less well. Each real figure is one run of 1,000 to 3,000 requests with random
 times of work, so it varies by chance too. Near saturation, an error of a few percent in a measured time becomes one of tens of percent in the delay. The real systems run with real-time priority.
 The largest miss comes from an assumption: a service's workers are free during its calls, which its trace does not show, and the model holds them. Set \`blocking: false\` for such a service.
-In the other system that misses, the model saturates 3% too early, and so has too long a tail at high loads.
 
 A model from a trace cannot know what the recorded load does not show:
 
@@ -143,18 +142,19 @@ The model's load is that of its sentence on what gives way. Figures beyond the t
 ${summaryOf(results, 'prediction-shop')}
 
 Each real figure is one run of 80 s on a busy machine, so the delays vary widely: both Flask shops had a lower p99 at 85% than at 70%. The fitting was developed with these downloads at hand.
-At a low load, SQLAlchemy's spans do not show that a connection is kept during a call. The model gives it back, warns that this is a guess, and is far too hopeful.
+At a low load, SQLAlchemy's spans do not show that a connection is kept during a call. The model keeps it to the end of the request, and warns that this is a guess.
 
 The Python shops need \`opentelemetry-instrument\` and its \`python3\` on the \`PATH\`, with \`gunicorn\`, \`flask\`, \`requests\`, \`psycopg2\`, \`sqlalchemy<2.1\`, \`opentelemetry-distro\`,
 \`opentelemetry-exporter-zipkin-json\` and the instrumentations of these libraries.
 
 ### Other traces
 
-These were tried once, and are in no fixture. Only for the first two is the real limit known.
+These were tried once, and are in no fixture. Only for the first three is the real limit known.
 
 | Traces | Result |
 | --- | --- |
 | A larger shop in Node, with Redis and two pools; it saturates at 16.3 requests a second | The right pool. 16.3 from 1,509 traces at a low load and the sizes of the pools; 14.5 (−11%) from 280 traces at a high load alone, with a p99 of its busiest query more than twice the recorded one |
+| A lending library of four gunicorn services, built after the fitting, in two deployments that saturate at 13.2 and 12.5 requests a second | The right pool and the right threads, and p99 at 75% within 18%. Saturation is 13% to 21% too high: the mix of requests and the speed of the machine differed between the runs. From traces of the saturated runs it is 2% too high |
 | Jaeger's HotROD 1.31, which saturates at 3.3 at the lock of its database | The database at 3.3 from traces at 85%, and "no limit" at 30%. Most of its repeated calls are lost, so p50 is 20% to 28% too low; the model warns |
 | DeathStarBench's hotel reservation, 1,000 files of the TraceWeaver project | All 6 endpoints match. No limit shows |
 | DeathStarBench's media service, from the same project | The entry point matches. 10 of 12 endpoints miss, those that were looked at by about 1 ms in 2 to 4 ms; the model warns |

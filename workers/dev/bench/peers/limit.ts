@@ -1,4 +1,4 @@
-/** `sweep --limit` on `shop.yaml`, a model of five services that was fitted to traces. It runs once: that takes minutes. */
+/** `sweep --limit` on `shop.yaml`, a model of five services that was fitted to traces, with its real pools. It runs once. */
 import { table } from '../support/table.ts';
 import { atMost, cpuTime, inFolder, netsplit } from './programs.ts';
 import model from './shop.yaml?raw';

@@ -1,297 +1,81 @@
 id: message-otlp-900-simulated
 title: { en: 'otlp-900, simulated', zh: otlp-900（模拟） }
-watch:
-  en: Each host has the role that the recording shows. Rates, sizes and times are estimated from it.
-  zh: 每台主机的角色与记录中相同，速率、大小和耗时都根据记录估算。
-try:
-  {
-    en: 'Cut a link or crash a host, and see what would have happened.',
-    zh: 切断一条链路，或者让一台主机崩溃，看看当时会发生什么。,
-  }
 parts:
   clients:
     is: clients
+    calls: { web-lb/GET /product/:id: 58.667%, web-lb/GET /orders/:user: 31.111%, web-lb/POST /checkout: 10.222% }
     rate: 5.2/s
     arrivals: constant
-    calls: { web-lb/GET /product/:id: 58.667%, web-lb/GET /orders/:user: 31.111%, web-lb/POST /checkout: 10.222% }
   web:
     is: service
-    count: 2
-    workers: 6
-    blocking: true
     endpoints:
       GET /product/:id:
-        - work:
-            {
-              min: 2.34ms,
-              p5: 4.08ms,
-              p25: 7.02ms,
-              p50: 9.46ms,
-              p63: 11.5ms,
-              p75: 13.9ms,
-              p83: 16100us,
-              p90: 20.4ms,
-              p95: 24.6ms,
-              p97: 28.1ms,
-              p98: 30.7ms,
-              p99: 39.3ms,
-              max: 61.8ms,
-            }
-        - parallel: [{ call: catalog/GET }, { call: pricing/GET /price/:id }, { call: pricing/GET /shipping/:id }]
-      GET /orders/:user:
-        - work:
-            {
-              min: 2.18ms,
-              p5: 3.35ms,
-              p15: 4.16ms,
-              p25: 4.53ms,
-              p50: 5.75ms,
-              p63: 6.98ms,
-              p69: 7.6ms,
-              p75: 8.62ms,
-              p79: 9.88ms,
-              p83: 10.6ms,
-              p87: 12.6ms,
-              p90: 14.7ms,
-              p93: 15.6ms,
-              p95: 17.6ms,
-              p97: 20.7ms,
-              p98: 26.8ms,
-              p99: 40.6ms,
-              max: 66.7ms,
-            }
-        - { call: orders/GET /users/:user/orders }
-      POST /checkout:
-        - work:
-            {
-              min: 4.75ms,
-              p5: 5.31ms,
-              p15: 6.46ms,
-              p25: 6.89ms,
-              p50: 8.72ms,
-              p63: 10.1ms,
-              p75: 11.9ms,
-              p83: 13.4ms,
-              p90: 15.3ms,
-              p93: 17.5ms,
-              p95: 17.5ms,
-              p98: 34.6ms,
-              max: 69.2ms,
-            }
-        - { call: pricing/GET /price/:id }
-        - { call: orders/POST /orders }
+        - { work: { min: 2.3ms, p25: 6.79ms, p50: 9.25ms, p99: 38.6ms, max: 60.7ms } }
+        - parallel:
+            - { call: 'catalog/GET /products/{id}' }
+            - { call: pricing/GET /price/:id }
+            - { call: pricing/GET /shipping/:id }
+      GET /orders/:user: [{ work: 7.94ms }, { call: orders/GET /users/:user/orders }]
+      POST /checkout: [{ work: 10.5ms }, { call: pricing/GET /price/:id }, { call: orders/POST /orders }]
+    count: 2
+    workers: unlimited
+    blocking: false
   catalog:
     is: service
-    workers: 4
-    blocking: true
     endpoints:
-      GET:
-        - work:
-            {
-              min: 513us,
-              p5: 649us,
-              p25: 905us,
-              p38: 1.15ms,
-              p50: 1.49ms,
-              p63: 2.42ms,
-              p69: 3.11ms,
-              p75: 3.55ms,
-              p83: 4.32ms,
-              p90: 5.73ms,
-              p93: 6.51ms,
-              p95: 8.43ms,
-              p97: 10.2ms,
-              p98: 13.2ms,
-              p98.5: 19.7ms,
-              p99: 29.8ms,
-              p99.5: 33.9ms,
-              max: 79.4ms,
-            }
+      GET /products/{id}:
+        - { work: { min: 501us, p50: 1.22ms, p75: 3.04ms, p99: 11.1ms, max: 17.3ms } }
         - { call: redis }
-        - { call: postgresql/pg.query:SELECT postgres, share: 0.239 }
+        - { call: postgresql/SELECT pg_sleep (catalog), share: 0.239 }
         - { call: redis, share: 0.239 }
+    workers: unlimited
+    blocking: false
+    pool: 5
   redis:
     is: cache
-    workers: 1
-    work:
-      {
-        min: 162us,
-        p5: 406us,
-        p25: 538us,
-        p32: 632us,
-        p38: 876us,
-        p50: 1.53ms,
-        p75: 3.2ms,
-        p83: 4.13ms,
-        p90: 5.81ms,
-        p93: 6.51ms,
-        p95: 7.7ms,
-        p96: 8.48ms,
-        p97: 10.4ms,
-        p99: 12.7ms,
-        p99.84: 17.8ms,
-        p99.86: 40.4ms,
-        max: 40.4ms,
-      }
+    work: { min: 299us, p25: 558us, p50: 1.59ms, p90: 6.03ms, p99: 13.4ms, p99.6: 18.4ms, p99.7: 32.1ms, max: 41.7ms }
+    workers: unlimited
   pricing:
     is: service
-    workers: 8
     endpoints:
-      GET /price/:id:
-        - work:
-            {
-              min: 83.4ms,
-              p5: 88ms,
-              p25: 107ms,
-              p50: 125ms,
-              p75: 145ms,
-              p90: 156ms,
-              p95: 160ms,
-              p99: 164ms,
-              max: 173ms,
-            }
-      GET /shipping/:id:
-        - work:
-            {
-              min: 61.8ms,
-              p5: 71.1ms,
-              p25: 113ms,
-              p50: 156ms,
-              p75: 198ms,
-              p90: 222ms,
-              p95: 235ms,
-              p99: 241ms,
-              max: 254ms,
-            }
-      POST /charge:
-        - work: { min: 408ms, p5: 435ms, p25: 515ms, p50: 626ms, p75: 735ms, p90: 781ms, p95: 795ms, max: 803ms }
+      GET /price/:id: [{ work: { min: 86.6ms, p50: 129ms, p99: 170ms, max: 179ms } }]
+      GET /shipping/:id: [{ work: { min: 63ms, p50: 159ms, p75: 202ms, p99: 246ms, max: 259ms } }]
+      POST /charge: [{ work: { min: 412ms, p50: 632ms, max: 810ms } }]
+    workers: unlimited
+    blocking: false
   orders:
     is: service
-    workers: 12
-    blocking: true
     endpoints:
       GET /users/:user/orders:
-        - work:
-            {
-              min: 2.34ms,
-              p5: 2.7ms,
-              p25: 4.9ms,
-              p32: 6.87ms,
-              p35: 7.87ms,
-              p38: 19.9ms,
-              p41: 90ms,
-              p44: 96.1ms,
-              p50: 106ms,
-              p75: 154ms,
-              p79: 162ms,
-              p83: 185ms,
-              p87: 201ms,
-              p90: 226ms,
-              p95: 259ms,
-              p99: 353ms,
-              max: 420ms,
-            }
-        - { call: postgresql/pg.query:SELECT postgres }
-        - { call: postgresql/pg.query:SELECT postgres }
-        - { call: postgresql/pg.query:SELECT postgres }
-        - { call: postgresql/pg.query:SELECT postgres, share: 0.793 }
-        - { call: postgresql/pg.query:SELECT postgres, share: 0.575 }
-        - { call: postgresql/pg.query:SELECT postgres, share: 0.4 }
-        - { call: postgresql/pg.query:SELECT postgres, share: 0.221 }
+        - { work: 4.66ms }
+        - { call: postgresql/SELECT orders (orders) }
+        - { call: postgresql/SELECT items (orders) }
+        - { call: postgresql/SELECT items (orders) }
+        - { call: postgresql/SELECT items (orders), share: 0.793 }
+        - { call: postgresql/SELECT items (orders), share: 0.575 }
+        - { call: postgresql/SELECT items (orders), share: 0.4 }
+        - { call: postgresql/SELECT items (orders), share: 0.221 }
       POST /orders:
-        - work:
-            {
-              min: 3.31ms,
-              p5: 3.92ms,
-              p25: 5.22ms,
-              p38: 6.58ms,
-              p50: 8.4ms,
-              p63: 10.1ms,
-              p75: 12.9ms,
-              p79: 13.6ms,
-              p83: 17.1ms,
-              p85: 19.6ms,
-              p87: 24.9ms,
-              p90: 38.6ms,
-              p93: 101ms,
-              p95: 116ms,
-              p98: 153ms,
-              max: 159ms,
-            }
-        - { call: postgresql/pg.query:BEGIN postgres }
-        - { call: postgresql/pg.query:INSERT postgres }
+        - { work: 7.46ms }
+        - { call: postgresql/BEGIN (orders), hold: true }
+        - { call: postgresql/INSERT purchases (orders), hold: true }
         - { call: pricing/POST /charge }
-        - { call: postgresql/pg.query:COMMIT postgres }
+        - { call: postgresql/COMMIT (orders) }
+    workers: unlimited
+    blocking: false
+    pool: 5
   postgresql:
     is: database
-    connections: 8
     endpoints:
-      pg.query:SELECT postgres:
-        - work:
-            {
-              min: 82.2ms,
-              p5: 94.1ms,
-              p25: 126ms,
-              p50: 155ms,
-              p75: 187ms,
-              p90: 203ms,
-              p95: 228ms,
-              p99: 303ms,
-              p99.9: 321ms,
-              max: 342ms,
-            }
-      pg.query:BEGIN postgres:
-        - work:
-            {
-              min: 332us,
-              p5: 414us,
-              p25: 737us,
-              p38: 863us,
-              p50: 1.5ms,
-              p63: 2.42ms,
-              p75: 3.84ms,
-              p83: 5.39ms,
-              p85: 6.31ms,
-              p87: 7.5ms,
-              p90: 9.22ms,
-              p93: 9.65ms,
-              p95: 11.1ms,
-              p97.82: 12.9ms,
-              p97.84: 28.4ms,
-              max: 37.6ms,
-            }
-      pg.query:INSERT postgres:
-        - work:
-            {
-              min: 82ms,
-              p5: 89.7ms,
-              p25: 106ms,
-              p38: 119ms,
-              p50: 123ms,
-              p63: 135ms,
-              p75: 142ms,
-              p90: 151ms,
-              p95: 160ms,
-              max: 164ms,
-            }
-      pg.query:COMMIT postgres:
-        - work:
-            {
-              min: 509us,
-              p5: 605us,
-              p25: 765us,
-              p38: 1.06ms,
-              p50: 1.78ms,
-              p75: 4.93ms,
-              p79: 5.41ms,
-              p83: 7.47ms,
-              p87: 8.89ms,
-              p90: 9.42ms,
-              p93: 10.2ms,
-              p95: 11.2ms,
-              p98: 13.6ms,
-              max: 19.9ms,
-            }
+      SELECT orders (orders): [{ work: { min: 126ms, p50: 168ms, p99: 219ms, max: 227ms } }]
+      SELECT items (orders): [{ work: { min: 83.2ms, p50: 148ms, p75: 181ms, p99: 209ms, max: 226ms } }]
+      BEGIN (orders):
+        - work: { min: 325us, p25: 723us, p50: 1.47ms, p90: 9.05ms, p97: 12.7ms, p98: 27.9ms, max: 36.9ms }
+      INSERT purchases (orders): [{ work: { min: 83ms, p50: 125ms, max: 166ms } }]
+      SELECT pg_sleep (catalog): [{ work: { min: 171ms, p50: 251ms, p99: 331ms, max: 352ms } }]
+      COMMIT (orders):
+        - work: { min: 507us, p50: 1.77ms, p75: 4.91ms, p90: 9.38ms, p98: 13.5ms, p99: 19.8ms, max: 19.8ms }
+    connections: unlimited
   web-lb:
     is: balancer
     policy: round-robin
@@ -313,24 +97,46 @@ links:
     - { ends: [catalog, postgresql], latency: 10us }
     - { ends: [web-lb, web], latency: 10us }
 until: 173s
+watch:
+  en: Each host has the role that the recording shows. Rates, sizes and times are estimated from it.
+  zh: 每台主机的角色与记录中相同，速率、大小和耗时都根据记录估算。
+try:
+  {
+    en: 'Cut a link or crash a host, and see what would have happened.',
+    zh: 切断一条链路，或者让一台主机崩溃，看看当时会发生什么。,
+  }
 recorded:
+  requestsPerS: 5.2
+  workers:
+    - { name: web.workers, atLeast: 3, held: 444ms, error: 0.05 }
+    - { name: web.cores, held: 10.2ms, error: 0.05 }
+    - { name: catalog.workers, atLeast: 2, held: 37.3ms, error: 0.16 }
+    - { name: catalog.cores, held: 1.31ms, error: 0.1 }
+    - { name: catalog.pool, atLeast: 2, held: 34.2ms, error: 0.17 }
+    - { name: redis.workers, atLeast: 1, held: 1.85ms, error: 0.11 }
+    - { name: pricing.workers, atLeast: 4, held: 240ms, error: 0.04 }
+    - { name: pricing.cores, held: 240ms, error: 0.04 }
+    - { name: orders.workers, atLeast: 6, held: 312ms, error: 0.08 }
+    - { name: orders.cores, held: 2.21ms, error: 0.1 }
+    - { name: orders.pool, atLeast: 5, held: 311ms, error: 0.08 }
+    - { name: postgresql.connections, held: 345ms, error: 0.07 }
   endpoints:
-    - name: postgresql/pg.query:SELECT postgres
+    - name: postgresql/SELECT items (orders)
       recorded:
         {
-          count: 1523,
+          count: 1117,
           failed: 0,
-          p50: 155ms,
-          p99: 303ms,
-          curve: 85.7ms 94.1ms 102ms 126ms 155ms 187ms 203ms 228ms 303ms 342ms,
+          p50: 146ms,
+          p99: 207ms,
+          curve: 85.3ms 92.2ms 97.9ms 115ms 146ms 178ms 195ms 201ms 207ms 223ms,
         }
       simulated:
         {
-          count: 1515,
+          count: 1103,
           failed: 0,
-          p50: 155ms,
-          p99: 304ms,
-          curve: 84.5ms 93.9ms 105ms 127ms 155ms 187ms 205ms 232ms 304ms 336ms,
+          p50: 148ms,
+          p99: 212ms,
+          curve: 84.4ms 89.6ms 95.6ms 116ms 148ms 181ms 192ms 198ms 212ms 226ms,
         }
     - name: pricing/GET /price/:id
       recorded:
@@ -345,9 +151,9 @@ recorded:
         {
           count: 620,
           failed: 0,
-          p50: 125ms,
-          p99: 165ms,
-          curve: 84.4ms 87.7ms 94.5ms 108ms 125ms 145ms 156ms 160ms 165ms 173ms,
+          p50: 129ms,
+          p99: 171ms,
+          curve: 87.5ms 90.5ms 94.9ms 108ms 129ms 140ms 150ms 157ms 171ms 179ms,
         }
     - name: web/GET /product/:id
       recorded:
@@ -362,11 +168,11 @@ recorded:
         {
           count: 527,
           failed: 0,
-          p50: 176ms,
-          p99: 272ms,
-          curve: 102ms 118ms 130ms 152ms 176ms 213ms 238ms 248ms 272ms 328ms,
+          p50: 194ms,
+          p99: 324ms,
+          curve: 104ms 119ms 133ms 154ms 194ms 232ms 276ms 296ms 324ms 375ms,
         }
-    - name: catalog/GET
+    - name: catalog/GET /products/{id}
       recorded:
         {
           count: 528,
@@ -379,11 +185,10 @@ recorded:
         {
           count: 527,
           failed: 0,
-          p50: 6.28ms,
-          p99: 249ms,
-          curve: 1.15ms 1.47ms 1.81ms 3.2ms 6.28ms 28.4ms 174ms 199ms 249ms 319ms,
+          p50: 5.87ms,
+          p99: 312ms,
+          curve: 1.1ms 1.4ms 1.68ms 3.04ms 5.87ms 18.2ms 262ms 283ms 312ms 351ms,
         }
-      misses: true
     - name: pricing/GET /shipping/:id
       recorded:
         {
@@ -397,9 +202,9 @@ recorded:
         {
           count: 527,
           failed: 0,
-          p50: 153ms,
-          p99: 240ms,
-          curve: 63.9ms 71.8ms 84.9ms 113ms 153ms 197ms 222ms 235ms 240ms 254ms,
+          p50: 156ms,
+          p99: 243ms,
+          curve: 65100us 73ms 82.2ms 111ms 156ms 201ms 218ms 227ms 243ms 259ms,
         }
     - name: web/GET /orders/:user
       recorded:
@@ -414,9 +219,9 @@ recorded:
         {
           count: 279,
           failed: 0,
-          p50: 882ms,
-          p99: 1.4s,
-          curve: 473ms 583ms 646ms 752ms 882ms 1.02s 1.16s 1.24s 1.4s 1.57s,
+          p50: 758ms,
+          p99: 1.14s,
+          curve: 422ms 506ms 566ms 658ms 758ms 861ms 960ms 1.01s 1.14s 1.29s,
         }
     - name: orders/GET /users/:user/orders
       recorded:
@@ -431,9 +236,43 @@ recorded:
         {
           count: 279,
           failed: 0,
-          p50: 875ms,
-          p99: 1.39s,
-          curve: 470ms 578ms 640ms 742ms 875ms 1.01s 1.15s 1.23s 1.39s 1.56s,
+          p50: 750ms,
+          p99: 1.13s,
+          curve: 416ms 502ms 557ms 650ms 750ms 855ms 952ms 1s 1.13s 1.28s,
+        }
+    - name: postgresql/SELECT orders (orders)
+      recorded:
+        {
+          count: 280,
+          failed: 0,
+          p50: 163ms,
+          p99: 213ms,
+          curve: 124ms 129ms 132ms 146ms 163ms 186ms 201ms 204ms 213ms 221ms,
+        }
+      simulated:
+        {
+          count: 279,
+          failed: 0,
+          p50: 168ms,
+          p99: 217ms,
+          curve: 127ms 131ms 136ms 148ms 168ms 181ms 193ms 202ms 217ms 227ms,
+        }
+    - name: postgresql/SELECT pg_sleep (catalog)
+      recorded:
+        {
+          count: 126,
+          failed: 0,
+          p50: 244ms,
+          p99: 321ms,
+          curve: 171ms 173ms 180ms 209ms 244ms 274ms 310ms 316ms 321ms 342ms,
+        }
+      simulated:
+        {
+          count: 126,
+          failed: 0,
+          p50: 252ms,
+          p99: 323ms,
+          curve: 173ms 179ms 189ms 215ms 252ms 271ms 293ms 305ms 323ms 349ms,
         }
     - name: web/POST /checkout
       recorded:
@@ -442,9 +281,9 @@ recorded:
         {
           count: 92,
           failed: 0,
-          p50: 897ms,
-          p99: 1.14s,
-          curve: 670ms 711ms 737ms 795ms 897ms 1.01s 1.06s 1.09s 1.14s 1.21s,
+          p50: 892ms,
+          p99: 1.12s,
+          curve: 663ms 692ms 724ms 792ms 892ms 991ms 1.06s 1.08s 1.12s 1.13s,
         }
     - name: pricing/POST /charge
       recorded:
@@ -459,9 +298,9 @@ recorded:
         {
           count: 92,
           failed: 0,
-          p50: 619ms,
-          p99: 802ms,
-          curve: 415ms 432ms 457ms 511ms 619ms 737ms 785ms 796ms 802ms 804ms,
+          p50: 624ms,
+          p99: 806ms,
+          curve: 418ms 432ms 453ms 515ms 624ms 722ms 775ms 793ms 806ms 810ms,
         }
     - name: orders/POST /orders
       recorded:
@@ -476,82 +315,41 @@ recorded:
         {
           count: 92,
           failed: 0,
-          p50: 759ms,
-          p99: 1.01s,
-          curve: 549ms 578ms 603ms 657ms 759ms 874ms 926ms 953ms 1.01s 1.11s,
+          p50: 762ms,
+          p99: 969ms,
+          curve: 530ms 563ms 587ms 655ms 762ms 859ms 916ms 941ms 969ms 1s,
         }
-    - name: postgresql/pg.query:BEGIN postgres
-      recorded:
-        {
-          count: 92,
-          failed: 0,
-          p50: 1.5ms,
-          p99: 37.6ms,
-          curve: 332us 414us 478us 737us 1.5ms 3.84ms 9.22ms 11.1ms 37.6ms 37.6ms,
-        }
-      simulated:
-        {
-          count: 93,
-          failed: 0,
-          p50: 1.59ms,
-          p99: 34.2ms,
-          curve: 378us 488us 591us 770us 1.59ms 4.28ms 9.3ms 12.2ms 34.2ms 37.6ms,
-        }
-    - name: postgresql/pg.query:INSERT postgres
-      recorded:
-        {
-          count: 92,
-          failed: 0,
-          p50: 123ms,
-          p99: 164ms,
-          curve: 82ms 89.7ms 94.1ms 106ms 123ms 142ms 151ms 160ms 164ms 164ms,
-        }
-      simulated:
-        {
-          count: 93,
-          failed: 0,
-          p50: 122ms,
-          p99: 163ms,
-          curve: 84.2ms 91.5ms 96.1ms 105ms 122ms 141ms 149ms 160ms 163ms 164ms,
-        }
-  workers:
-    - { name: web.workers, value: 6, atLeast: 3 }
-    - { name: catalog.workers, value: 4, atLeast: 2 }
-    - { name: redis.workers, value: 1 }
-    - { name: pricing.workers, value: 8, atLeast: 4 }
-    - { name: orders.workers, value: 12, atLeast: 6 }
-    - { name: postgresql.connections, value: 8, atLeast: 4 }
   compared:
     - from: clients
       to: web
       recorded: { rate: 5.2/s, latency: 445ms }
-      simulated: { rate: 5.2/s, latency: 465ms }
+      simulated: { rate: 5.2/s, latency: 447ms }
     - from: web
       to: catalog
       recorded: { rate: 3.05/s, latency: 67ms }
-      simulated: { rate: 3.03/s, latency: 54.3ms }
+      simulated: { rate: 3/s, latency: 76.7ms }
     - from: catalog
       to: redis
       recorded: { rate: 3.78/s, latency: 2.55ms }
-      simulated: { rate: 3.76/s, latency: 2.47ms }
+      simulated: { rate: 3.7/s, latency: 2.48ms }
     - from: web
       to: pricing
       recorded: { rate: 6.63/s, latency: 142ms }
-      simulated: { rate: 6.51/s, latency: 135ms }
+      simulated: { rate: 6.43/s, latency: 135ms }
     - from: web
       to: orders
       recorded: { rate: 2.15/s, latency: 760ms }
-      simulated: { rate: 2.14/s, latency: 841ms }
+      simulated: { rate: 2.2/s, latency: 760ms }
     - from: orders
       to: postgresql
       recorded: { rate: 9.67/s, latency: 133ms }
-      simulated: { rate: 9.7/s, latency: 142ms }
+      simulated: { rate: 9.93/s, latency: 136ms }
     - from: orders
       to: pricing
       recorded: { rate: 0.532/s, latency: 624ms }
-      simulated: { rate: 0.447/s, latency: 675ms }
+      simulated: { rate: 0.441/s, latency: 667ms }
     - from: catalog
       to: postgresql
       recorded: { rate: 0.728/s, latency: 244ms }
-      simulated: { rate: 0.925/s, latency: 155ms }
+      simulated: { rate: 0.852/s, latency: 250ms }
   guessed: [sampling]

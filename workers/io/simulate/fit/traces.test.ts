@@ -206,8 +206,8 @@ test('a full pool is a limit beside a larger one to another database, which keep
 test('a span that a stall has ended late does not make its pool larger', () => {
   const late = ({ below = [], ...request }: Written): Written => ({
     ...request,
-    took: request.took + 30,
-    below: below.map((span, at) => (at === below.length - 2 ? { ...span, took: span.took + 30 } : span)),
+    took: request.took + 13,
+    below: below.map((span, at) => (at === below.length - 2 ? { ...span, took: span.took + 13 } : span)),
   });
   const requests = transactions(3, stacks[0]![2]);
   expect(partsOf(otlp(requests.with(75, late(requests[75]!))))).toMatchObject({ shop: { pool: 3 } });
