@@ -5,7 +5,7 @@ import type { Scenario } from '../core/model/scenario.ts';
 import type { CodePermission } from '../core/model/fault.ts';
 import revisions from './revisions/current.json' with { type: 'json' };
 
-/** What is known of a family before its code is loaded. */
+/** A family's metadata and loaders, available before its code is loaded. */
 export type FamilyLoader = {
   /** The ids of the family's scenarios begin with this id. */
   readonly id: string;
@@ -32,7 +32,7 @@ export interface Catalog {
   /** All built-in scenarios, in the order of the gallery. */
   scenarios(): Promise<readonly Scenario[]>;
   families(): Promise<readonly FamilyDefinition[]>;
-  /** Loads the code that expands a scenario's `source`. Absent: it is always there. */
+  /** Loads the code that expands a scenario's `source`. Absent if that code is always loaded. */
   loadShortForm?(): Promise<void>;
   /** Whether an algorithm's source may be loaded. Absent: any may. */
   mayRun?(code: string): Promise<CodePermission>;

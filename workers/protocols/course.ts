@@ -14,7 +14,7 @@ import { oneValue } from './paxos/lessons/one-value.ts';
 import { shortestPaths } from './routing/lessons/shortest-paths.ts';
 import { whichWay } from './routing/lessons/which-way.ts';
 
-/** The built-in lessons in their order: the topics of the gallery's path first. */
+/** The built-in lessons in order, beginning with the topics of the gallery's learning path. */
 export const course: readonly CourseLesson[] = [
   shortestPaths,
   whichWay,

@@ -1,4 +1,4 @@
-/** Words that protocols of several families share. */
+/** English labels that protocols of several families share. */
 export const texts = {
   'ask.field.key': 'key',
   'rule.majority-floor-half': 'A majority is more than half',

@@ -1,4 +1,4 @@
-/** 几类协议共用的文字。 */
+/** Chinese labels that protocols of several families share. */
 export const texts = {
   'ask.field.key': '键',
   'rule.majority-floor-half': '多数派必须超过半数',

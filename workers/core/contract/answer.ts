@@ -1,12 +1,12 @@
-/** What the page asks and gets when it compares two runs. */
+/** The page's request to compare two runs, and its result. */
 import type { RunDifference } from '../model/presentation/answer.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { BranchId } from './branch.ts';
 import type { RunId } from './run.ts';
 
-/** What a branch is compared with. */
+/** The baseline with which a branch is compared. */
 export type Compared =
-  /** The same run without the last action. `before`: the scenario from whose settings this run was opened anew. */
+  /** The same run without the last action. `before`: the earlier scenario, if a change of settings reopened the run. */
   | { readonly kind: 'without'; readonly before?: Scenario }
   | { readonly kind: 'beside'; readonly run: RunId; readonly branch: BranchId };
 

@@ -13,8 +13,8 @@ import type { Problem } from './run.ts';
 export type Place = { readonly event: number; readonly at: Address };
 
 /**
- * The position in the run at which a lesson step's conditions are met. `slots` holds the arguments of the protocol's
- * log message that met them; these values fill the placeholders in the step's text.
+ * The position in the run at which a lesson step's conditions are met. `slots` holds the arguments of the note that met
+ * them; these values fill the placeholders in the step's text.
  */
 export type FoundMoment = Place & { readonly slots: NoteArgs };
 

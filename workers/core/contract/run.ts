@@ -58,7 +58,7 @@ export type RunFacts = {
   readonly charts?: boolean;
   /** The charts that get their own tab on a phone, in order. */
   readonly chartTabs?: readonly ChartTab[];
-  /** The run's policy is chosen above its stage. */
+  /** The page offers a choice of policy above the network diagram. */
   readonly hasPolicy?: boolean;
   /** The protocols whose replicated logs can be shown side by side. */
   readonly logs?: readonly string[];

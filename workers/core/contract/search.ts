@@ -58,7 +58,7 @@ export type Explored = {
   /** The invariants checked in every state. `eventually` lists those checked in final states. */
   readonly always: readonly string[];
   readonly eventually: readonly string[];
-  /** For each log message key: the minimum number of steps after which some process can log that message. */
+  /** For each note key: the minimum number of steps after which some process can write that note. */
   readonly first: { readonly [note: string]: number };
   /** The violations found, in ascending order of depth. */
   readonly violations: readonly { readonly invariant: string; readonly depth: number; readonly args: NoteArgs }[];

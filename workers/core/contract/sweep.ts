@@ -65,7 +65,7 @@ export type Measurement = {
   readonly missed?: readonly string[];
   /** For a system of services: the component at which requests failed or were held up most. */
   readonly bottleneck?: string;
-  /** In a search for capacity: the load on the busiest component as a share of what it can do, and the run's end. */
+  /** In a search for capacity: the busiest component's load as a fraction of its capacity, and the run's end. */
   readonly capacity?: { readonly load: number; readonly until: Nanoseconds; readonly unit: HeadlineUnit };
   /** The first invariant that was violated. */
   readonly violation: string | null;
@@ -92,7 +92,7 @@ export type Limit = {
   readonly label: string | null;
   /** The throughput with the setting at `value`: the median over all seeds. */
   readonly throughputPerS: number | null;
-  /** The same as a round number, if the setting is the load and a limit was found. */
+  /** That throughput to three digits, if the setting is the load and a limit was found. */
   readonly requestsPerS?: number;
   readonly beyond: {
     readonly value: number;
@@ -105,7 +105,7 @@ export type Limit = {
    * recomputed with the minimum possible number of workers, and with twice the guess.
    */
   readonly band?: { readonly fewest: BandEdge; readonly twice: BandEdge };
-  /** For the load of a model that was fitted to a recording: its known limit, and the unknown ones at this load. */
+  /** For a model fitted to a recording: the first known limit to saturate, and the unknown limits at this load. */
   readonly prediction?: Prediction;
 };
 

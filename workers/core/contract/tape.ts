@@ -117,9 +117,7 @@ export type Mark = {
   readonly applied?: boolean;
 };
 
-/**
- * A highlight of the run: an event at which a protocol wrote a note (log message) of weight `MOMENT_WEIGHT` or more.
- */
+/** A highlight of the run: an event at which a protocol wrote a note of weight `MOMENT_WEIGHT` or more. */
 export type Moment = {
   readonly event: number;
   readonly time: Nanoseconds;
@@ -136,10 +134,7 @@ export type TapeIndex = {
   readonly events: number;
   readonly time: Nanoseconds;
   readonly steps?: StepCounts;
-  /**
-   * When the interesting part of the run ends: the time of the last note (log message) of weight `STORY_WEIGHT` or
-   * more.
-   */
+  /** When the interesting part of the run ends: the time of the last note of weight `STORY_WEIGHT` or more. */
   readonly storyEnd?: Nanoseconds;
   /** Whether the worker is still simulating ahead; false once the scenario's end time or the last event is reached. */
   readonly computing: boolean;
@@ -177,11 +172,11 @@ export type Check = {
    * The event from which the invariant is no longer checked, because a setting that the invariant assumes was changed.
    */
   readonly lapsedAt?: number;
-  /** The settings switch the check off: the event since which they do, or -1 if it was off from the start. */
+  /** The event from which the settings switch the check off; −1 if it was off from the start. */
   readonly offFrom?: number;
-  /** Earlier stretches of events in which the settings had it switched off. */
+  /** Earlier ranges of events in which the settings had the check switched off. */
   readonly offDuring?: readonly (readonly [from: number, until: number])[];
-  /** The check is off, from the start, because its case has not occurred. */
+  /** The check counts as off from the start, because the situation that it tests has not occurred. */
   readonly isUntried?: boolean;
   /** Set if the check could not decide whether the invariant holds: the reason. */
   readonly undecided?: Undecided['why'];

@@ -9,31 +9,31 @@ import type { Limit, SweepRun } from './sweep.ts';
 
 export type WeakSpotMethod = { readonly faults: readonly SingleFault[]; readonly duration: Nanoseconds };
 
-/** One thing that fails in one way. */
+/** One fault at one target. */
 export type Failure = {
-  /** The same in every seed, also where another node leads. */
+  /** The failure's id, the same for every seed, even if another node is the leader. */
   readonly id: string;
   readonly fault: SingleFault;
   readonly kind: 'node' | 'leader' | 'link' | 'region';
   /** The id of the node or link, or the name of the region. */
   readonly target: string;
-  /** The target as people read it. */
+  /** The target's display name. */
   readonly name: string;
-  /** The ids of the equal nodes or links, which are not tried. */
+  /** The ids of equivalent nodes or links, which are not tried separately. */
   readonly alike: readonly string[];
 };
 
-/** How the run fares without any failure. */
+/** The results of the run without any failure. */
 export type Baseline = {
-  /** What is counted. `time`: a cluster with too few writes is judged by the length of its outages. */
+  /** The unit that is counted. `time`: a cluster with too few writes is judged by the length of its outages. */
   readonly unit: HeadlineUnit | 'time';
   /** When each failure begins, and how long it lasts. */
   readonly fromMs: number;
   readonly forMs: number;
-  /** The units of work that are offered meanwhile, and their delay. */
+  /** The number of units of work offered during that time, and their p99 delay. */
   readonly offered: number;
   readonly delayP99Ms: number | null;
-  /** The scenario's load ends after a number of requests, and is made to go on. */
+  /** The scenario's load would end after a number of requests, and was extended. */
   readonly isLoadExtended: boolean;
   /** The number of the scenario's own events that are left out: all after 0 s. */
   readonly eventsLeftOut: number;
@@ -45,13 +45,13 @@ export type Baseline = {
 /** The work that is offered during a failure. */
 export type WorkDuring = {
   readonly offered: number;
-  /** Failed, overdue, or done after the deadline. */
+  /** The number of units that failed, are overdue, or finished after the deadline. */
   readonly bad: number;
   readonly delayP50Ms: number | null;
   readonly delayP99Ms: number | null;
 };
 
-/** What the trials of one seed share. */
+/** The data that all trials of one seed share. */
 export type TrialTerms = {
   readonly baseline: Baseline;
   readonly work: WorkDuring;
@@ -66,15 +66,15 @@ export type WeakSpotPlan = { readonly terms: TrialTerms; readonly trials: readon
 
 export type Spot = Failure & {
   readonly seed: number;
-  /** Of the work that is offered during the failure, the share that fails or is overdue because of it. */
+  /** The fraction of the work offered during the failure that fails or is overdue because of it. */
   readonly failedShare: number;
   readonly delayP99Ms: number | null;
-  /** By how much the failure raises p99; 0 within what chance does. */
+  /** By how much the failure raises p99; 0 if the rise is within random variation. */
   readonly addedDelayMs: number;
   /** Counted from the repair; null if the outage lasts until `untilMs`. */
   readonly recoversAfterMs: number | null;
   readonly untilMs: number;
-  /** The length of all outages, and the groups that have them. These may lie outside `failedShare`, as the consumers in a system do. */
+  /** The length of all outages, and the affected groups. Some, such as consumers, are not in `failedShare`. */
   readonly outageMs: number;
   readonly groups: readonly string[];
   /** The expectations that are missed at `untilMs`. */
@@ -82,7 +82,7 @@ export type Spot = Failure & {
   /** The first invariant that is violated, and the first check that reports lost data. */
   readonly violation: string | null;
   readonly loss: string | null;
-  /** The line of a scenario file that makes this run. */
+  /** The line of a scenario file that reproduces this run. */
   readonly events: string;
 };
 
@@ -92,7 +92,7 @@ export type WeakSpots = { readonly baseline: Baseline; readonly total: number; r
 /** How much load a system takes without any failure. */
 export type Capacity = {
   readonly limit: Limit;
-  /** What has to hold at the limit. */
+  /** The expectations that have to hold at the limit. */
   readonly expect: readonly string[];
   /** The runs at each load that was tried, by rising load. */
   readonly loads: readonly { readonly scale: number; readonly runs: readonly SweepRun[] }[];
@@ -101,10 +101,10 @@ export type Capacity = {
 export type ReportRequest = {
   readonly language: keyof InEachLanguage;
   readonly weakSpots: WeakSpots;
-  /** Null for a scenario that is no system. */
+  /** Null unless the scenario is a system of parts. */
   readonly capacity: Capacity | null;
   /** The address of the page in which the report's link opens. */
   readonly page: string;
-  /** The options with which `netsplit report` makes the same report from the model that it holds. */
+  /** The options with which `netsplit report` reproduces the report from its embedded model. */
   readonly options: readonly string[];
 };

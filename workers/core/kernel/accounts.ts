@@ -46,7 +46,7 @@ import type { World } from './world.ts';
 /** Returns the simulation state just after the event that is being counted. */
 type Present = () => { readonly world: World; readonly worldView: WorldView };
 
-/** `unheard`: the scheduled requests to nodes that are down, in order of time. They pass without an event. */
+/** `unheard`: the scheduled requests to nodes that are down, in order of time. They cause no event. */
 type Kept = { readonly account: Account; memory: Json; unheard: readonly WorkloadRequest[] };
 
 /** `details` are the groups that are left out of the totals. */
@@ -113,7 +113,7 @@ export class AccountFold implements Fold<Kept> {
   readonly initial: Kept;
   readonly entry: ClusterEntry | undefined;
   readonly headline: Headline;
-  /** Whether its work counts in this scenario even below another layer's. */
+  /** Whether this protocol's work counts in this scenario even when a higher layer is measured. */
   readonly countsBelow: boolean;
   readonly isNeededAbove: boolean;
   readonly #scenario: Scenario;
@@ -265,7 +265,7 @@ function outagesOfGroup({ name, outages }: GroupReading, layer: string): Partial
   return outages.map((outage) => ({ ...outage, layer, groups: [destinationOf(name) ?? name].filter(isNamed) }));
 }
 
-/** What decides the state and the outages of a run: its groups, and the times in which a protocol was unavailable. */
+/** Derives a run's state and outages from its groups, and from the periods in which a protocol was unavailable. */
 function judgeRun([own, ...below]: readonly Reading[], unavailable: readonly RunOutage[]) {
   const counted = [own!, ...below].flatMap(({ groups }) => groups);
   const details = own!.details.filter(({ detail }) => detail !== 'inner');

@@ -17,7 +17,7 @@ export class Breakpoints {
 
   /**
    * Freezes on its link each packet that this event has sent and that matches a breakpoint.
-   * @returns for each such packet, the hold effect and an event-log message that names the filter
+   * @returns for each such packet, the hold effect and a note that names the filter
    */
   hold(world: World, { process, input, effects }: Handled): readonly Effect[] {
     if (process === null || input.kind === 'hop') return [];

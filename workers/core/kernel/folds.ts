@@ -35,7 +35,7 @@ import { isDirectionUsable, isUp, trafficOf } from './network.ts';
 import { trafficChart } from './traffic.ts';
 import { findLink, findNode, processNamed, type Packet, type ProcessRecord, type Setup, type World } from './world.ts';
 
-/** What a metric, a chart and an account have in common. */
+/** The fields that a metric, a chart and an account have in common. */
 type Reader = Pick<ChartFold, 'on' | 'initial' | 'step' | 'copy'>;
 
 /** The read-only view of the simulation state that invariants, metrics and charts are given. */
@@ -159,8 +159,8 @@ export function behavioursOf(scenario: Scenario, registry: Registry): { readonly
 }
 
 /**
- * A scenario's invariants, metrics and charts: reducers over events, indexed by the input kinds and event-log message
- * keys that they subscribe to.
+ * A scenario's invariants, metrics and charts: reducers over events, indexed by the input kinds and note keys that they
+ * subscribe to.
  */
 export class Folds {
   readonly invariants: readonly Invariant[];
@@ -197,7 +197,7 @@ export class Folds {
    */
   readonly #seen: number[];
   #steps = 0;
-  /** For each invariant, whether it is off and rests. Only an intervention changes that. */
+  /** For each invariant, whether it is off and skipped (`restsWhileOff`). Only an intervention changes that. */
   #resting: readonly boolean[] | null = null;
   /** For each invariant, the callback that records a violation at the current event. */
   readonly #broken: readonly Broken[];
@@ -268,7 +268,7 @@ export class Folds {
 
   /**
    * Feeds an event to the reducers that subscribe to it. Each reducer runs once, even if it subscribes to the event's
-   * kind and also to log messages that the event wrote.
+   * kind and also to notes that the event wrote.
    */
   step(world: World, event: TapeEvent, worldView: WorldView): void {
     if (this.#interested.size === 0) return;
@@ -287,8 +287,8 @@ export class Folds {
   }
 
   /**
-   * Feeds an event to the reducers that subscribe to `asked` (an input kind or an event-log message key) and have not
-   * seen the event yet.
+   * Feeds an event to the reducers that subscribe to `asked` (an input kind or a note key) and have not seen the event
+   * yet.
    */
   #show(world: World, asked: string, event: TapeEvent, worldView: WorldView): void {
     const wanting = this.#interested.get(asked);

@@ -32,7 +32,7 @@ export type Setup = {
   readonly folds?: 'all' | 'metrics' | 'invariants' | 'none';
   /** If given, only the metrics with these names are computed. */
   readonly metrics?: readonly string[];
-  /** Whether nobody sees the events, so that no captions are made. Default: where `folds` is `invariants`. */
+  /** Whether the events are never displayed, so that no captions are made. Default: if `folds` is `invariants`. */
   readonly isUnwatched?: boolean;
 };
 
@@ -374,7 +374,7 @@ export type World = {
   sent: number;
   dropped: number;
   readonly connectionCounts: { -readonly [Count in keyof ConnectionCounts]: ConnectionCounts[Count] };
-  /** The time of the last important log message that a protocol wrote: one whose weight is at least `STORY_WEIGHT`. */
+  /** The time of the last important note that a protocol wrote: one whose weight is at least `STORY_WEIGHT`. */
   storyEnd: Nanoseconds;
   /** The number of events so far in each protocol layer. */
   readonly steps: { [layer: string]: number };
@@ -386,7 +386,7 @@ export type World = {
    * charts.
    */
   folds: Json[];
-  /** For each fold, whether nothing but this world has its value, so that a step may change it (`Fold.copy`). */
+  /** For each fold, whether only this world holds its value, so that a step may mutate it (`Fold.copy`). */
   readonly ownsFold: boolean[];
   violations: readonly Violation[];
   /**

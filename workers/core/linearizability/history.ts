@@ -172,8 +172,8 @@ export function toSearchOperation({ op, value, outcome, invoked, returned }: His
 const noteTypes = new Map((['invoke', 'ok', 'fail', 'info'] as const).map((type) => [`client.${type}`, type]));
 
 /**
- * Converts a client's log message with the key `client.invoke`, `client.ok`, `client.fail` or `client.info` to a
- * history event; null for any other log message.
+ * Converts a client's note with the key `client.invoke`, `client.ok`, `client.fail` or `client.info` to a history
+ * event; null for any other note.
  */
 export function historyEventOf(key: string, args: NoteArgs, time: Nanoseconds): HistoryEvent | null {
   const type = noteTypes.get(key);

@@ -124,8 +124,8 @@ export type Effect<Message = Json> =
   | { readonly kind: 'breakpoint'; readonly filter: string; readonly on: boolean };
 
 /**
- * The arguments of a note (a protocol's log message) or other message: flat values for the placeholders of its text.
- * A caption shows `<slot>Shown`, where a note has it, in the place of `<slot>`.
+ * The arguments of a note or other message: flat values for the placeholders of its text. If a note has `<slot>Shown`,
+ * its caption shows that instead of `<slot>`.
  */
 export type NoteArgs = { readonly [slot: string]: string | number | boolean | null | readonly (string | null)[] };
 

@@ -85,5 +85,5 @@ export const EFFORT_USUAL = 10;
 export const singleFaults = ['crash', 'pause', 'slow', 'cut'] as const;
 export type SingleFault = (typeof singleFaults)[number];
 
-/** How long such a failure lasts unless somebody chooses (ns). */
+/** The default duration of such a failure (ns). */
 export const USUAL_DURATION = 5_000_000_000;

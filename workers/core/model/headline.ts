@@ -81,11 +81,11 @@ export interface Headline<Memory extends Json = Json> {
    * outages, even when a higher protocol layer provides the live metrics.
    */
   readonly countsBelow?: true;
-  /** Whether users of the layer above have an outage while this protocol is unavailable, as those of a store do. */
+  /** Whether users of the layer above have an outage while this protocol is unavailable, as a store's users do. */
   readonly isNeededAbove?: (scenario: Scenario) => boolean;
   /**
-   * The time that a slow unit of the named group takes if it waits nowhere. Its deadline follows from this. Default: the
-   * longest round trip over a link.
+   * The time that a slow unit of the named group takes without queueing. Its deadline is derived from this. Default:
+   * the longest round trip over a link.
    */
   readonly needs?: (scenario: Scenario, group: string) => Nanoseconds;
   /**
@@ -95,7 +95,7 @@ export interface Headline<Memory extends Json = Json> {
   readonly startsAtOnce?: (scenario: Scenario) => boolean;
   /** Whether a group's messages have no consumer by design, so that they never count as overdue. */
   readonly isUnread?: (scenario: Scenario, group: string) => boolean;
-  /** Says which groups are left out of the totals, and why. */
+  /** Why a group is left out of the totals; null if it is not. */
   readonly detailOf?: (scenario: Scenario, group: string) => Detail | null;
   /** The display name of a group of clients or consumers that is measured separately. */
   readonly groupName?: (scenario: Scenario, group: string) => string;
@@ -124,12 +124,12 @@ export type HeadlineSubject = {
    * The names of the metrics shown in place of delay, throughput and reliability until the first request or message.
    */
   readonly idleMetrics: readonly string[];
-  /** The metrics that tell how a finite job went; null for a run with ongoing traffic. */
+  /** The metrics that report a finite job's result; null for a run with ongoing traffic. */
   readonly resultMetrics: readonly string[] | null;
   readonly window: Nanoseconds;
 };
 
-/** Whether requests, messages or probes keep coming, so that a failure can be judged by what it does to them. */
+/** Whether requests, messages or probes keep coming, so that a failure can be judged by its effect on them. */
 export function hasOngoingWork({ unit, resultMetrics }: HeadlineSubject): boolean {
   return resultMetrics === null && unit !== 'packets';
 }
@@ -163,7 +163,7 @@ export type WorkReport = {
   readonly headline: HeadlineReading;
   readonly groups: readonly (WorkSummary & { readonly name: string; readonly recent: RecentFigures })[];
   readonly outages: readonly RunOutage[];
-  /** When the run (`group` is null) and each group were not well. */
+  /** The periods in which the run (`group` is null) and each group were unhealthy. */
   readonly periods: readonly (Period & { readonly group: string | null })[];
 };
 
@@ -172,8 +172,8 @@ export function periodsOfGroup({ periods }: Pick<WorkReport, 'periods'>, name: s
 }
 
 /**
- * An earlier report with the states and outages that the whole run gives for its time: a unit that is going to time out
- * is bad from the start. All counts stay those of that time.
+ * An earlier report, with its states and outages corrected by hindsight from the whole run: a unit that is going to
+ * time out is bad from the start. All counts stay those of the earlier time.
  */
 export function judgedBy(report: WorkReport, whole: Pick<WorkReport, 'outages' | 'periods'>): WorkReport {
   const { headline, groups } = report;

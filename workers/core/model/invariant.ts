@@ -136,11 +136,11 @@ export interface Invariant<Value extends Json = Json> {
    * null while it is checked.
    */
   lapsedAt?(value: Value): number | null;
-  /** Whether the current settings leave the check nothing to judge, so that "holds" would claim too much. */
+  /** Whether the current settings leave the check nothing to test, so that "holds" would claim too much. */
   isOff?(worldView: WorldView): boolean;
   /** `step` is not called while the check is off, and begins with `initial` when a setting turns the check on. */
   readonly restsWhileOff?: true;
-  /** Whether the case that the check is about, such as a change of leader, has not occurred so far. */
+  /** Whether the situation that the check tests, such as a change of leader, has not occurred so far. */
   isUntried?(value: Value): boolean;
   /** For a check that is judged once, such as at the end of a test: when that was; null before. */
   judgedAt?(value: Value): Nanoseconds | null;
@@ -222,8 +222,8 @@ export interface Fold<Value extends Json> {
   readonly initial: Value;
   step(value: Value, event: TapeEvent): Value;
   /**
-   * With this, `step` may change in place whatever this copies. The kernel makes the copy before it steps a value that
-   * anybody else has: the initial one, a keyframe's, or one that was read.
+   * If present, `step` may mutate the parts of the value that this copies. The kernel makes the copy before it steps a
+   * shared value: the initial one, a keyframe's, or one that was read.
    */
   copy?(value: Value): Value;
 }

@@ -1,6 +1,6 @@
 /**
  * Notes are a protocol's structured log messages. They connect its handlers to checks, metrics and captions. A protocol
- * declares them in its `notes.ts`, and the compiler holds writers, readers and texts to that declaration.
+ * declares them in its `notes.ts`, and the compiler checks writers, readers and texts against that declaration.
  */
 import type { Effect, NoteArgs } from './event.ts';
 import type { NodeId } from './topology.ts';

@@ -1,25 +1,25 @@
-/** What gives way in a model that was fitted to a recording, by Little's law: in use = requests a second × time held. */
+/** Predicts which limit of a fitted model saturates first, by Little's law: in use = requests a second × time held. */
 import type { JsonObject } from '../util/json.ts';
 import { listPoolSizes, listRecorded, objectIn, splitSettingName, type PoolSize } from './recorded.ts';
 import { parseDuration, SECOND } from './time.ts';
 
 export type Prediction = {
   /**
-   * The known limit that is reached first, and the load at which it is always in use. Null: none is known. `error`: by
-   * this share, another recording of the same length might give another load.
+   * The known limit that is reached first, and the load that saturates it; null if none is known. `error`: the fraction
+   * by which that load might differ for another recording of the same length.
    */
   readonly limit: (PoolSize & { readonly requestsPerS: number; readonly error: number }) | null;
-  /** The load for which `unknown` holds. */
+  /** The load for which `unknown` is computed. */
   readonly requestsPerS: number;
-  /** The limits that are not known, each with the least that an instance needs at that load. */
+  /** The unknown limits, each with the minimum size that an instance needs at that load. */
   readonly unknown: readonly (PoolSize & { readonly needed: number })[];
 };
 
-/** `inUse`: by one instance, for each request a second to the system. */
+/** `inUse`: how much of the limit one instance uses for each request a second to the system. */
 function findDemand(document: JsonObject, { name, kind, value }: PoolSize) {
   const [part] = splitSettingName(name);
   const { count = 1, is } = objectIn(objectIn(document['parts'])[part]);
-  // Workers that do not block are in use only for the part's own time, as its cores are.
+  // Workers that do not block are busy only during the part's own work, like its cores.
   const measured = kind === 'requests' && is === 'service' && value !== null ? `${part}.cores` : name;
   const { held, error = 0 } = listRecorded(document, 'workers').find((entry) => entry['name'] === measured) ?? {};
   const instances = is === 'service' ? Number(objectIn(count)['max'] ?? count) : 1;
@@ -29,7 +29,7 @@ function findDemand(document: JsonObject, { name, kind, value }: PoolSize) {
 
 /**
  * @param load in requests a second. Default: that of the limit, or without one the recorded load
- * @returns null for any other scenario, and for the models of earlier releases
+ * @returns null unless the scenario is a fitted model, and for the models of earlier releases
  */
 export function predict(document: JsonObject = {}, load?: number): Prediction | null {
   const { requestsPerS: recorded } = objectIn(document['recorded']);

@@ -16,7 +16,7 @@ export interface Transport<Config, State> {
   readonly carriedProtocols?: (config: Config) => readonly string[];
   /** The protocol is part of the operating system, like TCP, so it runs on while its node is paused. */
   readonly isOperatingSystem?: true;
-  /** The higher protocols' messages in its send and receive buffers. */
+  /** The higher protocols' messages in the transport's send and receive buffers. */
   readonly buffered?: (state: State) => readonly CarriedMessage[];
   /** Each stream of a connection is ordered independently. */
   readonly hasStreams?: true;
@@ -43,7 +43,7 @@ export interface OverTransport<Message> {
   readonly noticesLossAfter?: (message: Message, reason: DropReason, roundTrip: Nanoseconds) => Nanoseconds | null;
 }
 
-/** For a protocol that changes what the network does with its messages, or what it tells its processes. */
+/** For a protocol that changes how the network treats its messages, or what its processes learn of the network. */
 export interface NetworkRules<Config, Message> {
   /**
    * The protocol is centralised: `linkChanged` is called at once for every link that changes, anywhere in the network.

@@ -62,8 +62,8 @@ export interface Self<Config, Message, Timer extends string> {
   readonly peers: readonly NodeId[];
   /**
    * Reads the configuration of another node that runs this protocol. A real program could not do that, so the result
-   * must not affect behaviour: use it only in log messages, or for message fields that are not part of recorded events.
-   * Not available in the model checker (`explore`).
+   * must not affect behaviour: use it only in notes, or for message fields that are not part of recorded events. Not
+   * available in the model checker (`explore`).
    */
   peerConfig?(node: NodeId): Config | undefined;
   /** The node's wall clock: virtual time plus the clock's error. Only an intervention can set this clock back. */
@@ -71,8 +71,8 @@ export interface Self<Config, Message, Timer extends string> {
   /** The node's monotonic clock, for timers and durations. Setting `now` does not change this clock. */
   readonly monotonic: Nanoseconds;
   /**
-   * True if no user will see this run's notes (log messages), as in a hunt, a sweep or a run without a tape file. A handler may
-   * then skip costly note arguments that only captions need.
+   * True if no user will see this run's notes, as in a hunt, a sweep or a run without a tape file. A handler may then
+   * skip costly note arguments that only captions need.
    */
   readonly isUnwatched?: boolean;
   /**
@@ -91,7 +91,7 @@ export interface Self<Config, Message, Timer extends string> {
   handshake?(node: NodeId): Handshake;
   /** Makes the next reliable message to a node open a new connection, whatever the state of the old connection. */
   reconnect?(node: NodeId): void;
-  /** Has a node stopped gracefully or restarted, in an event of its own. Not available during `explore`. */
+  /** Stops a node gracefully or restarts it, in an event of its own. Not available during `explore`. */
   supervise?(node: NodeId, action: 'stop' | 'restart'): void;
   /** The messages that wait for a consumer at the running brokers of a protocol; no packets are simulated. */
   backlog?(protocol: string, consumer: NodeId): number | null;
@@ -223,8 +223,8 @@ export interface ProtocolEntry {
    */
   readonly idleMetrics?: readonly string[];
   /**
-   * For a scenario in which the protocol does one finite job, such as an election: the names of the metrics that tell
-   * how it went. They stand beside its result in place of delay, throughput and reliability. Null for ongoing traffic.
+   * For a scenario in which the protocol does one finite job, such as an election: the names of the metrics of its
+   * result, which are shown instead of delay, throughput and reliability. Null for ongoing traffic.
    */
   readonly resultMetrics?: (scenario: Scenario) => readonly string[] | null;
   /**
@@ -234,7 +234,7 @@ export interface ProtocolEntry {
   atLoad?(config: JsonObject, load: number): JsonObject | null;
   /** For a system of services: the reducer that measures each component's load and finds the bottleneck. */
   readonly system?: SystemFold;
-  /** For `Self.backlog`, from the states of a cluster's running processes and a consumer's configuration; null: unknown. */
+  /** Computes `Self.backlog` from a cluster's running processes and a consumer's configuration; null: unknown. */
   backlog?(states: readonly Json[], consumer: Json): number | null;
   readonly charts?: readonly ChartFold[];
   /** The tables of `--steps`, and of the view "Steps" on the page. */

@@ -1,6 +1,6 @@
 /**
  * Reads and edits the `recorded` section of a scenario document. For a model that was fitted to real traffic, that
- * section says what was measured and what is not known.
+ * section lists the measurements and the unknown limits.
  */
 import { isObject, type Json, type JsonObject } from '../util/json.ts';
 import { UNLIMITED } from './setting.ts';
@@ -9,10 +9,10 @@ import { parseDuration, type Nanoseconds } from './time.ts';
 /** The percentiles at which an endpoint's latency `curve` is sampled. */
 export const CURVE_PERCENTS = [1, 5, 10, 25, 50, 75, 90, 95, 99, 100];
 
-/** What a limit counts. `requests` is at a part whose requests hold no thread while they wait. */
+/** The resource that a limit counts. `requests` applies to a part whose requests hold no thread while they wait. */
 export type LimitKind = 'threads' | 'requests' | 'cores' | 'pool' | 'connections' | 'queries' | 'partitions';
 
-/** A number that limits a part, for each of its instances. `name` is the setting's name for `--set`. */
+/** A limit on a resource of each of a part's instances. `name` is the setting's name for `--set`. */
 export type PoolSize = {
   readonly name: string;
   readonly kind: LimitKind;
@@ -23,7 +23,7 @@ export type PoolSize = {
    * models of earlier releases have `assumed` numbers.
    */
   readonly origin: 'inferred' | 'given' | 'unknown' | 'assumed';
-  /** The most that were in use at once, if the recording shows no limit. */
+  /** The peak number in use at once, if the recording shows no limit. */
   readonly atLeast: number | null;
   /** Whether a worker is blocked while it calls other services; null for other limits, and where it makes no calls. */
   readonly isBlocking: boolean | null;

@@ -1,7 +1,7 @@
 /**
  * The digest of a run's events: SHA-256, chained over blocks of 1,024 events.
  *
- * An event's canonical line is its JSON with the keys in the order of `canonicalEvent`, without log messages, display
+ * An event's canonical line is its JSON with the keys in the order of `canonicalEvent`, without notes, display
  * data (`view`) and process state. A block's text is the canonical lines of its events, each ended by a newline. A
  * block's digest is the SHA-256 of the previous block's digest (64 hex digits; empty for the first block) followed by
  * the block's text.

@@ -29,7 +29,7 @@ export class HeadlineHistory {
     this.#due = this.#after(samples.at(-1)?.reading.time ?? 0);
   }
 
-  /** Where it can, a sample falls on a step of the window. Between steps the window is shorter, and a steady rate would look jagged. */
+  /** Samples fall on steps of the window if possible. In between it is shorter, so a steady rate would look jagged. */
   #after(last: Nanoseconds): Nanoseconds {
     const gap = Math.min(Math.max(MILLISECOND, last / 10), Math.max(this.#horizon, last, PARTS) / PARTS);
     const step = windowOfScenario({ horizon: this.#horizon }) / SLOTS;

@@ -7,8 +7,8 @@ import { MOMENT_WEIGHT } from '../model/presentation/appearance.ts';
 const MOMENTS_MAX = 200;
 
 /**
- * Collects a run's highlights: the events at which a protocol wrote a log message whose weight (importance) is at least
- * `MOMENT_WEIGHT`. Of several such messages at one event, the most important is kept.
+ * Collects a run's highlights: the events at which a protocol wrote a note whose weight (importance) is at least
+ * `MOMENT_WEIGHT`. Of several such notes at one event, the most important is kept.
  */
 export class Moments {
   private readonly weights: ReadonlyMap<string, number>;
@@ -37,7 +37,7 @@ export class Moments {
     if (moment) this.list = [...this.list.slice(1 - MOMENTS_MAX), moment];
   }
 
-  /** The run's highlights (events with an important log message) before the event numbered `event`. */
+  /** The run's highlights (events with an important note) before the event numbered `event`. */
   before(event: number): readonly Moment[] {
     return this.list.filter((moment) => moment.event < event);
   }

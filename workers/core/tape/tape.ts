@@ -50,7 +50,7 @@ export class Tape {
   #blocks: readonly string[];
   /** Temporary snapshots from where recent reads ended, latest last: the next read often begins nearby. */
   #waypoints: Keyframe[] = [];
-  /** Where the last replay without metrics ended. Its folds are behind, so it can be no waypoint. */
+  /** The kernel at the end of the last replay without metrics. Its folds are stale, so it cannot be a waypoint. */
   #replay: Kernel | null = null;
   /** Which checks were off before the first event. Found when it is first needed. */
   #offAtStart: readonly boolean[] | undefined;
@@ -208,7 +208,7 @@ export class Tape {
     return kernel && new Kernel({ ...this.setup, folds: 'invariants', isUnwatched: false }, kernel.world);
   }
 
-  /** Keeps a kernel of `replayFrom` for the reader of the events that follow. */
+  /** Keeps a kernel from `replayFrom`, so that the next read can continue with it. */
   leaveReplay(kernel: Kernel): void {
     this.#replay = kernel;
   }
@@ -342,7 +342,7 @@ export class Tape {
     };
   }
 
-  /** When the settings had a check switched off. */
+  /** The ranges of events in which the settings had a check switched off. */
   #whenOff(check: number, isOffNow: boolean): Pick<Check, 'offFrom' | 'offDuring'> {
     if (this.#configured.length === 0) return isOffNow ? { offFrom: -1 } : {};
     this.#offAtStart ??= checksOff(new Kernel(this.setup));

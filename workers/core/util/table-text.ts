@@ -3,7 +3,7 @@ import { csvOf } from './csv.ts';
 
 type Rows = readonly (readonly string[])[];
 
-/** Neither Markdown nor LaTeX has a line break or a control character in a cell. */
+/** Neither Markdown nor LaTeX allows a line break or a control character in a cell. */
 const oneLine = (cell: string): string => cell.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]+/gu, ' ');
 
 const markdownText = (cell: string): string => oneLine(cell).replace(/[\\|*_`<[&~$]/g, '\\$&');

@@ -1,4 +1,4 @@
-/** The balancer as systems of parts run it, so that one implementation of each policy and rule serves both families. */
+/** The balancer's exports for systems of parts, so that one implementation of each policy serves both families. */
 export { serverWeight, updateAvailableServers } from './balance/balancer/available.ts';
 export {
   disconnectBalancer,

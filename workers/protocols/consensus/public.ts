@@ -1,4 +1,4 @@
-/** What the scenarios of other families need to run Raft, or the key-value store above a replicated log. */
+/** The exports with which other families' scenarios run Raft, or the key-value store above a replicated log. */
 import type { ParameterDraft } from '../../core/model/parameter.ts';
 import type { ProcessSpec, WorkloadRequest } from '../../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
@@ -14,7 +14,7 @@ export function raftOn(servers: readonly NodeId[], config: JsonObject = {}): Pro
   return { protocol: 'raft', nodes: servers, config: { voters: servers, ...config } };
 }
 
-/** The election timeout of one server elapses now: it is the first to ask. */
+/** A scripted request that makes a server's election timeout elapse at `time`, so that it campaigns first. */
 export function campaignAt(time: Nanoseconds, node: NodeId): WorkloadRequest {
   return { time, node, process: 'raft', request: { kind: 'campaign' } };
 }
@@ -40,7 +40,7 @@ export function kvOn(servers: readonly NodeId[], clients: readonly NodeId[], con
   return { protocol: 'kv', nodes: [...servers, ...clients], config: { servers, ...config } };
 }
 
-/** What can be set of the clients' work. */
+/** The parameters of the clients' workload. */
 export const clientParameters: readonly ParameterDraft[] = [
   { name: 'requestInterval', sets: [{ protocol: 'kv', config: 'interval' }], maximum: 60 * SECOND },
   { name: 'requestTimeout', sets: [{ protocol: 'kv', config: 'timeout' }], maximum: 60 * SECOND },

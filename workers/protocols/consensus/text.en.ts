@@ -1,4 +1,4 @@
-/** What the settings of Raft and of the store above it are called before a run. */
+/** English labels for the settings of Raft and of the key-value store. */
 export const texts = {
   'consensus.node.server': 'server',
   'consensus.node.client': 'client',

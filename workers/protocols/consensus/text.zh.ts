@@ -1,7 +1,7 @@
 import type { Translation } from '../../core/model/presentation/texts.ts';
 import type { texts as english } from './text.en.ts';
 
-/** Raft 和键值存储的设置在运行之前的名称。 */
+/** Chinese labels for the settings of Raft and of the key-value store. */
 export const texts = {
   'consensus.node.server': '服务器',
   'consensus.node.client': '客户端',

@@ -1,4 +1,4 @@
-/** What the warnings of ZooKeeper, Consul and gossip share. */
+/** Helpers for the warnings of ZooKeeper, Consul and gossip. */
 import type { NoteArgs } from '../../core/model/event.ts';
 import type { ProtocolWarning } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -34,7 +34,7 @@ export function requestsTo(
   return [...workload, ...later].filter(({ process }) => process === protocol);
 }
 
-/** Names the nodes that settings give a part, but that do not run the protocol. */
+/** Warns of nodes that have a role in the settings, but do not run the protocol. */
 export function absentWarnings(
   what: string,
   named: readonly NodeId[],

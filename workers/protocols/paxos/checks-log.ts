@@ -11,7 +11,7 @@ import { isSame, nothing, valueAt, withValue, type ByIndex } from '../shared/fol
 import { placeAt } from './log.ts';
 
 /**
- * The keys of the log messages that a protocol writes when a server becomes leader, commits an entry and applies an
+ * The keys of the notes that a protocol writes when a server becomes leader, commits an entry and applies an
  * entry. `index` is the name of the argument that holds the entry's log index.
  */
 export type LogWords = {

@@ -1,12 +1,10 @@
-/**
- * What a change of the network costs until all routers have their new routes: time by its parts, messages and bytes.
- */
+/** The cost of converging after a change of the network: the time by phase, the messages and the bytes. */
 import type { ChartFold, Track, TrackFigure } from '../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import { newest, none, withNewest, type Newest } from '../../core/util/newest.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 
-/** What was sent since the network changed, and when messages left and routes changed lately. */
+/** The traffic since the network changed, and the recent times of sends and of route changes. */
 export type Spent = {
   /** When an intervention last changed the network, or 0. */
   readonly since: Nanoseconds;
@@ -34,12 +32,12 @@ export function withChange<Seen extends Spent>(seen: Seen, time: Nanoseconds): S
 }
 
 /**
- * The parts of the time to converge, by name. Their texts are `TEXTS.converged.sum`, with a slot for each, and
+ * The phases of the convergence time, by name. Their texts are `TEXTS.converged.sum`, with a slot for each, and
  * `TEXTS.converged.NAME`.
  */
 type Parts = readonly (readonly [name: string, time: Nanoseconds])[];
 
-/** @param parts none where no route has changed */
+/** @param parts empty if no route has changed */
 export function convergenceTrack(texts: string, parts: Parts, { since, messages, bytes, sent, changes }: Spent): Track {
   // Tenths of a millisecond, so that the parts of a sum add up to it.
   const tenths = parts.map(([name, time]) => [name, Math.round(time / 100_000)] as const);
@@ -69,7 +67,7 @@ export function convergenceTrack(texts: string, parts: Parts, { since, messages,
 }
 
 type Exchanged = Spent & {
-  /** When the first and the last route changed since, and what had been sent until then. */
+  /** The times of the first and the last route change since then, and the traffic up to the last. */
   readonly changed: {
     readonly first: Nanoseconds;
     readonly last: Nanoseconds;
@@ -94,7 +92,7 @@ function see(protocol: string, value: Exchanged, { input, process, time, effects
   };
 }
 
-/** For routers that pass on routes, and never stop sending: what follows the last change of a route is not counted. */
+/** For routers that advertise routes periodically: traffic after the last route change is not counted. */
 export function exchangeConvergence(protocol: string): ChartFold<Exchanged> {
   return {
     name: `${protocol}.convergence`,

@@ -4,7 +4,7 @@ import { MILLISECOND } from '../../core/model/time.ts';
 type Convergence = { readonly disturbed: number; readonly changed: number | null };
 const undisturbed: Convergence = { disturbed: 0, changed: null };
 
-/** From the last thing that was done to the network (at first: its start) to the last change of a forwarding table. */
+/** The time from the last intervention (or else the start) to the last change of a forwarding table. */
 export function convergenceTime(protocol: string): Metric<Convergence> {
   return {
     name: 'convergenceTimeMs',

@@ -4,7 +4,7 @@ import type { Cell, Panel } from '../../core/model/presentation/panel.ts';
 
 type Row = Extract<Panel, { kind: 'table' }>['rows'][number];
 
-/** A forwarding table beside the one before it: what a destination cost stands struck out where it was another cost. */
+/** The panel of a forwarding table, with each changed route's previous value struck out. */
 export function forwardingPanel(routes: Routes, previous: Routes): Panel {
   const rows: Row[] = [];
   const lost: Row[] = [];
@@ -58,7 +58,7 @@ function hopsCell({ next }: Route): Cell {
   return { value: null, nodes: next.map(({ node }) => ({ node })), style: 'code' };
 }
 
-/** The old cost; where only the next hop is another one, that. */
+/** The old cost, or the old next hops if only those have changed. */
 function wasCell(before: Route | undefined, route: Route): Cell {
   if (!before || before === route) return { value: null };
   if (before.cost !== route.cost) return { value: before.cost, style: 'was' };

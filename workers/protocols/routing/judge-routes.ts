@@ -5,9 +5,8 @@ import type { NodeId } from '../../core/model/topology.ts';
 import type { RouteOracle } from './route-oracle.ts';
 
 /**
- * The first thing that is wrong with the forwarding tables of these nodes, which the oracle knows by their places in
- * the list.
- * @param routesOf null for a node whose table is not judged
+ * The first error in the forwarding tables of these nodes, which the oracle identifies by their index in the list.
+ * @param routesOf returns null for a node whose table is not checked
  */
 export function firstWrongRoute(
   oracle: RouteOracle,

@@ -1,6 +1,6 @@
 import type { NodeKind } from '../../core/model/presentation/appearance.ts';
 
-/** What a node is to every routing protocol. */
+/** The kind of node that all routing protocols share. */
 export const nodes = { router: { name: 'routing.node.router', outline: 'tag' } } as const satisfies {
   readonly [glyph: string]: NodeKind;
 };

@@ -1,2 +1,2 @@
-/** What the scenarios of other families need to run over Link-State routing. */
+/** The exports with which the scenarios of other families run over Link-State routing. */
 export { linkStateSettings } from './link-state/settings.ts';

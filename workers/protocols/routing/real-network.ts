@@ -3,8 +3,8 @@ import type { NodeId } from '../../core/model/topology.ts';
 import type { Edge } from './route-oracle.ts';
 
 /**
- * The routers that run, and the links between them: what a protocol should have found. A link serves only if it carries
- * both ways.
+ * The running routers and the links between them: the true topology that a protocol should discover. A link counts only
+ * if it works in both directions.
  */
 export type RealNetwork = { readonly routers: readonly NodeId[]; readonly edges: readonly Edge[] };
 

@@ -1,11 +1,11 @@
 /** A second implementation of shortest paths, so that the checks share no code with the protocols that they judge. */
 export type Edge = { readonly link: string; readonly from: number; readonly to: number; readonly cost: number };
 
-/** A forwarding table's entry, as far as it is judged. */
+/** The fields of a forwarding table's entry that are checked. */
 export type JudgedRoute = { readonly cost: number; readonly next: readonly { readonly link: string }[] };
 
 /**
- * What is wrong with a table: to which node, what was expected, what was found. `to` is null where there are routes
+ * An error in a table: the destination, the expected value and the value found. `to` is null if the table has routes
  * that lead nowhere.
  */
 export type Fault = {
@@ -14,10 +14,7 @@ export type Fault = {
   readonly found: string | number | null;
 };
 
-/**
- * Distances from one node, by Bellman's and Ford's relaxation with a queue (Moore 1957): Infinity where there is no
- * way.
- */
+/** Distances from one node, by Bellman-Ford relaxation with a queue (Moore 1957); Infinity where there is no path. */
 function distancesFrom(size: number, leaving: readonly (readonly Edge[])[], source: number): number[] {
   const distances: number[] = Array.from({ length: size }, () => Infinity);
   const waiting: boolean[] = Array.from({ length: size }, () => false);
@@ -36,7 +33,7 @@ function distancesFrom(size: number, leaving: readonly (readonly Edge[])[], sour
   return distances;
 }
 
-/** The network as it really is, ready to judge tables. */
+/** Checks forwarding tables against the shortest paths of the true topology. */
 export class RouteOracle {
   readonly #size: number;
   readonly #scale: number;
@@ -47,9 +44,9 @@ export class RouteOracle {
   readonly #infinity: number;
 
   /**
-   * @param edges their costs in units, of which `scale` make a cost of 1
-   * @param protocol what the protocol makes of a network: which distance (in units) counts as none, and whether it
-   *   keeps all equally long ways
+   * @param edges their costs are in units, of which `scale` make a cost of 1
+   * @param protocol the protocol's rules: the distance (in units) that counts as unreachable, and whether it keeps all
+   * equal-cost paths
    */
   constructor(size: number, edges: readonly Edge[], scale = 1, { infinity = Infinity, equalPaths = true } = {}) {
     const leaving: Edge[][] = Array.from({ length: size }, () => []);
@@ -75,8 +72,8 @@ export class RouteOracle {
   }
 
   /**
-   * @returns the first thing that is wrong with a node's table of `routes` entries, of which `routeTo` tells each;
-   *   null: it is optimal
+   * @returns the first error in a node's table, which has `routes` entries that `routeTo` looks up; null if the table
+   * is optimal
    */
   judge(source: number, routes: number, routeTo: (node: number) => JudgedRoute | undefined): Fault | null {
     let reached = 0;
@@ -104,8 +101,7 @@ export class RouteOracle {
   }
 
   /**
-   * Whether the next hops are those of shortest paths, and all of them. Runs for every pair of nodes, so it makes no
-   * lists.
+   * Whether the next hops are exactly those of all shortest paths. Runs for every pair of nodes, so allocates nothing.
    */
   #fits(source: number, to: number, { next }: JudgedRoute): boolean {
     let best = 0;

@@ -7,10 +7,10 @@ import type { Graph } from './shortest-path/graph.ts';
 import type { ShortestPaths } from './shortest-path/shortest-paths.ts';
 
 /**
- * The forwarding table that follows from a run. It shares every route, list of next hops and chunk with `previous` that
- * did not change, so that a router's tables over time take the room of their differences.
- * @param ids the nodes' ids, ascending; where several routers give one list, their tables share the keys
- * @param hopOf what a row of the graph stands for, seen from the source
+ * The forwarding table from a shortest-path search. It shares every unchanged route, list of next hops and chunk with
+ * `previous`, so that a router's successive tables take only the memory of their differences.
+ * @param ids the nodes' ids, ascending; if several routers pass the same list, their tables share the keys
+ * @param hopOf the next hop that an edge out of the source represents
  */
 export function routesFrom(
   graph: Graph,
@@ -46,8 +46,8 @@ export function routesFrom(
 }
 
 /**
- * Tells the route to a node: the old one where it is the same. Destinations that are as far in the same direction share
- * one.
+ * Returns a function that gives the route to a node, reusing the old object if it is unchanged. Destinations with the
+ * same cost and next hops share one object.
  */
 function routeFinder(
   graph: Graph,
@@ -75,7 +75,7 @@ function routeFinder(
 
 const blocks = new WeakMap<readonly NodeId[], readonly (readonly NodeId[])[]>();
 
-/** The ids in pieces of a chunk's length. */
+/** Splits the ids into blocks of a table chunk's length. */
 function blocksOf(ids: readonly NodeId[]): readonly (readonly NodeId[])[] {
   const known = blocks.get(ids);
   if (known) return known;

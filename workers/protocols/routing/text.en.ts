@@ -1,6 +1,6 @@
 import type { LabelsIn } from '../../core/model/presentation/texts.ts';
 
-/** What all routing protocols show alike. */
+/** English labels that all routing protocols share. */
 export const texts = {
   'word.next-hop': 'next hop',
   'routing.node.router': 'router',

@@ -1,7 +1,7 @@
 import type { Translation } from '../../core/model/presentation/texts.ts';
 import type { texts as english } from './text.en.ts';
 
-/** 各路由协议共用的文字。 */
+/** Chinese labels that all routing protocols share. */
 export const texts = {
   'word.next-hop': '下一跳',
   'routing.node.router': '路由器',

@@ -1,4 +1,4 @@
-/** Traffic for a network that somebody has drawn. */
+/** Probe traffic for a network that a user has drawn. */
 import type { ProcessSpec } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { otherEnd, type NodeId, type Topology } from '../../core/model/topology.ts';

@@ -1,8 +1,8 @@
-/** A time of which percentiles or a histogram are known, in the place of a distribution's name. */
+/** A duration that is given by percentiles or a histogram instead of a named distribution. */
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { even, exp, ln, type Draws } from './variates.ts';
 
-/** So large a `share` of all times is at most `time`. A list of these has at least two, and rises in both. */
+/** The fraction `share` of all samples is at most `time`. A list of these has at least two, and rises in both. */
 export type Percentile = { readonly share: number; readonly time: Nanoseconds };
 
 const LONGEST = 3600e9;
@@ -19,8 +19,8 @@ function normalQuantile(share: number): number {
 }
 
 /**
- * Between two percentiles, and beyond the outer ones, the time follows the log-normal curve through them. No such curve
- * has a minimum or a maximum, so a straight line leads to these.
+ * The quantile at `share`. Between two percentiles, and beyond the outer ones, it follows the log-normal curve through
+ * them. That curve has no minimum or maximum, so towards these the interpolation is linear.
  */
 export function timeAtShare(percentiles: readonly Percentile[], share: number): Nanoseconds {
   let next = 1;

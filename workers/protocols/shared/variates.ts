@@ -1,9 +1,7 @@
 /** Random variates from uniform draws, by plain arithmetic, so that every engine gives the same bits. */
 import type { Nanoseconds } from '../../core/model/time.ts';
 
-/**
- * How a random quantity is spread around its mean. Its shape: σ of a log-normal, α of a Pareto; the others have none.
- */
+/** The distributions of a random quantity. `shape` is σ of a log-normal and α of a Pareto; the others ignore it. */
 export const distributions = ['constant', 'exponential', 'log-normal', 'pareto'] as const;
 export type Distribution = (typeof distributions)[number];
 
@@ -17,7 +15,7 @@ function doubleArtanh(s: number): number {
 
 const LN_2 = doubleArtanh(1 / 3);
 
-/** Natural logarithm of a positive number, brought near 1 by halves and doubles. */
+/** The natural logarithm of a positive number, which is first brought near 1 by halving or doubling. */
 export function ln(number: number): number {
   let exponent = 0;
   let mantissa = number;
@@ -42,7 +40,7 @@ export type Draws = (n: number, below: number) => number;
 
 const PARTS = 0x1000000000000;
 
-/** In (0, 1]. */
+/** A uniform draw in (0, 1]. */
 export function even(draws: Draws, n: number): number {
   return (draws(n, PARTS) + 1) / PARTS;
 }
@@ -63,7 +61,7 @@ function normal(draws: Draws): number {
 /** A Pareto distribution with α ≤ 1 has no mean, so α is raised to this minimum. */
 export const ALPHA_MIN = 1.01;
 
-/** A quantity of this distribution and mean; at least 1 where the mean is not 0. */
+/** A random value with this distribution and mean; at least 1 unless the mean is 0. */
 export function variate(distribution: Distribution, mean: Nanoseconds, shape: number, draws: Draws): Nanoseconds {
   return mean === 0 ? 0 : Math.max(1, Math.round(mean * ofMeanOne(distribution, shape, draws)));
 }
@@ -71,7 +69,7 @@ export function variate(distribution: Distribution, mean: Nanoseconds, shape: nu
 /** The 99th percentile of the standard normal distribution. */
 const NORMAL_P99 = 2.326;
 
-/** The 99th percentile of a quantity of this distribution and mean. A very skewed one has its mean beyond that. */
+/** The 99th percentile for this distribution and mean. A very skewed distribution has its mean beyond that. */
 export function slowVariate(distribution: Distribution, mean: Nanoseconds, shape: number): Nanoseconds {
   const times =
     distribution === 'log-normal'

@@ -9,7 +9,7 @@ import type { LessonText } from './lesson.ts';
 /** The number of figures shown beneath an answer. */
 export const FIGURES_SHOWN = 3;
 
-/** The keys of an `AnswerFigure` that say what it measures. A figure has at most one of them. */
+/** The keys of an `AnswerFigure` that select its source. A figure has at most one of them. */
 export const figureSources = ['metric', 'since', 'count', 'first', 'last', 'sent', 'role', 'number', 'route'] as const;
 
 /** A figure that a scenario measures in both runs. The end of its name is its unit, as in `chosenMs`. */
@@ -32,7 +32,7 @@ export type AnswerFigure = {
   readonly sent?: string;
   /** How many running nodes have this role at the end. */
   readonly role?: string;
-  /** The sum of a number that the running nodes publish (`View.numbers`), at the end. */
+  /** The sum of a number that the running nodes report (`View.numbers`), at the end. */
   readonly number?: string;
   /** Only the notes, messages or number of this node count. */
   readonly node?: NodeId;
@@ -56,7 +56,7 @@ export type AnswerSentence = { readonly key: `answer.${string}`; readonly args: 
 export type RunDifference = {
   /** The scenario's own answer, with the text for each of its slots; null if it does not hold in these runs. */
   readonly written: { readonly text: LessonText; readonly slots: { readonly [slot: string]: string } } | null;
-  /** What differs, in sentences that fit any run. Empty beside a written answer. */
+  /** The differences, in generic sentences. Empty if there is a written answer. */
   readonly sentences: readonly AnswerSentence[];
   readonly figures: readonly ComparedFigure[];
   /** The time of the action, or 0 for a change that begins the run again. */
@@ -65,7 +65,7 @@ export type RunDifference = {
   readonly stoppedAt: Nanoseconds | null;
 };
 
-/** Splits a written answer into words (at the even places) and the names of its slots (at the odd places). */
+/** Splits a written answer into text (at even indices) and the names of its slots (at odd indices). */
 export function splitAnswer(text: string): readonly string[] {
   return text.split(/\{([^{}]+)\}/);
 }
@@ -93,7 +93,7 @@ export function formatFigure(name: string, value: number | string): string {
   if (/bytes$/i.test(name)) return formatBytes(value);
   if (/PerS(econd)?$/.test(name)) return `${formatDigits(value)}/s`;
   if (name.endsWith('Percent')) return `${formatDigits(value)}%`;
-  // Rounded down: 100% says that nothing is missing.
+  // Rounded down, so that 100% means no loss at all.
   if (/(reliability|share)$/i.test(name)) return `${Math.floor(value * 1000 + 1e-9) / 10}%`;
   return formatDigits(value);
 }

@@ -147,11 +147,11 @@ export interface ProtocolAppearance<Message, Request = Json> {
    */
   readonly workload?: true;
   /**
-   * When the user steps through the run, messages and timers that write no note (log message) are skipped, such as
-   * heartbeats and empty fetches. Nothing is skipped while all protocol layers are visible.
+   * When the user steps through the run, messages and timers that write no note are skipped, such as heartbeats and
+   * empty fetches. Nothing is skipped while all protocol layers are visible.
    */
   readonly stepsAtNotes?: true;
-  /** Timers that keep a schedule, which no message would have ended: "Why?" never blames a lost packet for them. */
+  /** Periodic timers, which no message would have cancelled: "Why?" never blames a lost packet for them. */
   readonly fixedTimers?: readonly string[];
   /** The page's drawer opens on the charts tab instead of the activity timeline. */
   readonly opensAtCharts?: true;
@@ -190,7 +190,7 @@ export interface ProtocolAppearance<Message, Request = Json> {
    * that are compared side by side cannot be given identical requests.
    */
   readonly asksOnAnswers?: (config: JsonObject) => boolean;
-  /** A run is named by its policy, which is chosen above the stage. */
+  /** A run is labelled by its policy, which the user chooses above the network diagram. */
   readonly hasPolicy?: true;
   /**
    * Whether clients with this configuration take numbered tickets and wait in line, as for a lock. The page then draws
@@ -206,14 +206,14 @@ export interface ProtocolAppearance<Message, Request = Json> {
 }
 
 /**
- * A note (a protocol's log message) of at least this weight is a highlight of the run: its caption stays longer during
- * playback, and the drawer lists it.
+ * A note of at least this weight is a highlight of the run: its caption stays longer during playback, and the drawer
+ * lists it.
  */
 export const MOMENT_WEIGHT = 80;
 
 /**
- * A note (a protocol's log message) of at least this weight is important: the last such note marks the end of the
- * interesting part of a run. Notes of lower weight may recur for ever.
+ * A note of at least this weight is important: the last such note marks the end of the interesting part of a run. Notes
+ * of lower weight may recur for ever.
  */
 export const STORY_WEIGHT = 30;
 

@@ -89,7 +89,7 @@ export type Chart =
       readonly id: string;
       readonly title: TextRef;
       readonly readers: readonly string[];
-      /** Offsets may exist that cannot be looked up now, so a log without one need not be unread. */
+      /** Some readers' offsets cannot be looked up now, so a log without an offset may still have been read. */
       readonly isIncomplete?: boolean;
       /**
        * For each log, `read` holds the next offset of each reader, in the order of `readers`; null if that reader does
@@ -326,7 +326,7 @@ export type ChartReading = {
  * bounded however long the run is. So a chart can be read at any event, and is the same after stepping back.
  */
 export interface ChartFold<Value extends Json = Json, Config = JsonObject> extends Omit<Fold<Value>, 'step'> {
-  /** @param worldView the world after the event, for a chart of something that no event states */
+  /** @param worldView the state after the event, for data that the event itself does not carry */
   step(value: Value, event: TapeEvent, worldView: WorldView): Value;
   /**
    * This reducer produces no charts, only the rows for the tab that shows the servers' replicated logs side by side.

@@ -3,7 +3,7 @@ export type InEachLanguage<Words = string> = { readonly en: Words; readonly zh: 
 
 type Slots = { readonly [slot: string]: string | number };
 
-/** @returns the function that fills the slots of a text */
+/** @returns a function that looks up a text and fills its placeholders */
 export function translator<Key extends string>(
   texts: InEachLanguage<Record<Key, string>>,
   language: keyof InEachLanguage,

@@ -23,8 +23,8 @@ export function layersOf({ processes }: Pick<Scenario, 'processes'>): readonly s
 }
 
 /**
- * Whether a layer elects leaders, and so does a higher one on the same nodes. "The leader" then means the higher one's, such as the leader of
- * a Kafka partition, and the elections of the layer below are not told as if they were the same.
+ * Whether a layer elects leaders, and so does a higher one on the same nodes. "The leader" then means the higher one's,
+ * such as the leader of a Kafka partition, and captions keep the elections of the layer below distinct.
  */
 export function hasLeadersAbove(
   { processes }: Pick<Scenario, 'processes'>,

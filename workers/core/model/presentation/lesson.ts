@@ -16,17 +16,15 @@ export const CONDITIONS_MAX = 20;
 export const LESSON_TEXT_MAX = 1_000;
 
 /**
- * Plain text, never markup. If the step starts at a note (a protocol's log message), `{name}` is replaced by that
- * note's argument of the same name.
+ * Plain text, never markup. If the step starts at a note, `{name}` is replaced by that note's argument of the same
+ * name.
  */
 export type LessonText = string | InEachLanguage;
 
 /** A range of numbers that includes both ends. */
 export type Bounds = { readonly from?: number; readonly to?: number };
 
-/**
- * Matches notes (protocols' log messages) by their key (`note`), and optionally by the values of arguments (`slots`).
- */
+/** Matches notes by their key (`note`), and optionally by the values of arguments (`slots`). */
 export type NotePattern = { readonly note: string; readonly slots?: { readonly [slot: string]: Json } };
 
 /** A condition on the state of a run at one event. If `node` is omitted, it is the node at which the event happens. */
@@ -37,11 +35,11 @@ export type Fact =
   | { readonly kind: 'role'; readonly role: string; readonly node?: NodeId }
   /** The number of running nodes with this role is within the bounds. */
   | ({ readonly kind: 'roles'; readonly role: string } & Bounds)
-  /** A number that the node publishes under `name` (in `View.numbers`) is within the bounds. */
+  /** A number that the node reports under `name` (in `View.numbers`) is within the bounds. */
   | ({ readonly kind: 'number'; readonly name: string; readonly node?: NodeId } & Bounds)
   /** A message of this kind is in flight, on `link` if given. */
   | { readonly kind: 'underway'; readonly message: string; readonly link?: LinkId }
-  /** The number of matching notes (protocols' log messages) since the step began is within the bounds. */
+  /** The number of matching notes since the step began is within the bounds. */
   | ({ readonly kind: 'notes' } & NotePattern & Bounds)
   /** A metric such as `reliability`, measured over the whole run so far, is within the bounds. */
   | ({ readonly kind: 'metric'; readonly name: string } & Bounds)
@@ -73,10 +71,7 @@ export type Question = {
   readonly choices: readonly Choice[];
   /** The point up to which the run plays to reveal the answer. */
   readonly reveal: LessonMoment;
-  /**
-   * The explanation shown with the answer. Its placeholders are filled from the note (log message) that `reveal`
-   * matches.
-   */
+  /** The explanation shown with the answer. Its placeholders are filled from the note that `reveal` matches. */
   readonly explains?: LessonText;
 };
 
@@ -97,7 +92,7 @@ export type Task = {
    */
   readonly goal: readonly Fact[];
   /**
-   * For each fact of the goal, what a learner is told if it is the first that does not hold. For a fact about notes,
+   * For each fact of the goal, the learner's hint if it is the first that does not hold. For a fact about notes,
    * `{count}` is their number.
    */
   readonly missed?: readonly LessonText[];

@@ -6,18 +6,18 @@ export type CodeLine = {
   /** The line's text, indented by leading spaces. A line without words is the same in all languages. */
   readonly code: string | InEachLanguage;
   /**
-   * The keys of the notes (log messages) that the protocol writes when it runs this line. `KEY:FORM` matches only one
-   * variant of a note, and takes precedence over a plain `KEY`.
+   * The keys of the notes that the protocol writes when it runs this line. `KEY:FORM` matches only one variant of a
+   * note, and takes precedence over a plain `KEY`.
    */
   readonly notes?: readonly (NoteKey | `${NoteKey}:${string}`)[];
   /**
    * The variables to display after this line has run, by name. Each value is a text template, filled in with the
-   * arguments of the log message that the line writes.
+   * arguments of the note that the line writes.
    */
   readonly variables?: { readonly [name: string]: string };
   /**
-   * Names an argument of this line's log message that holds the steps of a calculation. The page shows these steps in
-   * place of the usual explanation (translation key `<key>.why`).
+   * Names an argument of this line's note that holds the steps of a calculation. The page shows these steps in place of
+   * the usual explanation (translation key `<key>.why`).
    */
   readonly steps?: string;
   /** A condition for showing this line, like that of a listing. */
@@ -28,8 +28,8 @@ export type CodeLine = {
 export type Listing = {
   readonly title: InEachLanguage;
   /**
-   * A condition for showing this listing: each named setting, or argument of the latest log message, must have the
-   * given value.
+   * A condition for showing this listing: each named setting, or argument of the latest note, must have the given
+   * value.
    */
   readonly when?: JsonObject;
   readonly lines: readonly CodeLine[];

@@ -27,7 +27,7 @@ export type StepRecorderOf = (scenario: Scenario, nameOf: (node: NodeId) => stri
 /** A run's tables. `isCut`: the run goes on beyond the limit on events or rows. */
 export type StepTables = { readonly tables: readonly StepTable[]; readonly isCut: boolean };
 
-/** Tables cover so many events of a run, and each has at most so many rows. */
+/** The maximum number of events that the tables cover, and of rows in each table. */
 export const STEP_EVENTS_MAX = 50_000;
 export const STEP_ROWS_MAX = 1000;
 

@@ -51,7 +51,7 @@ export type Suggestion = {
    * An assertion's bound may be `before` or `2 * before`, where `before` is the value in the unchanged run.
    */
   readonly expect?: readonly (string | Fact)[];
-  /** The question is about the two runs that stand side by side: A counts as the unchanged run, and B as the changed one. */
+  /** The question compares the two runs shown side by side: A counts as the unchanged run, and B as the changed one. */
   readonly compares?: true;
   /** One sentence that answers the question. It is shown only if `expect` holds and each of its slots has a value. */
   readonly answer?: LessonText;

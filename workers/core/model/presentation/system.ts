@@ -26,7 +26,7 @@ export type PartLoad = {
 /** The figures of a part that expectations and `--timeseries` name, as in `db.busy`. */
 export const partFields = ['instances', 'waiting', 'busy'] as const;
 
-/** `busy` is that of the busiest instance. A part without a running instance has none, or a dead part would look idle. */
+/** `busy` is that of the busiest instance. It is null without a running instance, or a dead part would look idle. */
 export function partFigures(system: SystemLoad | null): { readonly [name: string]: number | null } {
   return Object.fromEntries(
     (system?.parts ?? []).flatMap(({ name, instances, waiting, utilisationMax }) => [
@@ -56,7 +56,7 @@ export type Bottleneck = {
     | 'busy';
   readonly failed: number;
   readonly utilisation: number;
-  /** The instance that stands out among several of the component. */
+  /** The instance, if one of the component's several accounts for most of the waiting and failures. */
   readonly instance?: string;
 };
 

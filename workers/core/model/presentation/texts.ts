@@ -1,4 +1,4 @@
-/** What the compiler demands of a protocol's `text.en.ts` and `text.zh.ts`. */
+/** Types by which the compiler checks a protocol's `text.en.ts` and `text.zh.ts`. */
 import type { NoteKeyOf } from '../note.ts';
 
 type Texts = { readonly [key: string]: string };

@@ -67,7 +67,7 @@ export type View = {
   readonly isQuorumPast?: boolean;
   /** The named groups to which the node belongs, such as OSPF areas. The page draws an outline around each group. */
   readonly groups?: readonly TextRef[];
-  /** Labels for the node's links that say what each neighbour is to it, such as "customer" or "provider". */
+  /** Labels for the node's links that give each neighbour's relationship, such as "customer" or "provider". */
   readonly relations?: readonly { readonly link: LinkId; readonly says: TextRef }[];
   /**
    * Arrows to draw from this node to others, such as to its parent. An arrow's label is its `name`, translated by the

@@ -27,12 +27,12 @@ import { copyTally, emptyTally, TallyDraft, type Failure, type Tally } from './t
 export const STARTUP = 5 * SECOND;
 
 /**
- * A message that is not routed yet is in the group '', which counts towards every named group. Where it is meant for
- * several, its copies after the first are in this group, which counts only towards the totals.
+ * A message that is not routed yet is in the group '', which counts towards every named group. If it has several
+ * receivers, its copies after the first are in this group, which counts only towards the totals.
  */
 export const FURTHER_COPIES = ' ';
 
-/** The place of messages that are not routed yet, but known to be for this group: they count towards it alone. */
+/** The key for messages that are not routed yet, but known to be for this group: they count towards it alone. */
 export const unroutedFor = (group: string): string => `\n${group}`;
 
 export const destinationOf = (group: string): string | null => (group.startsWith('\n') ? group.slice(1) : null);
@@ -62,8 +62,8 @@ export type Agreement = {
 };
 
 /**
- * A time in which a protocol says that it cannot serve, and the units that `failed` in it. It is an outage if it lasts
- * longer than its `grace`.
+ * A period in which a protocol reports that it cannot serve, and the units that `failed` in it. It is an outage if it
+ * lasts longer than its `grace`.
  */
 export type Unavailable = {
   readonly from: Nanoseconds;
@@ -78,7 +78,7 @@ export type Account = {
   readonly open: Table<OpenUnits>;
   /** Messages or requests that are counted as failed, but may still be delivered. */
   readonly lost: Table<OpenUnits>;
-  /** The interventions so far. An outage names the one before it, but is found without them. */
+  /** The interventions so far. They only name an outage's cause, and play no part in detecting it. */
   readonly faults: readonly Fault[];
   readonly agreement: Agreement | null;
   readonly unavailable: readonly Unavailable[];
@@ -99,7 +99,7 @@ export function copyAccount({ groups, open, lost, faults, agreement, unavailable
   return { groups: copies, open, lost, faults, agreement, unavailable };
 }
 
-/** The length of the sliding window, and what the scenario says about each group. */
+/** The length of the sliding window, and each group's timing parameters from the scenario. */
 export type AccountRules = { readonly window: Nanoseconds; readonly terms: (group: string) => Terms };
 
 /** The packet that an event has dropped. */
@@ -124,7 +124,7 @@ function isRepair(action: Intervention): boolean {
 const NO_FAULTS: readonly Intervention['kind'][] = ['request', 'set-breakpoint', 'clear-breakpoint'];
 const nobody: readonly NodeId[] = [];
 
-/** The times in which a protocol has been unavailable for longer than their grace. */
+/** The periods in which a protocol has been unavailable for longer than their grace time. */
 export function unavailableUntil({ unavailable }: Account, now: Nanoseconds): readonly Unavailable[] {
   return unavailable.filter(({ from, to, grace }) => (to ?? now) - from > grace || (to === null && grace === 0));
 }
@@ -188,7 +188,7 @@ export class AccountDraft {
 
   /**
    * Records that a request or message was completed at the current node, however late. A duplicate delivery is ignored.
-   * @param planned a wait before the start that belongs to the delay, but says nothing about health
+   * @param planned an intended wait before the start, which counts in the delay but not against the deadline
    */
   deliver(key: string, planned = 0): void {
     const open = this.#find(key);
@@ -293,7 +293,7 @@ export class AccountDraft {
     if (grace !== null || value !== null) this.setAvailable(value !== null, grace ?? 0);
   }
 
-  /** Records whether the protocol can serve at all, which it may know better than its few units show. */
+  /** Records whether the protocol can serve at all, which a sparse workload might not reveal. */
   setAvailable(isAvailable: boolean, grace = 0): void {
     const { unavailable } = this.#account;
     const last = unavailable.at(-1);

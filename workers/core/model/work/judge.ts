@@ -1,7 +1,7 @@
 /**
- * Judges one group by its units of work alone, and sees no faults. A unit is bad if it fails or outlasts its deadline.
- * Units wait in a line until they have ended or are overdue, and are then scored and forgotten, so the memory is that of
- * one deadline's offers.
+ * Judges one group's health by its units of work alone, without knowing of faults. A unit is bad if it fails or misses
+ * its deadline. Units wait in a queue (`line`) until they have ended or are overdue, and are then scored and forgotten,
+ * so memory is bounded by the units offered within one deadline.
  */
 import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, tableValues, type Table } from '../../util/table.ts';
 import { SECOND, type Nanoseconds } from '../time.ts';
@@ -17,43 +17,43 @@ import {
   type Score,
 } from './score.ts';
 
-/** The default deadline. At 10 times, constant work at 70% load would raise alarms. */
+/** The default deadline, as a multiple of the unloaded time. At 10, constant work at 70% load would raise alarms. */
 const TIMES_UNLOADED = 20;
-/** Brokers have timers of their own that take nearly so long. */
+/** The minimum deadline. Brokers have timers of their own that take nearly this long. */
 export const DEADLINE_MIN = SECOND;
-/** A backlog is large from so many times the square root of the units offered, which is what chance can pile up. */
+/** A backlog is large above this multiple of √(units offered), the size that random variation can reach. */
 const BACKLOG = 2;
-/** A group has stopped offering after so many of its mean gaps. */
+/** A group counts as having stopped after a silence of this many of its mean gaps between offers. */
 const SILENT_GAPS = 10;
 
-/** What the scenario says about a group. It is fixed for the run. */
+/** A group's timing parameters from the scenario. They are fixed for the run. */
 export type Terms = {
-  /** The time that a slow unit takes if it waits nowhere. */
+  /** The time that a slow unit takes without queueing. */
   readonly unloaded: Nanoseconds;
   /** The deadline, if the scenario states one. */
   readonly overdueAfter: Nanoseconds | null;
-  /** Elections and connections may take until then. The first unit that is done ends this time sooner. */
+  /** The end of the start-up time for elections and connections. The first completed unit ends it sooner. */
   readonly startup: Nanoseconds;
   /** Nobody waits for these units, so a failure is not bad, but a backlog is. */
   readonly isAsync: boolean;
 };
 
-/** `count` units that were offered together at `since`. `place` is their key in the line. */
+/** `count` units that were offered together at `since`. `place` is their key in `History.line`. */
 export type Units = { readonly place: string; readonly since: Nanoseconds; readonly count: number };
 
 /** `lost`: failed at a known moment, by a drop or a crash. `gone`: neither good nor bad. */
 export type Ending = 'done' | 'failed' | 'lost' | 'gone';
 
-/** `doneBefore`: when the group had last done a unit before these ended. */
+/** `doneBefore`: the time of the group's last completion before these units ended. */
 type Ended = Units & { readonly how: Ending; readonly end: Nanoseconds; readonly doneBefore: Nanoseconds | null };
 
-/** All that is remembered of a group's units. The functions that record change it in place. */
+/** The record of a group's units. The `record…` functions mutate it. */
 export type History = {
   terms: Terms;
-  /** The units that are not scored yet, in the order of their offering. */
+  /** The units that are not scored yet, in the order in which they were offered. */
   line: Table<Units | Ended>;
   score: Score;
-  /** The score if the slow units since the last quick one were bad; null if there are none. */
+  /** The score if all slow units since the last quick one counted as bad; null if there are none. */
   strictScore: Score | null;
   offers: number;
   open: number;
@@ -61,7 +61,7 @@ export type History = {
   lastOfferedAt: Nanoseconds;
   lastEndAt: Nanoseconds;
   lastDoneAt: Nanoseconds | null;
-  /** No unit's clock starts before this time. */
+  /** No unit's time towards its deadline starts before this. */
   startedAt: Nanoseconds;
 };
 
@@ -117,7 +117,7 @@ function isQuick(history: History, units: Units | Ended): boolean {
   return hasEnded(units) && units.how === 'done' && ageOf(history, units, units.end) <= limit;
 }
 
-/** Nothing is open, and nothing has been offered or has ended for long. */
+/** Whether no unit is pending, and none has been offered or has ended for a long time. */
 function isQuiet({ open, offers, firstOfferedAt, lastOfferedAt, lastEndAt }: History, now: Nanoseconds): boolean {
   const gaps = (lastOfferedAt - firstOfferedAt) * Math.min(1, SILENT_GAPS / Math.max(1, offers));
   return open === 0 && now - lastEndAt > Math.max(DEADLINE_MIN, gaps);
@@ -128,7 +128,7 @@ function stopped({ score, lastDoneAt, lastEndAt }: History): Score {
   return closed(withSilence(score, lastDoneAt, lastEndAt), lastEndAt);
 }
 
-/** The score after units that have ended or are late. Open ones are late. */
+/** The score after adding units that have ended or are late. Pending units count as late. */
 function scored(history: History, score: Score, units: Units | Ended, isLate: boolean, now: Nanoseconds): Score {
   const { since: at, count } = units;
   const due = Math.min(at + history.terms.unloaded, at + deadlineOf(history.terms));
@@ -144,7 +144,7 @@ function scored(history: History, score: Score, units: Units | Ended, isLate: bo
   return how === 'done' ? withSilence(next, doneBefore, end) : next;
 }
 
-/** Scores the head of the line for as long as it has ended or is overdue. Call this before anything else at a time. */
+/** Scores the oldest units while they have ended or are overdue. Call this first whenever time has advanced. */
 export function advance(history: History, now: Nanoseconds): void {
   for (let head; (head = tableFirst(history.line)?.value);) {
     const isLate = !hasEnded(head);
@@ -158,12 +158,12 @@ export function advance(history: History, now: Nanoseconds): void {
 
 const [WORD, TWO_WORDS, THREE_WORDS] = [0x1_0000, 0x1_0000_0000, 0x1_0000_0000_0000];
 
-/** A key that sorts by time, then by number. Its characters are 16 bits of each: decimal digits take far longer. */
+/** A key that sorts by time, then by number. Each character holds 16 bits: decimal digits would be far slower. */
 function placeOf(time: Nanoseconds, number: number): string {
   return String.fromCharCode(time / THREE_WORDS, time / TWO_WORDS, time / WORD, time, number / WORD, number);
 }
 
-/** @returns the units' place in the line */
+/** @returns the units' key in `History.line` */
 export function recordOffer(history: History, since: Nanoseconds, count: number): string {
   const place = placeOf(Math.max(0, since), history.offers);
   history.line = tableSet(history.line, place, { place, since, count });
@@ -200,7 +200,7 @@ function changeScores(history: History, change: (score: Score) => Score): void {
   history.strictScore &&= change(history.strictScore);
 }
 
-/** Corrects what an outage says has become of its bad units. They stay bad. */
+/** Corrects an outage's counts of failed and late units. The units stay bad. */
 export function recount(history: History, since: Nanoseconds, failed: number, late: number): void {
   changeScores(history, (score) => recounted(score, since, failed, late));
 }
@@ -209,11 +209,11 @@ export type Verdict = {
   readonly outages: readonly GroupOutage[];
   /** The state outside an outage. */
   readonly otherwise: 'healthy' | 'idle';
-  /** When an open unit is overdue. */
+  /** The time at which a pending unit becomes overdue. */
   readonly overdueAt: (units: Units) => Nanoseconds;
 };
 
-/** A run may end before its backlog has reached the deadline. A large one is late in advance. */
+/** A run may end before its backlog has reached the deadline, so a large backlog counts as late in advance. */
 function isSwamped(history: History, open: readonly Units[], now: Nanoseconds): boolean {
   const { terms, offers } = history;
   const waiting = open.filter((units) => ageOf(history, units, now) > terms.unloaded);
@@ -224,7 +224,7 @@ function isSwamped(history: History, open: readonly Units[], now: Nanoseconds): 
   );
 }
 
-/** The score with the units that are still in the line, as far as they can be judged. */
+/** The score including the units that are not scored yet, as far as they can be judged. */
 function scoreSoFar(history: History, isStrict: boolean, now: Nanoseconds): Score {
   const line = tableValues(history.line);
   const lastQuick = line.findLastIndex((units) => isQuick(history, units));

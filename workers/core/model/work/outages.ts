@@ -10,33 +10,33 @@ export type RunOutage = {
   readonly from: Nanoseconds;
   /** Null while the outage lasts. */
   readonly to: Nanoseconds | null;
-  /** Its units that failed, that were done late, and that are still overdue. */
+  /** The outage's units that failed, that were done late, and that are still overdue. */
   readonly failed: number;
   readonly late: number;
   readonly overdue: number;
-  /** The intervention just before it. */
+  /** The intervention just before the outage. */
   readonly cause: Fault | null;
-  /** The groups that suffered. */
+  /** The affected groups. */
   readonly groups: readonly string[];
 };
 
 /** An outage before merging. Those of one `layer` count different units; another layer may count the same ones again. */
 export type PartialOutage = RunOutage & { readonly layer: string };
 
-/** An outage is `failing` or `falling-behind` by most of its bad units, and `stalled` in a silence of over half of it. */
+/** An outage is `failing` or `falling-behind` by most of its bad units; a silence of over half of it is `stalled`. */
 export function periodsOf({ from, to, bad, failed, silence }: GroupOutage, now: Nanoseconds): Period[] {
   const whole: Period = { from, to, state: failed >= bad / 2 ? 'failing' : 'falling-behind' };
   if (silence.to - silence.from <= ((to ?? now) - from) / 2) return [whole];
   return [whole, { from: silence.from, to: to === null && silence.to === now ? null : silence.to, state: 'stalled' }];
 }
 
-/** The last intervention from `earliest` until an outage begins, and a fault rather than a repair. It judges nothing. */
+/** An outage's likely cause: the last intervention from `earliest` to its start, preferring faults to repairs. */
 export function causeOf(faults: readonly Fault[], earliest: Nanoseconds, from: Nanoseconds): Fault | null {
   const recent = faults.filter(({ time }) => earliest <= time && time <= from);
   return recent.findLast(({ isRepair }) => !isRepair) ?? recent.at(-1) ?? null;
 }
 
-/** Makes one outage of several, which are in order of their beginning. */
+/** Joins several outages, which are sorted by start time, into one. */
 export function joinOutages(parts: readonly (RunOutage & { readonly layer?: string })[]): RunOutage {
   const layers = [...new Set(parts.map(({ layer }) => layer))];
   const most = (count: 'failed' | 'late' | 'overdue'): number =>
@@ -53,7 +53,7 @@ export function joinOutages(parts: readonly (RunOutage & { readonly layer?: stri
   };
 }
 
-/** Outages that overlap are one. */
+/** Merges outages that overlap. */
 export function mergeOutages(all: readonly PartialOutage[]): readonly RunOutage[] {
   const overlapping: PartialOutage[][] = [];
   let end = -1;

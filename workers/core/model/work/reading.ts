@@ -58,7 +58,7 @@ export type GroupReading = {
   readonly name: string;
   readonly whole: Outcomes;
   readonly recent: Outcomes & { readonly overdue: number };
-  /** Its state outside the `periods`. */
+  /** The group's state outside the `periods`. */
   readonly otherwise: WorkState;
   readonly periods: readonly Period[];
   readonly outages: readonly RunOutage[];
@@ -72,7 +72,7 @@ export type AccountReading = {
   readonly time: Nanoseconds;
   readonly groups: readonly GroupReading[];
   readonly agreement: Agreement | null;
-  /** The times in which the protocol says that it could not serve. */
+  /** The periods in which the protocol reported that it could not serve. */
   readonly unavailable: readonly RunOutage[];
 };
 

@@ -1,10 +1,10 @@
 /**
- * Finds the outages of one group in its units of work, taken in the order of their offering: a bad unit adds to a score,
- * a good one takes a little off, and a full score is an outage.
+ * Finds one group's outages from its units of work, in the order in which they were offered: a bad unit adds to a
+ * score, a good one takes a little off, and a full score is an outage.
  */
 import type { Nanoseconds } from '../time.ts';
 
-/** What a bad unit adds, where a good one takes 1 off: only failures above 4% accumulate. */
+/** The points that a bad unit adds. A good one takes 1 off, so only failure rates above 4% accumulate. */
 const BAD = 25;
 /** The number of bad units in a row that make an outage. */
 const ALARM = 5;
@@ -12,7 +12,7 @@ const FULL = ALARM * BAD;
 
 export type Span = { readonly from: Nanoseconds; readonly to: Nanoseconds };
 
-/** A row of units that begins with a bad one. */
+/** A sequence of units that begins with a bad one. */
 type Stretch = {
   /** When its first and its last bad unit went wrong. */
   readonly from: Nanoseconds;
@@ -22,12 +22,12 @@ type Stretch = {
   readonly lastAt: Nanoseconds;
   readonly all: number;
   readonly bad: number;
-  /** What has become of the bad units so far. A late one may still be open. */
+  /** The bad units by outcome so far. A late one may still be pending. */
   readonly failed: number;
   readonly late: number;
 };
 
-/** `to` is null while the outage lasts. `silence` is its longest time in which nothing was done. */
+/** `to` is null while the outage lasts. `silence` is its longest period without a completed unit. */
 export type GroupOutage = Stretch & { readonly to: Nanoseconds | null; readonly silence: Span };
 
 export type Score = {
@@ -42,7 +42,7 @@ export type Score = {
 
 export const noScore: Score = { points: 0, stretch: null, silence: { from: 0, to: 0 }, outage: null, past: [] };
 
-/** `from`: when it went wrong. `hasHung`: nothing at all was done during its whole deadline. */
+/** `from`: when the units went wrong. `hasHung`: no unit at all was completed during their whole deadline. */
 export type BadUnits = {
   readonly at: Nanoseconds;
   readonly from: Nanoseconds;
@@ -63,7 +63,7 @@ export function withBad(score: Score, { at, from, count, hasFailed, hasHung }: B
     failed: before.failed + (hasFailed ? count : 0),
     late: before.late + (hasFailed ? 0 : count),
   };
-  // Clients that wait for each answer never have ALARM units to show.
+  // A hang fills the score at once, because closed-loop clients never have ALARM units pending.
   const points = hasHung ? FULL : Math.min(FULL, score.points + BAD * count);
   return { ...score, points, stretch, outage: points === FULL ? { ...stretch, to: null } : score.outage };
 }
@@ -80,7 +80,7 @@ export function withGood(score: Score, end: Nanoseconds, count: number): Score {
   };
 }
 
-/** Notes that nothing was done between two times. */
+/** Records that no unit was completed between two times. */
 export function withSilence(score: Score, since: Nanoseconds | null, to: Nanoseconds): Score {
   const { stretch, outage, silence } = score;
   if (!stretch || (outage && outage.to !== null)) return score;
@@ -107,8 +107,8 @@ export function recounted(score: Score, at: Nanoseconds, failed: number, late: n
 }
 
 /**
- * All outages so far. Until the score is down to 0, the last one is over only if the good units since then are too many
- * for chance: at its rate, they would have held ALARM bad ones.
+ * All outages so far. Until the score is down to 0, the last one is over only if too many good units have followed for
+ * chance: at the outage's failure rate, they would have included ALARM bad ones.
  */
 export function outagesOf(score: Score, lastDoneAt: Nanoseconds | null, now: Nanoseconds): readonly GroupOutage[] {
   const { points, outage, past } = score;

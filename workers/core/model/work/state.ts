@@ -15,7 +15,7 @@ export function worstOf(states: readonly WorkState[]): WorkState {
   return workStates.find((state) => states.includes(state)) ?? 'idle';
 }
 
-/** A time in which something was not well. `to` is null while it lasts. */
+/** A period in which a run or a group was unhealthy. `to` is null while it lasts. */
 export type Period = { readonly from: Nanoseconds; readonly to: Nanoseconds | null; readonly state: WorkState };
 
 export function covers({ from, to }: Omit<Period, 'state'>, time: Nanoseconds): boolean {
@@ -23,9 +23,9 @@ export function covers({ from, to }: Omit<Period, 'state'>, time: Nanoseconds): 
 }
 
 /**
- * The worst state of the periods that cover a time, and since when. A stall is only `failing` while others are served:
- * if something was done in its latter half.
- * @param reading what was known at that time; outside the periods its `state` tells idle from healthy
+ * The worst state of the periods that cover a time, and since when. A stall counts only as `failing` while other groups
+ * are served, that is, if a unit was completed in its latter half.
+ * @param reading the live metrics at that time; outside the periods its `state` distinguishes idle from healthy
  */
 export function stateAt(
   periods: readonly Period[],

@@ -6,7 +6,7 @@ import { entryOf } from './entry.ts';
 import type { ProtocolDefinition } from './interface.ts';
 import { createRunner } from './runner.ts';
 
-/** What an example has for exercises, beyond the public interface. Where `steps` gives null, the usual tables serve. */
+/** An example's additions for exercises, beyond the public interface. If `steps` gives null, default tables apply. */
 export type Exercise = Pick<ProtocolEntry, 'steps' | 'warnings' | 'requests'> & {
   /** Further settings, and stricter declarations of the example's own. */
   readonly settings: Settings;

@@ -1,4 +1,4 @@
-/** What a step has changed in a state, for the caption and the inspector. */
+/** The differences between the states before and after a step, for the caption and the inspector. */
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { lookUp } from '../../../core/util/names.ts';
 
@@ -7,7 +7,7 @@ export type Change = { readonly field: string; readonly was: string; readonly no
 const TEXT_MAX = 80;
 const SAID_MAX = 4;
 
-/** How much of their common beginning two long texts show before their first difference. */
+/** How many characters of their common prefix two long texts show before their first difference. */
 const CONTEXT = 20;
 
 function wholeTextOf(value: Json): string {
@@ -30,7 +30,7 @@ function differenceOf(was: string, now: string): Omit<Change, 'field'> {
   return { was: shown(was), now: shown(now) };
 }
 
-/** A state that is no object is one field. */
+/** A state that is not an object counts as one field. */
 export function fieldsOf(state: Json): readonly (readonly [string, Json])[] {
   return isObject(state) ? Object.entries(state) : [['state', state]];
 }
@@ -39,7 +39,7 @@ export function changesOf(before: Json, after: Json): readonly Change[] {
   const changes: Change[] = [];
   for (const [field, value] of fieldsOf(after)) {
     const old = isObject(before) ? (Object.hasOwn(before, field) ? before[field]! : undefined) : before;
-    // The sandbox gives back copies of what has stayed the same.
+    // The sandbox returns copies even of unchanged values.
     if (old === value || (typeof value === 'object' && JSON.stringify(old) === JSON.stringify(value))) continue;
     changes.push({ field, ...differenceOf(old === undefined ? '–' : wholeTextOf(old), wholeTextOf(value)) });
   }

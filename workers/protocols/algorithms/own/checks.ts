@@ -60,7 +60,7 @@ function violationOf(result: Json | Error): NoteArgs | null {
   return result === false || result === 0 ? { reason: '' } : null;
 }
 
-/** At time 0 the nodes start one after the other, and an invariant speaks of all of them. */
+/** At time 0 the nodes start one after the other, but an invariant is about all of them. */
 function haveStarted({ name }: Program, worldView: WorldView): boolean {
   return worldView.nodes.every(
     (node) =>

@@ -1,4 +1,4 @@
-/** What a definition declares, read from its JSON. The sandbox's answers are untrusted, so every field is checked. */
+/** Reads an algorithm's definition from its JSON. The sandbox's answers are untrusted, so every field is checked. */
 import type { InEachLanguage } from '../../../core/model/presentation/language.ts';
 import type { Setting, Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, parseDuration, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -10,7 +10,7 @@ type RoleColour = (typeof roleColours)[number];
 
 export type Description = {
   readonly name: string;
-  /** The names of its functions. */
+  /** The names of the functions that the algorithm defines. */
   readonly has: ReadonlySet<string>;
   readonly settings: Settings;
   readonly invariants: readonly string[];
@@ -75,7 +75,7 @@ function wordsOf(value: Json): InEachLanguage | null {
 
 const findColour = (value: Json): RoleColour | undefined => roleColours.find((colour) => colour === value);
 
-/** The key whose value does not fit, if there is one. */
+/** The key whose value is invalid, if there is one. */
 function misfitIn(declared: JsonObject): string | undefined {
   const all = (key: string, fits: (value: Json) => boolean): boolean =>
     declared[key] === undefined ||

@@ -1,4 +1,4 @@
-/** What an algorithm's `label`, `role`, `arrows` and `table` make of a state. A picture must not stop a run. */
+/** Draws a state with an algorithm's `label`, `role`, `arrows` and `table`. An error in these must not stop a run. */
 import type { TableColumn, View } from '../../../core/model/presentation/view.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { textOf } from './changes.ts';
@@ -17,7 +17,7 @@ function shorten(text: string): string {
   return text.length > LETTERS_MAX ? `${text.slice(0, LETTERS_MAX - 1)}…` : text;
 }
 
-/** @returns null where the value has another form */
+/** @returns null if the value is malformed */
 function readArrows(value: Json): View['arrows'] | null {
   if (!isObject(value) || Object.keys(value).length > ARROW_KINDS_MAX) return null;
   const arrows = [];
@@ -29,7 +29,7 @@ function readArrows(value: Json): View['arrows'] | null {
   return arrows;
 }
 
-/** @returns null where the value has another form */
+/** @returns null if the value is malformed */
 function readTable(value: Json): readonly TableColumn[] | null {
   const entries = isList(value) ? value.map((cell) => ['', cell] as const) : isObject(value) && Object.entries(value);
   if (!entries) return null;
@@ -40,7 +40,7 @@ function readTable(value: Json): readonly TableColumn[] | null {
   return columns.length > COLUMNS_MAX ? [...columns.slice(0, COLUMNS_MAX - 1), { heading: '', value: '…' }] : columns;
 }
 
-/** A function that fails, or returns what cannot be drawn, has its error shown as the label. */
+/** If a function throws, or returns a value that cannot be drawn, the error is shown as the label. */
 export function drawState(program: Program, state: Json): View {
   const errors: string[] = [];
   const show = <Value>(what: Shown, read: (value: Json) => Value | null): Value | null => {
@@ -52,7 +52,7 @@ export function drawState(program: Program, state: Json): View {
     return value;
   };
   const label = show('label', textOf);
-  // `state.leads && 'leader'` gives false for all others.
+  // `state.leads && 'leader'` gives false for all other nodes.
   const role = show('role', (name) => (typeof name === 'string' ? name : ''));
   const [arrows, table] = [show('arrows', readArrows), show('table', readTable)];
   const text = errors[0] ?? label;

@@ -1,4 +1,4 @@
-/** An algorithm that is written with the public interface, with every default that makes it a protocol like the others. */
+/** Turns an algorithm that is written with the public interface into a full protocol entry, by filling in defaults. */
 import { packetHeadline } from '../../../core/model/headline.ts';
 import type { AnyProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
@@ -33,7 +33,7 @@ function statePanel(state: Json): Panel {
   return { kind: 'fields', id: 'state', title: { key: 'own.panel.state' }, fields };
 }
 
-/** What the page asks of every protocol's texts. The author's words lose the characters that mark up a text. */
+/** The texts that the page requires of every protocol. Markup characters are removed from the author's words. */
 function textsIn(language: 'en' | 'zh', program: Program): { readonly [key: string]: string } {
   const { name, texts, invariants, eventually, sometimes, metrics, settings, bugs, roles } = program;
   const plain = (words: string): string =>
@@ -51,7 +51,7 @@ function textsIn(language: 'en' | 'zh', program: Program): { readonly [key: stri
     ]),
     ...[...texts.keys()].map((key) => [`word.${key}`, titleOf(key)]),
     ...[...roles.keys()].map((key) => [`role.own-${key}`, titleOf(key)]),
-    // A text with slots is the sentence of a note that has the same name.
+    // A text with placeholders is the caption of a note with the same name, not the metric's label.
     ...metrics.map((key) => [`metric.${key}`, texts.get(key)?.[language].includes('{') ? key : titleOf(key)]),
     ...Object.keys(settings).map((key) => [`setting.${name}.${key}`, titleOf(key)]),
     ...[...bugs].map(([key, rule]) => [`rule.${key}`, plain(rule[language])]),
@@ -76,7 +76,7 @@ export function entryOf(program: Program): ProtocolEntry {
     settings,
     invariants: invariantsOf(program),
     metrics: metricsOf(program),
-    // With clients, the live metrics are theirs.
+    // If the scenario has clients, the live metrics measure those instead.
     headline: { ...packetHeadline(name), concerns: (scenario) => !hasServedClients(scenario) },
     ...(program.has.has('request') && { takesAnyRequest: true }),
     keyMetric: metrics[0] ?? 'algorithmMessages',

@@ -1,4 +1,4 @@
-/** An algorithm as the kernel calls it: each handler's actions are carried out, and the step gets its caption. */
+/** The kernel's handlers for an algorithm: they carry out its actions, and write each step's caption. */
 import type { Notes } from '../../../core/model/note.ts';
 import type { AnyProtocol, Self } from '../../../core/model/protocol.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
@@ -16,10 +16,10 @@ type Process = Self<Json, Json, string>;
 const DATAGRAM_HEADERS = 28;
 const NOTE_MAX = 300;
 const BYTES_MAX = 100_000_000;
-/** A caption names so many receivers. */
+/** The maximum number of receivers that a caption names. */
 const NAMED_MAX = 6;
 
-/** What a message is called: by its `kind` or `type`, or by its text. */
+/** A message's label: its `kind` or `type`, or else its text. */
 export function kindOf(message: Json | undefined): string {
   const kind = isObject(message) ? (message['kind'] ?? message['type']) : message;
   return typeof kind === 'string' ? kind.slice(0, 40) : textOf(message ?? null);
@@ -77,7 +77,7 @@ function receiversOf(sends: readonly Action[]): readonly string[] {
   return [...kinds].map(([to, own]) => `${to} (${[...own].slice(0, NAMED_MAX).join(', ')})`);
 }
 
-/** The default caption. `lines` has the line of each message that the step sends, in their order. */
+/** The default caption. `lines` has the source line of each message that the step sends, in order. */
 function stepOf(
   node: string,
   handler: HandlerName,

@@ -9,7 +9,7 @@ import type { ClientRequest, ProtocolDefinition, Self, States, Store } from './i
 
 export type HandlerName = 'start' | 'receive' | 'expire' | 'request' | 'linkChanged';
 
-/** What a node knows besides its input. These change rarely, so the sandbox keeps them between calls. */
+/** A node's context besides its input. It changes rarely, so the sandbox keeps it between calls. */
 export type Known = {
   readonly state: Json;
   readonly config: JsonObject;
@@ -27,7 +27,7 @@ export type Input = {
   readonly args: readonly Json[];
 };
 
-/** What a handler has done through `self`, with the line of the source; 0 where lines are not known. */
+/** A handler's call on `self`, with its source line; 0 if lines are unknown. */
 export type Action = readonly [
   method: 'send' | 'setTimer' | 'clearTimer' | 'persist' | 'note' | 'reply',
   line: number,
@@ -48,7 +48,7 @@ export type Handled = { readonly state?: Json; readonly actions: readonly Action
 
 export type Group = 'invariants' | 'eventually' | 'sometimes' | 'metrics';
 
-/** The functions that say how a state is drawn. */
+/** The functions that draw a state. */
 export type Shown = 'label' | 'role' | 'arrows' | 'table';
 
 export interface Runner {
@@ -60,11 +60,11 @@ export interface Runner {
   show(what: Shown | 'size', value: Json): Result<Json>;
 }
 
-/** Rounds of all loops in one call, and actions in one event. */
+/** The limits on loop iterations in one call, and on actions in one event. */
 export const LOOPS_MAX = 1_000_000;
 export const ACTIONS_MAX = 10_000;
 
-/** Where the source is, as far as its instrumented loops and calls tell. */
+/** The current source line and the count of loop iterations, as recorded by the instrumented code. */
 export type Trace = { line: number; loops: number };
 
 class MistakeError extends Error {
@@ -76,7 +76,7 @@ class MistakeError extends Error {
   }
 }
 
-/** What the instrumented source calls: `loop` in each round of a loop, `at` before each call of a method of `self`. */
+/** The hooks that instrumented source calls: `loop` in each iteration, `at` before each call of a method of `self`. */
 export function probesOf(trace: Trace) {
   return {
     at(line: number): void {
@@ -100,7 +100,7 @@ function isPlain(value: object): boolean {
   return Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
-/** The path to the first part of a value that is no JSON, with its kind; null after freezing the whole value. */
+/** The path and kind of the first part of a value that is not JSON; null if there is none. Freezes the value. */
 function flawOf(value: unknown): string | null {
   if (value === null || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)) return null;
   if (typeof value !== 'object' || !isPlain(value)) return `: ${kindOfValue(value)}`;
@@ -119,7 +119,7 @@ function assertJson(value: unknown, name: string): asserts value is Json {
   if (flaw !== null) throw new MistakeError('not-json', name + flaw);
 }
 
-/** How V8, SpiderMonkey, JavaScriptCore and QuickJS refuse to change a frozen object. */
+/** The errors of V8, SpiderMonkey, JavaScriptCore and QuickJS for a change to a frozen object. */
 const FROZEN = /read.?only|not extensible|non-writable|(cannot|could not|unable to) delete|non-configurable/i;
 
 export function mistakeOf(error: unknown, { line }: Trace): Mistake {
@@ -130,7 +130,7 @@ export function mistakeOf(error: unknown, { line }: Trace): Mistake {
   return { kind, what, line: kind === 'loop' ? line : 0, stack: error.stack ?? '' };
 }
 
-/** What a handler has done so far. */
+/** A handler's actions so far. */
 type Doings = { readonly actions: Action[]; readsClock: boolean };
 
 type Call = { readonly input: Input; readonly known: Known; readonly random: (below: number) => number };
@@ -219,7 +219,7 @@ function selfOf({ input, known, random }: Call, trace: Trace, doings: Doings): S
   };
 }
 
-/** @param guarded runs a function of the algorithm, with whatever the environment needs around it */
+/** @param guarded runs a function of the algorithm inside the environment's guards */
 export function createRunner<State, Message, Request>(
   definition: ProtocolDefinition<State, Message, Request>,
   trace: Trace = { line: 0, loops: 0 },
@@ -244,7 +244,7 @@ export function createRunner<State, Message, Request>(
       const self = selfOf({ input, known, random }, trace, doings);
       return attempt(() => {
         const { handler, args } = input;
-        // Whatever a handler is given is frozen, so that a change fails at its line.
+        // A handler's arguments are frozen, so that a mutation fails at its own line.
         for (const given of [known.state, known.config, known.peers, known.links, ...args]) flawOf(given);
         const first = handler === 'start' ? known.config : known.state;
         const state: unknown = Reflect.apply(definition[handler]!, definition, [self, first, ...args]);
@@ -270,7 +270,7 @@ export function createRunner<State, Message, Request>(
 }
 
 /**
- * While an algorithm runs, what would differ from run to run is refused, and `console.log` becomes a note.
+ * While an algorithm runs, nondeterministic globals are refused, and `console.log` becomes a note.
  * @param world the global object
  */
 export function guardOf(world: { [name: string]: unknown; Math: { random: unknown }; console: { log: unknown } }) {

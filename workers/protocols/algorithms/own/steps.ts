@@ -1,4 +1,4 @@
-/** The tables of steps that every algorithm has: what each node did in turn, and how many messages that took. */
+/** The default tables of steps for every algorithm: each node's steps in order, and the message counts. */
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { InEachLanguage } from '../../../core/model/presentation/language.ts';
 import type { StepCell, StepRecorderOf, StepTable } from '../../../core/model/presentation/steps.ts';
@@ -24,7 +24,7 @@ const columns = [
 
 const inBoth = (write: (language: keyof InEachLanguage) => string): StepCell => ({ en: write('en'), zh: write('zh') });
 
-/** A message by its values: `Data 2`. */
+/** A message written as its values: `Data 2`. */
 const messageText = (message: Json): string =>
   (isObject(message) ? Object.values(message) : [message]).map(textOf).join(' ');
 
@@ -64,7 +64,7 @@ function sendsText(sends: readonly Sent[], nameOf: (node: NodeId) => string): st
   return byReceivers.map(([to, messages]) => `${messages} → ${to}`).join('; ');
 }
 
-/** What the algorithm's `table` shows beside the node. */
+/** The text that the algorithm's `table` shows beside the node. */
 function stateText(program: Program, state: Json | undefined): StepCell {
   const { table = [] } = state === undefined ? {} : drawState(program, state);
   return inBoth((language) =>

@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of an algorithm that has no sentences of its own. */
+/** The default English captions and labels for an algorithm that has none of its own. */
 export const texts = {
   'own.node': 'node',
   'own.label': '{text}',

@@ -6,7 +6,7 @@ const shapes = ['square', 'triangle', 'hexagon', 'diamond', 'circle'] as const;
 const hues = ['blue', 'orange', 'teal', 'violet', 'slate'] as const;
 const lines = ['solid', 'dashed', 'dotted', 'dash-dot', 'solid'] as const;
 
-/** The first five differ in shape and in hue; each further round pairs them anew. */
+/** The first five glyphs differ in both shape and hue; each further five pair shapes and hues differently. */
 const glyphsInTurn = hues.flatMap((_hue, round) =>
   shapes.map((shape, at): MessageGlyph => ({ shape, hue: hues[(at + round) % hues.length]!, line: lines[at]! })),
 );

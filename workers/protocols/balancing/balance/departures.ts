@@ -17,7 +17,7 @@ function mayReorderQueue(config: BalancerConfig): boolean {
   return like === 'haproxy' && hasLimits(config) && (losesPlace || backups.length > 0);
 }
 
-/** `retryBudget: 0` used to allow three retries at once. A program's defaults and `retriesMax` leave no doubt. */
+/** `retryBudget: 0` used to allow three retries at once. No warning if `like` or `retriesMax` shows the intent. */
 function budgetWarnings({ processes }: Scenario, protocol: string): readonly ProtocolWarning[] {
   return processes.flatMap(({ protocol: name, config }) => {
     const { retryBudget, attempts = 1, balancers = [], like = 'generic' } = config;

@@ -25,7 +25,7 @@ function availabilityCell(known: Known, open: readonly number[]): Cell {
     : { value: 'balance.panicked', isText: true };
 }
 
-/** The weight that a server had in the last choice: in slow start, a part of its own. */
+/** The weight that a server had in the last choice, which is reduced during slow start. */
 function effectiveWeight({ index, weight }: Known, eased: BalancerState['eased']): number {
   const reduced = eased.find((each) => each.index === index);
   return reduced ? Number(reduced.weight.toPrecision(2)) : weight;

@@ -117,7 +117,7 @@ export type Fails = {
 /** A queue of requests that wait for a server with a free slot, ordered by the sequence number `place`. */
 export type Backlog = NumberMap<{ readonly asked: PendingRetry; readonly place: number; readonly at: Nanoseconds }>;
 
-/** What a balancer knows of a server. */
+/** A balancer's record of a server. */
 export type Known = Required<Candidate> & {
   readonly fails: Fails;
   /** The requests that wait for a free slot at this server. They are also counted in `Candidate.bound`. */
@@ -237,7 +237,7 @@ export type BalancerState = {
   readonly spare: readonly number[];
   readonly out: LaneChoice['out'];
   readonly panic: boolean;
-  /** Like Envoy: the backups that get `percent` of the requests, with a state of the policy of their own once it is used. */
+  /** As in Envoy: the backups that get `percent` of the requests, with their own policy state once they are used. */
   readonly spill: (Pick<BalancerState, 'open' | 'panic' | 'memory'> & { readonly percent: number }) | null;
 };
 

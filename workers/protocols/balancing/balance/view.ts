@@ -2,7 +2,7 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
 
-/** How the page draws nodes and requests. `weight` ranks the protocol's log messages for display as captions. */
+/** How the page draws nodes and requests. */
 export const balanceAppearance: ProtocolAppearance<Message> = {
   nodes: {
     client: { name: 'balance.node.client', outline: 'circle', column: 0, end: true },

@@ -14,7 +14,7 @@ export function configAt(worldView: WorldView, node: NodeId): Config | undefined
   return configOf(balance, worldView, node);
 }
 
-/** The settings of the first node that runs this protocol, taken to stand for all nodes; null if no node runs it. */
+/** The settings of the first node that runs this protocol, assumed to hold for all nodes; null if no node runs it. */
 export function commonConfig(worldView: WorldView): Config | null {
   for (const node of worldView.nodes) {
     const config = configAt(worldView, node);

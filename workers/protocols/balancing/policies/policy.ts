@@ -56,7 +56,7 @@ export const madeForWeights: readonly PolicyId[] = [
  */
 export const withoutSlowStart: readonly PolicyId[] = ['source-hash', 'rehash', 'ring-hash', 'maglev', 'static-rr'];
 
-/** What a policy sees of a server that may be chosen. `index` is its place among all servers, from 0. */
+/** What a policy sees of a server that may be chosen. `index` is its position among all servers, from 0. */
 export type Candidate = {
   readonly index: number;
   readonly server: NodeId;
@@ -123,7 +123,7 @@ export type Choice<State extends Json> = {
   /** Index of the server chosen. */
   readonly server: number;
   readonly state: State;
-  /** Called only where somebody watches the run. */
+  /** Called only when the run is displayed. */
   readonly why: () => Explanation;
   /** The indices of the servers that were sampled, if the policy compares only a few. */
   readonly drawn?: readonly number[];

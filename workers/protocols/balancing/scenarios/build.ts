@@ -49,7 +49,7 @@ const untraced = { choices: ['constant', 'poisson', 'bursty'] };
 /** The settings that every scenario exposes as parameters. A scenario adds others with `more`. */
 const common = ['policy', 'weights', 'requests', 'rate', 'arrivals', 'service', 'serviceMean', 'speeds', 'workers'];
 
-/** An answer that names a policy expects it, since a user may have chosen another. */
+/** An answer whose text names a policy requires that policy, since a user may have chosen another. */
 export const lastPolicy = { name: 'policy', last: 'balance.pick', slot: 'policy' } as const;
 
 type Draft = ScenarioBasics & {

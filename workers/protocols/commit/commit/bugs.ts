@@ -1,6 +1,6 @@
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 
-/** Rules of atomic commit that can be turned off, each with where it stands. */
+/** The bugs that a user can switch on in atomic commit. Each disables one rule, and cites the rule's source. */
 export const commitBugs: readonly BugSwitch[] = [
   {
     name: 'commit-without-all',

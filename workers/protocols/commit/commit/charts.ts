@@ -1,6 +1,5 @@
 /**
- * Who works, who has voted and waits with its locks, and who is blocked: on one clock, and as figures that two runs can
- * be compared by.
+ * A timeline of which nodes work, wait with their locks after voting, or are blocked; and figures for comparing runs.
  */
 import type { NoteKeyOf } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold, Track } from '../../../core/model/presentation/chart.ts';
@@ -21,7 +20,7 @@ import {
 import { roleOf } from './panels.ts';
 import { commit } from './protocol.ts';
 
-/** Managers that have a lane. */
+/** The maximum number of managers that get a lane. */
 const LANES_MAX = 5;
 
 /** Notes by which a node decides, or learns the decision. */
@@ -41,7 +40,7 @@ const ends = [
   'alone-abort',
 ] as const;
 
-/** What begins with each note. */
+/** The kind of span that each note begins. */
 const begins = new Map<NoteKeyOf<'commit'>, Span['kind'] | null>([
   ['commit.begin', 'works'],
   ['commit.work', 'works'],
@@ -120,7 +119,7 @@ const phaseChart: ChartFold<SpanRows> = {
     }
     const erased = diskLostBy(event);
     if (rows.some((row) => row.node === erased)) rows = withSpan(rows, erased!, event.time, null);
-    // Where nobody is told to begin, a node is undecided from its start on, without a note.
+    // Without the setting `told`, a node is undecided from its start, and writes no note for that.
     const { node, input } = event;
     if (input.kind === 'start' && node !== null && stateOf(commit, worldView, node)?.phase === 'working') {
       rows = withSpan(rows, node, event.time, 'works');
@@ -131,7 +130,7 @@ const phaseChart: ChartFold<SpanRows> = {
     return rows;
   },
   read(value, time, worldView) {
-    // A node has its row before it is asked, so that the page can draw what is to come.
+    // A node has its row before it is asked to vote, so that the page can draw its later spans.
     const rows = worldView.nodes
       .filter((node) => worldView.config(node, 'commit') !== undefined)
       .map((node) => value.find((row) => row.node === node) ?? emptyRow(node));

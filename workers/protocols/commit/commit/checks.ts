@@ -1,4 +1,4 @@
-/** What must hold of every transaction, and what is measured. */
+/** The invariants and metrics of atomic commit. */
 import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import { isNote } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
@@ -12,7 +12,7 @@ import type { Phase, State } from './state.ts';
 
 const CHANGES = ['start', 'receive', 'timer', 'request'] as const;
 
-/** The first node whose process is in such a state. Makes no list, because `explore` asks in every state. */
+/** The first node whose state `fits`. Allocates no list, because `explore` calls it in every state. */
 function nodeWhere(worldView: WorldView, fits: (state: State) => boolean): NodeId | null {
   for (const node of worldView.nodes) {
     const state = stateOf(commit, worldView, node);
@@ -66,7 +66,7 @@ const irrevocable: Invariant<Outcomes> = {
   },
 };
 
-/** A manager that has voted and does not know what the coordinator has decided. */
+/** A manager that has voted and does not know the coordinator's decision. */
 function inDoubt(worldView: WorldView): NoteArgs | null {
   return pairWhere(
     worldView,
@@ -75,9 +75,7 @@ function inDoubt(worldView: WorldView): NoteArgs | null {
   );
 }
 
-/**
- * The value says whether the run was disturbed: a manager without a timeout never hears of a decision that was lost.
- */
+/** The state is whether the run was disturbed: a manager without a timeout never hears of a decision that was lost. */
 const informed: Invariant<boolean> = {
   name: 'commit.informed',
   source:
@@ -90,7 +88,7 @@ const informed: Invariant<boolean> = {
   settled: (worldView, disturbed) => (disturbed === true ? null : inDoubt(worldView)),
 };
 
-/** A case that begins when a node reaches one of these phases. */
+/** For `triedBy`: whether a node reaches one of these phases. */
 function reaches(...phases: readonly Phase[]): (event: TapeEvent, worldView: WorldView) => boolean {
   return ({ node }, worldView) => node !== null && phases.includes(stateOf(commit, worldView, node)?.phase ?? 'idle');
 }
@@ -120,7 +118,7 @@ export const commitInvariants: readonly Invariant[] = [
   informed,
 ];
 
-/** Notes by which the coordinator says its decision, and a manager its end. */
+/** The notes of the coordinator's decision, and of a manager's outcome. */
 const DECISIONS: ReadonlySet<string> = new Set([
   'commit.commit',
   'commit.commit-learned',

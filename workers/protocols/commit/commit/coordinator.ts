@@ -16,7 +16,7 @@ export function startCoordinator(self: Process, disk: Disk | undefined): Coordin
   return { role: 'coordinator', phase: 'working', heard: [], recovered: false };
 }
 
-/** A logged decision stands. Before its pre-commit the coordinator can safely abort; after it, it has to ask. */
+/** A logged decision is final. Before its pre-commit the coordinator can safely abort; after it, it has to ask. */
 function recoverCoordinator(self: Process, { phase }: Disk): CoordinatorState {
   const state: CoordinatorState = { role: 'coordinator', phase, heard: [], recovered: phase === 'pre-committed' };
   if (phase === 'pre-committed') return ask(self, state);

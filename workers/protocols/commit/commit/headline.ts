@@ -1,4 +1,4 @@
-/** The transaction, from its beginning until every manager knows the outcome. */
+/** The live metrics time the transaction from its beginning until every manager knows the outcome. */
 import type { Headline } from '../../../core/model/headline.ts';
 import { longestRoundTrip } from '../../../core/model/scenario.ts';
 import { stateOf } from '../../shared/folds/access.ts';
@@ -9,7 +9,7 @@ import { commitSettings } from './settings.ts';
 
 const TRANSACTION = 'transaction';
 
-/** An abort is an answer if a manager has refused, and a failure otherwise. The memory says whether one has. */
+/** An abort counts as a success if a manager has voted no, and otherwise as a failure. The state is whether one has. */
 export const commitHeadline: Headline<boolean> = {
   unit: 'transactions',
   // Three-phase commit takes three round trips.

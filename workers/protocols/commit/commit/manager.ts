@@ -109,7 +109,7 @@ function blockIfUnanswered(self: Process, state: ManagerState): ManagerState {
   return { ...state, blocked: true };
 }
 
-/** Asks everybody for the outcome, and again after the next silence. */
+/** Asks all nodes for the outcome, and again after each timeout. */
 function ask(self: Process, state: ManagerState): ManagerState {
   self.note('commit.ask', { node: self.id, coordinator: self.config.coordinator });
   self.send(self.config.coordinator, { kind: 'Ask' });

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import type { Process } from './roles.ts';
 import type { ManagerState } from './state.ts';
 
-/** The notes that need no arguments but the node, and who told it. */
+/** The notes whose only arguments are the node and the sender of the decision. */
 type EndNote = {
   [Key in NoteKeyOf<'commit'>]: { node: NodeId; from: null } extends Notes[Key] ? Key : never;
 }[NoteKeyOf<'commit'>];

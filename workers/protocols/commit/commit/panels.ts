@@ -1,11 +1,11 @@
-/** What is shown of a process: beside its node, and in the inspector. */
+/** What the page shows of a process: beside its node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
 import type { ManagerState, Message, State } from './state.ts';
 import { commitAppearance } from './view.ts';
 
-/** One of the `roles` of its looks. */
+/** One of the `roles` of the protocol's appearance. */
 export function roleOf(state: State): string {
   return state.role === 'manager' && state.blocked ? 'blocked' : state.phase;
 }

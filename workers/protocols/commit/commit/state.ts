@@ -21,15 +21,15 @@ export type Message =
 export type CoordinatorState = {
   readonly role: 'coordinator';
   readonly phase: Phase;
-  /** Who has answered in this phase, in the order of the managers. */
+  /** The managers that have answered in this phase, in their order. */
   readonly heard: readonly NodeId[];
   /** The coordinator has crashed since its pre-commit, so the managers may have decided without it. */
   readonly recovered: boolean;
 };
 
 /**
- * A manager asks who is up; if it is the first of them, it collects their states, and may then send them the
- * pre-commit.
+ * The termination protocol's state. A manager asks which managers are up; if it is the first of them, it collects their
+ * states, and may then send them the pre-commit.
  */
 export type Termination = {
   readonly step: 'electing' | 'collecting' | 'pre-committing';
@@ -47,7 +47,7 @@ export type ManagerState = {
   readonly blocked: boolean;
   /** The node has been down since it voted, so it may have missed a pre-commit. */
   readonly recovered: boolean;
-  /** With three phases: how far it is in replacing the coordinator. */
+  /** With three phases: the manager's progress in replacing the coordinator. */
   readonly termination: Termination | null;
 };
 

@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of each step of an atomic commit. */
+/** English captions and labels for atomic commit. */
 export const texts = {
   'commit.message.PreCommitted': 'Receipt',
   'commit.message.PreCommit': 'Pre-commit',

@@ -1,7 +1,7 @@
 import type { Translation } from '../../../core/model/presentation/texts.ts';
 import type { texts as english } from './text.en.ts';
 
-/** 对原子提交每一步的说明。 */
+/** Chinese captions and labels for atomic commit. */
 export const texts = {
   'commit.message.PreCommitted': '确认',
   'commit.message.PreCommit': '预提交',

@@ -29,7 +29,7 @@ const begins: WorkloadRequest = { time: 10 * MILLISECOND, node: 'TM', process: '
 
 type Draft = Pick<ScenarioDraft, 'id' | 'text' | 'processes'> & Partial<ScenarioDraft>;
 
-/** A scenario of the family, with what most of them share. */
+/** Builds a scenario of the commit family from a draft, filling in the defaults. */
 export function commitScenario(draft: Draft): Scenario {
   const parameters = parametersFor('commit', ['phases', 'work', 'patience', 'timeout', 'silence']);
   const opening = { time: 5 * MILLISECOND, speed: 0.02 };

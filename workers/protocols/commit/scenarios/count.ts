@@ -7,7 +7,7 @@ const managers = ['R1', 'R2', 'R3'];
 const nodes = ['TM', ...managers];
 
 /**
- * As Gray and Lamport specify it: managers begin by themselves, say nothing when they abort, and a message may be read
+ * As Gray and Lamport specify it: managers begin by themselves, send nothing when they abort, and a message may be read
  * at any later time.
  */
 export const count = commitScenario({

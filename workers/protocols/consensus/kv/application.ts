@@ -14,7 +14,7 @@ export function delegate(self: Process, state: ClientState, { kind, ref, key }: 
   return requestAtClient(self, expecting, kind === 'read' ? { op: 'get', key } : { op: 'put', key, value });
 }
 
-/** Tells the service of its operations that this event has ended. */
+/** Notifies the service of its operations that have ended in this event. */
 export function reportEnded(self: Process, state: ClientState): ClientState {
   if (state.delegated.length === 0) return state;
   const underway = new Set(state.pending.map(({ request }) => request));

@@ -33,8 +33,8 @@ function unknownKeys({ keys }: Live): number {
 }
 
 /**
- * The longest time without an answer after the first one, or without any. It may still last, or have ended with a
- * client's giving up. The state is the time of the last operation that ended without success.
+ * The longest time without an answer after the first one, or without any. The gap may still last, or have ended when a
+ * client gave up. The state is the time of the last operation that ended without success.
  */
 const longestGap: Metric<Nanoseconds> = {
   name: 'operationGapMaxMs',

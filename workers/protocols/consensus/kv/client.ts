@@ -32,7 +32,7 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
     role: 'client',
     clientId: config.sessions ? null : 0,
     server: config.servers[first] ?? self.id,
-    // Without a session, only the number tells a request from those before a crash.
+    // Without a session, only the sequence number distinguishes a request from those before a crash.
     sequence: config.servedBy === '' ? 0 : (disk?.requests ?? 0),
     requests: disk?.requests ?? 0,
     worked: 0,
@@ -77,10 +77,7 @@ function planNext(self: Process, { worked }: ClientState, delay: Nanoseconds = s
   if (works(config) && (isEndless(config) || worked < config.count)) self.setTimer('next', delay, isEndless(config));
 }
 
-/**
- * Two draws a request, whatever they are used for: the n-th request of a client is the same in every run with this
- * seed.
- */
+/** Always two draws for each request, so that a client's n-th request is the same in every run with this seed. */
 function draw(self: Process, state: ClientState): Operation {
   const { keys, gets, puts, compareAndSets } = self.config;
   const kind = self.random(gets + puts + compareAndSets);
@@ -153,7 +150,7 @@ function begin(self: Process, state: ClientState, operation: Operation, byHand: 
   });
 }
 
-/** What a history says is asked: the value that is written, or what is expected and what is written. */
+/** An invocation's value in the history: the value to write, or for a compare-and-set the expected and new values. */
 function askedValue(operation: Operation): string | null | readonly (string | null)[] {
   if (operation.op === 'get') return null;
   return operation.op === 'put' ? operation.value : [operation.expected, operation.value];
@@ -342,8 +339,8 @@ function hundredths(time: Nanoseconds): number {
 }
 
 /**
- * @param value what was read or written; of a compare-and-set that failed, what it found
- * @param form why it failed, where that was not because of what it found
+ * @param value the value read or written; for a failed compare-and-set, the value found
+ * @param form the reason for a failure other than a compare-and-set's mismatch
  */
 function end(
   self: Process,

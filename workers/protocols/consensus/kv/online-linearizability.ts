@@ -18,7 +18,7 @@ import { appended } from '../../../core/util/list.ts';
 import { sharedStep } from '../../shared/folds/shared-step.ts';
 
 /**
- * Steps of one search, and operations and configurations of one key that are kept: far more than a correct store needs.
+ * Limits on the steps of one search, and on one key's operations and configurations: far above a correct store's needs.
  */
 const STEPS_MAX = 100_000;
 const OPERATIONS_MAX = 400;
@@ -34,11 +34,11 @@ export type KeyHistory = {
   readonly closed: 'unknown' | 'violation' | null;
 };
 
-/** The newest violation: the operation whose answer nothing explains, and what its key could have held. */
+/** The newest violation: the operation whose result no linearization explains, and its key's possible values. */
 export type Broken = { readonly event: number; readonly args: NoteArgs };
 
 export type Live = {
-  /** Place of the next event in the history. */
+  /** The position of the next event in the history. */
   readonly position: number;
   readonly keys: readonly KeyHistory[];
   readonly broken: Broken | null;
@@ -130,7 +130,7 @@ function changed(history: KeyHistory, said: HistoryEvent, position: number): Key
   return withOperations(history, operations.with(place, closed));
 }
 
-/** Written out, so that all operations have one shape. */
+/** Built field by field, so that all operations share one hidden class. */
 function ended(
   open: HistoryOperation,
   outcome: 'ok' | 'info',
@@ -151,7 +151,7 @@ function judged(history: KeyHistory, { type, op }: HistoryEvent): Judged {
   if (type === 'invoke') return { history, possible: [] };
   const { operations } = history;
   if (!operations.some(({ outcome }) => outcome === 'open')) return cut(history);
-  // That an operation had no effect may contradict what others have read.
+  // The failure of an operation may contradict values that others have read.
   if (type === 'info') return { history, possible: [] };
   if (operations.length > OPERATIONS_MAX) return { history: close(history, 'unknown'), possible: [] };
   // A put that returns contradicts nothing: it can always be the last operation so far.
@@ -201,7 +201,7 @@ function close(history: KeyHistory, closed: 'unknown' | 'violation'): KeyHistory
   return { ...history, from: [], operations: [], closed };
 }
 
-/** What the key could hold just before its newest answer, for the sentence that says so. */
+/** The key's possible values just before its newest answer, for the violation's message. */
 function possibleBefore(history: KeyHistory): readonly string[] {
   const last = history.operations.reduce<HistoryOperation | null>(
     (newest, operation) => ((operation.returned ?? -1) > (newest?.returned ?? -1) ? operation : newest),

@@ -1,4 +1,4 @@
-/** What is shown of the store on a server, and of a client. */
+/** What the page shows of the store on a server, and of a client. */
 import { tableGet, tableKeys, tableValues } from '../../../core/util/table.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';

@@ -30,7 +30,7 @@ export function passReply(self: Process, { request, answer }: ServedReply): void
   self.send(client, { ...reply, status: 'OK', result: { ok: answer.ok, value }, leaderHint: null });
 }
 
-/** Whether a client's last request was carried out; or it has nothing to ask, or has asked all that it should. */
+/** Whether a client's last request was carried out, or the client has no further requests to make. */
 function isServed({ past, pending, worked }: ClientState, { count }: Config): boolean {
   if (pending.length === 0 && (past.length === 0 || (count > 0 && worked >= count && past.some(isCarriedOut)))) {
     return true;
@@ -49,7 +49,7 @@ function isAnyServed(worldView: WorldView): boolean {
   });
 }
 
-/** A store that never answers is linearizable. */
+/** Needed besides linearizability, because a store that never answers is linearizable too. */
 export const clientsAnswered = eventually({
   name: 'clients-answered',
   source: 'Alpern, Schneider: "Defining Liveness", 1985',

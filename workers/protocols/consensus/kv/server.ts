@@ -135,7 +135,7 @@ function isCommand(data: Json): data is Command {
   );
 }
 
-/** The command has its place in the log of this leader. What is committed already needs none. */
+/** Records the log index of a proposed command, unless the command is already committed. */
 function proposed(self: Process, state: ServerState, ref: string, index: number, term: number): ServerState {
   const place = state.proposals.findIndex((proposal) => proposal.ref === ref);
   const proposal = state.proposals[place];
@@ -150,7 +150,7 @@ function proposed(self: Process, state: ServerState, ref: string, index: number,
 /** No entry has this index. */
 const ELSEWHERE = -1;
 
-/** Until the leader tells the place, an entry with the same client and number may be an older command. */
+/** Until the leader reports the index, an entry with the same client and sequence number may be an older command. */
 function forwarded(self: Process, state: ServerState, ref: string): ServerState {
   const place = state.proposals.findIndex((proposal) => proposal.ref === ref);
   const proposal = state.proposals[place];
@@ -214,7 +214,7 @@ function apply(self: Process, state: ServerState, index: number, term: number, c
       ? state.proposals
       : state.proposals.filter((proposal) => isOf(proposal, index, command));
   for (const proposal of ended) {
-    // Another leader's entry stands where this one had stood: it was never committed.
+    // Another leader's entry has replaced this proposal at its index, so the proposal was never committed.
     if (proposal.index !== null && proposal.term !== term) reply(self, proposal, 'NOT_LEADER', nothing, 0, null);
     else reply(self, proposal, outcome === 'expired' ? 'SESSION_EXPIRED' : 'OK', result, index, self.id);
   }
@@ -226,7 +226,7 @@ function apply(self: Process, state: ServerState, index: number, term: number, c
   return after;
 }
 
-/** A command that is committed as soon as it is proposed is applied before its place is told. */
+/** A command that is committed as soon as it is proposed is applied before its index is reported. */
 function isOf({ index: place, client, sequence }: Proposal, index: number, command: Command): boolean {
   return place === null ? client === command.client && sequence === command.sequence : place === index;
 }

@@ -2,7 +2,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { defaultsOf, type Bounds, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MICROSECOND, MILLISECOND } from '../../../core/model/time.ts';
 
-/** In an open loop without an end nothing but the interval keeps requests apart. */
+/** An endless open loop needs a minimum interval, because nothing else separates its requests in time. */
 function apart({ loop, count }: JsonObject): Bounds | null {
   return loop === 'open' && count === 0 ? { minimum: 100 * MICROSECOND, because: 'loop' } : null;
 }
@@ -10,31 +10,29 @@ function apart({ loop, count }: JsonObject): Bounds | null {
 export const kvSettings = {
   /** The nodes that keep the store; on every other node that runs this protocol there is a client. */
   servers: { type: 'node', list: true, default: [] },
-  /** The protocol below on the servers, which keeps their logs the same. */
+  /** The protocol below the store that replicates its log. */
   log: { type: 'text', choices: ['raft', 'multi-paxos', 'viewstamped'], default: 'raft' },
-  /** A protocol on the servers that answers the requests itself, in the place of this store and its log. */
+  /** A protocol on the servers that answers the requests itself, instead of this store and its log. */
   servedBy: { type: 'text', default: '', fixed: true, isAdded: true },
   /** Whether a repeated request is recognised (dissertation, section 6.3). */
   sessions: { type: 'boolean', default: true },
   /**
-   * Whether queries go by the log or by Raft's reads (section 6.4). etcd calls `read-index` linearizable; any server
-   * answers a serializable read from its own state.
+   * Whether queries go through the log or use Raft's reads (section 6.4). etcd calls `read-index` linearizable; any
+   * server answers a serializable read from its own state.
    */
   reads: {
     type: 'text',
     choices: ['log', 'read-index', 'lease', 'linearizable', 'serializable'],
     default: 'read-index',
   },
-  /**
-   * Closed: the next request follows an answer, after `interval`. Open: one every `interval`, whatever is under way.
-   */
+  /** Closed loop: the next request follows an answer after `interval`. Open loop: one every `interval`. */
   loop: { type: 'text', choices: ['closed', 'open'], default: 'closed' },
   interval: { type: 'duration', default: 20 * MILLISECOND, minimum: 0, maximum: DAY, bounds: apart },
   start: { type: 'duration', default: 400 * MILLISECOND, maximum: DAY },
-  /** Requests of each client in all; 0: without end. */
+  /** The total number of requests of each client; 0: unlimited. */
   count: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000 },
   keys: { type: 'text', list: true, default: ['x', 'y'] },
-  /** Parts of the operations, out of their sum. */
+  /** The relative weights of the kinds of operation in the workload. */
   gets: { type: 'integer', default: 2, minimum: 0, maximum: 1_000_000 },
   puts: { type: 'integer', default: 2, minimum: 0, maximum: 1_000_000 },
   compareAndSets: { type: 'integer', default: 1, minimum: 0, maximum: 1_000_000 },
@@ -45,7 +43,7 @@ export const kvSettings = {
 
 export const kvDefaults = defaultsOf(kvSettings);
 
-/** What a person may ask of a client. A compare-and-set succeeds only where the key holds `expected`. */
+/** The requests that a user can make of a client. A compare-and-set succeeds only if the key holds `expected`. */
 export const kvRequests = {
   operation: {
     operation: {

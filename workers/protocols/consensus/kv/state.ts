@@ -12,8 +12,8 @@ export type Request = RequestOf<typeof kvRequests>;
 export type Operation = Request['operation'];
 
 /**
- * What the log carries for the store (`data` of an entry). `clientId` and `sequence` make an operation happen exactly
- * once (section 6.3); what was asked before `firstUnanswered` will never be asked again.
+ * A command in the log (`data` of an entry). `clientId` and `sequence` make an operation happen exactly once (section
+ * 6.3); requests before `firstUnanswered` will never be repeated.
  */
 export type Command =
   | { readonly kind: 'register'; readonly client: NodeId; readonly sequence: number }
@@ -68,7 +68,7 @@ export type Status = 'OK' | 'NOT_LEADER' | 'SESSION_EXPIRED';
 
 export type Config = ConfigOf<typeof kvSettings>;
 
-/** What a server remembers of a client (section 6.3). `clientId` is the index of the entry that registered it. */
+/** A server's record of a client (section 6.3). `clientId` is the index of the entry that registered it. */
 export type Session = {
   readonly client: NodeId;
   readonly clientId: number;
@@ -77,7 +77,7 @@ export type Session = {
   readonly answers: readonly { readonly sequence: number; readonly result: Result }[];
 };
 
-/** What Raft replicates: the same on every server that has applied the same entries. Also what a snapshot holds. */
+/** The replicated state: the same on every server that has applied the same entries. A snapshot holds it too. */
 export type Store = {
   readonly values: Table<string>;
   /** By `clientId`, as text. */
@@ -85,8 +85,8 @@ export type Store = {
 };
 
 /**
- * A command that this server has proposed, and whom it will answer when it is applied. `index` is null until Raft has
- * told its place.
+ * A command that this server has proposed, and the client to answer when it is applied. `index` is null until Raft has
+ * reported it.
  */
 export type Proposal = {
   readonly ref: string;
@@ -113,11 +113,11 @@ export type ServerState = Store & {
   readonly lastApplied: number;
   readonly proposals: readonly Proposal[];
   readonly reads: readonly PendingRead[];
-  /** Proposals and reads so far: the next one's `ref`. */
+  /** The number of proposals and reads so far, which gives the next one's `ref`. */
   readonly refs: number;
 };
 
-/** Something that a client has asked and that is not answered; without an operation it is its registration. */
+/** A client's unanswered request. One without an operation is the client's registration. */
 export type Pending = {
   /** Number of the client's operation, from 1 on; 0 for a registration. */
   readonly request: number;
@@ -133,7 +133,7 @@ export type Pending = {
   readonly byHand: boolean;
 };
 
-/** An operation of the past, for the inspector. */
+/** A finished operation, for the inspector. */
 export type Past = {
   readonly request: number;
   readonly operation: Operation;
@@ -147,7 +147,7 @@ export type Past = {
 
 export type ClientState = {
   readonly role: 'client';
-  /** Null while it has no session; 0 where there are none. */
+  /** The session id: null until the client has registered, and 0 if sessions are off. */
   readonly clientId: number | null;
   /** The server that the client tries next: the leader, as far as it knows. */
   readonly server: NodeId;
@@ -158,7 +158,7 @@ export type ClientState = {
   readonly pending: readonly Pending[];
   /** Operations of a person that wait for the session. */
   readonly waiting: readonly Operation[];
-  /** What it last knew of each key of the workload, in their order: what a compare-and-set expects. */
+  /** The last known value of each workload key, in order, which a compare-and-set uses as its expected value. */
   readonly known: readonly (string | null)[];
   /** The newest operations that have ended, newest last. */
   readonly past: readonly Past[];
@@ -174,7 +174,7 @@ export type Disk = { readonly requests: number; readonly outlasts?: true };
 
 type Draft<Part> = { -readonly [Field in keyof Part]: Part[Field] };
 
-/** A copy to be changed, written out as Raft's is (`draftOfState`). */
+/** A mutable copy, built field by field for speed like Raft's (`draftOfState`). */
 export function serverDraft({
   role,
   values,

@@ -8,17 +8,14 @@ import type { Command, Operation, Result, Session, Store } from './state.ts';
 // The page takes only `operationText` from here, and must not load the tables for it.
 export const emptyStore: Store = { values: /* @__PURE__ */ emptyTable(), sessions: /* @__PURE__ */ emptyTable() };
 
-/**
- * How a command came out. A duplicate is answered from memory; a command of a client that is not known is not carried
- * out.
- */
+/** A command's result. A duplicate is answered from the session; a command of an unknown client is not executed. */
 export type Applied = {
   readonly store: Store;
   readonly result: Result;
   readonly outcome: 'applied' | 'duplicate' | 'expired';
 };
 
-/** What an operation does to the values, and what it answers. */
+/** Executes an operation, and returns the new store and the result. */
 export function operate(store: Store, operation: Operation): { readonly store: Store; readonly result: Result } {
   const was = tableGet(store.values, operation.key) ?? null;
   if (operation.op === 'get') return { store, result: { ok: true, value: was } };
@@ -29,7 +26,7 @@ export function operate(store: Store, operation: Operation): { readonly store: S
   };
 }
 
-/** Applies the command at `index`. Without sessions everything is carried out as often as it stands in the log. */
+/** Applies the command at `index`. Without sessions, a command is executed as often as it appears in the log. */
 export function applyCommand(store: Store, command: Command, index: number, sessions: boolean): Applied {
   if (command.kind === 'register') {
     const session: Session = { client: command.client, clientId: index, firstUnanswered: 0, answers: [] };
@@ -61,10 +58,7 @@ function applyOnce(store: Store, session: Session, command: Extract<Command, { k
   return { store: { values: after.values, sessions }, result, outcome: 'applied' };
 }
 
-/**
- * An operation and what came of it in a few characters: `x ← 3`, `x: 1 → 2`, `x = 3`, `x ?`. The same in every
- * language.
- */
+/** An operation and its result in a few characters: `x ← 3`, `x: 1 → 2`, `x = 3`, `x ?`. The same in every language. */
 export function operationText(operation: Operation, read?: string | null): string {
   const { key } = operation;
   if (operation.op === 'get') return read === undefined ? `${key} ?` : `${key} = ${read ?? '∅'}`;

@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said about the replicated store and its clients. */
+/** English captions and labels for the replicated store and its clients. */
 export const texts = {
   'kv.message.other': 'Answer',
   'kv.message.RegisterClient': 'Registration',

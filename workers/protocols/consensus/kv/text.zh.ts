@@ -1,7 +1,7 @@
 import type { Translation } from '../../../core/model/presentation/texts.ts';
 import type { texts as english } from './text.en.ts';
 
-/** 对复制存储及其客户端的说明。 */
+/** Chinese captions and labels for the replicated store and its clients. */
 export const texts = {
   'kv.message.other': '应答',
   'kv.message.RegisterClient': '客户端注册',

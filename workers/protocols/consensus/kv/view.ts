@@ -10,7 +10,7 @@ const key = { name: 'key', kind: 'text' } as const;
 const value = { name: 'value', kind: 'text' } as const;
 const expected = { name: 'expected', kind: 'text' } as const;
 
-/** Something that a client is asked to do. */
+/** An operation that the user can request of a client in the inspector. */
 function operationAsk(
   id: Operation['op'],
   fields: Ask['fields'],
@@ -31,7 +31,7 @@ const asks: readonly Ask[] = [
     key: values['key'] ?? '',
     value: values['value'] ?? '',
   })),
-  // Nothing typed: the key is expected to be without a value.
+  // An empty `expected` field means that the key is expected to have no value.
   operationAsk('cas', [key, expected, value], (values) => ({
     op: 'cas',
     key: values['key'] ?? '',
@@ -44,7 +44,7 @@ function isRequest(request: Json): request is Request {
   return typeof request === 'object' && request !== null && 'operation' in request;
 }
 
-/** How the store and its clients look. */
+/** How the page draws the store and its clients. */
 export const kvAppearance: ProtocolAppearance<Message> = {
   workload: true,
   spelling: 'KV',

@@ -10,7 +10,7 @@ function ineffective(protocol: string, setting: string, needs: string): Protocol
   return [{ key: 'warning.setting-ineffective', args: { name: `${protocol}.${setting}`, needs } }];
 }
 
-/** The store's `reads` decides what clients send, and Raft's how the leader serves it. */
+/** The store's `reads` decides which message clients send, and Raft's `reads` how the leader serves it. */
 function readWarnings(scenario: Scenario, { reads, log, servers: [server = ''] }: Config): ProtocolWarning[] {
   const ofRaft = configsOf(scenario, 'raft', raftSettings).get(server)?.reads;
   if (reads === 'lease' && ofRaft !== 'lease') {

@@ -121,7 +121,7 @@ function refuse(
   });
 }
 
-/** The maximum number of deleted entries that are listed in the event-log message about a truncation. */
+/** The maximum number of deleted entries that are listed in the note about a truncation. */
 const DELETED_TOLD = 16;
 
 /** How many of the received entries, from the first on, are already in the follower's log. */

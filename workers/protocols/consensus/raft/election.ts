@@ -73,7 +73,7 @@ export function startElection(self: Process, state: State, cause: Cause): State 
   return tallyVotes(self, requestVotes(self, after, term, false, cause === 'transfer'));
 }
 
-/** Selects the wording of the event-log message by the election's cause. A timeout uses the default wording. */
+/** Selects the wording of the note by the election's cause. A timeout uses the default wording. */
 function formOf<Of extends Cause>(cause: Of | 'timeout'): { readonly form?: Of } {
   return cause === 'timeout' ? {} : { form: cause };
 }

@@ -23,8 +23,8 @@ export function hasJustHeard(self: Process, { leaderHeardAt }: State): boolean {
 }
 
 /**
- * The arguments of the event-log message about a withheld vote: the time since the server last heard from a leader (or
- * restarted), and the election timeout.
+ * The arguments of the note about a withheld vote: the time since the server last heard from a leader (or restarted),
+ * and the election timeout.
  */
 export function promiseOf(
   self: Process,

@@ -1,4 +1,4 @@
-/** What a server's disk holds at its first start, in a scenario that begins with logs. */
+/** A server's disk contents at its first start, in a scenario that begins with existing logs. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isObject, sortedEntries, type Json } from '../../../core/util/json.ts';
 import { lookUp } from '../../../core/util/names.ts';

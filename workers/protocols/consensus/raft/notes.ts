@@ -1,8 +1,8 @@
 import type { NoteKinds, NotesOf } from '../../../core/model/note.ts';
 
 /**
- * Argument names that several event-log messages share: for a vote, a membership change, and a count of voters. `joint`
- * adds the count of the old voters in a joint configuration.
+ * Argument names that several notes share: for a vote, a membership change, and a count of voters. `joint` adds the
+ * count of the old voters in a joint configuration.
  */
 const vote = [
   'node',

@@ -144,7 +144,7 @@ function start(self: Process, config: Config, disk: Disk | undefined): State {
   return state;
 }
 
-/** The disk at the first start: empty, or as the scenario says. */
+/** The disk at the first start: empty, or as the scenario specifies. */
 function initialDisk({ currentTerm: given = 0, votedFor = null, terms, commands }: Initial): Disk {
   // A server that stores an entry has seen the entry's term.
   const currentTerm = Math.max(given, highestTerm(terms));

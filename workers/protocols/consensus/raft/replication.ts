@@ -232,7 +232,7 @@ function putSnapshot(
 
 type Dated = Pick<Reply, 'term' | 'round'>;
 
-/** Why a reply of the current term is of no use. */
+/** Why a reply of the current term is stale. */
 function latenessOf(state: State, from: NodeId, { round }: Dated): Form<'raft.reply-late'> {
   if (state.role !== 'leader') return 'deposed';
   if (round === 0) return 'earlier';

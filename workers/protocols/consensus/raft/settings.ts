@@ -4,7 +4,7 @@ import { isObject, type JsonObject } from '../../../core/util/json.ts';
 import { electionTiming, halfIfBelow } from '../../shared/scenarios/election-timing.ts';
 import { eachNode } from '../../shared/scenarios/givens.ts';
 
-/** What a server's disk holds at its first start. */
+/** A server's disk contents at its first start. */
 const initialFields = {
   currentTerm: { type: 'integer', minimum: 0, maximum: 1_000_000_000, optional: true },
   votedFor: { type: 'node', orNull: true, optional: true },

@@ -146,7 +146,7 @@ export type Request = RequestOf<typeof raftRequests>;
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** What a leader knows of another server (Raft paper, Figure 2, "Volatile state on leaders"). */
+/** A leader's record of another server (Raft paper, Figure 2, "Volatile state on leaders"). */
 export type Progress = {
   readonly server: NodeId;
   readonly nextIndex: number;

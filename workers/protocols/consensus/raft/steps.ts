@@ -11,7 +11,7 @@ import { lastTerm, sliceLog, type Log } from './log.ts';
 import { raft } from './protocol.ts';
 import type { State } from './state.ts';
 
-/** A cell shows so many of the newest entries. */
+/** The maximum number of log entries that a cell shows; it shows the newest. */
 const ENTRIES_SHOWN = 30;
 
 const granted = { en: 'yes', zh: '同意' };
@@ -20,7 +20,7 @@ const hasLeader = { en: 'no: has a leader', zh: '拒绝：已有领导者' };
 const isStale = { en: 'no: its term is higher', zh: '拒绝：自己的任期更大' };
 const matches = { en: 'yes: nothing new', zh: '接受：没有新条目' };
 
-/** The answer that each note stands for. */
+/** The table cell for the answer that each note reports. */
 const answers = new Map<string, StepCell>([
   ['raft.vote', granted],
   ['raft.vote-again', granted],
@@ -82,7 +82,7 @@ function serversTable(worldView: WorldView, nameOf: (node: NodeId) => string): S
   return { title: { en: 'Servers', zh: '各服务器的状态' }, columns, rows };
 }
 
-/** Inside a broker or a registry, Raft is not what the run is about. */
+/** Raft gets no tables if it only serves a broker or a service registry. */
 const isSubject = ({ protocol, config: { stateMachine } }: ProcessSpec): boolean =>
   protocol === raft.name && (!stateMachine || stateMachine === 'kv');
 

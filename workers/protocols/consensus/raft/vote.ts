@@ -71,8 +71,8 @@ function answerPreVote(self: Process, state: State, from: NodeId, message: Reque
 }
 
 /**
- * Why the vote is refused, as the key of an event-log message; null if it is granted (Raft paper, Figure 2,
- * "RequestVote RPC", 1 and 2).
+ * Why the vote is refused, as the key of a note; null if it is granted (Raft paper, Figure 2, "RequestVote RPC", 1 and
+ * 2).
  */
 function whyNot(self: Process, { currentTerm, votedFor, log }: State, message: RequestVote) {
   if (message.term < currentTerm) return 'raft.vote-refused-term';

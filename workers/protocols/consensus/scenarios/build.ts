@@ -11,12 +11,12 @@ type Draft = Omit<ScenarioDraft, 'family'> & Partial<Pick<ScenarioDraft, 'family
 
 const settings = { raft: raftSettings, kv: kvSettings, 'link-state': linkStateSettings };
 
-/** A scenario of the Raft family, with what most of them share. */
+/** Builds a scenario of the Raft family from a draft, filling in the defaults. */
 export function raftScenario(draft: Draft): Scenario {
   return scenarioOf({ family: 'raft', ...draft }, settings);
 }
 
-/** The times that can be set before any run of Raft. */
+/** The timing parameters of every Raft scenario. */
 export const timingParameters = raftParameters('electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval').map(
   (draft): ParameterDraft => ({ ...draft, maximum: 60 * SECOND }),
 );

@@ -5,7 +5,7 @@ import { raftParameters, raftScenario, timingParameters } from './build.ts';
 
 const servers = serversOf(5);
 const clients = clientsOf(3);
-// They go on for as long as faults come (checks/faults.ts): trouble after the last request shows nothing.
+// Requests go on for as long as faults are injected (checks/faults.ts): a fault after the last one shows nothing.
 const workload = {
   interval: 40 * MILLISECOND,
   count: 80,
@@ -16,7 +16,7 @@ const workload = {
   timeout: 200 * MILLISECOND,
 };
 
-/** Five servers and three clients that read and write two keys: what the search for bugs disturbs. */
+/** Five servers, and three clients that read and write two keys: a target for random fault injection. */
 export const chaos = raftScenario({
   id: 'raft-chaos',
   text: {

@@ -56,7 +56,7 @@ export const disruptive = raftScenario({
   ...story,
 });
 
-/** The same story with the two remedies of the dissertation (sections 9.6 and 4.2.3). */
+/** The same scenario with the two remedies of the dissertation (sections 9.6 and 4.2.3). */
 export const preVote = raftScenario({
   id: 'raft-prevote',
   text: {

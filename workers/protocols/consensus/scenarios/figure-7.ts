@@ -16,7 +16,7 @@ const logs: readonly (readonly [server: string, terms: string])[] = [
 ];
 const servers = logs.map(([server]) => server);
 
-/** Nobody but L may ask for votes before the story is over. */
+/** Only L may campaign before the scenario ends. */
 const timing = {
   electionTimeoutMin: 5 * SECOND,
   electionTimeoutMax: 10 * SECOND,

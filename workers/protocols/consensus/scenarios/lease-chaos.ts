@@ -23,7 +23,7 @@ const work = {
   reads: 'lease',
 } as const;
 
-/** Every half second, for as long as faults come (checks/faults.ts), whoever leads hands over to the next server. */
+/** Every half second, while faults are injected (checks/faults.ts), the leader hands over to the next server. */
 const handovers = Array.from({ length: 9 }, (_item, index) => (index + 1) * 500 * MILLISECOND).flatMap((time) =>
   servers.map((node, at): WorkloadRequest => ({
     time,
@@ -33,7 +33,7 @@ const handovers = Array.from({ length: 9 }, (_item, index) => (index + 1) * 500 
   })),
 );
 
-/** Leases that change hands often: what the search for bugs disturbs to find a stale read. */
+/** Leases that change hands often: a target for fault injection in search of a stale read. */
 export const leaseChaos = raftScenario({
   id: 'raft-lease-chaos',
   text: {

@@ -6,7 +6,7 @@ import { raftScenario } from './build.ts';
 
 const servers = serversOf(3);
 
-/** As small as a cluster can be: what `explore` can go through, with one crash at any moment. */
+/** The smallest cluster, which `explore` can search exhaustively with one crash at any moment. */
 export const small = raftScenario({
   id: 'raft-small',
   text: {
@@ -27,7 +27,7 @@ export const small = raftScenario({
     label: { en: 'Let S1 forget its vote', zh: '让 S1 忘掉投票' },
     bugs: ['vote-not-persisted'],
     at: { note: 'raft.vote', slots: { node: 'S1' }, after: 0.1 * MILLISECOND },
-    // The cut keeps S3 from hearing of S2, so that it stands in the same term.
+    // The cut keeps S3 from hearing of S2, so that it campaigns in the same term.
     do: [
       { kind: 'cut', link: 'S2-S3', position: 0.99 },
       { kind: 'crash', node: 'S1' },

@@ -10,7 +10,7 @@ const timing = {
   heartbeatInterval: 75 * MILLISECOND,
 };
 
-/** Timeouts with so little randomness that several servers ask at once. */
+/** Election timeouts with so little randomness that several servers campaign at once. */
 export const splitVote = raftScenario({
   id: 'raft-split-vote',
   text: {

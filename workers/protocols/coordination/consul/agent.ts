@@ -1,4 +1,4 @@
-/** The agent on each machine that is no server: it checks and registers its service, or looks the service up. */
+/** The agent on each machine that is not a server: it checks and registers its service, or looks the service up. */
 import { joinNames } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { checked, planFirstCheck } from './health.ts';
@@ -49,7 +49,7 @@ function idle(self: Process, state: AgentState, phase: AgentState['phase']): Age
   return { ...state, phase, asking: null, tasks: [], watch: null };
 }
 
-/** Gossip on this machine reports a member's new status. After a leave or a join, the member is this machine. */
+/** Handles a member's new status from the local gossip. The member may be this machine, after a leave or a join. */
 export function hearOfMember(self: Process, state: AgentState, member: NodeId, isGone: boolean): AgentState {
   if (member === self.id && isGone) {
     if (state.holds) self.note('consul.lock', { node: self.id, key: self.config.lock, form: 'refused' });

@@ -1,5 +1,5 @@
 /**
- * What each reader was told in each read mode, on one clock; and how many instances believe that they hold the lock.
+ * Charts of each reader's answers in each read mode over time, and of how many instances believe they hold the lock.
  */
 import { isNote, type Notes } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
@@ -56,7 +56,7 @@ export const answerChart: ChartFold<readonly ActivityRow[], Config> = {
   }),
 };
 
-/** `ended`: the last session that ended with a lock; `index` is its place in the log, which every server applies. */
+/** `ended`: the last session that ended while holding a lock; `index` identifies its log entry across servers. */
 type Holders = {
   readonly nodes: readonly string[];
   readonly curves: readonly Curve[];

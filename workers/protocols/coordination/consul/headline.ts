@@ -7,7 +7,7 @@ import { consul } from './protocol.ts';
 
 const LOCK_NOTES = new Set(['consul.lock', 'consul.session-lost']);
 
-/** A lock stays with an instance that has died until gossip knows it and the lock-delay is over. The others have an outage. */
+/** A dead instance keeps the lock until gossip notices and the lock-delay is over. That is an outage for the others. */
 function followLock(work: AccountDraft, worldView: WorldView): void {
   const holds = worldView.nodes.flatMap((node) => {
     const state = stateOf(consul, worldView, node);

@@ -5,14 +5,14 @@ import type { AgentState, Config, Process } from './state.ts';
 
 /** An agent raises a shorter interval to this one (`checks.MinInterval`). */
 export const CHECK_INTERVAL_MIN = SECOND;
-/** A program that has to report does so this often within its TTL. */
+/** How many times a program with a TTL check reports within one TTL. */
 const REPORTS = 3;
 
 function intervalOf({ check, checkInterval }: Config): Nanoseconds {
   return check === 'ttl' ? checkInterval : Math.max(CHECK_INTERVAL_MIN, checkInterval);
 }
 
-/** A program reports at once. An agent's first probe comes at a random moment of the first interval. */
+/** With a TTL check the program reports at once. An agent's first probe is at a random time in the first interval. */
 export function planFirstCheck(self: Process): void {
   self.setTimer('check', self.config.check === 'ttl' ? 0 : self.random(intervalOf(self.config)));
 }
@@ -31,7 +31,7 @@ export function checked(self: Process, before: AgentState): AgentState {
 export function changeProgram(self: Process, state: AgentState, works: boolean): AgentState {
   if (state.role !== 'instance' || state.works === works) return state;
   self.note('consul.program', { node: self.id, ...(works && { form: 'recovered' }) });
-  // A program that reports does so at once when it is back. Its TTL runs from its last report.
+  // With a TTL check, a recovered program reports at once. The TTL runs from its last report.
   if (self.config.check === 'ttl' && state.phase === 'running') {
     self.setTimer('check', works ? 0 : Math.max(0, state.checkedAt + self.config.checkInterval - self.monotonic));
   }

@@ -11,7 +11,7 @@ const LOCK_RETRY = 5 * SECOND;
 const SESSION_RETRY = SECOND;
 /** `-monitor-retry`, and the pause before each retry. */
 const [MONITOR_RETRIES, MONITOR_RETRY] = [3, SECOND];
-/** An agent pings its connection to a server so often, and closes it after so long without an answer (yamux). */
+/** An agent's ping interval on its connection to a server, and the timeout after which it closes it (yamux). */
 const [KEEPALIVE_INTERVAL, KEEPALIVE_TIMEOUT] = [30 * SECOND, 10 * SECOND];
 /** How long a request waits for a leader before it fails (`rpc_hold_timeout`). */
 const HOLD_TIMEOUT = 7 * SECOND;
@@ -49,7 +49,7 @@ export function acquired(self: Process, state: AgentState, status: Status): Agen
   return sendWatch(self, { ...state, holds, watch: null });
 }
 
-/** Begins a blocking query, or repeats it: the repetition stands for the keepalive of its connection. */
+/** Begins a blocking query, or repeats it: the repetition models the keepalive of its connection. */
 function sendWatch(self: Process, state: AgentState): AgentState {
   const { session, holds } = state;
   const watch = state.watch ?? { number: state.number, since: null, failures: 0 };

@@ -1,4 +1,4 @@
-/** What is shown of a server, of a reader, and of an instance. */
+/** What the page shows of a server, a reader and an instance. */
 import { tableForEach, tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
@@ -7,7 +7,7 @@ import type { AgentState, Found, Message, ServerState, State, Request } from './
 import { usable } from './store.ts';
 import { consulAppearance } from './view.ts';
 
-/** The most rows of a list in the inspector, and the most cells drawn on the stage. */
+/** The maximum number of rows of a list in the inspector, and of cells drawn on the stage. */
 const [ROWS_MAX, CELLS_MAX] = [100, 32];
 
 function catalogueRow({ store }: ServerState): Queue {
@@ -24,7 +24,7 @@ function catalogueRow({ store }: ServerState): Queue {
   };
 }
 
-/** Each lock with its holder; an empty row while its lock-delay keeps it from everybody. */
+/** A row for each lock with its holder; the row is empty during the lock-delay. */
 function lockRows({ store: { locks, sessions }, delays }: ServerState): readonly Queue[] {
   return [...new Set([...tableKeys(locks), ...tableKeys(delays)])].map((name): Queue => {
     const holder = tableGet(sessions, tableGet(locks, name) ?? '');

@@ -23,7 +23,7 @@ const LOG = 'raft';
 const OWN = 'own';
 /** The `ref` of the read by which a server asks Raft whether it is the leader. */
 const SESSIONS = 'sessions';
-/** A session ends when it was not renewed for so many times its TTL. */
+/** A session ends when it was not renewed for this many times its TTL. */
 const TTLS = 2;
 
 export function startServer(self: Process): ServerState {
@@ -151,7 +151,7 @@ function readable(self: Process, state: ServerState, pending: Pending): ServerSt
 
 const commandKinds = ['register', 'member', 'session', 'end-session', 'acquire', 'release'];
 
-/** Others may propose to the same log. */
+/** Other processes may propose to the same log. */
 function isCommand(data: Json): data is Command {
   return isObject(data) && commandKinds.some((kind) => kind === data['kind']);
 }
@@ -259,7 +259,7 @@ export function reconcile(self: Process, state: ServerState): ServerState {
   return members === state.members ? state : { ...state, members };
 }
 
-/** Only the leader hears of renewals: each server asks its Raft whether it leads. */
+/** Only the leader receives renewals, so each server asks its Raft process whether it leads. */
 export function watchSessions(self: Process, state: ServerState): ServerState {
   self.setTimer('sessions', SECOND, true);
   if (state.renewed.size > 0) self.tell(LOG, { kind: 'read', ref: SESSIONS, unchecked: true });

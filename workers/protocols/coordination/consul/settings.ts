@@ -3,18 +3,18 @@ import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 const interval = { type: 'duration', minimum: MILLISECOND, maximum: DAY } as const;
 
-/** What can be set of a registry and of the programs that use it. Where Consul has a default, it is the one here. */
+/** The settings of a service registry and of the programs that use it. Defaults are Consul's, where it has one. */
 export const consulSettings = {
   /** The servers, and the nodes that look the service up. Every other node runs an instance of the service. */
   servers: { type: 'node', list: true, filled: true, default: [''], fixed: true },
   readers: { type: 'node', list: true, default: [], fixed: true },
 
-  /** Whether the agent looks at its program regularly, or the program has to report in time (TTL). */
+  /** Whether the agent probes its program at intervals, or the program has to report in time (TTL). */
   check: { type: 'text', choices: ['interval', 'ttl'], default: 'interval', fixed: true },
   checkInterval: { ...interval, default: 10 * SECOND },
   /** The `status` of a check until its first result. */
   checkStatus: { type: 'text', choices: ['critical', 'passing'], default: 'critical', fixed: true },
-  /** Anti-entropy: how often an agent compares what it runs with what the catalogue holds of it. */
+  /** Anti-entropy: how often an agent compares its services with their entries in the catalogue. */
   syncInterval: { ...interval, default: 60 * SECOND },
 
   /** How often each reader looks the service up, and which of the three modes it uses; `all`: each in turn. */
@@ -27,7 +27,7 @@ export const consulSettings = {
   lock: { type: 'text', default: '', fixed: true },
   /** A session that was not renewed for twice this time ends. */
   sessionTtl: { ...interval, default: 10 * SECOND },
-  /** After a session has ended, nobody gets its locks for so long. */
+  /** After a session has ended, nobody gets its locks for this long. */
   lockDelay: { type: 'duration', default: 15 * SECOND, maximum: 60 * SECOND },
 } as const satisfies Settings;
 
@@ -48,5 +48,5 @@ export const consulUnsimulated = [
   'success_before_passing',
 ];
 
-/** What a person, or a scenario, may ask of the program beside an agent. */
+/** The requests that a user or a scenario can make of the program beside an agent. */
 export const consulRequests = { fail: {}, recover: {} } as const satisfies Requests;

@@ -10,10 +10,10 @@ export type Request = RequestOf<typeof consulRequests>;
 
 export type Mode = 'default' | 'consistent' | 'stale';
 
-/** What the servers agree on through Raft. */
+/** The commands that the servers replicate through Raft. */
 export type Command =
   | { readonly kind: 'register'; readonly node: NodeId; readonly passing: boolean }
-  /** What gossip says of the machine; one that has left is taken out of the catalogue. */
+  /** A machine's gossip status. One that has left is removed from the catalogue. */
   | { readonly kind: 'member'; readonly node: NodeId; readonly standing: 'alive' | 'dead' | 'left' }
   | { readonly kind: 'session'; readonly node: NodeId; readonly session: string }
   | { readonly kind: 'end-session'; readonly session: string }
@@ -22,7 +22,7 @@ export type Command =
 
 /** `HELD`: another session has the lock. */
 export type Status = 'OK' | 'REFUSED' | 'NO_LEADER' | 'HELD';
-/** `WAITING` says that the query is still open, `CLOSED` that the server's process is gone. */
+/** `WAITING`: the query is still open. `CLOSED`: the server's process is gone. */
 export type WatchStatus = 'WAITING' | 'CHANGED' | 'NO_LEADER' | 'CLOSED';
 
 /** A blocking query on the key of a lock. */
@@ -73,12 +73,12 @@ export type Message =
 
 export type Asked = Exclude<Message, { kind: 'Answer' | 'WatchAnswer' }>;
 
-/** An instance of the service: what its own check says, and whether its machine is there. */
+/** An instance of the service: whether its own check passes, and whether its machine is alive. */
 export type Instance = { readonly passing: boolean; readonly present: boolean };
 
 export type Store = {
   readonly instances: Table<Instance>;
-  /** By their names, each with its node. */
+  /** The node of each session, by session id. */
   readonly sessions: Table<NodeId>;
   /** By key, the session that holds it. */
   readonly locks: Table<string>;
@@ -93,7 +93,7 @@ export type ServerState = {
   readonly index: number;
   readonly pending: readonly Pending[];
   readonly refs: number;
-  /** By client. */
+  /** The blocking queries, by client. */
   readonly watchers: Table<Watcher>;
   /** Member statuses from gossip that the catalogue does not have yet. */
   readonly members: Table<'alive' | 'dead' | 'left'>;
@@ -102,7 +102,7 @@ export type ServerState = {
   readonly delays: Table<Nanoseconds>;
 };
 
-/** What a reader was last told in each mode. */
+/** A reader's last answer in each read mode. */
 export type Found = {
   readonly mode: Mode;
   readonly status: Status | 'SILENCE';
@@ -122,10 +122,10 @@ export type AgentState = {
   /** The request under way, and the queued ones. */
   readonly asking: Task | null;
   readonly tasks: readonly Task[];
-  /** The server that it has asked last. Gossip may have changed the list of servers since. */
+  /** The server that the agent asked last. Gossip may have changed the list of servers since. */
   readonly asked: NodeId | null;
   readonly found: readonly Found[];
-  /** Whether the program works, what the agent's check says of it, and what the catalogue was told last. */
+  /** Whether the program works, the result of the agent's check, and the result last sent to the catalogue. */
   readonly works: boolean;
   readonly passing: boolean;
   readonly registered: boolean | null;

@@ -1,4 +1,4 @@
-/** The catalogue, sessions and locks: what the servers apply in the order of Raft's log. */
+/** The catalogue, sessions and locks: the state machine to which the servers apply Raft's log. */
 import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Command, Instance, Store } from './state.ts';
@@ -28,7 +28,7 @@ export function sessionsOf({ sessions }: Store, node: NodeId): readonly string[]
   return tableKeys(sessions).filter((session) => tableGet(sessions, session) === node);
 }
 
-/** @returns the next store, and whether the command did what it was meant to */
+/** @returns the next store, and whether the command succeeded */
 export function apply(store: Store, command: Command): { readonly store: Store; readonly ok: boolean } {
   switch (command.kind) {
     case 'register': {

@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of a registry of services. */
+/** English captions and labels for Consul. */
 export const texts = {
   'consul.message.Answer': 'Answer',
   'consul.message.Health.ServiceNodes': 'Lookup',

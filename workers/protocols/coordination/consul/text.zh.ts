@@ -1,7 +1,7 @@
 import type { Translation } from '../../../core/model/presentation/texts.ts';
 import type { texts as english } from './text.en.ts';
 
-/** 关于服务注册中心。 */
+/** Chinese captions and labels for Consul. */
 export const texts = {
   'consul.message.Answer': '应答',
   'consul.message.Health.ServiceNodes': '查询服务',

@@ -7,7 +7,7 @@ export function answerWatch(self: Process, to: NodeId, { number, client }: Watch
   self.send(to, { kind: 'WatchAnswer', number, client, status });
 }
 
-/** A holder waits until it has lost the key, any other until no other session has it. */
+/** Whether to answer a blocking query: a holder's once it has lost the key, a waiter's once no other session has it. */
 function hasChanged({ locks }: Store, { key, session, holds }: Watch): boolean {
   const holder = tableGet(locks, key);
   return holds ? holder !== session : (holder ?? session) === session;

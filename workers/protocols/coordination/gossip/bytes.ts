@@ -1,6 +1,6 @@
 /**
- * Messages as memberlist and Serf write them, uncompressed. What is sent in an exchange stands in a datagram here;
- * memberlist opens a connection for it.
+ * Messages as memberlist and Serf encode them, uncompressed. A push-pull exchange is a datagram here; memberlist opens
+ * a connection for it.
  */
 import type { Carriage, MessageBytes } from '../../../core/model/bytes.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
@@ -24,7 +24,7 @@ const types = {
 } as const;
 const [LEAVE, EVENT] = [0, 3];
 const states: { readonly [standing in Standing]: number } = { alive: 0, suspect: 1, dead: 2, left: 3 };
-/** Versions of memberlist's protocol and of Serf's: lowest, highest, spoken. */
+/** Versions of memberlist's protocol and of Serf's: lowest, highest, current. */
 const Vsn = { hex: '010502020505' };
 const Meta = { magic: 0xff, tags: {} };
 
@@ -58,7 +58,7 @@ function entryFields([Name, Incarnation, standing]: Entry, address: Address): Js
   return { Addr: address(Name), Incarnation, Meta, Name, Port: PORT, State: states[standing], Vsn };
 }
 
-/** What a packet is about, apart from the rumours in it. */
+/** The fields of a packet's main message, without the piggybacked rumours. */
 function firstFields(message: Exclude<Message, { kind: 'Gossip' }>, address: Address): JsonObject {
   const type = types[message.kind];
   switch (message.kind) {

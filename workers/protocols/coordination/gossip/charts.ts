@@ -1,6 +1,6 @@
 /**
- * How many know a rumour after how many rounds, beside what the formula expects; and how often members accuse each
- * other.
+ * Charts of how many members know a rumour after each round, beside the formula's prediction, and of how often members
+ * accuse each other.
  */
 import { isNote } from '../../../core/model/note.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
@@ -17,13 +17,13 @@ import { expectedShare } from './timing.ts';
 
 type Rumour = { readonly event: string; readonly began: Nanoseconds; readonly heard: readonly Nanoseconds[] };
 
-/** Members that a chart can count one by one. */
+/** The maximum number of members that a chart counts individually. */
 const HEARD_MAX = 1000;
 
 /** After this many rounds the formula expects the rumour to have reached all of 100,000 members. */
 const ROUNDS_MAX = 50;
 const ROUNDS_SHOWN = 5;
-/** With jitter, the last member may hear this part of a round before its round's time. */
+/** With jitter, the last member may hear a rumour early by this fraction of a round. */
 const EARLY = 0.25;
 
 /**
@@ -33,7 +33,7 @@ function originOf({ began, heard }: Rumour, { gossipInterval }: Config): Nanosec
   return Math.min(began, (heard[1] ?? Infinity) - gossipInterval);
 }
 
-/** What the formula expects after each round that has passed. */
+/** The formula's prediction for each round that has passed. */
 function expectedPoints(
   rumour: Rumour,
   config: Config,
@@ -109,8 +109,7 @@ export const rumourCharts: ChartFold<Rumour | null> = {
 };
 
 /**
- * Suspicions that members raised and deaths that they declared themselves, added up: what Lifeguard is meant to keep
- * low.
+ * The running totals of the suspicions and deaths that members declared themselves, which Lifeguard aims to keep low.
  */
 export const accusationChart: ChartFold<readonly Curve[]> = {
   name: 'gossip.accusations',

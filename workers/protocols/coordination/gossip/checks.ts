@@ -41,9 +41,7 @@ function returnMax(config: Config, members: number): Nanoseconds {
   return ATTEMPTS * config.reconnectInterval + 2 * exchangeInterval(config.pushPullInterval, members);
 }
 
-/**
- * `since`: the last disturbance. `due`: when the statement is judged; computed once, because that reads all members.
- */
+/** `since`: the last disturbance. `due`: when the check is evaluated; computed once, because that reads all members. */
 type Calm = { readonly since: Nanoseconds; readonly due: Nanoseconds | null; readonly judged: boolean };
 
 /** A check of the members' views of each other, judged once after each long enough quiet period. */

@@ -1,4 +1,4 @@
-/** What a member makes of what it hears about others and about itself (SWIM, section 4.2; memberlist `state.go`). */
+/** How a member handles rumours about others and about itself (SWIM, section 4.2; memberlist `state.go`). */
 import type { Form } from '../../../core/model/note.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
@@ -47,7 +47,7 @@ function refute(self: Process, state: State, accused: number, from: NodeId): Sta
   });
 }
 
-/** The form of the note `gossip.alive`, by the member's previous standing. */
+/** The form of the note `gossip.alive`, by the member's previous status. */
 const aliveAfter = { alive: 'again', suspect: 'refuted', dead: 'back', left: 'back' } as const;
 
 function hearAlive(self: Process, state: State, rumour: Extract<Rumour, { kind: 'alive' }>, from: NodeId): State {

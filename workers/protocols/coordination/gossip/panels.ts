@@ -8,13 +8,13 @@ import type { Message, Standing, State, Request } from './state.ts';
 import { versionIn } from './versions.ts';
 import { gossipAppearance } from './view.ts';
 
-/** The most rows of a list in the inspector. */
+/** The maximum number of rows of a list in the inspector. */
 const ROWS_MAX = 100;
 
-/** A view lists so many versions. Members may take half of them. */
+/** The maximum number of versions in a view. Rumours about members may take half of them. */
 const KNOWN_MAX = 64;
 
-/** What a member has known from its start is news to one that joins, so a small cluster lists that too. */
+/** A member's initial knowledge is news to one that joins, so in a small cluster the view lists that too. */
 function listVersions({ news, members }: State): readonly Version[] {
   const fromStart: Version[] = [];
   if (members.size <= KNOWN_MAX / 2) {

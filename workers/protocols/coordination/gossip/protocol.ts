@@ -21,12 +21,12 @@ import { sizeOf } from './size.ts';
 import type { Config, Member, Message, Process, Request, State, Timer } from './state.ts';
 import { watch } from './suspicions.ts';
 
-/** How long a member that leaves still answers, once everybody can know (Serf's `LeavePropagateDelay`). */
+/** How long a leaving member still answers after it has spread its leave (Serf's `LeavePropagateDelay`). */
 const PROPAGATION = 1_000_000_000;
 
 const present: Member = { incarnation: 1, standing: 'alive', since: 0, leaves: false };
 
-/** A member that knows these others. */
+/** The initial state of a member that knows these others. */
 function begin(self: Process, others: readonly NodeId[]): State {
   const { probeInterval, gossipInterval, reconnectInterval, pushPullInterval, stagger } = self.config;
   const ids = [self.id, ...others].toSorted();

@@ -9,7 +9,7 @@ import { retransmitLimit } from './timing.ts';
 /** The bytes of a packet that messages may fill, and the length prefix of each rumour. */
 const ROOM = 1400;
 const LENGTH = 2;
-/** As many as the page reads of a view. */
+/** The number of learnt versions to keep: as many as the page reads from a view. */
 const NEWS_MAX = 64;
 
 /** A rumour's subject. A newer rumour replaces one with the same subject. */
@@ -17,7 +17,7 @@ function aboutOf(rumour: Rumour): string {
   return rumour.kind === 'event' ? eventName(rumour) : rumour.kind === 'leave' ? `leave ${rumour.node}` : rumour.node;
 }
 
-/** When a task that recurs every `interval` since `phase` falls next. */
+/** The time until the next run of a task that recurs every `interval` from `phase` on. */
 export function untilNext(self: Process, phase: Nanoseconds, interval: Nanoseconds): Nanoseconds {
   const past = self.monotonic - phase;
   return past < 0 ? -past : interval - (past % interval);
@@ -64,7 +64,7 @@ export function taken(self: Process, state: State): { readonly state: State; rea
   return { state: { ...state, queue }, rumours };
 }
 
-/** Remembers what it learnt last, and from whom. */
+/** Records a version that the member has just learnt, and from whom. */
 export function learnt(state: State, news: LearntVersion): State {
   return { ...state, news: [...state.news.filter(({ item }) => item !== news.item), news].slice(-NEWS_MAX) };
 }

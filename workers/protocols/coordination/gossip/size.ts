@@ -1,9 +1,9 @@
-/** Exact lengths of messages: what `workers/wire` makes of them, counted without it, because there are many. */
+/** The exact lengths of messages as `workers/wire` encodes them, computed without encoding, for speed. */
 import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Message, Rumour } from './state.ts';
 
-/** A byte for the type of a message and one for the number of its fields, which have names. */
+/** One byte for a message's type, and one for the header of its map of fields. */
 const [TYPE, MAP] = [1, 1];
 const named = (...names: readonly string[]): number =>
   TYPE + MAP + names.reduce((sum, name) => sum + 1 + name.length, 0);
@@ -20,7 +20,7 @@ const ALIVE = named('Addr', 'Incarnation', 'Meta', 'Node', 'Port', 'Vsn') + ADDR
 const ACCUSED = named('From', 'Incarnation', 'Node');
 const LEAVE = TYPE + named('LTime', 'Node', 'Prune') + FLAG;
 const EVENT = TYPE + named('CC', 'LTime', 'Name', 'Payload') + 2 * FLAG;
-/** An entry of an exchange has no type. */
+/** An entry of a push-pull exchange has no type byte. */
 const ENTRY =
   named('Addr', 'Incarnation', 'Meta', 'Name', 'Port', 'State', 'Vsn') -
   TYPE +
@@ -40,7 +40,7 @@ function numberSize(value: number): number {
 
 const lengths = new Map<string, number>();
 
-/** A text with its head. */
+/** The size of a string with its header. */
 function textSize(text: NodeId): number {
   const known = lengths.get(text);
   if (known !== undefined) return known;

@@ -30,7 +30,7 @@ export type Rumour =
 /** A member's entry in a push-pull exchange. */
 export type Entry = readonly [node: NodeId, incarnation: number, standing: Standing];
 
-/** Every message may bring rumours along. */
+/** Every message may carry piggybacked rumours. */
 export type Message =
   | {
       readonly kind: 'Ping';
@@ -117,9 +117,9 @@ export type State = {
   readonly phase: 'member' | 'leaving' | 'left';
   /** Set by a Consul server, which stays a member when it is stopped (`leave_on_terminate`). */
   readonly stays?: true;
-  /** Everybody it has heard of, itself included. */
+  /** All known members, including this one. */
   readonly members: Table<Member>;
-  /** All others in the order in which they are probed, and who is next. */
+  /** The other members in probe order, and the position of the next one. */
   readonly order: readonly NodeId[];
   readonly next: number;
   readonly number: number;
@@ -135,7 +135,7 @@ export type State = {
   readonly events: readonly string[];
   /** Newest last. */
   readonly news: readonly LearntVersion[];
-  /** When the periodic tasks of this member fall: the first time of each. */
+  /** The time of the first run of each of this member's periodic tasks. */
   readonly phases: {
     readonly probe: Nanoseconds;
     readonly gossip: Nanoseconds;

@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of members that gossip. */
+/** English captions and labels for gossip. */
 export const texts = {
   'gossip.message.PushPull': 'Full exchange',
   'gossip.message.Nack': 'No answer',

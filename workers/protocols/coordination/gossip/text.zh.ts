@@ -1,7 +1,7 @@
 import type { Translation } from '../../../core/model/presentation/texts.ts';
 import type { texts as english } from './text.en.ts';
 
-/** 关于互传消息的成员。 */
+/** Chinese captions and labels for gossip. */
 export const texts = {
   'gossip.message.PushPull': '全量同步',
   'gossip.message.Nack': '探测无应答',

@@ -2,21 +2,21 @@
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { exp, ln } from '../../shared/variates.ts';
 
-/** How often a member tells a rumour: `mult` × ⌈log10(members + 1)⌉. */
+/** How often a member transmits a rumour: `mult` × ⌈log10(members + 1)⌉. */
 export function retransmitLimit(mult: number, members: number): number {
   let digits = 0;
   for (let reach = 1; reach < members + 1; reach *= 10) digits++;
   return mult * digits;
 }
 
-/** How long a suspicion lasts at least: `mult` × log10(members), but never less than `mult`, intervals. */
+/** The minimum suspicion timeout: `mult` × log10(members) intervals, and at least `mult` intervals. */
 export function suspicionTimeout(mult: number, members: number, interval: Nanoseconds): Nanoseconds {
   const scale = Math.max(1, ln(Math.max(1, members)) / ln(10));
   // The epsilon absorbs the logarithm's rounding error.
   return Math.floor((mult * Math.floor(scale * 1000 + 1e-9) * interval) / 1000);
 }
 
-/** The suspicion timeout after so many confirmations (Lifeguard, section IV-B). The first ones shorten it most. */
+/** The suspicion timeout after some confirmations (Lifeguard, section IV-B). The first ones shorten it most. */
 export function shortened(
   confirmations: number,
   wanted: number,
@@ -39,7 +39,7 @@ export function exchangeInterval(interval: Nanoseconds, members: number): Nanose
 }
 
 /**
- * The share of members that know a rumour after so many rounds, as Serf's simulator of convergence has it:
+ * The share of members that know a rumour after `round` rounds, by Serf's convergence simulator:
  * x(r) = 1 / (1 + (n + 1) e^(−c n r)), where c n = fanout × (1 − loss) × (1 − failed) / 2.
  */
 export function expectedShare(round: number, members: number, fanout: number, loss = 0, failed = 0): number {

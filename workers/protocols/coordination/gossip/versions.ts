@@ -9,7 +9,7 @@ export function versionIn(incarnation: number, standing: Standing): number {
   return 3 * incarnation + gravity[standing];
 }
 
-/** An event by the name that it has in every member's memory. */
+/** The name that identifies a user event at every member. */
 export function eventName({ name, time }: { readonly name: string; readonly time: number }): string {
   return `${name} #${time}`;
 }

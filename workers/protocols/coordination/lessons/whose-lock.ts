@@ -48,7 +48,7 @@ export const whoseLock: CourseLesson = {
       task: {
         goal: [
           { kind: 'notes', note: 'zookeeper.expired', slots: { client: 'B' }, from: 1 },
-          // A B that has released the lock by itself has none to lose.
+          // If B has released the lock by itself, it has none to lose.
           { kind: 'notes', note: 'zookeeper.unlock', slots: { node: 'B' }, to: 0 },
         ],
         missed: [

@@ -1,4 +1,4 @@
-/** What the scenarios of a registry share: three servers, whoever looks the service up, and its instances. */
+/** The builder of the Consul scenarios: three servers, the readers that look the service up, and its instances. */
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { ParameterDraft } from '../../../core/model/parameter.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
@@ -65,7 +65,7 @@ export function registryScenario({
   );
 }
 
-/** The cuts that leave these nodes alone with each other. */
+/** The cuts that partition the nodes `inside` from the others. */
 export function cutsAround(nodes: readonly NodeId[], inside: readonly NodeId[]): readonly { readonly link: string }[] {
   return meshOf(nodes)
     .filter(({ ends: [a, b] }) => inside.includes(a) !== inside.includes(b))

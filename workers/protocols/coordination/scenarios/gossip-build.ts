@@ -1,4 +1,4 @@
-/** What the scenarios of members that gossip share. */
+/** The builder of the gossip scenarios. */
 import type { Intervention } from '../../../core/model/intervention.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { ParameterDraft } from '../../../core/model/parameter.ts';
@@ -12,7 +12,7 @@ import { gossipSettings } from '../gossip/settings.ts';
 type Draft = Omit<ScenarioBasics, 'workload'> & {
   readonly members: number;
   readonly config?: JsonObject;
-  /** Settings that can be chosen before a run, by their names; or more than that. */
+  /** The scenario's parameters: names of settings, or full drafts. */
   readonly parameters: readonly (keyof typeof gossipSettings | ParameterDraft)[];
   readonly direction?: Partial<LinkDirection>;
   readonly workload?: readonly {
@@ -22,7 +22,7 @@ type Draft = Omit<ScenarioBasics, 'workload'> & {
   }[];
 };
 
-/** Nothing that others send reaches this member, which runs and can send. */
+/** Drops all messages to this member, which keeps running and can still send. */
 export function deafen(members: number, deaf: NodeId): Intervention {
   const links = meshOf(numbered('m', members)).filter(({ ends }) => ends.includes(deaf));
   return { kind: 'partition', cuts: links.map(({ id, ends: [a, b] }) => ({ link: id, from: a === deaf ? b : a })) };
@@ -38,7 +38,7 @@ export function undeafen(members: number, deaf: NodeId): Intervention {
   };
 }
 
-/** Members `m1` to `mN`, each of which can reach each. */
+/** A scenario with members `m1` to `mN`, which can all reach each other. */
 export function gossipScenario({
   id,
   text,

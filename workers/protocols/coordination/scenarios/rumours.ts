@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { gossipScenario } from './gossip-build.ts';
 
-/** One member has news, and everybody tells three others in each round. */
+/** One member starts a rumour, and every member sends it to three others in each round. */
 export const rumours = gossipScenario({
   id: 'coordination-rumours',
   text: {

@@ -1,4 +1,4 @@
-/** What the scenarios of ZooKeeper share: programs between its servers and what their lock protects. */
+/** The builder of the ZooKeeper scenarios: clients between the servers and the storage that their lock protects. */
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';

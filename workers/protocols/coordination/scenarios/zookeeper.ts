@@ -198,7 +198,7 @@ const oldRead = zookeeperScenario({
   opening: { time: 5.2 * SECOND, speed: 0.2 },
 });
 
-/** S3 is alone first, then with the reader. */
+/** S3 is isolated: first alone, then together with the reader. */
 const aside = ['S1-S3', 'S2-S3', 'writer-S3'];
 const moves = [
   happens('slow clock', 2 * SECOND, { kind: 'set-clock', node: 'S3', drift: -900_000 }),
@@ -257,5 +257,5 @@ const oldLeader = zookeeperScenario({
   opening: { time: 9 * SECOND, speed: 0.1 },
 });
 
-/** In the order in which they are learnt. */
+/** In teaching order. */
 export const zookeeperScenarios = [lock, herd, session, leader, asleep, oldRead, oldLeader];

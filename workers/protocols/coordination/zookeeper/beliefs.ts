@@ -1,4 +1,4 @@
-/** What a program believes of its lock, beside what is true: no process knows both. */
+/** Compares a program's belief about its lock with the servers' state; no single process knows both. */
 import type { NodePanel } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
@@ -84,7 +84,7 @@ function expiryOf({ heard, timeout, ends }: NoteArgs): Panel {
 }
 
 /**
- * The panels of each program that holds the lock or waits for it. The server that has delivered most stands for the
+ * The panels of each program that holds the lock or waits for it. The server that has delivered most is taken as the
  * truth.
  * @param expired the note by which the session of the last holder expired
  */
@@ -102,7 +102,7 @@ export function beliefsIn(
   return clients.flatMap((node) => {
     const state = stateOf(zookeeper, worldView, node);
     if (state?.role !== 'client' || !['holds', 'waits'].includes(state.work.step)) return [];
-    // A server that is behind what the program has seen cannot tell.
+    // A server that is behind the program's last zxid cannot judge its belief.
     if (state.lastZxid > newest.delivered) return [];
     const panels = [
       tableOf(rowsOf(node, state, newest, line, recipe)),

@@ -1,4 +1,4 @@
-/** Messages as ZooKeeper 3.8 writes them, without digests of its tree; what the lock protects is asked over HTTP. */
+/** Messages as ZooKeeper 3.8 encodes them, without digests of its tree. Writes to the storage are HTTP. */
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { tableKeys, tableValues } from '../../../core/util/table.ts';
@@ -79,8 +79,8 @@ const millisecondsOf = (time: Nanoseconds): number => Math.round(time / MILLISEC
 const longOf = (zxid: Zxid): string => String(zxid);
 
 /**
- * Bytes that a server makes of a session's number and a secret of its own (`ZooKeeperServer.generatePasswd`): the
- * random numbers of Java that begin with both.
+ * A session's password (`ZooKeeperServer.generatePasswd`): bytes from Java's random generator, seeded with the session
+ * id and the server's secret.
  */
 function passwordOf(session: SessionId): string {
   if (session === NO_SESSION) return '00'.repeat(16);
@@ -224,7 +224,7 @@ function snapshotFields({ nodes, sessions }: Database): JsonObject {
 
 type Packet = Extract<Message, { kind: keyof typeof packets }>;
 
-/** @param number of the server that says it */
+/** @param number the sending server's id */
 function packetFields(message: Packet, number: number): JsonObject {
   const head = (zxid: Zxid, rest: JsonObject = {}): JsonObject => ({
     type: packets[message.kind],
@@ -288,7 +288,7 @@ function storageFields(message: Extract<Message, { kind: 'Write' | 'Written' }>)
   };
 }
 
-/** @param number of the server that says it, where one does */
+/** @param number the sender's server id, if a server sends the message */
 export function fieldsOf(message: Message, number = 1): JsonObject {
   switch (message.kind) {
     case 'ConnectRequest':

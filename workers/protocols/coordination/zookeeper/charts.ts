@@ -1,6 +1,6 @@
 /**
- * Who has the lock, who only believes it, and who waits for it, on one clock; below them what the storage took from
- * whom.
+ * A timeline of which clients hold the lock, only believe that they do, or wait for it; and below, the writes that the
+ * storage accepted from each.
  */
 import { isNote, type NoteKey, type Notes } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
@@ -21,9 +21,9 @@ import type { Config } from './state.ts';
 
 type Locks = {
   readonly rows: SpanRows;
-  /** The newest session of each client; once it has timed out, with the note that says why. */
+  /** The newest session of each client; once it has timed out, with the note that gives the reason. */
   readonly sessions: readonly NoteArgs[];
-  /** Who gave the lock up last, and whose watches have fired since. */
+  /** The client that released the lock last, and the clients whose watches have fired since. */
   readonly released: { readonly node: NodeId; readonly woken: readonly NodeId[] } | null;
   /** Why the last holder's session expired, until the lock is released again. */
   readonly expired: NoteArgs | null;
@@ -55,7 +55,7 @@ const expire: Step<'zookeeper.deliver'> = ({ rows, sessions }, args, time) => {
   return { ...after, rows: withSpan(rows, row.node, time, row.isDown ? null : 'held', had.text), expired: ended };
 };
 
-/** Where all watch the whole queue, one that joins it wakes the others too, and a release tells its own author. */
+/** If all watch the whole queue, a client that joins it wakes the others too, and a release notifies its own author. */
 const wake: Step<'zookeeper.told'> = ({ released }, { node }) =>
   !released || released.node === node || released.woken.includes(node)
     ? {}

@@ -40,7 +40,7 @@ const totalOrder: Invariant<Table<string>> = {
   },
 };
 
-/** The last transaction that each server has acknowledged as written. */
+/** The state is the last transaction that each server has acknowledged as written. */
 const lasts: Invariant<{ readonly [server: NodeId]: Zxid }> = {
   name: 'zookeeper.durable',
   source:
@@ -74,7 +74,7 @@ const nodesEnd = ofState({
   },
 });
 
-/** Numbers only grow, so whoever read an older tree cannot have missed a lower one. */
+/** Sequence numbers only grow, so a client that read an older tree cannot have missed a lower one. */
 const lowestHasLock: Invariant = {
   name: 'zookeeper.lock',
   source: 'ZooKeeper Recipes and Solutions, "Locks", step 3: the client has the lock if its number is the lowest',
@@ -182,7 +182,7 @@ export const zookeeperInvariants: readonly Invariant[] = [
   newestRead,
 ];
 
-/** Whether a delivered transaction closes a session that has timed out: a client's own request has a number. */
+/** Whether a delivered transaction closes a session that has timed out. A client's own close has a `cxid`. */
 export const isExpiry = ({ change, cxid }: Notes['zookeeper.deliver']): boolean =>
   change === 'closeSession' && cxid === 0;
 

@@ -81,7 +81,7 @@ function tellWatchers(
   }
 }
 
-/** Fires the watches on what a transaction has changed, once each. */
+/** Fires the watches on the nodes that a transaction has changed, once each. */
 function trigger(self: Process, state: ServerState, changes: readonly Change[]): ServerState {
   let { data, child } = state.watches;
   const fire = (type: EventType, path: string, kinds: readonly (keyof Watches)[]): void => {
@@ -176,7 +176,7 @@ export function synced(self: Process, state: ServerState, session: SessionId, cx
   return withConnection(state, { ...connected, isBusy: false, waits });
 }
 
-/** Delivers what is committed: everything in its log up to this transaction, in order. */
+/** Delivers the committed transactions of the log in order, up to `until`. */
 export function deliver(self: Process, before: ServerState, until: Zxid): ServerState {
   let state = before;
   for (const transaction of between(state.disk, state.delivered, until)) {

@@ -1,4 +1,4 @@
-/** What a server has written: a snapshot, and the transactions since. */
+/** A server's disk: a snapshot, and the transactions since. */
 import {
   emptyTable,
   tableChunks,
@@ -21,7 +21,7 @@ export const emptyDisk: Disk = {
 };
 
 /**
- * So many committed transactions stay in the log behind a snapshot, for servers that have missed a few
+ * The number of committed transactions that stay in the log after a snapshot, for servers that have missed a few
  * (`commitLogCount`).
  */
 const KEPT = 500;
@@ -66,7 +66,7 @@ export function truncated(self: Process, state: ServerState, zxid: Zxid): Server
   return state.delivered <= zxid ? after : { ...after, delivered: zxid, database: replayed(after.disk, zxid) };
 }
 
-/** A snapshot of what was delivered takes the place of a log that has grown long. */
+/** Replaces a long log with a snapshot of the delivered transactions. */
 export function condensed(self: Process, state: ServerState): ServerState {
   const { disk, delivered, database } = state;
   if (between(disk, disk.snapshot.zxid, delivered).length < self.config.snapCount) return state;

@@ -12,7 +12,7 @@ import type { Config, Notification, Process, ServerState, Vote } from './state.t
 import { zxidText } from './zxid.ts';
 
 /**
- * How long it waits for a better vote (`finalizeWait`), and at first for any (it doubles up to
+ * How long a server waits for a better vote (`finalizeWait`), and at first for any vote (that wait doubles up to
  * `maxNotificationInterval`).
  */
 const WAIT = 200 * MILLISECOND;
@@ -75,7 +75,7 @@ export function lookOn(self: Process, before: ServerState): ServerState {
   return tellAll(self, state);
 }
 
-/** How many vote like this server in this round, itself included. */
+/** The number of servers that vote like this one in this round, itself included. */
 export function supportOf({ heard, vote, round }: ServerState): number {
   return 1 + tableValues(heard).filter((other) => other.round === round && isSame(other.vote, vote)).length;
 }

@@ -1,10 +1,10 @@
-/** Who the servers are, and how they reach each other. */
+/** The servers of the ensemble, and the connections between them. */
 import { extended } from '../../../core/util/json.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { SocketCall } from '../../shared/layers/socket.ts';
 import type { Config, ClientConnection, Message, Process } from './state.ts';
 
-/** The largest number by which a connection is named. */
+/** The largest connection id. */
 const CONNECTIONS = 2_000_000_000;
 /** The number of the separate connection for votes. */
 export const ELECTION = 1;

@@ -10,7 +10,7 @@ import type { Message, Request } from './state.ts';
 
 const LOCK_NOTES = new Set(['lock', 'wait', 'pause', 'resume', 'close'].map((note) => `zookeeper.${note}`));
 
-/** A lock stays with a client that has crashed or paused until its session expires. Those who wait have an outage. */
+/** A crashed or paused client keeps the lock until its session expires. That is an outage for the waiting clients. */
 function followLock(work: AccountDraft, worldView: WorldView): void {
   const steps = worldView.nodes.flatMap((node) => {
     const state = stateOf(zookeeper, worldView, node);
@@ -22,8 +22,8 @@ function followLock(work: AccountDraft, worldView: WorldView): void {
 }
 
 /**
- * Each write to the storage has a connection of its own, which does not end with the one to ZooKeeper. The writes are
- * the storage's group: among a client's requests, taking the lock would count as the recovery of a dead storage.
+ * Each write to the storage has its own connection, which outlives the one to ZooKeeper. Writes are counted in the
+ * storage's group: among a client's requests, taking the lock would look like the recovery of a dead storage.
  */
 function followWrites(work: AccountDraft, { node, input, effects }: ProcessEvent<Message, Request>): void {
   const writeOn = (connection: number): string => keyOf(node, 'write', connection);
@@ -39,9 +39,9 @@ function followWrites(work: AccountDraft, { node, input, effects }: ProcessEvent
 }
 
 /**
- * The clients' requests without their pings. Those that are pending when a connection ends have failed. A client
- * without a connection asks nothing, so connecting again counts as a request. Each client is a group, since one
- * that waits asks nothing more, and the others' answers would hide it.
+ * The live metrics count the clients' requests, except pings. Those pending when a connection ends have failed. A
+ * disconnected client sends no requests, so reconnecting counts as one. Each client is a group, because a waiting
+ * client sends nothing more, and the others' answers would hide it.
  */
 export const zookeeperHeadline = timedByNotes({
   unit: 'requests',

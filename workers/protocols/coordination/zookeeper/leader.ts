@@ -119,7 +119,7 @@ function synchronise(self: Process, state: ServerState, learner: Learner): Serve
   const { epoch, stage } = state.reign!;
   const { last, node } = learner;
   const newest = lastOf(disk);
-  // The history before this epoch counts as soon as a majority has it.
+  // The history before this epoch is committed as soon as a majority has it.
   const committed = stage === 'broadcast' ? delivered : newest;
   const isCovered = last >= disk.dropped;
   const common = isCovered
@@ -209,7 +209,7 @@ export function propose(
   return commit(self, proposed);
 }
 
-/** Commits in order what a majority has written. */
+/** Commits in order the proposals that a majority has written. */
 function commit(self: Process, before: ServerState): ServerState {
   let state = before;
   for (;;) {
@@ -263,7 +263,7 @@ function finishSyncs(self: Process, state: ServerState): ServerState {
   return after;
 }
 
-// ── What learners say ──
+// ── Packets from learners ──
 
 function acknowledge(self: Process, state: ServerState, learner: Learner, zxid: Zxid): ServerState {
   const { epoch, acknowledged, stage } = state.reign!;

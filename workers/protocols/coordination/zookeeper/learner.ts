@@ -12,7 +12,7 @@ import type { GiveUp } from './leader.ts';
 import type { Following, Message, Process, ServerState, Transaction } from './state.ts';
 import { epochOf, logKey, zxidOf, zxidText } from './zxid.ts';
 
-/** How soon it tries again to reach a leader that does not lead yet (`leaderConnectDelayDuringRetryMs`). */
+/** The delay before a learner retries a leader that does not lead yet (`leaderConnectDelayDuringRetryMs`). */
 const RETRY = 100 * MILLISECOND;
 
 export function follow(self: Process, before: ServerState, leader: NodeId): ServerState {

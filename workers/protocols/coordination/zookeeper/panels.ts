@@ -1,4 +1,4 @@
-/** What is shown of a server, a program, and the storage. */
+/** What the page shows of a server, a program and the storage. */
 import { tableForEach, tableGet, tableKeys, tableValues } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
@@ -11,7 +11,7 @@ import { nameOf, systemPaths } from './tree.ts';
 import { zookeeperAppearance } from './view.ts';
 import { zxidText } from './zxid.ts';
 
-/** The most rows of a list in the inspector. */
+/** The maximum number of rows of a list in the inspector. */
 const ROWS_MAX = 40;
 const CELLS_MAX = 12;
 const QUEUES_MAX = 2;
@@ -36,7 +36,7 @@ function linesOf({ database }: ServerState): readonly Queue[] {
   return lines.slice(0, QUEUES_MAX);
 }
 
-/** The first line in which somebody waits, or an empty one. */
+/** The first lock queue that has waiters, or an empty one. */
 function ticketsOf({ database: { nodes }, delivered }: ServerState): Tickets {
   const lineAt = (path: string): readonly string[] => inOrder(tableGet(nodes, path)!.children);
   const path = tableKeys(nodes).find((each) => lineAt(each).length > 0);
@@ -78,7 +78,7 @@ function clientRole({ phase, work, paused }: ClientState): string | undefined {
   return phase === 'connected' ? undefined : 'unconnected';
 }
 
-/** What a client says of its step, and whose node it watches. */
+/** The label of a client's current step, and the owner of the node that it watches. */
 function clientActivity({ work, paused }: ClientState): Pick<View, 'says' | 'watches'> {
   const { step, own, before, watchesOne, value } = work;
   if (step === 'counts') return { says: { key: 'zookeeper.says.counts', args: { value } } };
@@ -130,7 +130,7 @@ function projectStorage({ newest, writes }: StorageState): View {
 
 const code = (value: string | number): Cell => ({ value, style: 'code' });
 
-/** A sequential node stands below its parent, and its path would take two lines: `…/A-…03`. */
+/** Shortens a sequential node's path, which would take two lines, and is listed below its parent anyway: `…/A-…03`. */
 function shortPath(path: string): string {
   return path.replace(/^.*\/([^/]*)0{8}(\d\d)$/, '…/$1…$2');
 }

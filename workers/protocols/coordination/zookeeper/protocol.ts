@@ -6,7 +6,7 @@
  * 1. `state.ts`, `zxid.ts`, `tree.ts`: state and messages, transaction ids, and the data.
  * 2. `server.ts`, `election.ts`: a server's handlers, and leader election.
  * 3. `leader.ts`, `learner.ts`, `deliver.ts`: Zab at the leader and at its learners, and what a commit does.
- * 4. `serving.ts`, `sessions.ts`: what a server does for its clients.
+ * 4. `serving.ts`, `sessions.ts`: serving clients, and their sessions.
  * 5. `clients/`: the client library, the recipes, and the storage that a lock protects.
  */
 import type { Protocol } from '../../../core/model/protocol.ts';
@@ -20,7 +20,7 @@ import { sizeOf } from './size.ts';
 import type { Config, Disk, Message, Request, State, StorageState } from './state.ts';
 import { receiveAtStorage, startStorage } from './clients/storage.ts';
 
-/** An ensemble of servers, programs that use it, and what their lock protects, over simulated TCP. */
+/** An ensemble of servers, client programs, and the storage that their lock protects, over simulated TCP. */
 export const zookeeper: Protocol<Config, State, Message, string, Request> = {
   name: 'zookeeper',
   behaviour: 3,

@@ -95,7 +95,7 @@ export function receiveAtServer(self: Process, state: ServerState, from: NodeId,
   );
 }
 
-/** TCP says that a connection has ended. */
+/** Handles TCP's notice that a connection has ended. */
 export function hearEnd(self: Process, state: ServerState, { peer, connection }: ConnectionEnded): ServerState {
   if (connection === ELECTION) return { ...state, reached: state.reached.filter((server) => server !== peer) };
   if (state.following?.connection === connection) return retry(self, state, giveUp(self));

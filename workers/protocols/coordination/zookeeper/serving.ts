@@ -42,7 +42,7 @@ function submit(self: Process, state: ServerState, session: SessionId, cxid: num
   return lead(self, state, self.id, session, cxid, asks);
 }
 
-/** What the leader does with a request, its own or another server's. */
+/** Handles a request at the leader, whether from its own client or forwarded by another server. */
 export function lead(
   self: Process,
   state: ServerState,
@@ -87,7 +87,7 @@ export function open(
   { connection, session, timeout, lastZxidSeen }: Extract<Message, { kind: 'ConnectRequest' }>,
 ): ServerState {
   if (!isServing(state)) return refuse(self, state, from, connection, 'idle');
-  // A client must not connect to a server that is behind what the client has already seen.
+  // A client must not connect to a server that is behind the last zxid that the client has seen.
   if (lastZxidSeen > state.delivered && !self.bug('zookeeper-older-server')) {
     return refuse(self, state, from, connection, 'older');
   }
@@ -184,7 +184,7 @@ function watchAgain(
   return state;
 }
 
-/** The first request of a client that can be answered at once, or be given to the leader. */
+/** Answers a client's first waiting request, or forwards it to the leader. */
 function serveFirst(self: Process, before: ServerState, connected: Connected): ServerState {
   const [first, ...waits] = connected.waits;
   const { xid, operation } = first!;

@@ -3,7 +3,7 @@ import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Config, Process, Leadership, ServerState, SessionId } from './state.ts';
 
-/** Seconds with one digit. */
+/** A time in seconds, with one decimal. */
 export function secondsOf(time: Nanoseconds): number {
   return Math.round((10 * time) / SECOND) / 10;
 }

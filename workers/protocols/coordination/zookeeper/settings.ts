@@ -2,12 +2,11 @@ import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /**
- * What can be set of ZooKeeper and of the programs that use it. What stands in `zoo.cfg` has its name and default
- * there. Lists of one value for each client are in the order of the clients; the last value also holds for all after
- * it.
+ * The settings of ZooKeeper and of its client programs. Those from `zoo.cfg` have the same name and default here. Lists
+ * with a value for each client are in the order of the clients; the last value also holds for all after it.
  */
 export const zookeeperSettings = {
-  /** Servers that vote; the place in the list is the server's number (`myid`). */
+  /** The voting servers. A server's position in the list is its id (`myid`). */
   servers: { type: 'node', list: true, default: [], fixed: true },
   /** Servers that replicate without voting. Their ids follow those of the voters. */
   observers: { type: 'node', list: true, default: [], fixed: true },
@@ -23,16 +22,16 @@ export const zookeeperSettings = {
     fixed: true,
     group: 'zookeeper',
   },
-  /** Ticks that servers have to agree on a leader's history. */
+  /** The ticks within which servers must synchronise with a new leader. */
   initLimit: { type: 'integer', default: 10, minimum: 1, maximum: 1_000, fixed: true, group: 'zookeeper' },
-  /** Ticks that a server and its leader may hear nothing of each other. */
+  /** The ticks for which a server and its leader may hear nothing from each other. */
   syncLimit: { type: 'integer', default: 5, minimum: 1, maximum: 1_000, fixed: true, group: 'zookeeper' },
   /** Transactions after which a server writes a snapshot. */
   snapCount: { type: 'integer', default: 100_000, minimum: 2, maximum: 1_000_000_000, fixed: true, group: 'zookeeper' },
   /** The bounds of a session's timeout; 0: 2 and 20 ticks. */
   minSessionTimeout: { type: 'duration', default: 0, maximum: DAY, fixed: true },
   maxSessionTimeout: { type: 'duration', default: 0, maximum: DAY, fixed: true },
-  /** What clients ask for; the server keeps it within those bounds. */
+  /** The session timeout that clients request; the server clamps it to those bounds. */
   sessionTimeout: {
     type: 'duration',
     default: 10 * SECOND,
@@ -44,7 +43,7 @@ export const zookeeperSettings = {
   /** The server that each client tries first; others follow in the order of the list. */
   connectTo: { type: 'node', list: true, default: [], fixed: true },
 
-  /** What clients do: wait for a lock, elect one of them, tell each other a number, or only what they are asked to. */
+  /** The clients' recipe: a lock, leader election, a shared number, or none (only explicit requests). */
   recipe: { type: 'text', choices: ['lock', 'leader', 'number', 'none'], default: 'none', fixed: true },
   path: { type: 'text', default: '/locks/export', fixed: true },
   /** What a waiting client watches: its predecessor, or the whole queue. */
@@ -59,7 +58,7 @@ export const zookeeperSettings = {
   writeInterval: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY, group: 'recipe' },
   /** The storage rejects a write whose fencing token is lower than an earlier one. */
   fencing: { type: 'boolean', default: true, group: 'recipe' },
-  /** Readers wait until their server has all that was written before (`sync`). */
+  /** Readers call `sync` first, and so wait until their server has all earlier writes. */
   sync: { type: 'boolean', default: false, group: 'recipe' },
 } as const satisfies Settings;
 
@@ -98,7 +97,7 @@ const writes = {
   delete: { path, version },
 } as const;
 
-/** What a person, or a scenario, may ask of a client. */
+/** The requests that a user or a scenario can make of a client. */
 export const zookeeperRequests = {
   ...writes,
   exists: { path, watch },

@@ -1,4 +1,4 @@
-/** Exact lengths of messages: what `workers/wire` makes of them. */
+/** The exact lengths of messages as `workers/wire` encodes them. */
 import { encode } from '../../../wire/codec.ts';
 import { http1 } from '../../../wire/codecs/web/http1.ts';
 import { zookeeper } from '../../../wire/codecs/services/zookeeper.ts';

@@ -11,12 +11,11 @@ export type Request = RequestOf<typeof zookeeperRequests>;
 
 /** The number of a transaction: the epoch of its leader in the upper 32 bits, a counter in the lower ones. */
 export type Zxid = number;
-/** 64 bits as digits; `NO_SESSION` where there is none. */
+/** A 64-bit session id as a string of digits; `NO_SESSION` where there is none. */
 export type SessionId = string;
 
 /**
- * A node of the tree, with the names that its record has (`Stat` in zookeeper.jute). `cversion` counts children that
- * were created.
+ * A node of the tree, with the field names of `Stat` in zookeeper.jute. `cversion` counts the children ever created.
  */
 export type Znode = {
   readonly data: string;
@@ -39,7 +38,7 @@ export type Znode = {
  */
 export type Session = { readonly timeout: Nanoseconds; readonly client: NodeId };
 
-/** What all servers agree on: nodes by their paths, and sessions. */
+/** The replicated state: nodes by their paths, and sessions. */
 export type Database = { readonly nodes: Table<Znode>; readonly sessions: Table<Session> };
 
 export type ErrorName =
@@ -66,7 +65,7 @@ export type Write =
   /** `check` occurs only in a `multi`. */
   | { readonly type: 'delete' | 'check'; readonly path: string; readonly version: number };
 
-/** What clients ask a server for. */
+/** The operations that a client can request. */
 export type Operation =
   | Write
   | { readonly type: 'exists' | 'getData' | 'getChildren'; readonly path: string; readonly watch: boolean }
@@ -174,7 +173,7 @@ export type LeaderRequest =
   | { readonly type: 'closeSession' }
   | { readonly type: 'sync' };
 
-/** Over which connection to its peer a message travels. */
+/** The id of the connection over which a message travels. */
 export type ClientConnection = { readonly connection: number };
 
 export type Message = ClientConnection &
@@ -196,13 +195,13 @@ export type Message = ClientConnection &
     | { readonly kind: 'Written'; readonly token: number; readonly newest: number; readonly accepted: boolean }
   );
 
-/** What a server has on its disk. */
+/** A server's persistent state. */
 export type Disk = {
-  /** The newest epoch that it has promised to follow, and the one whose leader it has followed. */
+  /** The newest epoch that the server has promised to follow, and the epoch of the last leader that it followed. */
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   readonly snapshot: { readonly zxid: Zxid; readonly database: Database };
-  /** By zxid, in digits that sort like it: everything after `dropped`, which the snapshot covers. */
+  /** The transactions after `dropped`, keyed by zxid as sortable digits. The snapshot covers the earlier ones. */
   readonly log: Table<Transaction>;
   readonly dropped: Zxid;
 };
@@ -227,7 +226,7 @@ export type Learner = {
   readonly connection: number;
   readonly votes: boolean;
   readonly acceptedEpoch: number;
-  /** The last transaction that it has written, as it said when it accepted the epoch. */
+  /** The learner's last written transaction, as reported when it accepted the epoch. */
   readonly last: Zxid;
   readonly stage: 'informed' | 'acknowledged' | 'repeated' | 'synchronising' | 'synchronised';
   readonly heardAt: Nanoseconds;
@@ -255,7 +254,7 @@ export type Leadership = {
   readonly sessions: Table<{ readonly heardAt: Nanoseconds; readonly endsAt: Nanoseconds }>;
 };
 
-/** What a follower or an observer knows of its leader. */
+/** A follower's or observer's record of its leader. */
 export type Following = {
   readonly leader: NodeId;
   readonly connection: number;
@@ -276,7 +275,7 @@ export type ServerState = {
   readonly delivered: Zxid;
   readonly round: number;
   readonly vote: Vote;
-  /** Servers to which it has a connection for votes. */
+  /** The servers to which this one has an election connection. */
   readonly reached: readonly NodeId[];
   /** The votes received: those of this round, and those of servers that already have a leader. */
   readonly heard: Table<Notification>;
@@ -307,9 +306,9 @@ export type Asked = { readonly xid: number; readonly operation: Operation; reado
 /** How far a program has got with its recipe. */
 export type Work = {
   readonly step: 'rests' | 'counts' | 'prepares' | 'queues' | 'looks' | 'waits' | 'holds' | 'releases';
-  /** Its own node below the path of the recipe; empty without one. */
+  /** The client's own node below the recipe's path; empty if it has none. */
   readonly own: string;
-  /** The node that it watches. */
+  /** The node that the client watches. */
   readonly before: string;
   /** The client watches only that node, not the whole queue. */
   readonly watchesOne?: boolean;
@@ -317,7 +316,7 @@ export type Work = {
   readonly leads?: boolean;
   /** How many clients were ahead in the queue at the last read. */
   readonly ahead: number;
-  /** What it has written or read last, and how often the storage has refused it. */
+  /** The value that the client wrote or read last, and how often the storage has refused its writes. */
   readonly value: number;
   readonly refused: number;
 };
@@ -338,7 +337,7 @@ export type ClientState = {
   readonly lastServer: NodeId;
   readonly heardAt: Nanoseconds;
   readonly sentAt: Nanoseconds;
-  /** Its watches, by path, so that another server can be told of them. */
+  /** The client's watches by path, so that it can register them again at another server. */
   readonly watches: Table<'data' | 'exist' | 'child'>;
   readonly work: Work;
   /** While the program is paused: the inputs that have arrived since. */

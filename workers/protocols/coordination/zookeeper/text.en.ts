@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of ZooKeeper. */
+/** English captions and labels for ZooKeeper. */
 export const texts = {
   'zookeeper.message.other': 'Set-up',
   'zookeeper.message.PING': 'Heartbeat',

@@ -1,7 +1,7 @@
 import type { Translation } from '../../../core/model/presentation/texts.ts';
 import type { texts as english } from './text.en.ts';
 
-/** 关于 ZooKeeper 的说法。 */
+/** Chinese captions and labels for ZooKeeper. */
 export const texts = {
   'zookeeper.message.other': '会话与同步',
   'zookeeper.message.PING': '心跳',

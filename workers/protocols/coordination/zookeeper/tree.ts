@@ -65,7 +65,7 @@ export function isPath(path: string): boolean {
   return path === '/' || (hasParts && !/[^ -~\u00a0-\ud7ff\uf900-\uffef]/.test(path));
 }
 
-// ── What a transaction does ──
+// ── Applying a transaction ──
 
 type Circumstances = { readonly zxid: Zxid; readonly time: Nanoseconds; readonly session: SessionId };
 
@@ -157,7 +157,7 @@ export function operationsOf(database: Database, { change, session }: Transactio
   return change.type === 'multi' ? change.changes : [change];
 }
 
-// ── Which transaction a request becomes ──
+// ── Turning a request into a transaction ──
 
 const failed = (error: ErrorName): Change => ({ type: 'error', error });
 
@@ -173,7 +173,7 @@ function prepareCreate(
   return parent.owner === null ? { type: 'create', path, data, ephemeral } : failed('NOCHILDRENFOREPHEMERALS');
 }
 
-/** Version −1 fits any. */
+/** Version −1 matches any version. */
 function prepareWrite(database: Database, write: Write): Change {
   if (write.type === 'create') return prepareCreate(database, write);
   const { path, version } = write;
@@ -204,8 +204,8 @@ function prepareAll(database: Database, writes: readonly Write[], circumstances:
 }
 
 /**
- * What a request does, given everything that was proposed before it.
- * @param circumstances what the transaction will have
+ * The change that a request makes, given all earlier proposals.
+ * @param circumstances the zxid, time and session that the transaction will have
  */
 export function prepared(
   database: Database,

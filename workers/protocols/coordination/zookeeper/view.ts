@@ -9,7 +9,7 @@ const answered = (shape: MessageGlyph['shape'], hue: MessageGlyph['hue']): Messa
   hollow: true,
 });
 
-/** A request and its answer are called by what is asked for. */
+/** The label of a request and of its answer: the name of the operation. */
 function called(message: Message): string {
   if (message.kind === 'Request') return message.operation.type;
   return message.kind === 'Response' ? `${message.to} response` : message.kind;

@@ -7,10 +7,7 @@ function isPropose(request: Json): request is Extract<Request, { kind: 'propose'
   return typeof request === 'object' && request !== null && 'data' in request;
 }
 
-/**
- * How the page draws Multi-Paxos, in the colours of single-decree Paxos. `weight` ranks the protocol's log messages for
- * display as captions.
- */
+/** How the page draws Multi-Paxos, in the colours of single-decree Paxos. */
 export const multiPaxosAppearance: ProtocolAppearance<Message> = {
   spelling: 'Multi-Paxos',
   pseudocode: true,

@@ -10,7 +10,7 @@ export function persistAcceptor(self: Process, state: ServerState): ServerState 
   return state;
 }
 
-/** What the setting `initial` gives this acceptor. */
+/** This acceptor's state from the setting `initial`. */
 export function givenToAcceptor({ id, config }: Process): Pick<ServerState, 'ballot' | 'accepted'> {
   const { promised = 0, accepted = 0, value = '' } = config.initial.find(({ acceptor }) => acceptor === id) ?? {};
   return {

@@ -55,7 +55,7 @@ const BALLOTS_SHOWN = 6;
 const MARKS_MAX = 64;
 const TALLIES_MAX = 64;
 
-/** What all notes of the chart say. */
+/** The arguments that all notes of the chart have. */
 type Ballot = { readonly node: NodeId; readonly ballot: number };
 type Step<Args = Ballot> = (stairs: Stairs, args: Args, time: Nanoseconds, worldView: WorldView) => Partial<Stairs>;
 

@@ -48,8 +48,8 @@ function startServer(self: Process, disk: Disk | undefined): ServerState {
 }
 
 /**
- * Logs what a restarted node has found on its disk. The message depends on the role, because the disk's fields hold an
- * acceptor's promise and proposal, a learner's chosen value, or a proposer's own ballot.
+ * Notes the state that a restarted node has found on its disk. The note depends on the role, because the disk's fields
+ * hold an acceptor's promise and proposal, a learner's chosen value, or a proposer's own ballot.
  */
 function noteRecovery(self: Process, { ballot, accepted, chosen }: Disk, isAcceptor: boolean): void {
   const node = self.id;

@@ -28,7 +28,7 @@ export const paxosSettings = {
   timeout: { type: 'duration', default: 100 * MILLISECOND, maximum: DAY },
   /** The upper bound of a proposer's random wait after a refusal; it doubles with each further refusal. 0: no wait. */
   backoff: { type: 'duration', default: 0, maximum: DAY },
-  /** What acceptors have promised, and which `value` they have `accepted` in which ballot, before the run begins. */
+  /** The acceptors' initial state: the ballot promised, and which `value` they have `accepted` in which ballot. */
   initial: {
     type: 'object',
     list: true,

@@ -2,10 +2,7 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Message, Request } from './state.ts';
 import { notes } from './notes.ts';
 
-/**
- * How the page draws Paxos: phase 1 is orange, phase 2 violet. `weight` ranks the protocol's log messages for display
- * as captions.
- */
+/** How the page draws Paxos: phase 1 is orange, phase 2 violet. */
 export const paxosAppearance: ProtocolAppearance<Message, Request> = {
   nodes: {
     disc: { name: 'paxos.node.server', outline: 'disc' },

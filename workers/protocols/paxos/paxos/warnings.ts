@@ -3,7 +3,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { requestsTo } from '../../shared/scenarios/givens.ts';
 import type { Config, Request } from './state.ts';
 
-/** A node that is no proposer hands its value on, and waits in vain if the proposer is down. */
+/** Warns that a node which is not a proposer forwards its value, and waits in vain if the proposer is down. */
 function handedOn(scenario: Scenario, { proposers = [], clients = [] }: Partial<Config>): ProtocolWarning[] {
   const proposals = requestsTo('paxos', scenario).filter(({ request }) => (request as Request).kind === 'propose');
   const asked = new Set(proposals.map(({ node }) => node));

@@ -17,7 +17,7 @@ function carried(message: Message): number {
 
 /**
  * How the page draws Viewstamped Replication: normal operation is violet, a view change orange, and recovery and state
- * transfer teal. `weight` ranks the protocol's log messages for display as captions.
+ * transfer teal.
  */
 export const viewstampedAppearance: ProtocolAppearance<Message> = {
   nodes: { replica: { name: 'viewstamped.node.replica', outline: 'disc' } },

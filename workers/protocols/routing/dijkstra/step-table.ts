@@ -36,7 +36,7 @@ export function stepTable({ labels, source }: State): SearchSteps {
   };
 }
 
-/** Only a search that runs step by step has a table: any other is the routing below another protocol. */
+/** Only a search that runs step by step has a table: any other merely provides routes for another protocol. */
 export const dijkstraSteps: StepRecorderOf = ({ processes }, nameOf) => {
   if (!processes.some(({ protocol, config }) => protocol === 'dijkstra' && config['stepped'])) return null;
   return {

@@ -2,7 +2,7 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import { nodes } from '../nodes.ts';
 import { notes } from './notes.ts';
 
-/** How the page draws the search. `weight` ranks the protocol's log messages for display as captions. */
+/** How the page draws the search. */
 export const dijkstraAppearance: ProtocolAppearance<never> = {
   title: { en: 'Dijkstra', zh: 'Dijkstra 算法' },
   nodes,

@@ -4,7 +4,7 @@ import type { Message } from './state.ts';
 
 const [REQUEST, RESPONSE, VERSION] = [1, 2, 2] as const;
 const IP = 2;
-/** A request for everything says so (3.9.1). */
+/** The entry that requests the whole table (3.9.1). */
 const ALL = { family: 0, route_tag: 0, netmask: '0.0.0.0', next_hop: '0.0.0.0', metric: 16 };
 
 export const distanceVectorBytes: MessageBytes<Message> = {

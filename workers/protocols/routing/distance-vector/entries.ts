@@ -44,7 +44,7 @@ function sameWays(a: readonly Way[], b: readonly Way[]): boolean {
   return a.length === b.length && a.every(({ link }, index) => link === b[index]!.link);
 }
 
-/** Puts entries in the place of others, and into the forwarding table. */
+/** Replaces entries of the routing table, and updates the forwarding table to match. */
 class Revision {
   readonly #before: State;
   #state: State;

@@ -1,6 +1,6 @@
 import type { RouteMemory } from '../../../core/model/size-limit.ts';
 
-/** Each router keeps a route to every other one that is nearer than infinity. */
+/** Each router keeps a route to every router whose distance is below infinity. */
 export const distanceVectorMemory: RouteMemory = {
   bytes: 250,
   bytesPerLink: 10,

@@ -4,7 +4,7 @@ import { forwardingPanel } from '../forwarding-panel.ts';
 import type { Message, Request, State } from './state.ts';
 import { distanceVectorAppearance } from './view.ts';
 
-/** The distance to the router that is followed: a number, or ∞ where it is lost. */
+/** The distance to the followed destination: a number, or ∞ if the route is lost. */
 function distanceOf({ id, destination, entries }: State): number | null {
   if (destination === '') return null;
   if (destination === id) return 0;

@@ -6,12 +6,10 @@ import { giveUp, learn, learnGiven, noEntries, type Changed, type Process } from
 import { advertise, announce, tell, triggerExpired, updateExpired } from './updates.ts';
 import type { Config, Message, Request, State, Timer } from './state.ts';
 
-/** Command, version and zeros; and one entry (4). */
+/** The bytes of the header (command, version and zeros), and of one entry (RFC 2453, section 4). */
 const [HEADER, ENTRY] = [4, 20];
 
-/**
- * Says which route changed most: the one that is followed, else one that was lost, became longer, is new, or shorter.
- */
+/** Notes the most important route change: to the followed destination, else a lost, longer, new or shorter route. */
 function noteChange(self: Process, { changes }: Changed, entries: number, from: string, cost: number): void {
   const { infinity, destination } = self.config;
   const formOf = ({ was, metric }: Changed['changes'][number]) =>
@@ -35,12 +33,12 @@ function noteChange(self: Process, { changes }: Changed, entries: number, from: 
   });
 }
 
-/** Tells the neighbours what has changed, and watches the routes' ages. With given tables, a router does neither. */
+/** Advertises the changes, and sets the route timeout timer. With given tables, a router does neither. */
 function followUp(self: Process, state: State): State {
   return self.config.tables === null ? watch(self, announce(self, state)) : state;
 }
 
-/** Interfaces that got or lost carrier, came or went. What a link costs counts from the neighbour's next update on. */
+/** Handles interfaces that were added or removed, or gained or lost carrier. A new cost applies at the next update. */
 function linksChanged(self: Process, state: State): State {
   const carried = self.links.filter(({ up }) => up).map(({ link }) => link);
   const lost = state.carried.filter((link) => !carried.includes(link));

@@ -5,7 +5,7 @@ import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 export const distanceVectorSettings = {
   /** A distance of this or more means: not reachable. */
   infinity: { type: 'integer', default: 16, minimum: 2, maximum: 1_000_000_000, fixed: true },
-  /** What a neighbour is told of routes through itself: their metric, nothing, or infinity (poisoned reverse). */
+  /** How a route is advertised to its own next hop: with its metric, not at all, or as infinite (poisoned reverse). */
   splitHorizon: {
     type: 'text',
     default: 'poisoned',
@@ -27,12 +27,12 @@ export const distanceVectorSettings = {
   garbageCollection: { type: 'duration', default: 120 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /** Whether all equal-cost next hops are kept. RFC 2453 does not ask for this, but some routers do it. */
   equalPaths: { type: 'boolean', default: false },
-  /** The router to which all others show their distance; empty: none. */
+  /** The followed destination: every router shows its distance to this one. Empty: none. */
   destination: { type: 'node', default: '', live: { at: null, here: true } },
   /**
-   * The routers' tables at the start: `{ B: { N1: [7, A], N2: 1 } }`. With them a router sends only what the request
-   * `advertise` tells it to, keeps one next hop for each destination, and lets no route time out.
-   * `definition.ts` adds their check, because the first screen loads this file.
+   * The routers' tables at the start: `{ B: { N1: [7, A], N2: 1 } }`. With them a router sends updates only on the
+   * request `advertise`, keeps one next hop for each destination, and lets no route time out. `definition.ts` adds
+   * their check, because the first screen loads this file.
    */
   tables: { type: 'json', default: null, fixed: true, isAdded: true },
 } as const satisfies Settings;

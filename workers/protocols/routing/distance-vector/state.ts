@@ -35,7 +35,7 @@ export type State = {
   readonly untold: readonly NodeId[];
   /** When the next regular update is due. */
   readonly updateAt: Nanoseconds;
-  /** Until when a triggered update has to wait for the one before; null: it need not. */
+  /** The earliest time of the next triggered update; null if it need not wait. */
   readonly heldUntil: Nanoseconds | null;
   /** When the table is next scanned for timeouts; null: nothing can time out. */
   readonly agesAt: Nanoseconds | null;
@@ -44,7 +44,7 @@ export type State = {
   readonly routes: Routes;
   /** The forwarding table before the last change. */
   readonly previous: Routes;
-  /** The router to which it shows its distance; empty: none. */
+  /** The destination whose distance this router shows; empty: none. */
   readonly destination: NodeId;
 };
 

@@ -1,6 +1,6 @@
 import type { Captions } from '../../../core/model/presentation/texts.ts';
 
-/** What is said about each step of distance-vector routing. */
+/** English captions and labels for distance-vector routing. */
 export const texts = {
   'distance-vector.message.Response': 'Route update',
   'distance-vector.message.Request': 'Request for routes',

@@ -1,7 +1,7 @@
 import type { Translation } from '../../../core/model/presentation/texts.ts';
 import type { texts as english } from './text.en.ts';
 
-/** 对距离向量路由每一步的说明。 */
+/** Chinese captions and labels for distance-vector routing. */
 export const texts = {
   'distance-vector.message.Response': '路由更新',
   'distance-vector.message.Request': '路由请求',

@@ -27,7 +27,7 @@ function toldOver(
   return told;
 }
 
-/** Sends a neighbour the whole table, or only what changed. */
+/** Sends a neighbour the whole table, or only the changed routes. */
 export function tell(
   self: Process,
   state: State,

@@ -34,7 +34,7 @@ function beyondInfinity(scenario: Scenario): ProtocolWarning[] {
   return [];
 }
 
-/** Given routes and updates that name a router which is no neighbour, or a distance beyond infinity. */
+/** Warns of given routes and updates that name a router which is not a neighbour, or a distance beyond infinity. */
 function unfitGivens(scenario: Scenario): ProtocolWarning[] {
   const requests = requestsTo('distance-vector', scenario);
   return [...configsOf(scenario, 'distance-vector', distanceVectorSettings)].flatMap(([node, { tables, infinity }]) => {

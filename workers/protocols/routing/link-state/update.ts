@@ -219,7 +219,7 @@ function fetchedAfter(
   return { at: self.monotonic, origins: [...kept, ...requested] };
 }
 
-/** Logs one line for an LS Update, about the first of its LSAs that had an effect. */
+/** Writes one note for an LS Update, about the first of its LSAs that had an effect. */
 function noteUpdate(
   self: Process,
   state: State,

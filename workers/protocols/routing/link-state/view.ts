@@ -15,7 +15,7 @@ export function versionOfLsa({ origin, sequence, area }: Lsa): Version {
 /** The badge of a router that advertises the maximum cost, so that others route around it. */
 export const WITHDRAWN = 'max';
 
-/** How the page draws Link-State routing. `weight` ranks the protocol's log messages for display as captions. */
+/** How the page draws Link-State routing. */
 export const linkStateAppearance: ProtocolAppearance<Message> = {
   spelling: 'Link-State',
   title: { en: 'Link-State', zh: '链路状态' },

@@ -9,7 +9,7 @@ const [OPEN, UPDATE, NOTIFICATION, KEEPALIVE] = [1, 2, 3, 4] as const;
 /** The error code Cease, and its subcode Administrative Shutdown (RFC 4486). */
 const SHUTDOWN = { hex: '0602' };
 const VERSION = 4;
-/** Attributes that every router knows, and one that may be left out. */
+/** The flags of well-known and of optional path attributes. */
 const [WELL_KNOWN, OPTIONAL] = [{ transitive: true }, { optional: true }] as const;
 const AS_SEQUENCE = 2;
 

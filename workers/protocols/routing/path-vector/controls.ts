@@ -1,2 +1,2 @@
-/** Which network is followed may be changed while a run plays. */
+/** Exported for the page, which lets the user change the followed network while a run plays. */
 export { pathVectorSettings } from './settings.ts';

@@ -1,4 +1,4 @@
-/** Which states a network can end in, by trying all: the stable paths problem of Griffin, Shepherd & Wilfong (2002). */
+/** Finds a network's stable states by brute force: the stable paths problem of Griffin, Shepherd & Wilfong (2002). */
 import { joinNames, splitNames } from '../../../core/util/names.ts';
 
 /** The most states that the search tries. */

@@ -8,7 +8,7 @@ import { pathVectorAppearance } from './view.ts';
 
 type Row = Extract<Panel, { kind: 'table' }>['rows'][number];
 
-/** Rows that are shown at once. */
+/** The maximum number of rows in a panel. */
 const ROWS = 64;
 
 function waysPanel({ choices, neighbours }: State): Panel {
@@ -59,7 +59,7 @@ function badgeOf({ id, destination, choices }: State): string | null {
   return way.length <= 9 ? way : String(choice.cost);
 }
 
-/** Both ends of a link say the same, so the words stay while one end is down. */
+/** Both ends of a link report the same label, so it stays visible while one end is down. */
 function relationsOf(state: State): Pick<View, 'relations'> {
   if (state.providers.length === 0) return {};
   const relations = state.neighbours.map(({ link, node }) => {

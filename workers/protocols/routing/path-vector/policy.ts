@@ -42,13 +42,13 @@ export function costVia({ path, cost }: Offer, linkCost: number): number {
 /** A route with its local preference. */
 export type Candidate = { readonly choice: Choice; readonly neighbour: NodeId; readonly preference: number };
 
-/** Whether traffic may be spread over both, however many networks they pass. */
+/** Whether two routes are equal for multipath: the same preference and cost, whatever their AS paths. */
 export function isAsGood(a: Candidate, b: Candidate): boolean {
   return a.preference === b.preference && a.choice.cost === b.choice.cost;
 }
 
 /**
- * Orders ways by the decision process (RFC 4271, section 9.1.2): preference, then AIGP if it is on, then the length
+ * Orders routes by the decision process (RFC 4271, section 9.1.2): preference, then AIGP if it is on, then the length
  * of the AS path. Below 0: the first one is better.
  */
 export function compareWays(a: Candidate, b: Candidate): number {

@@ -16,9 +16,9 @@ import {
 import type { Choice, Config, Message, Neighbour, Offer, State, Timer, Update } from './state.ts';
 import { noticesLossAfter, resend } from './transport.ts';
 
-/** A message's marker, length and type; what an Open adds; a prefix of 32 bits; an error's code (4.1 to 4.5). */
+/** Bytes of a message's header; of an Open's body; of a 32-bit prefix; of an error code (4.1 to 4.5). */
 const [HEADER, OPEN, PREFIX, ERROR] = [19, 10, 5, 2] as const;
-/** Two lengths of an Update; origin, the path's header, and next hop; the accumulated cost (4.3; RFC 7311). */
+/** Bytes of an Update's two length fields; of origin, path header and next hop; of AIGP (4.3; RFC 7311). */
 const [LENGTHS, ATTRIBUTES, AIGP, AS_NUMBER] = [4, 4 + 5 + 7, 14, 2] as const;
 
 function sizeOfOffer({ path, cost }: Offer): number {
@@ -86,7 +86,7 @@ function receiveNumbered(
   return withNeighbour(state, neighbour);
 }
 
-/** Interfaces that came or went, got or lost carrier, or cost something else. */
+/** Handles interfaces that were added or removed, gained or lost carrier, or changed their cost. */
 function linksChanged(self: Process, state: State): State {
   let after: State = {
     ...state,
@@ -164,7 +164,7 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
     if (layer === 'connection') return resend(self, state, data as Loss<Message>);
     if (layer !== 'config') return state;
     const every = tableKeys(state.choices);
-    // A changed leak changes who is told what. Withdrawals that wait are of destinations without a choice, and stay.
+    // A changed leak changes the exports, so all routes are queued again. Pending withdrawals stay queued.
     const neighbours = state.neighbours.map((neighbour) => ({
       ...neighbour,
       waiting: [...new Set([...neighbour.waiting, ...every])],

@@ -23,6 +23,6 @@ export const pathVectorSettings = {
   aigp: { type: 'boolean', default: false, fixed: true },
   /** Whether all equally good paths are used (multipath). Only the first is announced. */
   equalPaths: { type: 'boolean', default: false },
-  /** The network to which all others show their paths; empty: none. */
+  /** The followed destination: every network shows its path to this one. Empty: none. */
   destination: { type: 'node', default: '', live: { at: null, here: true } },
 } as const satisfies Settings;

@@ -11,11 +11,11 @@ export type Config = ConfigOf<typeof pathVectorSettings>;
 export type Offer = { readonly path: readonly NodeId[]; readonly cost?: number };
 
 /**
- * BGP speaks over TCP, for which `number` and `resent` stand here (`transport.ts`): the count of the session's Updates,
- * and how often this message has been sent again.
+ * BGP runs over TCP, which `number` and `resent` model here (`transport.ts`): the count of the session's Updates, and
+ * how often this message has been retransmitted.
  */
 export type Message =
-  /** Begins a session. `heard`: the sender answers one. */
+  /** Begins a session. `heard`: this Open answers the receiver's. */
   | { readonly kind: 'Open'; readonly heard: boolean }
   | { readonly kind: 'Keepalive'; readonly number: number; readonly resent?: number }
   /** A NOTIFICATION with the code Cease (6.7). */
@@ -49,7 +49,7 @@ export type Neighbour = {
   readonly told: Table<Offer>;
   /** Destinations with a pending update for this neighbour. */
   readonly waiting: readonly NodeId[];
-  /** Until when the next update has to wait; null: it need not. */
+  /** The earliest time of the next update; null if it need not wait. */
   readonly heldUntil: Nanoseconds | null;
 };
 

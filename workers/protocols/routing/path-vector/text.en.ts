@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said about each step of path-vector routing. */
+/** English captions and labels for path-vector routing. */
 export const texts = {
   'path-vector.message.Update': 'Route update',
   'path-vector.message.Open': 'Session start',

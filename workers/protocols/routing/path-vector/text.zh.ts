@@ -1,7 +1,7 @@
 import type { Translation } from '../../../core/model/presentation/texts.ts';
 import type { texts as english } from './text.en.ts';
 
-/** 对路径向量路由每一步的说明。 */
+/** Chinese captions and labels for path-vector routing. */
 export const texts = {
   'path-vector.message.Update': '路由更新',
   'path-vector.message.Open': '建立会话',

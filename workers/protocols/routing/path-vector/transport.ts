@@ -1,11 +1,11 @@
-/** What TCP does for a session: a lost message is sent again, with twice the timeout each time (RFC 6298). */
+/** Models TCP for a session: a lost message is sent again, with twice the timeout each time (RFC 6298). */
 import type { DropReason } from '../../../core/model/packet.ts';
 import type { Loss } from '../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Process } from './choosing.ts';
 import type { Message, State } from './state.ts';
 
-/** Linux adds this much to the round trip, and doubles the timeout so often at most. */
+/** The time that Linux adds to the round trip, and the maximum number of doublings of the timeout. */
 const TIMEOUT_MIN = 200 * MILLISECOND;
 const DOUBLINGS_MAX = 9;
 

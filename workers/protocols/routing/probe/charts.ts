@@ -27,13 +27,13 @@ type Seen = {
   readonly action: Moment | null;
   readonly failing: Moment | null;
   readonly outages: Newest<Outage>;
-  /** Two numbers a probe: when it arrived, and how long it took. */
+  /** Two numbers for each probe: when it arrived, and how long it took. */
   readonly arrivals: Newest<number>;
   readonly losses: Newest<Nanoseconds>;
 };
 
 const [MARKS, OUTAGES] = [768, 96];
-/** Streams that are told apart. */
+/** The maximum number of streams that are tracked separately. */
 const STREAMS = 12;
 
 function newStream(from: NodeId, to: NodeId): Seen {
@@ -51,7 +51,7 @@ function newStream(from: NodeId, to: NodeId): Seen {
   };
 }
 
-/** A stream is known from its first probe on, so it knows of no action before. */
+/** A stream is tracked from its first probe on, so it ignores earlier interventions. */
 function seeAll(streams: readonly Seen[], event: TapeEvent): readonly Seen[] {
   const { input, process, node, effects } = event;
   const sent =
@@ -94,7 +94,7 @@ function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): See
   return { ...seen, sent: seen.sent + 1, earlier: seen.sent + 1 - sent.number };
 }
 
-/** @param isOne it is the only stream, and needs no name */
+/** @param isOne this is the only stream, so it needs no name */
 function trackOf(
   { from, to, sent, lost, failing, outages, arrivals, losses }: Seen,
   now: Nanoseconds,

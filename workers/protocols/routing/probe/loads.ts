@@ -12,7 +12,7 @@ import { probe } from './protocol.ts';
 type Bytes = { readonly sent: number; readonly links: Table<number> };
 type Seen = { readonly since: Nanoseconds; readonly now: Bytes; readonly before: Bytes };
 
-/** Over how long a load is measured. */
+/** The time window over which a load is measured. */
 const WINDOW = 200 * MILLISECOND;
 const nothing: Bytes = { sent: 0, links: emptyTable() };
 
@@ -38,7 +38,7 @@ function see(before: Seen, { input, time, effects }: TapeEvent): Seen {
   return seen;
 }
 
-/** The last window, of which a part lies in the one before. */
+/** The loads over a sliding window: the current interval, and a proportional part of the one before. */
 function loadsAt(last: Seen, time: Nanoseconds): readonly LinkLoad[] {
   const { since, now, before } = later(last, time);
   const rest = 1 - (time - since) / WINDOW;

@@ -5,7 +5,7 @@ import type { Config, Message, State, Timer } from './state.ts';
 
 type Process = Self<Config, Message, Timer>;
 
-/** Gaps that are remembered. */
+/** The maximum number of missing probes that are remembered. */
 const MISSING_MAX = 64;
 
 function send(self: Process, state: State): State {
@@ -23,7 +23,7 @@ function begin(self: Process): void {
   if (self.id === self.config.from) self.setTimer('next', Math.max(0, self.config.start - self.now), true);
 }
 
-/** A stream of data packets from one node to another, forwarded hop by hop by whatever the tables say. */
+/** A stream of data packets from one node to another, forwarded hop by hop by the forwarding tables. */
 export const probe: Protocol<Config, State, Message, Timer, never> = {
   name: 'probe',
   behaviour: 1,

@@ -10,11 +10,11 @@ export type State = {
   readonly sent: number;
   readonly received: number;
   readonly duplicated: number;
-  /** The number after the highest that has come. */
+  /** The next expected probe number: one above the highest received. */
   readonly expected: number;
-  /** Numbers below it that have not come, the newest 64. */
+  /** The lower probe numbers that have not arrived, the newest 64. */
   readonly missing: readonly number[];
-  /** When the last one came; null before the first. */
+  /** When the last probe arrived; null before the first. */
   readonly lastAt: Nanoseconds | null;
 };
 

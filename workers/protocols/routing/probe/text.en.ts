@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said about the probe stream. */
+/** English captions and labels for the probe stream. */
 export const texts = {
   'probe.message.Probe': 'Probe',
   'probe.layer': 'Probes',

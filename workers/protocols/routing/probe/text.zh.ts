@@ -1,7 +1,7 @@
 import type { Translation } from '../../../core/model/presentation/texts.ts';
 import type { texts as english } from './text.en.ts';
 
-/** 对探测流的说明。 */
+/** Chinese captions and labels for the probe stream. */
 export const texts = {
   'probe.message.Probe': '探测包',
   'probe.layer': '探测流',

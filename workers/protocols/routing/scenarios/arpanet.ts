@@ -6,7 +6,7 @@ import { linkStateWithProbe, routingScenario, usualParameters } from './build.ts
 const BANDWIDTH = 50_000;
 const PROBE_INTERVAL = 500 * MILLISECOND;
 
-/** The ARPANET of December 1969: four IMPs, four lines. Its routing was another one; the lines are theirs. */
+/** The ARPANET of December 1969: four IMPs, four lines. The lines are historical; the routing protocol is not. */
 export const arpanet = routingScenario({
   id: 'routing-arpanet-1969',
   text: {

@@ -48,7 +48,7 @@ const settings = {
   'path-vector': pathVectorSettings,
 };
 
-/** A scenario of the routing family, with what most of them share. */
+/** Builds a scenario of the routing family from a draft, filling in the defaults. */
 export function routingScenario({ nodes, links, processes = [], ...draft }: Draft): Scenario {
   return scenarioOf(
     { family: 'routing', topology: { nodes, links }, processes, horizon: 60 * SECOND, ...draft },
@@ -69,7 +69,7 @@ export function linkStateWithProbe(
   ];
 }
 
-/** The database exchange as RFC 2328 has it. */
+/** The full database exchange of RFC 2328. */
 export const fullExchange: JsonObject = { databaseExchange: 'full' };
 
 /** Link-State on every router, and several streams of data. A node is an end of at most one. */
@@ -92,7 +92,7 @@ const linkStateParameters: readonly ParameterDraft[] = [
   { sets: [{ protocol: 'link-state', config: 'databaseExchange' }] },
 ];
 
-/** What can be set before a run of Link-State with several streams. */
+/** The parameters of a Link-State scenario with several streams. */
 export const streamParameters: readonly ParameterDraft[] = [
   ...linkStateParameters,
   {
@@ -103,7 +103,7 @@ export const streamParameters: readonly ParameterDraft[] = [
   },
 ];
 
-/** Between whom the probes travel, and how often. */
+/** The parameters for the probes' end nodes and interval. */
 export const probeParameters: readonly ParameterDraft[] = [
   { name: 'probeFrom', sets: [{ protocol: 'probe', config: 'from' }] },
   { name: 'probeTo', sets: [{ protocol: 'probe', config: 'to' }] },
@@ -115,7 +115,7 @@ export const probeParameters: readonly ParameterDraft[] = [
   },
 ];
 
-/** What can be set before a run of Link-State with a probe. */
+/** The parameters of a Link-State scenario with a probe. */
 export const usualParameters: readonly ParameterDraft[] = [...linkStateParameters, ...probeParameters];
 
 /** Distance vectors on every router. */
@@ -123,7 +123,7 @@ export function distanceVector(config: JsonObject): readonly ProcessSpec[] {
   return [{ protocol: 'distance-vector', nodes: 'all', config }];
 }
 
-/** What can be set before a run of distance vectors. */
+/** The parameters of a distance-vector scenario. */
 export const distanceVectorParameters: readonly ParameterDraft[] = (
   ['splitHorizon', 'infinity', 'triggeredUpdates', 'destination'] as const
 ).map((config) => ({

@@ -8,7 +8,7 @@ const SWITCH = 'LAN';
 const ROUTERS = ['R1', 'R2', 'R3', 'R4', 'R5'] as const;
 const offAt = 20 * SECOND;
 
-/** Onto the segment it costs what the interface costs, and off it nothing (RFC 2328, section 2.1). */
+/** Entering the segment has the interface's cost, and leaving it costs nothing (RFC 2328, section 2.1). */
 const onto = (router: NodeId): LinkSpec => {
   const common = { ...defaultDirection, latency: 200_000 };
   return {

@@ -7,7 +7,7 @@ const WAYS = [1, 2, 3];
 
 const pathOf = (stream: number, via: string): string => `S${stream} → L → ${via} → R → D${stream}`;
 
-/** Six streams, and three ways of equal cost between the two routers that they pass. */
+/** Six streams, and three equal-cost paths between the two routers that they pass. */
 export const equalPaths = routingScenario({
   id: 'routing-equal-paths',
   text: {

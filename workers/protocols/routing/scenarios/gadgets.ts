@@ -11,7 +11,7 @@ const places = [
   ['3', 600, 340],
 ] as const;
 
-/** Networks around 0 whose policies Griffin, Shepherd & Wilfong (2002) put together so that they agree, or do not. */
+/** The gadgets of Griffin, Shepherd & Wilfong (2002): networks around 0 whose policies do or do not converge. */
 function gadget(
   id: string,
   text: Scenario['text'],

@@ -4,7 +4,7 @@ import { diamond, fullExchange, linkStateWithProbe, routingScenario, usualParame
 
 const { nodes, links } = diamond();
 
-/** What one missing Hello means, and what four of them mean (RFC 2328, section 10). */
+/** The effect of one missing Hello, and of four (RFC 2328, section 10). */
 export const lostHello = routingScenario({
   id: 'routing-lost-hello',
   text: {

@@ -34,7 +34,7 @@ export const textbook = routingScenario({
     ],
     expect: ['last = v', noted('dijkstra.done', { source: 'z' })],
   },
-  // Where no links cross.
+  // Positions at which no links cross.
   nodes: (
     [
       ['u', 180, 180],

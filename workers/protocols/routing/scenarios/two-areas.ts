@@ -6,8 +6,8 @@ import { fullExchange, linkStateWithProbe, plainNode, routingScenario, usualPara
 const cutAt = 12 * SECOND;
 
 /**
- * The backbone and area 1 with one router in both: a cut in area 1 makes nobody in the backbone compute shortest paths
- * (RFC 2328, section 3).
+ * The backbone and area 1, with one router in both: a cut in area 1 causes no SPF run in the backbone (RFC 2328,
+ * section 3).
  */
 export const twoAreas = routingScenario({
   id: 'routing-two-areas',

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { diamond, linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
-/** The smallest network in which there is a choice: two ways from A to B, one of them shorter. */
+/** The smallest network with a choice: two paths from A to B, one of them shorter. */
 export const twoWays = routingScenario({
   id: 'routing-two-ways',
   text: {

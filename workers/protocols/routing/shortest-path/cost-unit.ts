@@ -8,7 +8,7 @@ import type { LinkSpec } from '../../../core/model/topology.ts';
  * A scale says how many units make a cost of 1; it is a power of ten.
  */
 
-/** 2^51: as long as a way has no more units, a cost and its units stand for each other, there and back. */
+/** 2^51: up to this many units in a path, converting between a cost and its units is lossless. */
 const UNITS_MAX = 0x8000000000000;
 
 /** 10^22 is the last power of ten that a number holds exactly. */
@@ -17,9 +17,9 @@ const DECIMALS_MAX = 22;
 const scales = Array.from({ length: DECIMALS_MAX + 1 }, (_item, decimals) => Number(`1e${decimals}`));
 
 /**
- * The scale at which all costs of a network are whole. Where they have more digits than a way through all nodes leaves
- * room for (12 with 1,000 nodes, counted from the largest cost on), the finest that does: the last digits are then
- * rounded, once for each link. Links that are cut count too, so that no cut changes the cost of a way.
+ * The scale at which all costs of a network are integers. If they have more digits than the cost of a path through all
+ * nodes can hold (12 with 1,000 nodes, counted from the largest cost on), the finest scale that fits: the last digits
+ * are then rounded, once for each link. Cut links count too, so that no cut changes the cost of a path.
  */
 export function costScale(nodes: number, links: readonly LinkSpec[]): number {
   const costs = links.flatMap(({ directions }) => [directions[0].cost, directions[1].cost]);
@@ -38,7 +38,7 @@ export function unitsOf(cost: number, scale: number): number {
   return cost > 0 ? Math.max(1, Math.round(cost * scale)) : 0;
 }
 
-/** The cost as people write it: the number that is closest to the decimal fraction. */
+/** Converts units to a cost: the floating-point number closest to the decimal fraction. */
 export function costOfUnits(units: number, scale: number): number {
   return units / scale;
 }

@@ -18,8 +18,8 @@ function isTight(graph: Graph, paths: ShortestPaths, node: number, edge: number)
  */
 export function equalCostPredecessors(graph: Graph, paths: ShortestPaths): Predecessors {
   const offsets = new Int32Array(graph.size + 1);
-  // The last predecessor noted for a node: all edges of one u are looked at together, so it is enough to know parallel
-  // ones.
+  // The last predecessor recorded for each node. All edges of one u are visited together, so that is enough to
+  // recognise parallel edges.
   const last = new Int32Array(graph.size).fill(-1);
   eachTightEdge(graph, paths, (node, target) => {
     if (last[target] === node) return;
@@ -75,8 +75,8 @@ export function firstHops(graph: Graph, paths: ShortestPaths): FirstHops {
         return;
       }
       const grew = unite(bits, node * words, target * words, words);
-      // Only over a zero-cost edge can a node be settled before one of its predecessors: then what came after has to be
-      // told again.
+      // Only over a zero-cost edge can a node be settled before one of its predecessors. The nodes settled after it
+      // then need another pass.
       if (grew && graph.costs[edge] === 0) again = true;
     });
   }

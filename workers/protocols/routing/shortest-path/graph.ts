@@ -1,15 +1,15 @@
 /**
  * A directed graph as compressed sparse rows: the edges out of node u are `offsets[u]` to `offsets[u + 1] − 1`.
- * Nodes are numbers from 0; whoever builds it keeps what the numbers stand for. Costs are not negative.
+ * Nodes are numbers from 0; the caller maps them to node ids. Costs are not negative.
  */
 export type Graph = {
   readonly size: number;
   readonly offsets: Int32Array;
   readonly targets: Int32Array;
-  /** In units, of which `scale` make a cost of 1. Exact as long as the costs of a whole way stay below 2^53. */
+  /** In units, of which `scale` make a cost of 1. Exact as long as the costs of a whole path stay below 2^53. */
   readonly costs: Float64Array;
   readonly scale: number;
-  /** For each edge, its place in the lists that the graph was built from. */
+  /** For each edge, its index in the lists that the graph was built from. */
   readonly edges: Int32Array;
 };
 

@@ -1,20 +1,20 @@
 import type { Graph } from './graph.ts';
 
-/** Arrays that a run works in. They may be used again, and hold the last run's result until then. */
+/** The working arrays of a search. They may be reused, and hold the last search's result until then. */
 export type Scratch = {
   readonly distances: Float64Array;
   readonly parents: Int32Array;
   readonly order: Int32Array;
   readonly heapKeys: Float64Array;
   readonly heapNodes: Int32Array;
-  /** Where a node is in the heap; `UNSEEN` or `SETTLED` where it is not. */
+  /** A node's position in the heap; `UNSEEN` or `SETTLED` if it is not in the heap. */
   readonly places: Int32Array;
 };
 
-/** What one run found. It lives in the scratch arrays that the run was given. */
+/** The result of one search. It lives in the scratch arrays that the search was given. */
 export type ShortestPaths = {
   readonly source: number;
-  /** By node; Infinity where there is no way. */
+  /** By node; Infinity if there is no path. */
   readonly distances: Float64Array;
   /**
    * By node: the row index of the edge over which it was first reached at its distance, or −1. These edges form a
@@ -43,7 +43,7 @@ export function createScratch(size: number): Scratch {
 
 /**
  * Dijkstra's algorithm (Dijkstra 1959) with a binary heap whose entries move when a distance falls, so that it never
- * holds more than one entry a node. Of equal distances the lower node number is settled first: the same everywhere.
+ * holds more than one entry a node. Of equal distances the lower node number is settled first, for determinism.
  */
 export function shortestPaths(
   graph: Graph,
@@ -82,7 +82,7 @@ export function shortestPaths(
   return { source, distances, parents, order, settled };
 }
 
-/** Puts an entry that became smaller, or is new at the end, where it belongs. */
+/** Sifts up an entry whose key has fallen, or that is new at the end of the heap. */
 function rise(scratch: Scratch, key: number, node: number, start: number): void {
   const { heapKeys, heapNodes, places } = scratch;
   let at = start;

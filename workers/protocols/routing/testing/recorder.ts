@@ -11,7 +11,7 @@ export type Sent<Message> = {
   readonly background: boolean;
 };
 
-/** A process's surroundings, made by hand: what it does is kept, and the test is the clock. */
+/** A fake `Self` for tests: it records the process's effects, and the test advances the clock. */
 export class Recorder<Config, Message, Timer extends string> implements Self<Config, Message, Timer> {
   readonly id: string;
   config: Config;
@@ -80,14 +80,14 @@ export class Recorder<Config, Message, Timer extends string> implements Self<Con
     this.notes.push({ key, args });
   }
 
-  /** What was sent since the last time this was asked. */
+  /** The messages sent since the last call. */
   takeSent(): Sent<Message>[] {
     const { sent } = this;
     this.sent = [];
     return sent;
   }
 
-  /** Keys of the notes since the last time this was asked. */
+  /** The keys of the notes since the last call. */
   takeNotes(): string[] {
     const keys = this.notes.map((note) => note.key);
     this.notes = [];

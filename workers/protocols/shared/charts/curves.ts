@@ -1,15 +1,15 @@
-/** Values over time that stay few however long a run is: for the charts of any protocol. */
+/** Time series with a bounded number of points however long a run is, for the charts of any protocol. */
 import type { Nanoseconds } from '../../../core/model/time.ts';
 
 type Point = readonly [time: Nanoseconds, value: number];
 /** A value holds until the next point. */
 export type Curve = { readonly name: string; readonly points: readonly Point[] };
 
-/** The most curves in a chart, and the most points in each. */
+/** The maximum number of curves in a chart, and of points in each. */
 const CURVES_MAX = 8;
 const POINTS_MAX = 1024;
 
-/** With half the points: of two that follow each other, the one that shows more of the change. */
+/** Halves the points: of each pair, keeps the one that differs more from the point before. */
 function thinned(points: readonly Point[]): readonly Point[] {
   return points.flatMap((point, index) => {
     const next = points[index + 1];
@@ -19,7 +19,7 @@ function thinned(points: readonly Point[]): readonly Point[] {
   });
 }
 
-/** The curves with one more point on the one of that name. */
+/** Adds a point to the curve with this name. */
 export function withPoint(curves: readonly Curve[], name: string, point: Point): readonly Curve[] {
   const at = curves.findIndex((curve) => curve.name === name);
   const curve = curves[at];

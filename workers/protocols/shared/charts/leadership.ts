@@ -22,7 +22,7 @@ export type Election = {
   readonly proposes: NoteKey;
   readonly applies: NoteKey;
   readonly index: string;
-  /** The slot that tells two proposals for one place apart. */
+  /** The note argument that distinguishes two proposals for the same log index. */
   readonly tells: string;
 };
 
@@ -81,7 +81,7 @@ const nothing: Seen = {
   took: none,
 };
 
-/** Terms and marks that are drawn, and entries under way that are remembered. */
+/** How many terms and marks are drawn, and how many pending entries are remembered. */
 const [LEADERS, MARKS, WAITING] = [96, 768, 256];
 
 function leave(seen: Seen, time: Nanoseconds): Seen {
@@ -95,7 +95,7 @@ function lead(before: Seen, node: NodeId, term: number, time: Nanoseconds): Seen
   // The previous leader may not know yet that it was replaced.
   const seen = leave(before, time);
   const lostAt = seen.lostAt ?? time;
-  // Without a candidacy since then, the winner's own has ended the last term.
+  // If no candidacy came after the leader was lost, the winner's own candidacy has ended the last term.
   const stoodAt = seen.stoodAt ?? lostAt;
   const gap = time === lostAt ? null : { silence: stoodAt - lostAt, election: time - stoodAt };
   return {
@@ -244,7 +244,7 @@ function latencyTracks({ latencies, slowest, took }: Seen): readonly Track[] {
   return [{ id: 'latency', finding, sums: [{ key: 'leadership.latency.sum', args }], lanes: [lane], figures }];
 }
 
-/** The charts of a protocol that tells its elections and its log by these notes. */
+/** The charts of a protocol that reports its elections and its log by these notes. */
 export function leadershipCharts(words: Election): ChartFold<Seen> {
   return {
     name: words.name,

@@ -33,8 +33,8 @@ export function openSpan({ spans }: SpanRow): Span | undefined {
 }
 
 /**
- * Ends what a node does, unless it is the same as what begins.
- * @param kind what begins now; null where nothing does
+ * Ends a node's current span and begins a new one, unless both are of the same kind.
+ * @param kind the kind of the new span; null: none begins
  */
 export function withSpan(
   rows: SpanRows,

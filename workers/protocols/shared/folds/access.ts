@@ -1,6 +1,6 @@
 /**
- * Typed access for invariants, metrics and charts. World views and events hold the data of all protocols as JSON; a
- * protocol's name says which data is its own, and so of which types.
+ * Typed access for invariants, metrics and charts. World views and events hold the data of all protocols as JSON; the
+ * protocol's name identifies its own data, and so the types of that data.
  */
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
@@ -40,8 +40,8 @@ export function offUnless<Config, State, Message, Timer extends string, Request>
 }
 
 /**
- * A check that has nothing to judge until its case occurs.
- * @param isCase asked of the events that the check is `on`
+ * Wraps a check so that it counts as untried until the situation that it tests has occurred.
+ * @param isCase whether an event is that situation; called for the events that the check is `on`
  */
 export function triedBy<Value extends Json>(
   isCase: (event: TapeEvent, worldView: WorldView) => boolean,

@@ -1,11 +1,8 @@
-/** What the checks of a replicated log remember about each log index. */
+/** A map by log index for the state of a replicated log's checks. */
 import type { Json } from '../../../core/util/json.ts';
 import { appended } from '../../../core/util/list.ts';
 
-/**
- * Values by log index, which begins at 1: full blocks that all versions share, and a tail, because mostly something is
- * added at the end.
- */
+/** Values by log index, from 1: full blocks that all versions share, and a tail, because most changes are appends. */
 export type ByIndex<Value extends Json> = { readonly blocks: readonly Block<Value>[]; readonly tail: Block<Value> };
 type Block<Value extends Json> = readonly (Value | null)[];
 

@@ -1,4 +1,4 @@
-/** Headlines of protocols whose notes say when a unit of work begins and ends, and metrics that read their account. */
+/** Headlines (live metrics) for protocols whose notes mark when each unit of work begins and ends, and metrics. */
 import { keysOfReaders, readNote, type NoteReaders } from './notes.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
@@ -21,14 +21,14 @@ import {
 import { joinNames } from '../../../core/util/names.ts';
 
 type Timed = Omit<Headline, 'on' | 'initial' | 'observe'> & {
-  /** What each note means. */
+  /** For each note, how it updates the account. */
   readonly notes: NoteReaders<AccountDraft, void, [Observed]>;
-  /** For what has no notes: the further inputs that `observe` sees, after the notes. */
+  /** For events without notes: the further inputs that `observe` sees, after the notes. */
   readonly on?: readonly Trigger[];
   readonly observe?: (work: AccountDraft, observed: Observed) => void;
 };
 
-/** The next client in line takes a free lock in less time. */
+/** A free lock passes to the next waiting client within this time. */
 export const HANDOVER_MAX = SECOND;
 
 export const processInputs = ['start', 'receive', 'timer', 'request', 'told', 'stop'] as const;
@@ -48,7 +48,7 @@ export function timedByNotes({ notes, on = [], observe, ...subject }: Timed): He
   };
 }
 
-/** One key of a note's arguments. */
+/** Joins some of a note's arguments into one key. */
 export function keyOf(...parts: readonly (NoteArgs[string] | undefined)[]): string {
   return joinNames(parts.map(String));
 }
@@ -57,7 +57,7 @@ export function hasNoLowerLayer({ processes }: Scenario): boolean {
   return processes.every(({ protocol }) => protocol === processes[0]!.protocol);
 }
 
-/** A round trip, and the longest time that any process of a protocol has in a setting, which may be a list of times. */
+/** The longest round trip, plus the largest value of a duration setting (or list) in any process of a protocol. */
 export function roundTripWith(protocol: string, settings: Settings, name: string): (scenario: Scenario) => Nanoseconds {
   return (scenario) => {
     const own = scenario.processes.filter((process) => process.protocol === protocol);

@@ -1,4 +1,4 @@
-/** The headline of a cluster that keeps a log: whether it has a leader, and what becomes of proposals. */
+/** The headline of a replicated log: whether the cluster has a leader, and the outcomes of proposals. */
 import { isNote, type NoteKey } from '../../../core/model/note.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
@@ -15,14 +15,14 @@ type Cluster = {
   readonly words: Election;
   /** The notes by which a server turns a proposal down. */
   readonly refuses: readonly NoteKey[];
-  /** Where a log's terms never fall, an applied entry dooms the open entries of earlier terms behind it too. */
+  /** If the log's terms never decrease, applying an entry also fails the later pending entries of earlier terms. */
   readonly hasRisingTerms?: true;
   /**
-   * The sets of servers of each of which a leader needs a majority. Default: all that run the protocol. Null stands for
-   * a server that counts towards the size of its set, but takes no part in decisions.
+   * The sets of servers in each of which a leader needs a majority. Default: all that run the protocol. Null is a
+   * server that counts towards the size of its set, but does not vote.
    */
   readonly voters?: (worldView: WorldView, leader: NodeId) => readonly (readonly (NodeId | null)[])[];
-  /** The notes that tell of a change in these sets. */
+  /** The notes that report a change in these sets. */
   readonly reconfigures?: readonly NoteKey[];
 };
 
@@ -81,7 +81,7 @@ function failIfInVain(work: AccountDraft, server: NodeId | null, proposer: NodeI
 }
 
 /**
- * An entry has failed when another one is applied in its place.
+ * An entry has failed when another one is applied at its index.
  * @returns the next `proposer` of `Memory`
  */
 function followEntries(
@@ -118,7 +118,7 @@ function servesStoreClients(protocol: string, { processes }: Scenario): boolean 
   return logs.length > 0 && stores.some(({ nodes }) => nodes === 'all' || !nodes.every(isServer));
 }
 
-/** Entries count from their proposal to their first application. */
+/** An entry's latency runs from its proposal to its first application. */
 export function logHeadline(cluster: Cluster): Headline<Memory> {
   const { protocol, words, refuses, reconfigures = [] } = cluster;
   return {

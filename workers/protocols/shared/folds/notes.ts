@@ -1,4 +1,4 @@
-/** What checks and metrics read from the notes of an event. */
+/** Helpers with which checks and metrics read the notes of an event. */
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Metric } from '../../../core/model/invariant.ts';
 import { isNote, type Note, type NoteKey, type Notes } from '../../../core/model/note.ts';
@@ -40,7 +40,7 @@ export function counter<Key extends NoteKey>(
   };
 }
 
-/** A function for each of some notes. It gets a value, the note's arguments, and `Rest`. */
+/** Handlers by note key. Each gets a value, the note's arguments, and `Rest`. */
 export type NoteReaders<Value, Result, Rest extends readonly unknown[] = []> = {
   readonly [Key in NoteKey]?: (value: Value, args: Notes[Key], ...rest: Rest) => Result;
 };

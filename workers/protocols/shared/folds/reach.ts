@@ -1,7 +1,7 @@
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 
-/** @returns for a node, those with which it can exchange messages now: its neighbours, and what routers reach */
+/** @returns a function that gives the nodes with which a node can exchange messages now, directly or by routers */
 export function reachableNodes(worldView: WorldView): (start: NodeId) => ReadonlySet<NodeId> {
   const neighbours = new Map<NodeId, NodeId[]>(worldView.nodes.map((node) => [node, []]));
   for (const { id, ends } of worldView.links) {

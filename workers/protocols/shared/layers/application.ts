@@ -1,13 +1,13 @@
 /**
- * The interface between a service and what it uses on its own node: a broker's client, a store's client, or a
- * database's replication. Both sides call `self.tell`.
+ * The interface between a service and the processes that it uses on its own node: a broker's client, a store's client,
+ * or a database's replication. Both sides call `self.tell`.
  */
 import type { NodeId } from '../../../core/model/topology.ts';
 
 /** The name of the protocol above. */
 export const SERVICE = 'service';
 
-/** The note by which a service says that its work on a message has failed; it has `node`, `origin` and `number`. */
+/** The note by which a service reports that it failed to handle a message; it has `node`, `origin` and `number`. */
 export const HANDLING_FAILED = 'service.skip';
 
 /** `to` is a topic or a routing key. `trace` and `parent` serve only the waterfall. */
@@ -19,7 +19,7 @@ export type Publish = {
   readonly parent: string;
 };
 
-/** The `number`-th message of the program `origin`: the client hands it over, and the service hands it back. */
+/** The `number`-th message of the producer `origin`. The client delivers it; the service returns it when handled. */
 export type Consumed = {
   readonly kind: 'message';
   readonly origin: NodeId;
@@ -31,7 +31,7 @@ export type Handled = { readonly kind: 'handled'; readonly origin: NodeId; reado
 /** A read or a write, which is answered with the same `ref`. */
 export type StoreOperation = { readonly kind: 'read' | 'write'; readonly ref: number; readonly key: string };
 
-/** `primary`: who takes writes, if this server does not and knows who does. */
+/** `primary`: the server that takes writes, if it is another one and is known. */
 export type StoreResult = {
   readonly kind: 'result';
   readonly ref: number;
@@ -39,8 +39,8 @@ export type StoreResult = {
   readonly primary: NodeId | null;
 };
 
-/** The service is stopping: a consumer hands over what it has taken, and takes no more. */
+/** The service is stopping: a consumer delivers the messages that it has fetched, and fetches no more. */
 export type Drain = { readonly kind: 'drain' };
 
-/** What a service tells a broker's client. */
+/** A service's calls to a broker's client. */
 export type BrokerCall = Publish | Handled | Drain;

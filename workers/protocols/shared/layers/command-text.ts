@@ -6,7 +6,7 @@ export function valueText(value: Json | undefined): string {
   return typeof value === 'string' ? value : JSON.stringify(value ?? null);
 }
 
-/** A key-value store's commands are written as what they do; everything else as JSON. */
+/** A key-value store's commands are written as operations; everything else as JSON. */
 export function dataText(data: Json): string {
   if (!isObject(data)) return valueText(data);
   if (data['kind'] === 'register') return `RegisterClient(${valueText(data['client'])})`;

@@ -1,4 +1,4 @@
-/** What is counted of all connections together: TCP's own, and those of reliable messages. */
+/** Metrics over all connections together: those of TCP, and those of reliable messages. */
 import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import type { Fold, Metric } from '../../../core/model/invariant.ts';
 import type { ConnectionCounts } from '../../../core/model/packet.ts';

@@ -3,18 +3,18 @@ import type { Self } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Json } from '../../../core/util/json.ts';
 
-/** What a server of the log tells the state machine, which is another process on the same node. */
+/** A log server's notifications to the state machine, which is another process on the same node. */
 export type LogNotification =
   | { readonly kind: 'apply'; readonly index: number; readonly term: number; readonly data: Json }
-  /** The proposal has this place in the log; it is committed if `apply` comes with the same term at this index. */
+  /** The proposal has this log index; it is committed if `apply` comes with the same term at this index. */
   | { readonly kind: 'proposed'; readonly ref: string; readonly index: number; readonly term: number }
   /** The proposal goes to another server, or waits for one; `proposed` or `refused` follows. */
   | { readonly kind: 'forwarded'; readonly ref: string }
-  /** Not taken: this server does not lead. `leader` as far as it knows. */
+  /** The proposal is refused because this server is not the leader. `leader` is the leader, if known. */
   | { readonly kind: 'refused'; readonly ref: string; readonly leader: NodeId | null }
   /** The read may be answered from the state now. */
   | { readonly kind: 'readable'; readonly ref: string }
-  /** Leadership is lost: what was proposed here and not applied may or may not be committed by another leader. */
+  /** Leadership is lost: entries proposed here and not yet applied may or may not be committed by another leader. */
   | { readonly kind: 'stepped-down'; readonly term: number; readonly leader: NodeId | null }
   | { readonly kind: 'take-snapshot'; readonly index: number }
   | { readonly kind: 'restore'; readonly index: number; readonly data: Json };
@@ -31,7 +31,7 @@ export function notifyStateMachine(self: Server, notification: LogNotification |
 
 type LoggedEntry = { readonly kind: string; readonly data: Json };
 
-/** What the process above may know of the log on its server's disk: the entries up to `lastIndex`, in pieces. */
+/** The part of a server's disk that the state machine may read: the log entries up to `lastIndex`, in chunks. */
 type LogDisk = {
   readonly log: {
     readonly snapshotIndex: number;
@@ -41,7 +41,7 @@ type LogDisk = {
   };
 };
 
-/** The commands behind an index in the log on a server's disk, committed or not. */
+/** The commands after an index in the log on a server's disk, committed or not. */
 export function commandsOnDisk(disk: Json, after: number): readonly Json[] {
   const { snapshotIndex, lastIndex, chunks, tail } = (disk as LogDisk).log;
   const count = lastIndex - Math.max(after, snapshotIndex);

@@ -1,10 +1,10 @@
-/** What passes on a server between the key-value store's clients and an algorithm that answers them itself. */
+/** The interface, on a server, between the key-value store's clients and an algorithm that answers them itself. */
 import type { Scenario } from '../../../core/model/scenario.ts';
 
 /** The protocol of the clients. On a server it only passes requests up, and answers back. */
 export const STORE = 'kv';
 
-/** What a client asks; `ClientRequest` of the public interface. */
+/** A client's request; `ClientRequest` of the public interface. */
 export type ServedRequest = {
   readonly client: string;
   readonly sequence: number;

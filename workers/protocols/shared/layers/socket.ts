@@ -9,7 +9,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 
 type SocketId = { readonly peer: NodeId; readonly connection: number };
 
-/** What a program asks of TCP. */
+/** A program's calls to TCP. */
 export type SocketCall =
   /** Subscribes to the events of connections that other nodes open. */
   | { readonly kind: 'listen' }

@@ -1,6 +1,6 @@
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 
-/** Numbered datagrams to a port where everything is thrown away (RFC 863). They are as long as a setting says. */
+/** Numbered datagrams to the discard port (RFC 863). A setting gives their length. */
 export const discardBytes: MessageBytes<{ readonly number: number }> = {
   below: { udp: 9 },
   format: 'data',

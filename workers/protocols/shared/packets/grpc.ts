@@ -2,8 +2,8 @@ import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { grpcFrames, grpcOpening, type Shape } from '../../../wire/codecs/services/grpc-messages.ts';
 
 /**
- * A protocol whose messages travel in a stream of gRPC, one after the other.
- * @param answers kinds of messages with which whoever was asked answers
+ * The encoding of a protocol whose messages travel one after the other in a gRPC stream.
+ * @param answers the kinds of messages that are responses
  */
 export function grpcBytes<Message extends { readonly kind: string }>(
   service: Shape,

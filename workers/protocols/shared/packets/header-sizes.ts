@@ -9,9 +9,9 @@ const TCP = 20;
 /** TCP's timestamps option with its padding (RFC 7323). */
 export const TCP_TIMESTAMPS = 12;
 
-/** Below a protocol that runs directly over IP. */
+/** The headers of a protocol that runs directly over IP. */
 export const IP_HEADERS = ETHERNET + FRAME_CHECK + IPV4;
-/** Below a protocol that runs over UDP. */
+/** The headers of a protocol that runs over UDP. */
 export const UDP_HEADERS = IP_HEADERS + UDP;
-/** Below a protocol that runs over TCP, unless the simulated TCP carries it and adds its own headers. */
+/** The headers of a protocol that runs over TCP, unless the simulated TCP carries it and adds its own. */
 export const TCP_HEADERS = IP_HEADERS + TCP + TCP_TIMESTAMPS;

@@ -12,10 +12,10 @@ export type Pattern = {
   readonly burst: number;
 };
 
-/** Which of how many sources one is, and how many of its requests have come. */
+/** A source's index (`place`), the number of sources (`clients`), and the number of requests that it has made. */
 export type Source = { readonly place: number; readonly clients: number; readonly begun: number };
 
-/** The time before the arrival of this number in a Poisson process. */
+/** The gap before the `number`-th arrival of a Poisson process. */
 export function poissonGap(self: Drawing, mean: Nanoseconds, number: number): Nanoseconds {
   return variate('exponential', mean, 0, (n, below) => self.draw(['arrival', number, n], below));
 }
@@ -39,12 +39,12 @@ export function arrivalGap(
   }
 }
 
-/** The rate at a time. It is a straight line between two points, and stays before the first and after the last. */
+/** The rate at a time. It is linear between two points, and constant before the first and after the last. */
 export type RatePoint = { readonly at: Nanoseconds; readonly rate: number };
 
 /**
- * When the area under a curve, counted from a time, has grown to so many requests. A gap that is drawn for one request
- * a second thus becomes the gap at a changing rate (Çinlar's inversion).
+ * When the area under a curve, counted from a time, has grown to a given number of requests. A gap that is drawn for
+ * one request a second thus becomes the gap at a changing rate (Çinlar's inversion).
  * @returns null if the rate falls to 0 for good before that
  */
 export function timeAfterRequests(

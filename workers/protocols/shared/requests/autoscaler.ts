@@ -8,13 +8,13 @@ export type Replicas = {
   readonly ready: number;
   /** When each starting instance will be ready. */
   readonly starting: readonly Nanoseconds[];
-  /** The counts that the metric has asked for within the stabilisation window. */
+  /** The counts that were recommended within the stabilisation window. */
   readonly proposals: readonly Counted[];
-  /** By how many the count has grown or shrunk within the period that limits growth. */
+  /** The changes of the count within the period that limits scaling. */
   readonly changes: readonly Counted[];
 };
 
-/** Within `period` the count may change by so many instances and per cent. Of several policies, the freest holds. */
+/** Within `period` the count may change by these `instances` or `percent`. The most permissive policy applies. */
 type ScalingPolicy = { readonly instances?: number; readonly percent?: number; readonly period?: Nanoseconds };
 
 export type ScalingRules = {
@@ -29,7 +29,7 @@ export type ScalingRules = {
 
 const POLICY_PERIOD = 15 * SECOND;
 
-/** What `behavior.scaleUp` is where a `behavior` does not state it. */
+/** The default of `behavior.scaleUp`, for a `behavior` that omits it. */
 export const usualScaleUp = [
   { instances: 4, period: POLICY_PERIOD },
   { percent: 100, period: POLICY_PERIOD },
@@ -42,7 +42,7 @@ export function firstReplicas(ready: number, now: Nanoseconds): Replicas {
   return { ready, starting: [], proposals: [{ at: now, count: ready }], changes: [] };
 }
 
-/** An autoscaler begins with the count that it finds, within its limits. */
+/** The initial count, clamped to the autoscaler's limits. */
 export function countFirst({ min, max, initial = 0 }: { min: number; max: number; initial?: number }): number {
   return Math.min(max, Math.max(min, initial));
 }
@@ -50,7 +50,7 @@ export function countFirst({ min, max, initial = 0 }: { min: number; max: number
 export const countReplicas = ({ ready, starting }: Replicas): number => ready + starting.length;
 
 /**
- * The count that a metric asks for. Instances that are starting or silent count so that they damp the change.
+ * The instance count that a metric recommends. Starting and silent instances are counted so as to damp the change.
  * @param load the sum of the metric over the instances that have reported it, divided by the target
  */
 export function desiredReplicas(replicas: Replicas, reporting: number, load: number, tolerance: number): number {
@@ -83,7 +83,7 @@ export function rescale(before: Replicas, desired: number, rules: ScalingRules, 
   const ceilings = scaleUp.length > 0 ? listLimits(before, scaleUp, 1, now) : [2 * current, GROWTH_LIMIT_MIN];
   const floors = scaleDown.length > 0 ? listLimits(before, scaleDown, -1, now) : [1];
   const most = Math.min(max, Math.max(current, min, ...ceilings));
-  // The highest recent proposal counts on the way down and the lowest on the way up, so that a short swing does nothing.
+  // Scaling down uses the highest recent recommendation, and scaling up the lowest, so a short swing does nothing.
   const highest = Math.max(Math.min(...floors), ...proposed(stabilisation));
   const least = Math.min(most, Math.max(1, min, Math.min(current, highest)));
   const count = Math.min(most, Math.max(least, Math.min(...proposed(upStabilisation))));

@@ -24,7 +24,7 @@ export function watchTimeout(self: Caller, timeout: Nanoseconds, underway: Numbe
   else self.clearTimer('timeout');
 }
 
-/** Ends the calls whose time is over, and watches the others. @param giveUp takes a call out of those under way */
+/** Ends the calls that have timed out, and resets the timer. @param giveUp removes a call from those in flight */
 export function timeOutCalls<State, Call extends Sent>(
   self: Caller,
   timeout: Nanoseconds,
@@ -41,15 +41,15 @@ export function timeOutCalls<State, Call extends Sent>(
 }
 
 /**
- * Retries at once are limited to `retryBudget` per cent of the other calls, and 3 in any case (Envoy, `retry_budget`).
+ * Concurrent retries are limited to `retryBudget` per cent of the other calls, but at least 3 (Envoy, `retry_budget`).
  * Without a budget `retriesMax` limits them, unless that is 0 too.
  */
 type RetryRules = { readonly retryBudget: number; readonly retriesMax?: number; readonly backOff: Nanoseconds };
 
-/** `retrying`: the caller's retries, under way or waiting. `others`: the calls of which the budget is a part. */
+/** `retrying`: the caller's retries, in flight or waiting. `others`: the calls on which the budget is based. */
 type FailedAttempt = { readonly attempt: number; readonly retrying: number; readonly others: number };
 
-/** A retry waits a drawn part of this time: it doubles with each attempt, up to 10 times the base (Envoy). */
+/** A retry waits a random part of this time, which doubles with each attempt, up to 10 times the base (Envoy). */
 function backOffRange(base: Nanoseconds, attempt: number): Nanoseconds {
   let factor = 1;
   for (let tried = 1; tried < attempt && factor < 10; tried++) factor *= 2;
@@ -58,7 +58,7 @@ function backOffRange(base: Nanoseconds, attempt: number): Nanoseconds {
 
 /**
  * Whether the budget has room for another attempt of a call that has attempts left, and after what back-off.
- * @param of what the back-off is drawn for
+ * @param of the key of the back-off's random draw
  */
 export function judgeRetry(
   self: Drawing,

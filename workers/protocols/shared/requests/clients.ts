@@ -1,6 +1,6 @@
 /**
- * The loop of a client. In an open loop requests come whatever is under way; in a closed one each user thinks between an
- * answer and the next request. Times are by the clock that the caller reads as `now`.
+ * A client's request loop. In an open loop requests arrive regardless of those in flight; in a closed one each user
+ * thinks between an answer and the next request. Times are on the clock that the caller passes as `now`.
  */
 import { SECOND, TIME_MAX, type Nanoseconds } from '../../../core/model/time.ts';
 import { tracedTime, type Traced } from '../../../core/model/trace.ts';
@@ -8,10 +8,10 @@ import { variate, zipfRank, type Distribution } from '../variates.ts';
 import { arrivalGap, timeAfterRequests, type Drawing, type Pattern, type RatePoint, type Source } from './arrivals.ts';
 import type { Timing } from './calls.ts';
 
-/** `requests`: of all clients together; 0: without end. A `curve` with points stands in the place of the rate. */
+/** `requests`: the total of all clients; 0: unlimited. A `curve` with points replaces the rate. */
 type Demand = Pattern & { readonly requests: number; readonly curve?: readonly RatePoint[] };
 
-/** `since`: from when the time to the next request counts. */
+/** `since`: the time from which the next request is scheduled. */
 type Client = Source & { readonly since: Nanoseconds };
 
 /** A trace that is played from `start` on. With `catchesUp`, a client that was down makes the missed requests at once. */
@@ -22,7 +22,7 @@ export function hasMadeAll({ requests }: Demand, { begun, place, clients }: Sour
   return requests > 0 && begun * clients + place >= requests;
 }
 
-/** What a trace says of a client's next request. The clients take its entries in turns. */
+/** The trace entry for a client's next request. The clients take the entries in turn. */
 export function tracedRequest(
   trace: readonly Traced[],
   { begun, place, clients }: Source,
@@ -47,7 +47,7 @@ function nextDrawn(self: Drawing, demand: Demand, client: Client): Nanoseconds |
 
 /**
  * Sets the timer for the next request of an open loop, or clears the timer if none comes.
- * @returns how many of the client's requests have come, with those of a trace that are left out
+ * @returns the number of the client's requests so far, including skipped entries of a trace
  */
 export function planRequest(
   self: Drawing & Timing<'next'>,
@@ -66,7 +66,7 @@ export function planRequest(
   return begun;
 }
 
-/** A user of a closed loop, who thinks from `since` on. `id` tells this draw from the client's others. */
+/** A user of a closed loop, who thinks from `since` on. `id` distinguishes this draw from the client's others. */
 type Thinking = {
   readonly id: number;
   readonly since: Nanoseconds;
@@ -84,7 +84,7 @@ export function planThinking<Timer extends string>(
   self.setTimer(timer, Math.max(0, since + thinks - now));
 }
 
-/** The key of the request of this number: one of `keys` users, or without any the client's own name. */
+/** The key of the `number`-th request: one of `keys` users, or the client's own name if `keys` is 0. */
 export function drawKey(
   self: Drawing & { readonly id: string },
   { keys, skew = 0 }: { readonly keys: number; readonly skew?: number },

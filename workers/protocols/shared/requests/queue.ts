@@ -11,11 +11,11 @@ import {
   type NumberMap,
 } from '../../../core/util/number-map.ts';
 
-/** Who is next: the first to come, the last, or the shortest job. */
+/** The queue disciplines: first in, last in, or shortest job first. */
 export const disciplines = ['FIFO', 'LIFO', 'priority'] as const;
 export type Discipline = (typeof disciplines)[number];
 
-/** `place` counts up in the order of arrival. `rank` is the job's work where the shortest is next, and otherwise 0. */
+/** `place` is the arrival number. `rank` is the job's service time under shortest job first, and otherwise 0. */
 type Waiting<Job> = { readonly job: Job; readonly place: number; readonly rank: number };
 
 export type JobQueue<Job> = { readonly size: number; readonly byRank: NumberMap<NumberMap<Waiting<Job>>> };
@@ -58,7 +58,7 @@ export function queuedJobs<Job>({ byRank }: JobQueue<Job>, discipline: Disciplin
     .map(({ job }) => job);
 }
 
-/** How many times slower a server is that has started at `bootedAt`. One that is there from the beginning is warm. */
+/** The warm-up slowdown of a server that started at `bootedAt`. One that runs from the beginning is warm. */
 export function slowdown(
   { warmUp, coldFactor }: { readonly warmUp: Nanoseconds; readonly coldFactor: number },
   bootedAt: Nanoseconds,

@@ -62,17 +62,17 @@ export function linkParameters(
   return names.map((name) => ({ sets: [{ protocol: LINKS, config: name }], default: direction[name] ?? 0 }));
 }
 
-/** An intervention that is part of the scenario. */
+/** A scripted intervention of the scenario. */
 export function happens(id: string, time: Nanoseconds, what: Intervention): AddressedIntervention {
   return { id, at: { time, done: 0, order: 0 }, do: what };
 }
 
-/** For a suggestion's result: this check fails. */
+/** An expected result of a suggestion: this check fails. */
 export function violates(invariant: string): Fact {
   return { kind: 'check', invariant, violated: true };
 }
 
-/** For a suggestion's result: how often a note is written after the action. Default: at least once. */
+/** An expected result of a suggestion: how often a note is written after the action. Default: at least once. */
 export function noted(note: string, slots: JsonObject = {}, count: Bounds = { from: 1 }): Fact {
   return { kind: 'notes', note, slots, ...count };
 }

@@ -1,4 +1,4 @@
-/** Warnings about settings that do not go together, at the start of a run or after one of its changes. */
+/** Warnings about conflicting settings, at the start of a run or after a scripted change. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { ProcessSpec, Scenario } from '../../../core/model/scenario.ts';
 import { defaultsOf, type ConfigOf, type Settings } from '../../../core/model/setting.ts';
@@ -7,7 +7,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 
 const INEFFECTIVE = 'warning.setting-ineffective';
 
-/** Judges one configuration. Each method returns its warnings, mostly none. */
+/** Checks one configuration. Each method returns its warnings, usually none. */
 export class Conflicts<Name extends string> {
   readonly #protocol: string;
   readonly #settings: Settings;
@@ -30,13 +30,13 @@ export class Conflicts<Name extends string> {
     return [{ key: `warning.${code}`, args }];
   }
 
-  /** A timeout has to be longer than what it waits for. 0 turns a timeout off. */
+  /** Warns unless `timeout` is longer than the duration `awaited`. A timeout of 0 is off. */
   outlasts(timeout: Name, awaited: Name): ProtocolWarning[] {
     const time = Number(this.#config[timeout]);
     return this.when(time > 0 && time <= Number(this.#config[awaited]), 'timeout-too-short', timeout, awaited);
   }
 
-  /** Settings that differ from their defaults, and have an effect only if the configuration `has` what they need. */
+  /** Warns of settings that differ from their defaults, unless the configuration `has` their prerequisite (`needs`). */
   needs(names: readonly Name[], needs: string, has: boolean): ProtocolWarning[] {
     if (has) return [];
     const defaults: JsonObject = defaultsOf(this.#settings, this.given);
@@ -52,7 +52,7 @@ export class Conflicts<Name extends string> {
   }
 }
 
-/** What is set at the start, and after each instant at which the scenario changes the process's settings. */
+/** The accumulated changes of the process's settings: at the start, and after each instant that changes them. */
 function listChanges({ protocol, nodes }: ProcessSpec, { interventions }: Scenario): readonly JsonObject[] {
   const byTime = new Map<number, JsonObject>();
   let set: JsonObject = {};
@@ -65,7 +65,7 @@ function listChanges({ protocol, nodes }: ProcessSpec, { interventions }: Scenar
   return [{}, ...byTime.values()];
 }
 
-/** Each warning comes once. A setting that has an effect at some time of the run gives none. */
+/** Each warning is given once. A setting that has an effect at any time of the run gives none. */
 export function findConflicts<S extends Settings>(
   scenario: Scenario,
   protocol: string,

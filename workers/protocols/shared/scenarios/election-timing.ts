@@ -1,4 +1,4 @@
-/** The timers of a protocol that elects a leader, and how they go together. */
+/** The timer settings of a protocol that elects a leader, and warnings about their conflicts. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { ConfigOf, Settings } from '../../../core/model/setting.ts';
@@ -9,7 +9,7 @@ import type { Conflicts } from './conflicts.ts';
 const [USUAL_MIN, USUAL_MAX] = [150 * MILLISECOND, 300 * MILLISECOND];
 const timer = { type: 'duration', minimum: MILLISECOND, maximum: DAY } as const;
 
-/** The lower end for an upper end that leaves the usual one no room. */
+/** The default minimum election timeout if the maximum is at or below the `usual` minimum: half of the maximum. */
 export function halfIfBelow({ electionTimeoutMax: max }: JsonObject, usual: Nanoseconds): Nanoseconds | undefined {
   return typeof max === 'number' && max <= usual ? Math.max(MILLISECOND, Math.floor(max / 2)) : undefined;
 }
@@ -29,7 +29,7 @@ export const electionTiming = {
   heartbeatInterval: { ...timer, default: 75 * MILLISECOND },
 } as const satisfies Settings;
 
-/** A scenario that says who stands for election needs no random timeouts. */
+/** A scenario that scripts its candidates needs no random timeouts. */
 function isScripted({ workload, interventions }: Scenario): boolean {
   const requests = [...workload, ...interventions.map((each) => each.do)];
   return requests.some((each) => 'request' in each && isObject(each.request) && each.request['kind'] === 'campaign');

@@ -7,7 +7,7 @@ import { shown } from '../../../core/util/shown.ts';
 
 type Judge = (value: Json, name: string, nodes: Nodes) => Misfit | null;
 
-/** Judges an object with any keys, by its values. */
+/** Validates each value of an object with arbitrary keys. */
 export function eachValue(judge: Judge): Judge {
   return (value, name, nodes) => {
     if (!isObject(value)) return { key: 'value.type', args: { path: name, found: shown(value), expected: 'Object' } };
@@ -16,7 +16,7 @@ export function eachValue(judge: Judge): Judge {
   };
 }
 
-/** Judges an object whose keys are nodes. */
+/** Validates an object whose keys are nodes. */
 export function eachNode(judge: Judge): Judge {
   return (value, name, nodes) => {
     const strangers = sortedEntries(value).map(([key]) => validateValue({ type: 'node' }, key, name, nodes));

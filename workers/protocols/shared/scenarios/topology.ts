@@ -24,17 +24,17 @@ export function clientsOf(count: number): readonly NodeId[] {
   return numbered('C', count);
 }
 
-/** Nodes that are called by their ids. */
+/** Nodes whose names are their ids. */
 export function nodesOf(ids: readonly NodeId[]): readonly NodeSpec[] {
   return ids.map((id) => ({ id, label: id }));
 }
 
-/** Nodes with their places in the picture. */
+/** Nodes with their drawing positions. */
 export function placed(...nodes: readonly (readonly [id: NodeId, x: number, y: number])[]): readonly NodeSpec[] {
   return nodes.map(([id, x, y]) => ({ id, label: id, drawn: { x, y } }));
 }
 
-/** A node with a place on the map. */
+/** A node with its position on the map. */
 export function city(id: string, name: string, latitude: number, longitude: number): NodeSpec {
   return { id, label: id, name, position: { longitude, latitude } };
 }

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 /** A message's sender, and its sequence number among that sender's messages on the topic. */
 export type MessageId = { readonly origin: NodeId; readonly topic: string; readonly number: number };
 
-/** The key made last. Only saves time: one event asks for the same number again and again. */
+/** A cache of the last key, because one event converts the same number many times. */
 let last = { number: NaN, key: '' };
 
 /** A number as the key of a table, padded so that keys sort like numbers. */
@@ -12,7 +12,7 @@ export function numberKey(number: number): string {
   return last.key;
 }
 
-/** A stream is what one sender sends on one topic. The length keeps `a` + `bc` apart from `ab` + `c`. */
+/** A stream is one sender's messages on one topic. The length keeps `a` + `bc` apart from `ab` + `c`. */
 export function streamKey(origin: NodeId, topic: string): string {
   return `${origin.length} ${origin} ${topic}`;
 }
@@ -25,7 +25,7 @@ export function messageIdOf({ origin, topic, number }: MessageId): MessageId {
   return { origin, topic, number };
 }
 
-/** How a message is called: `3`, or `orders 3` where there are topics. */
+/** A message's label: `3`, or `orders 3` if it has a topic. */
 export function labelOf({ topic, number }: MessageId): string {
   return topic === '' ? String(number) : `${topic} ${number}`;
 }

@@ -24,7 +24,7 @@ function itemsOf(list: Json | undefined): readonly Json[] {
   return Array.isArray(list) ? list : [];
 }
 
-/** An arrow without a topic means the first that is listed, or else one with the broker's name. */
+/** The topic of an arrow that names none: the broker's first listed topic, or else one with the broker's name. */
 function usualTopic(broker: Part): string {
   return listed(broker, 'topics')[0]?.name ?? broker.name;
 }
@@ -37,7 +37,7 @@ export function publishedBy(broker: Part, { publishes }: Part): readonly string[
   return arrowsTo(broker, publishes).map((text) => topicOf(broker, text));
 }
 
-/** Topics, filters or queues. Without a name, a group has a queue of its own, or a subscription, that gets everything. */
+/** The topics, filters or queues that a part consumes. Default: the usual topic, the group's own queue, or `#`. */
 export function consumedBy(broker: Part, part: Part): readonly string[] {
   const usual = broker.is === 'kafka' ? usualTopic(broker) : broker.is === 'rabbitmq' ? groupOf(part) : '#';
   return arrowsTo(broker, part.consumes).map((text) => endOf(text).topic ?? usual);
@@ -77,7 +77,7 @@ function countFewest(part: Part): number {
   return isObject(autoscaling) ? Number(autoscaling['min']) : numberOf(part, 'count');
 }
 
-/** What all processes of the broker's protocol share, and what the client of one part adds. */
+/** A broker's settings: `common` to all its processes, and those that each part's client adds. */
 type Setup = {
   readonly common: JsonObject;
   readonly ofClient: (part: Part) => JsonObject;
@@ -92,7 +92,7 @@ function kafkaSetup(broker: Part, clients: readonly Part[]): Setup {
     ...own,
     ...[...named].filter((topic) => own.every(({ name }) => name !== topic)).map((name) => ({ name })),
   ];
-  /** A default is lowered to what the cluster can give; a value that was given stays, and Kafka refuses it. */
+  /** A default is capped at the cluster's size. An explicit value is kept, so that Kafka refuses it if too large. */
   const atMost = (name: string, most: number): number =>
     Number(broker.settings[name] ?? Math.min(most, numberOf(broker, name)));
   const replicas = atMost('default.replication.factor', brokers.length);

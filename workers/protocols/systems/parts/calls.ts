@@ -1,4 +1,4 @@
-/** From the calls and steps of a part to the settings `calls` and `endpoints` of its processes. */
+/** Translates a part's calls and steps into the settings `calls` and `endpoints` of its processes. */
 import type { JsonObject } from '../../../core/util/json.ts';
 import { CACHE_GET, CACHE_SET } from '../service/cache.ts';
 import { topicOf } from './brokers.ts';
@@ -58,7 +58,7 @@ function routeTo(parts: readonly Part[], caller: Part, part: Part): JsonObject {
   return { ...target, route: settingOf(part, 'readFrom')!, ...(shards > 1 && { shards }), ...(pool > 0 && { pool }) };
 }
 
-/** Collects the entries of `calls`, each at the place by which steps and other entries name it. */
+/** Collects the entries of `calls`. Steps and other entries refer to an entry by its index. */
 class Targets {
   readonly all: JsonObject[] = [];
   readonly #parts: readonly Part[];
@@ -71,7 +71,7 @@ class Targets {
 
   /**
    * @param fills the calls that fill the caches which have missed before this call
-   * @param inherited what the first call of a chain of fallbacks says for all
+   * @param inherited the options of the first call in a chain of fallbacks, which apply to the whole chain
    */
   add({ to, options, otherwise }: PartCall, fills: readonly number[] = [], inherited: JsonObject = {}): number {
     const { part: name, topic } = endOf(to);

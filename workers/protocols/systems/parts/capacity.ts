@@ -79,7 +79,7 @@ function roundTripOf(caller: Part, database: Part, links: readonly LinkSpec[]): 
   );
 }
 
-/** The utilisation of the busiest part; null where it cannot be computed, or nobody works. */
+/** The utilisation of the busiest part; null if it cannot be computed, or no part does any work. */
 export function bottleneckLoad(parts: readonly Part[], links: readonly LinkSpec[]): number | null {
   const rates = parts.some((part) => needsRun(parts, part)) ? null : ratesOf(parts);
   if (!rates) return null;

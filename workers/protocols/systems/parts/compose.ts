@@ -1,4 +1,4 @@
-/** From the parts of a system to the nodes, links and processes of a scenario. */
+/** Translates the parts of a system into the nodes, links and processes of a scenario. */
 import type { ProcessSpec, WorkloadRequest } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -10,9 +10,9 @@ import { serviceProcesses, storeClusters, type Cluster } from './services.ts';
 import { columnsOf, pairsOf, type Pair } from './wiring.ts';
 
 export type Composition = {
-  /** `column` counts from the left, along the way of requests and messages. */
+  /** `column` counts from the left, in the direction in which requests and messages flow. */
   readonly nodes: readonly { readonly id: NodeId; readonly part: string; readonly column: number }[];
-  /** The nodes to link. What a link is like is not the parts' business. */
+  /** The pairs of nodes to link. The links' properties are set elsewhere. */
   readonly pairs: readonly Pair[];
   readonly processes: readonly ProcessSpec[];
   readonly workload: readonly WorkloadRequest[];
@@ -39,7 +39,7 @@ export function compose(
     ),
     pairs: pairsOf(parts),
     processes: [...networkProcesses(parts, above), ...above],
-    // A broker's cluster has its leader from the start, as a running system has.
+    // A broker's cluster elects its leader at once, because the system is meant to be running already.
     workload: brokers.filter(usesRaft).map((broker) => campaignAt(MILLISECOND, instancesOf(broker)[0]!)),
     warnings: warningsOf(parts),
   };
@@ -61,7 +61,7 @@ function networkProcesses(parts: readonly Part[], above: readonly ProcessSpec[])
   );
   const carries = [...new Set(carried.map(({ protocol }) => protocol))];
   const nodes = [...new Set(carried.flatMap((spec) => spec.nodes))];
-  // The routers of a running system have booted long ago, and do not hold back their calculations any more.
+  // The routers are meant to have booted long ago, so their SPF back-off is short.
   const routing: ProcessSpec = { protocol: 'link-state', nodes: 'all', config: { spfLong: 200 * MILLISECOND } };
   return [
     ...(parts.some(({ is }) => is === 'router') ? [routing] : []),

@@ -1,11 +1,11 @@
-/** Settings of a part that were given and change nothing. */
+/** Finds settings of a part that were given but have no effect. */
 import { defaultsOf } from '../../../core/model/setting.ts';
 import { listCalls } from './calls.ts';
 import { unweighted, withoutSlowStart } from '../../balancing/public.ts';
 import { partKinds } from './kinds.ts';
 import { callersOf, endsOf, instancesOf, isReplicated, numberOf, settingOf, type Part } from './part.ts';
 
-/** These settings have an effect only if the part `has` what they need. */
+/** The settings `names` have an effect only if the part `has` their prerequisite, `needs`. */
 type Rule = readonly [names: readonly string[], needs: string, has: boolean];
 
 /** Whether a call to this part can carry a deadline. A balancer passes on that of its caller. */
@@ -57,7 +57,7 @@ function calleeRules(parts: readonly Part[], part: Part): readonly Rule[] {
   return [[['deadlines'], `${caller.name}.timeout`, getsDeadline(parts, part)]];
 }
 
-/** Whether any time of work is a mean, and not measured. */
+/** Whether any service time is given as a mean, and not as measured percentiles. */
 function hasMeanWork({ settings, endpoints }: Part): boolean {
   const works = endpoints?.flatMap(({ steps }) => steps.flatMap((step) => ('work' in step ? [step.work] : [])));
   return (works ?? [settings]).some((work) => !('percentiles' in work));
@@ -94,7 +94,7 @@ function commonRules(parts: readonly Part[], part: Part): readonly Rule[] {
   ];
 }
 
-/** Each such setting, with what it lacks. */
+/** The part's settings that have no effect, each with its missing prerequisite. */
 export function ineffective(parts: readonly Part[], part: Part): readonly (readonly [name: string, needs: string])[] {
   const defaults = defaultsOf(partKinds[part.is].settings, part.settings);
   const holds = listCalls(part).some(({ options }) => options['hold']);

@@ -1,4 +1,4 @@
-/** A request has one key, by which caches, shards, balancers and Kafka all go. */
+/** A request has one key, which caches, shards, balancers and Kafka all use. */
 import { brokerOf } from './brokers.ts';
 import { numberOf, type Part } from './part.ts';
 
@@ -11,7 +11,7 @@ export const statesKeys = ({ settings }: Part): boolean => 'keys' in settings ||
 const statesRequestKeys = (part: Part): boolean =>
   part.is === 'clients' && (statesKeys(part) || 'trace' in part.settings);
 
-/** The part whose keys the requests have: clients that state them, or else a cache. Nothing where one cache alone cares. */
+/** The part that defines the requests' keys: clients that set them, or else a cache. None for a lone cache. */
 function findSourceOfKeys(parts: readonly Part[]): Part | undefined {
   const caches = parts.filter(({ is }) => is === 'cache');
   const isShared = caches.length > 1 || parts.some((part) => numberOf(part, 'shards') > 1);
@@ -23,7 +23,7 @@ export function requestKeys(parts: readonly Part[], clients: Part): Keys {
   return keysOf(statesKeys(clients) ? clients : (findSourceOfKeys(parts) ?? clients));
 }
 
-/** The keys that a cache draws for itself, because it holds other things than the requests name; else null. */
+/** The key distribution of a cache whose keys differ from those of the requests; otherwise null. */
 export function ownKeys(parts: readonly Part[], cache: Part): Keys | null {
   const source = findSourceOfKeys(parts);
   if (!source) return keysOf(cache);
@@ -31,7 +31,7 @@ export function ownKeys(parts: readonly Part[], cache: Part): Keys | null {
   return statesKeys(cache) && (own.keys !== common.keys || own.skew !== common.skew) ? own : null;
 }
 
-/** Only Kafka's messages carry a key. Where one matters, a consumer of another broker draws it as the clients do. */
+/** Only Kafka's messages carry a key. If keys are used, a consumer of another broker draws one as the clients do. */
 export function consumerKeys(parts: readonly Part[], part: Part): Keys | null {
   const [broker, clients] = [brokerOf(parts, part), parts.find(({ is }) => is === 'clients')];
   const matters =

@@ -1,4 +1,4 @@
-/** The kinds of parts that a system is made of: what can be set of each, and which arrows may leave it. */
+/** The kinds of parts that a system is made of: the settings of each, and the arrows that may leave it. */
 import { pickSettings, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
@@ -48,7 +48,7 @@ const called: readonly KindName[] = ['balancer', 'service', 'cache', 'database',
 export const brokerKinds: readonly KindName[] = ['kafka', 'rabbitmq', 'mqtt'];
 
 const retryBudget = { type: 'number', default: 0, minimum: 0, maximum: 100, unit: 'share' } as const;
-/** For each of `calls`, the share of the requests that make this call; 1 where there is none. */
+/** For each of `calls`, the fraction of the requests that make this call. Default: 1. */
 const callShares = { type: 'number', list: true, default: [], minimum: 0, maximum: 1 } as const;
 const rateLimit = { rateLimit: { ...service.rateLimit, unit: 'rate' }, rateBurst: service.rateBurst } as const;
 
@@ -71,17 +71,17 @@ const calling = {
   ...pickSettings(service, ['timeout', 'retries', 'backOff']),
   retryBudget,
   ...pickSettings(service, ['breaker', 'breakerTime', 'hedge', 'preferLocal']),
-  /** The connections of each instance to each server of a database; 0: it shares the database's own. */
+  /** The size of each instance's connection pool to each database server; 0: it uses the database's connections. */
   pool: { type: 'integer', default: 0, minimum: 0, maximum: 100_000 },
   ...pickSettings(service, ['poolMin', 'poolTimeout']),
 } as const;
 
 const { timeout, retries, optional, share, write, async, hedge, fanOut, pool, hold, perConnection } = targetFields;
 const failureOptions = { timeout, retries, optional };
-/** What a step may say of its call. Without them, the caller's settings hold. */
+/** The options of a call in a step. They override the caller's settings. */
 export const callOptions = { ...failureOptions, share, write, async, hedge, fanOut, pool, hold, perConnection };
 
-/** What a part's control plane does with its instances. */
+/** The settings of a part's control plane. */
 export const supervisionSettings = pickSettings(service, [
   'restartBackOff',
   'killAfter',
@@ -105,7 +105,7 @@ export const basicScalingSettings = {
 
 export const autoscalingSettings = {
   ...basicScalingSettings,
-  /** The count at the beginning; 0: `min`. */
+  /** The initial number of instances; 0: `min`. */
   initial: { type: 'integer', default: 0, minimum: 0, maximum: INSTANCES_MAX },
   backlog: { ...autoscalingFields.backlog, default: 0 },
   upStabilisation: { ...autoscalingFields.upStabilisation, default: 0 },
@@ -113,7 +113,7 @@ export const autoscalingSettings = {
   scaleDown: { ...autoscalingFields.scaleDown, default: [] },
 } as const satisfies Settings;
 
-/** The settings of a broker that the page has names for, except those of the workload: services make the messages. */
+/** The broker settings that the page has labels for, except those of the workload: services produce the messages. */
 function ofBroker(settings: Settings, without: readonly string[]): Settings {
   const isOffered = (name: string): boolean =>
     ![undefined, 'workload'].includes(settings[name]!.group) && !without.includes(name);
@@ -123,7 +123,7 @@ function ofBroker(settings: Settings, without: readonly string[]): Settings {
 /** Instances, or whole services, among those that a balancer calls. */
 const serverNames = { type: 'text', list: true, default: [] } as const;
 
-/** A program's defaults under the names that the part has for them. Its shares are all 0, in per cent too. */
+/** A real balancer's defaults, converted to the part's setting names. Its fractions are all 0, so need no scaling. */
 function inTermsOfPart({ attempts = 1, attemptTimeout = 0, ...others }: JsonObject): JsonObject {
   return { ...others, retries: Number(attempts) - 1, timeout: attemptTimeout };
 }
@@ -145,7 +145,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       count: count(1),
       rate: { ...service.rate, unit: 'rate' },
       ...pickSettings(service, ['arrivals', 'burst', 'users', 'think', 'requests', 'start']),
-      /** The load is so many times what `rate`, `users` or `trace` say. */
+      /** A factor on the load that `rate`, `users` or `trace` specify. */
       scale: { type: 'number', default: 1, minimum: 0.001, maximum: 1_000_000 },
       trace: service.trace,
       keys: { ...service.keys, default: 1000 },
@@ -245,7 +245,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       shards: count(1, 64),
       replication: replicationSettings.mode,
       readFrom: { type: 'text', choices: ['primary', 'replicas'], default: 'primary' },
-      /** A monitor on a node of its own promotes a replica. */
+      /** If set, a monitor on a separate node promotes a replica when the primary fails. */
       failover: { type: 'boolean', default: true },
     },
     hasSteps: true,

@@ -1,4 +1,4 @@
-/** A part of a system as somebody has described it, and what follows from that alone. */
+/** A part of a system as the user has described it, and the values derived from that description. */
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Settings } from '../../../core/model/setting.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -10,13 +10,13 @@ import { partKinds, type Arrow, type KindName } from './kinds.ts';
 /** A call to `PART` or `PART/ENDPOINT`. `options` are among `callOptions`. */
 export type PartCall = { readonly to: string; readonly options: JsonObject; readonly otherwise?: PartCall };
 
-/** `work` is a step of the protocol `service` as it stands. */
+/** `work` is already in the step format of the protocol `service`. */
 export type PartStep =
   | { readonly work: JsonObject }
   | { readonly calls: readonly PartCall[] }
   | { readonly publish: string };
 
-/** Of clients, one kind of request with its `share`. */
+/** An endpoint; for clients, one kind of request with its `share` of the traffic. */
 export type PartEndpoint = { readonly name: string; readonly share?: number; readonly steps: readonly PartStep[] };
 
 /**
@@ -29,11 +29,11 @@ export type Part = {
   readonly is: KindName;
   readonly settings: JsonObject;
   readonly endpoints?: readonly PartEndpoint[];
-  /** An event updates the part, so it has a control plane, and `maxSurge` spare nodes. */
+  /** The scenario has a rolling update of this part, so the part gets a control plane and `maxSurge` spare nodes. */
   readonly isUpdated?: boolean;
 } & { readonly [arrow in Arrow]?: readonly string[] };
 
-/** Something about a part. `at` is the arrow or setting concerned, and `key` a text in `workers/io/text/`. */
+/** An error or warning about a part. `at` is the arrow or setting concerned, and `key` a text in `workers/io/text/`. */
 export type Remark<Key extends string> = {
   readonly part: string;
   readonly at: string | null;
@@ -45,7 +45,7 @@ export function settingOf({ is, settings }: Part, name: string): Json | undefine
   return settings[name] ?? presetFor({ is, settings })[name] ?? partKinds[is].settings[name]?.default;
 }
 
-/** The defaults that the part has from its `like`. */
+/** The part's defaults from the real program that its `like` names. */
 function presetFor({ is, settings: { like } }: Pick<Part, 'is' | 'settings'>): JsonObject {
   return (typeof like === 'string' && partKinds[is].settings['like']?.presets?.[like]) || {};
 }
@@ -54,12 +54,12 @@ export function numberOf(part: Part, name: string): number {
   return Number(settingOf(part, name));
 }
 
-/** The share of a part's requests that make the call at this place of its `calls`. */
+/** The fraction of a part's requests that make the call at this index of its `calls`. */
 export function shareOf(part: Part, at: number): number {
   return Number([settingOf(part, 'callShares')].flat()[at] ?? 1);
 }
 
-/** The part's settings with its kind's defaults, as far as a protocol has settings of these names. */
+/** The part's settings, with its kind's defaults, limited to those that a protocol has `declared`. */
 export function settingsFor(part: Part, declared: Settings, except: readonly string[] = []): JsonObject {
   const names = Object.keys(partKinds[part.is].settings).sort();
   const shared = names.filter((name) => Object.hasOwn(declared, name) && !except.includes(name));
@@ -70,7 +70,7 @@ export function settingsFor(part: Part, declared: Settings, except: readonly str
 const numberedIfSeveral = (name: string, count: number): readonly string[] =>
   count === 1 ? [name] : numbered(`${name}-`, count);
 
-/** One instance has the part's name, and several have numbers: `api-1`, `api-2`. So have shards, and their servers: `db-1-2`. */
+/** A sole instance has the part's name; several are numbered: `api-1`. Shards and their servers likewise: `db-1-2`. */
 export function listShards(part: Part): readonly { readonly name: string; readonly servers: readonly NodeId[] }[] {
   const count = Number(settingOf(part, 'count') ?? settingOf(part, 'brokers') ?? 1);
   const names = numberedIfSeveral(part.name, Number(settingOf(part, 'shards') ?? 1));
@@ -114,7 +114,7 @@ export function nodesOfPart(part: Part): readonly NodeId[] {
     .concat(controlPlaneOf(part) ?? []);
 }
 
-/** The end of an arrow: `orders`, or `bus/orders` with a topic or an endpoint. */
+/** Splits an arrow's target: `orders`, or `bus/orders` with a topic or an endpoint. */
 export function endOf(text: string): { readonly part: string; readonly topic: string | null } {
   const slash = text.indexOf('/');
   return slash < 0 ? { part: text, topic: null } : { part: text.slice(0, slash), topic: text.slice(slash + 1) };

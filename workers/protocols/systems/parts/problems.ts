@@ -1,4 +1,4 @@
-/** Why a system cannot run, and what its author should know of one that can. */
+/** Errors that keep a system from running, and warnings about one that can run. */
 import { UNLIMITED } from '../../../core/model/setting.ts';
 import { isObject } from '../../../core/util/json.ts';
 import { ownKeys, statesKeys } from './keys.ts';
@@ -219,7 +219,7 @@ function hasOtherKeys(parts: readonly Part[], part: Part): boolean {
   return part.is === 'cache' && isStated && ownKeys(parts, part) !== null;
 }
 
-/** Kafka's topics that a part reads and nobody writes. The other brokers have warnings of their own for that. */
+/** Kafka topics that a part consumes and no part publishes to. The other brokers have their own warnings for that. */
 function unwritten(parts: readonly Part[], part: Part): readonly string[] {
   const broker = brokerOf(parts, part);
   if (broker?.is !== 'kafka') return [];

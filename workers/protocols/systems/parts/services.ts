@@ -27,7 +27,7 @@ import {
   type Part,
 } from './part.ts';
 
-/** A balancer counts the keys only to show where they lie. */
+/** A balancer needs the number of keys only to draw which server has which. */
 const SHOWN_KEYS_MAX = 1_000_000;
 
 /** The servers that a balancer's setting names, each by its own name or by that of its service. */
@@ -176,7 +176,7 @@ export function serviceProcesses(parts: readonly Part[]): readonly ProcessSpec[]
     });
 }
 
-/** The processes of a cluster, by its name. */
+/** A cluster's name and its processes. */
 export type Cluster = readonly [name: string, processes: readonly ProcessSpec[]];
 
 /** A database's replication in each shard, and a Raft cluster's key-value store with a client on each node that calls it. */
@@ -193,7 +193,7 @@ export function storeClusters(parts: readonly Part[], part: Part): readonly Clus
 function raftProcesses(parts: readonly Part[], part: Part): readonly ProcessSpec[] {
   const servers = instancesOf(part);
   const callers = callersOf(parts, part).flatMap(instancesOf);
-  // A value that equals its default counts too, because other defaults follow from what is given.
+  // A value equal to its default is passed on too, because other defaults depend on which settings are given.
   const given = Object.keys(part.settings)
     .sort()
     .filter((name) => name in raftSettings);

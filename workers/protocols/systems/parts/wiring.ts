@@ -1,4 +1,4 @@
-/** Which nodes of a system are linked, and in which column each part stands. */
+/** Which nodes of a system are linked, and in which column each part is drawn. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import { callersOf, controlPlaneOf, endsOf, instancesOf, listClusters, nodesOfPart, type Part } from './part.ts';
@@ -55,7 +55,7 @@ export function pairsOf(parts: readonly Part[]): readonly Pair[] {
   return routers.length > 0 ? routedPairs(parts, routers) : directPairs(parts);
 }
 
-/** A part stands to the right of all from which requests or messages come to it. */
+/** Each part's column: to the right of all parts that send it requests or messages. */
 export function columnsOf(parts: readonly Part[]): ReadonlyMap<Part, number> {
   const columns = new Map<Part, number>();
   const sourcesOf = (part: Part): readonly Part[] => [

@@ -23,7 +23,7 @@ const statuses: { readonly [outcome in Outcome]: Status } = {
   timeout: 504,
 };
 
-/** What a caller makes of a status. */
+/** The outcome of a call, given the response's HTTP status. */
 export function outcomeOf(status: number): Outcome {
   if (status === statuses.ok) return 'ok';
   const known = ['miss', 'rate-limit', 'connection', 'overload', 'timeout'] as const;

@@ -1,4 +1,4 @@
-/** The balancer of `balance` as a part: behind another balancer, and in front of instances that come and go. */
+/** The balancer of `balance` as a part: it may sit behind another balancer, and its instances may come and go. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import {
   updateAvailableServers,
@@ -31,7 +31,7 @@ export function startBalancerPart(self: Process): BalancerState {
   return withoutServers(self, startBalancer(self, self.config), self.config.standby);
 }
 
-/** A weight that was just raised from 0 looks like an absence. Any server but a standby is left to the next `Members`. */
+/** A weight just raised from 0 looks like an absent server, so only standbys stay out until the next `Members`. */
 export function reconfigureBalancerPart(self: Process, state: BalancerState): BalancerState {
   const absent = listAbsent(self, state).filter((node) => self.config.standby.includes(node));
   return withoutServers(self, reconfigureBalancer(self, state), absent);

@@ -19,7 +19,7 @@ export function breakerAdmits(self: Process, instance: Instance, target: number,
   return true;
 }
 
-/** While the breaker is open only its probe counts: other answers belong to calls from before. */
+/** Records a call's result. While the breaker is open only its probe counts: other answers are to earlier calls. */
 export function breakerCounts(self: Process, instance: Instance, target: number, id: number, isOk: boolean): void {
   const { breaker, breakerTime, calls } = self.config;
   const peer = peerAt(self, instance, target);

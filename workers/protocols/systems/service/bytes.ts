@@ -1,4 +1,4 @@
-/** HTTP/1.1, as `balance` writes it. A database's answer names its connection, and the caller gives that back. */
+/** HTTP/1.1, as `balance` encodes it. A database's response carries a connection id, which the caller releases. */
 import {
   headerLength,
   balanceMessageSize as sizeOfHttp,

@@ -19,7 +19,7 @@ export const cacheSettings = {
 export const CACHE_GET = 'get';
 export const CACHE_SET = 'set';
 
-/** How long others wait for the caller that missed first (Nishtala et al., "Scaling Memcache at Facebook", 3.2.1). */
+/** How long callers wait for the one that missed first (Nishtala et al., "Scaling Memcache at Facebook", 3.2.1). */
 export const LEASE_TIME = 10 * SECOND;
 
 export const emptyCache: Cache = {

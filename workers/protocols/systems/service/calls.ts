@@ -25,7 +25,7 @@ import { doubtPrimary, followPrimary, nodeFor, scopeFor } from './routing.ts';
 import type { Call, Instance, Outcome, Process, Redirect, Scope, Target } from './state.ts';
 import { spanOf } from './trace.ts';
 
-/** A call that has ended for good, as its job needs to know it. */
+/** The final outcome of a call, and the job that waits for it. */
 export type Ended = { readonly job: number; readonly outcome: Outcome };
 
 export function isLate(self: Process, { deadline }: Scope): boolean {
@@ -33,9 +33,9 @@ export function isLate(self: Process, { deadline }: Scope): boolean {
 }
 
 /**
- * @param job who waits for the call; 0: nobody
- * @param node the instance of a fan-out
- * @returns the call's end if the call cannot go out, otherwise null
+ * @param job the job that waits for the call; 0: none
+ * @param node the instance to call, in a fan-out
+ * @returns the call's outcome if the call cannot be sent, otherwise null
  */
 export function beginCall(
   self: Process,
@@ -48,7 +48,7 @@ export function beginCall(
   const called = self.config.calls[target]!;
   const { endpoint, route } = called;
   const group = groupOfCall(self.config, called);
-  // A call to an endpoint has a number of its own, and any other has that of its first attempt.
+  // A call that is counted in a group gets an id of its own; any other shares the id of its first attempt.
   const first = called.group === undefined ? instance.ids + 1 : nextId(self, instance);
   const call = { id: 0, job, scope, target, node, isPinned: node !== null, attempt: 1, at: null, first, twin: 0 };
   if (group !== undefined) self.note('service.endpoint', { node: self.id, endpoint: group, call: first });
@@ -57,7 +57,7 @@ export function beginCall(
   return isPassedBy ? conclude(self, instance, call, 'miss') : attempt(self, instance, call);
 }
 
-/** A call has had its last attempt. Its job goes on, unless another part is asked instead. */
+/** Ends a call after its last attempt. Its job continues, unless the call has a fallback. */
 function conclude(
   self: Process,
   instance: Instance,
@@ -184,7 +184,7 @@ function take(instance: Instance, id: number): Call | undefined {
   return call;
 }
 
-/** Gives back what an attempt has held, and records its end. */
+/** Frees an attempt's resources, and records its end. */
 function close(self: Process, instance: Instance, call: Call, form: Outcome | 'cancelled'): void {
   const { id, job, scope, node, at } = call;
   const { part, pool = 0, hold, hedge = self.config.hedge } = self.config.calls[call.target]!;
@@ -217,7 +217,7 @@ function endPoolWait(self: Process, instance: Instance, { id, node, scope, targe
   self.note('service.pool', hasTimedOut ? { ...args, form: 'timeout' } : args);
 }
 
-/** The calls that wait for a connection to a node take those that are free. */
+/** Gives the free connections to a node to the calls that wait for one. */
 export function fillPool(self: Process, instance: Instance, node: NodeId): void {
   for (let next; (next = numberMapFirst(poolFor(instance, node).waiting));) {
     const waiting = numberMapGet(instance.calls, next.id)!;
@@ -231,8 +231,8 @@ export function fillPool(self: Process, instance: Instance, node: NodeId): void 
 }
 
 /**
- * An attempt has ended.
- * @returns the call's end, or null if the call goes on or had ended before
+ * Handles the end of an attempt.
+ * @returns the call's outcome, or null if the call continues or had already ended
  */
 export function settle(
   self: Process,
@@ -306,7 +306,7 @@ function planRetry(self: Process, instance: Instance, call: Call, id: number): b
   return true;
 }
 
-/** The back-off of a retry is over. */
+/** Sends a retry whose back-off is over. */
 export function retry(self: Process, instance: Instance, id: number): Ended | null {
   return attempt(self, instance, take(instance, id)!);
 }

@@ -1,4 +1,4 @@
-/** What must hold of the users' requests, and what is measured. */
+/** The invariants and metrics of a system of services. */
 import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import { isNote } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
@@ -17,7 +17,7 @@ export const serviceBugs: readonly BugSwitch[] = [
   { name: 'failure-unreported', rule: 'Flow conservation: a request that fails is counted as failed' },
 ];
 
-/** The requests under way at each client, by its notes. */
+/** The number of requests in flight at each client, counted from its notes. */
 function countUnderway(before: Table<number>, { effects, node }: TapeEvent): Table<number> {
   let underway = before;
   const change = (by: number): void => {
@@ -49,7 +49,7 @@ const conservation: Invariant<Table<number>> = {
   },
 };
 
-/** By control plane, the most instances that it had before it scaled in. These may still finish their requests. */
+/** The state is each control plane's peak count before a scale-in. Those instances may still finish requests. */
 const onlyStartedWork: Invariant<Table<number>> = {
   name: 'service.only-started-work',
   source: 'Kubernetes, "Pod Lifecycle": a Service sends requests to a pod only after it has become ready',

@@ -1,4 +1,4 @@
-/** Clients: requests arrive whatever is under way (an open loop), or a number of users make them (a closed one). */
+/** Clients: in an open loop requests arrive regardless of those in flight; in a closed loop users make them. */
 import { drawKey, hasMadeAll, planRequest, tracedRequest } from '../../shared/requests/clients.ts';
 import { listEndpoints } from './endpoints.ts';
 import { takeSteps } from './steps.ts';
@@ -8,7 +8,7 @@ import type { Instance, Process } from './state.ts';
 import { startThinking } from './thinking.ts';
 import { spanOf } from './trace.ts';
 
-/** The rate, the users and the number of requests are those of the whole part, and its instances share them. */
+/** The rate, users and request count are set for the whole part, and divided among its instances. */
 function shareOfPart({ id, config: { clients } }: Process, { begun, since }: Instance) {
   return { begun, since, place: clients.indexOf(id), clients: clients.length };
 }

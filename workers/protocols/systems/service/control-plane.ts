@@ -35,7 +35,7 @@ export function startControl(self: Process, disk: Disk | undefined): Control {
   return { replicas, rollout, decidedAt: now, absent: rollout.order.slice(replicas.ready), watched };
 }
 
-/** A consumer takes messages as long as it runs, so it stands by as a stopped node. */
+/** Whether an instance should run. A running consumer always takes messages, so one on standby is stopped. */
 function isWanted({ config }: Process, { replicas, rollout }: Pick<Control, 'replicas' | 'rollout'>, node: NodeId) {
   return config.broker === '' || rollout.order.indexOf(node) < replicas.ready;
 }
@@ -47,7 +47,7 @@ function phaseAt(self: Process, { replicas, rollout, watched }: Control, index: 
   return place < replicas.ready && status === 'running' && due <= self.monotonic ? 'ready' : 'starting';
 }
 
-/** An instance is missed from the first probe that it leaves unanswered. */
+/** Whether an instance has been silent for `deregisterAfter`, and has missed at least one probe. */
 function isSilent(self: Process, { heardAt }: Watched): boolean {
   const { deregisterAfter } = self.config;
   return deregisterAfter > 0 && self.monotonic - heardAt > Math.max(PROBE_INTERVAL, deregisterAfter);
@@ -60,7 +60,7 @@ function listAbsent(self: Process, control: Control): readonly NodeId[] {
   });
 }
 
-/** Each second the callers are told anew, because one of them may have restarted. */
+/** Sends the callers the list of absent instances. It is repeated each second, because a caller may have restarted. */
 function tellCallers(self: Process, before: Control, after: Control): Control {
   const { instances, callers } = self.config;
   const absent = listAbsent(self, after);
@@ -113,7 +113,7 @@ function measureLoads(watched: readonly Watched[], isRate: boolean): readonly nu
   );
 }
 
-/** The metric of each instance that counts, and its target. A backlog is shared among all, starting ones too. */
+/** The autoscaler's metric for each instance, and its target. A backlog is divided among all, starting ones too. */
 function measure(self: Process, { watched, replicas, rollout }: Control, { backlog, target, isRate }: Rules) {
   const { broker, instances } = self.config;
   if (backlog) {

@@ -1,4 +1,4 @@
-/** The steps of an endpoint. `work`, `calls`, `parallel` and `publishes` are a short way to write those of one. */
+/** The steps of an endpoint. `work`, `calls`, `parallel` and `publishes` are shorthand for a sole endpoint. */
 import type { Config, Endpoint, Step, Target } from './state.ts';
 
 /** A configuration never changes, so its endpoints are worked out once. */
@@ -26,7 +26,7 @@ function writtenShort({
   };
 }
 
-/** Every endpoint begins with work, if only of no time: a request needs a worker to be taken up. */
+/** Every endpoint begins with a work step, even of zero duration, because a request needs a worker to start. */
 function beginningWithWork(endpoint: Endpoint): Endpoint {
   return endpoint.steps[0]?.work === undefined ? { ...endpoint, steps: [{ work: 0 }, ...endpoint.steps] } : endpoint;
 }

@@ -1,4 +1,4 @@
-/** From a request's arrival at its client to the answer. Clients that only publish are measured by their broker. */
+/** The live metrics time a request from arrival at its client to the answer. Publishers are measured at the broker. */
 import type { Detail } from '../../../core/model/headline.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
@@ -7,7 +7,7 @@ import { groupOfCall, isAsync } from './endpoints.ts';
 import { serviceSettings } from './settings.ts';
 import { unloadedTime } from './unloaded.ts';
 
-/** A call between parts may be optional or tried again, so only what clients call, or nobody awaits, is judged alone. */
+/** A call between parts may be optional or retried, so only clients' calls and async calls are judged on their own. */
 function detailOf(scenario: Scenario, group: string): Detail | null {
   const details = [...configsOf(scenario, 'service', serviceSettings)].flatMap(([node, config]) =>
     config.calls

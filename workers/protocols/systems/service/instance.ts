@@ -84,9 +84,9 @@ function isIdle({ waiting, busy, calling, calls }: InstanceState): boolean {
   return waiting.size + busy.size + calling.size + calls.size === 0;
 }
 
-/** One event: `change` works on a copy of the state, and then idle workers take up what waits. */
+/** Handles one event: `change` mutates a copy of the state, and then idle workers take queued jobs. */
 export function handled(self: Process, state: InstanceState, change: (instance: Instance) => void): InstanceState {
-  // Key by key: spreading a state of twenty fields would take longer than most handlers.
+  // Copied field by field: spreading a state of twenty fields would take longer than most handlers.
   const instance: Instance = {
     role: state.role,
     part: state.part,
@@ -265,7 +265,7 @@ function consume(self: Process, instance: Instance, { origin, number, key }: Con
   admit(self, instance, createJob(self, id, { kind: 'message', origin, number }, scope, ''));
 }
 
-/** The calls to that node fail, and the connections that it has not given back are free. */
+/** Handles a lost peer: calls to it fail, and the connections that it held are freed. */
 function disconnected(self: Process, instance: Instance, peer: NodeId): void {
   instance.control &&= loseInstance(self, instance.control, peer);
   forgetConnection(instance, peer);

@@ -1,4 +1,4 @@
-/** A job's wait for a worker, and its work: rate limit, queue and draws. `steps.ts` has what follows the work. */
+/** A job's rate limit, its wait for a worker, and its random service time. `steps.ts` has the steps after the work. */
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { numberMapSet } from '../../../core/util/number-map.ts';
 import { drawMeasuredTime } from '../../shared/measured-times.ts';
@@ -85,7 +85,7 @@ export function beginWork(self: Process, instance: Instance, job: Job): void {
   });
 }
 
-/** A share is drawn in so many parts. */
+/** The resolution of a random draw against a probability. */
 const PARTS = 1_000_000_000;
 
 export function happens(self: Process, share: number, purpose: string, id: number): boolean {

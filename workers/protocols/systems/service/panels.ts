@@ -1,4 +1,4 @@
-/** What is shown of an instance. */
+/** What the page shows of an instance: beside its node, and in the inspector. */
 import { countHeldConnections, countWaitingForPools } from './pools.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import { UNLIMITED } from '../../../core/model/setting.ts';
@@ -9,7 +9,7 @@ import type { Cache, InstanceState, Message, State } from './state.ts';
 import { serviceAppearance } from './view.ts';
 
 const CELLS_MAX = 32;
-/** Every view takes its cells from the middle of these, which saves making them, and copying them to the page. */
+/** Every view uses a slice of these shared cells, which saves creating them and copying them to the page. */
 const CELLS: Queue['cells'] = (['waits', 'works'] as const).flatMap((state) =>
   Array.from({ length: CELLS_MAX }, () => ({ text: '', state })),
 );
@@ -28,7 +28,7 @@ function captionOf(state: InstanceState): TextRef {
   };
 }
 
-/** The workers at the right, and those who wait for them at their left. */
+/** The cells drawn beside a node: the workers at the right, and the queued jobs to their left. */
 function queueOf(state: InstanceState): Queue {
   const { waiting, busy, workers } = state;
   const working = Math.min(CELLS_MAX, busy.size);

@@ -1,4 +1,4 @@
-/** What a caller knows of the parts that it calls. */
+/** A caller's record of each part that it calls. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { ControlMessage, Instance, InstanceState, Peer, Process } from './state.ts';
 
@@ -31,7 +31,7 @@ export function receiveMembers(
   updateUsableInstances(self, instance);
 }
 
-/** Works out which instances may be called. Draining ones are, where no other is left. */
+/** Updates which instances may be called. Draining instances are called only if no other is left. */
 export function updateUsableInstances(self: Process, instance: Instance): void {
   const { calls, draining, preferLocal } = self.config;
   const absent = new Set(instance.absent);

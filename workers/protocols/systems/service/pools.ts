@@ -81,7 +81,7 @@ export function countHeldConnections({ held }: InstanceState): number {
 }
 
 /**
- * A database lets a pool open connections while it has any left. They stay open when they are idle.
+ * A database lets a pool open connections up to its limit. Idle connections stay open.
  * @returns whether this request has a connection
  */
 export function grantConnection(self: Process, instance: Instance, from: NodeId, { context }: HttpRequest): boolean {

@@ -5,7 +5,7 @@ import { zipfRank } from '../../shared/variates.ts';
 import { peerAt, updatePeer } from './peers.ts';
 import type { Call, Instance, Process, Scope, Target } from './state.ts';
 
-/** A call may say whether it writes. A cache with keys of its own is asked for one of these. */
+/** A call's scope: the call may override `write`, and draws a new key if the callee is a cache with its own keys. */
 export function scopeFor(self: Process, request: Scope, { part, keys, skew = 0, write }: Target): Scope {
   const scope = write === undefined ? request : { ...request, write };
   if (keys === undefined) return scope;
@@ -13,7 +13,7 @@ export function scopeFor(self: Process, request: Scope, { part, keys, skew = 0, 
   return { ...scope, key: `key-${rank}` };
 }
 
-/** The instances of a fan-out, next to each other from a drawn one on; null stands for one that is chosen later. */
+/** The instances of a fan-out: consecutive ones from a random start. Null means that the instance is chosen later. */
 export function fanOutOf(self: Process, instance: Instance, target: number, job: number): readonly (NodeId | null)[] {
   const { part, route, fanOut = self.config.fanOut } = self.config.calls[target]!;
   if (fanOut === 1 || (route !== 'random' && route !== 'key')) return [null];
@@ -51,13 +51,13 @@ export function nodeFor(self: Process, instance: Instance, call: Call, id: numbe
   return replicaFor(self, near, id) ?? replicaFor(self, replicas, id) ?? servers[primary]!;
 }
 
-/** A replica at random. One that takes no connection is passed over, as by libpq with `load_balance_hosts=random`. */
+/** A random replica. One that refuses connections is skipped, as by libpq with `load_balance_hosts=random`. */
 function replicaFor(self: Process, replicas: readonly NodeId[], id: number): NodeId | undefined {
   const accepting = replicas.filter((node) => (self.handshake?.(node) ?? 'accepted') === 'accepted');
   return accepting.length === 0 ? undefined : accepting[self.draw(['node', id], accepting.length)];
 }
 
-/** The servers that have a call's key, and the place of their primary. */
+/** The servers of the shard that has a call's key, and the index of their primary. */
 function findShard(self: Process, instance: Instance, { target, scope }: Call) {
   const { nodes, shards: stated = 1 } = self.config.calls[target]!;
   const shards = Math.min(stated, nodes.length);
@@ -74,7 +74,7 @@ function hashOf(key: string): number {
   return hash >>> 4;
 }
 
-/** From now on this node is taken for the primary. */
+/** Records this node as the shard's primary. */
 export function followPrimary(self: Process, instance: Instance, call: Call, node: NodeId): void {
   const { shard, servers } = findShard(self, instance, call);
   if (!servers.includes(node)) return;

@@ -8,7 +8,7 @@ import { cacheSettings } from './cache.ts';
 const HOUR = 3600 * SECOND;
 const MANY = 1_000_000;
 
-/** A place in the list `calls`. */
+/** An index into the list `calls`. */
 const place = { type: 'integer', minimum: 0, maximum: 10_000 } as const;
 
 /** A call to a part. */
@@ -20,17 +20,17 @@ export const targetFields = {
    * `kv` the store's client on the caller's own node finds the leader.
    */
   route: { type: 'text', choices: ['random', 'key', 'primary', 'replicas', 'kv'] },
-  /** The call's key is drawn from so many, with Zipf's exponent `skew`. Absent: the request keeps its key. */
+  /** The call's key is drawn from this many keys, with Zipf's exponent `skew`. Absent: the request keeps its key. */
   keys: { type: 'integer', minimum: 1, maximum: 1_000_000_000, optional: true },
   skew: { type: 'number', minimum: 0, maximum: 5, optional: true },
-  /** `nodes` are so many shards of equal size, and the key chooses one. */
+  /** `nodes` is divided into this many shards of equal size, and the key chooses one. */
   shards: { type: 'integer', minimum: 1, maximum: 1000, optional: true },
   /** The share of the requests that make this call. Absent: all. */
   share: { type: 'number', minimum: 0, maximum: 1, optional: true },
   /** The callee's endpoint, and the group in which these calls are counted. */
   endpoint: { type: 'text', optional: true },
   group: { type: 'text', optional: true },
-  /** These take the place of the caller's settings, and `write` of what the request is. */
+  /** These override the caller's settings; `write` overrides whether the request is a write. */
   timeout: { type: 'duration', maximum: HOUR, optional: true },
   retries: { type: 'integer', minimum: 0, maximum: 99, optional: true },
   hedge: { type: 'duration', maximum: HOUR, optional: true },
@@ -45,10 +45,10 @@ export const targetFields = {
   async: { type: 'boolean', optional: true },
   /** A failure of the call does not fail the request. */
   optional: { type: 'boolean', optional: true },
-  /** Places in `calls`: the call after a failure or a miss, and those that follow a success, as a cache is filled. */
+  /** Indices into `calls`: the fallback after a failure or a miss, and the calls after a success (cache fills). */
   otherwise: { ...place, optional: true },
   afterwards: { ...place, list: true, optional: true },
-  /** The place of an earlier call to the same part, whose circuit breaker and primary this call shares. */
+  /** The index of an earlier call to the same part, whose circuit breaker and primary this call shares. */
   peer: { ...place, optional: true },
 } as const;
 
@@ -58,9 +58,9 @@ const percentiles = {
   fields: { share: { type: 'number', minimum: 0, maximum: 1 }, time: { type: 'duration', maximum: HOUR } },
 } as const;
 
-/** A step is work, calls at once, or a publication. */
+/** A step is work, a set of parallel calls, or a publish. */
 const stepFields = {
-  /** The mean. Without `percentiles`, the time has the `distribution` of its part. */
+  /** The mean service time. Without `percentiles`, it follows the `distribution` of its part. */
   work: { type: 'duration', maximum: HOUR, optional: true },
   percentiles: { ...percentiles, optional: true },
   calls: { ...place, list: true, optional: true },
@@ -98,7 +98,7 @@ export const autoscalingFields = {
   stabilisation: { type: 'duration', maximum: HOUR },
   startup: { type: 'duration', maximum: HOUR },
   initial: { type: 'integer', minimum: 0, maximum: MANY, optional: true },
-  /** In the place of `target`: the messages that may wait at the broker for each instance. */
+  /** Instead of `target`: the number of messages that may wait at the broker for each instance. */
   backlog: { type: 'integer', minimum: 0, maximum: MANY, optional: true },
   upStabilisation: { type: 'duration', maximum: HOUR, optional: true },
   scaleUp: { ...scalingPolicies, optional: true },
@@ -108,7 +108,7 @@ export const autoscalingFields = {
 const addedNodes = { type: 'node', list: true, default: [], fixed: true, isAdded: true } as const;
 
 /**
- * A live control of `balance` tells every node of the protocol, and here each part has values of its own. A part's
+ * A live control of `balance` changes every node of the protocol, but here each part has its own values. A part's
  * settings change during a run by the event `configure: PART`.
  */
 function withoutControls<S extends Settings>(settings: S): S {
@@ -134,10 +134,10 @@ export const serviceSettings = {
 
   ...withoutControls(pickSettings(balanceSettings, ['rate', 'burst', 'requests'])),
   arrivals: { type: 'text', choices: ['poisson', 'constant', 'bursty'], default: 'poisson' },
-  /** A closed loop in the place of `rate`: so many users, each of whom thinks between an answer and the next request. */
+  /** Instead of `rate`, a closed loop: this many users, each of whom thinks between an answer and the next request. */
   users: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, fixed: true, isAdded: true },
   think: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY, isAdded: true },
-  /** In the place of `rate`: a rate that changes, or the requests of a log. */
+  /** Instead of `rate`: a rate that changes over time, or the requests of a log. */
   curve: {
     type: 'object',
     list: true,
@@ -152,11 +152,11 @@ export const serviceSettings = {
   /** The share of the clients' requests that write. */
   writes: { type: 'number', default: 0, minimum: 0, maximum: 1 },
 
-  /** Requests that an instance works on at once; of a database, its connections. */
+  /** The number of requests that an instance works on at once; for a database, its connections. */
   workers: { type: 'integer', default: 4, minimum: 1, maximum: 100_000 },
-  /** So many workers of an instance compute at once, and the others wait for a core; 0: all. */
+  /** This many workers of an instance compute at once, and the others wait for a core; 0: all. */
   cores: { type: 'integer', default: 0, minimum: 0, maximum: 1024, fixed: true, isAdded: true },
-  /** The mean time of work for a request. `shape` is σ of a log-normal, and α of a Pareto distribution. */
+  /** The mean service time of a request. `shape` is σ of a log-normal, and α of a Pareto distribution. */
   work: { type: 'duration', default: 10 * MILLISECOND, maximum: HOUR },
   percentiles: { ...percentiles, default: [], isAdded: true },
   distribution: { type: 'text', choices: distributions, default: 'exponential' },
@@ -186,7 +186,7 @@ export const serviceSettings = {
   async: { type: 'boolean', default: false },
   /** A worker stays with its request during the calls. */
   blocking: { type: 'boolean', default: false },
-  /** So many instances of each part are called at once, and all must answer. */
+  /** This many instances of each part are called at once, and all must answer. */
   fanOut: { type: 'integer', default: 1, minimum: 1, maximum: 1000 },
   /** The timeout of each attempt; 0: none. */
   timeout: { type: 'duration', default: 0, maximum: HOUR },
@@ -198,13 +198,13 @@ export const serviceSettings = {
   hedge: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
   /** First attempts go to instances in the caller's region, if there are any. */
   preferLocal: { type: 'boolean', default: false, isAdded: true },
-  /** Of the connections in a pool, so many are opened with the first call; 0: all. */
+  /** The number of connections that a pool opens with its first call; 0: all. */
   poolMin: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, isAdded: true },
   /** How long a call waits for a connection of its pool; 0: for ever. */
   poolTimeout: { type: 'duration', default: 30 * SECOND, maximum: HOUR, isAdded: true },
   /** For a database: the connections that the callers' pools may hold open; 0: as many as `workers`. */
   maxConnections: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, isAdded: true },
-  /** After so many failures in a row, calls to a part fail at once for `breakerTime`; 0: no circuit breaker. */
+  /** After this many failures in a row, calls to a part fail at once for `breakerTime`; 0: no circuit breaker. */
   breaker: { type: 'integer', default: 0, minimum: 0, maximum: MANY },
   breakerTime: { type: 'duration', default: 5 * SECOND, minimum: MILLISECOND, maximum: DAY },
 
@@ -217,20 +217,20 @@ export const serviceSettings = {
   /** The protocol on a database's node that replicates its writes; empty: none. */
   replication: { type: 'text', default: '', fixed: true },
 
-  /** For a part's control plane: the instances that it watches, and the nodes that it tells which of them to call. */
+  /** For a part's control plane: the instances that it watches, and the callers that it keeps informed of them. */
   instances: addedNodes,
   callers: addedNodes,
-  /** An instance that has been silent for so long is no longer called; 0: it stays. */
+  /** An instance that has been silent for this long is no longer called; 0: it is never deregistered. */
   deregisterAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
   autoscaling: { type: 'object', fields: autoscalingFields, default: null, isAdded: true },
   /** The wait before a dead instance is restarted a second time; 0: none is restarted. */
   restartBackOff: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
-  /** An instance that has hung for so long is stopped and restarted, as by a liveness probe; 0: never. */
+  /** An instance that has hung for this long is stopped and restarted, as by a liveness probe; 0: never. */
   killAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
   /** The time from an instance's start to its first request, as by the initial delay of a readiness probe. */
   readyAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
   gracePeriod: { type: 'duration', default: 30 * SECOND, maximum: HOUR, isAdded: true },
-  /** A new `revision` begins a rolling update, with at most so many instances too many, and too few. */
+  /** A new `revision` begins a rolling update, with at most `maxSurge` extra and `maxUnavailable` missing instances. */
   revision: { type: 'integer', default: 0, minimum: 0, isAdded: true },
   maxSurge: { type: 'integer', default: 1, minimum: 0, maximum: 200, isAdded: true },
   maxUnavailable: { type: 'integer', default: 0, minimum: 0, maximum: 200, isAdded: true },
@@ -242,5 +242,5 @@ export const serviceSettings = {
   ...cacheSettings,
 } as const satisfies Settings;
 
-/** What a person may ask of clients: one request now. */
+/** The request that a user can make of clients: send one request now. */
 export const serviceRequests = { ask: {} } as const satisfies Requests;

@@ -19,14 +19,14 @@ export type Step = Endpoint['steps'][number];
 export type HttpRequest = Extract<Http, { kind: 'Request' }>;
 /**
  * `connection`: the database holds this connection until `Release`. `primary`: where the write has to go instead.
- * `granted`: the caller's pool has so many connections, and gets no further one.
+ * `granted`: the caller's pool is limited to this many connections.
  */
 export type HttpResponse = Extract<Http, { kind: 'Response' }> & {
   readonly connection?: number;
   readonly primary?: NodeId;
   readonly granted?: number;
 };
-/** Why a call has to be made again. That is no retry. */
+/** Why a call has to be sent again. That does not count as a retry. */
 export type Redirect = Pick<HttpResponse, 'primary' | 'granted'>;
 export type Message =
   | Exclude<Http, { kind: 'Response' }>
@@ -51,7 +51,7 @@ export type ControlMessage =
       readonly lastResort?: readonly NodeId[];
     };
 
-/** The connection that stands for all connections of a caller's pool. */
+/** In a `Release`, the connection id that means all connections of the caller's pool. */
 export const WHOLE_POOL = 0;
 
 /** How a request or a call ended. */
@@ -72,7 +72,7 @@ export type Source =
   | { readonly kind: 'message'; readonly origin: NodeId; readonly number: number }
   | { readonly kind: 'user' };
 
-/** What a job hands down to its calls. `deadline` is by this node's monotonic clock. */
+/** The context that a job passes to its calls. `deadline` is on this node's monotonic clock. */
 export type Scope = {
   readonly trace: string;
   /** The span that the calls belong to. */
@@ -88,9 +88,9 @@ export type Job = {
   readonly source: Source;
   readonly scope: Scope;
   readonly arrivedAt: Nanoseconds;
-  /** The endpoint's name; of a cache, what is to be done with the key. */
+  /** The endpoint's name; for a cache, the operation on the key. */
   readonly endpoint: string;
-  /** The step of work that the job waits for or has last begun, and since when it waits. */
+  /** The work step that the job is queued for or began last. `queuedAt` is when it was queued. */
   readonly step: number;
   readonly queuedAt: Nanoseconds;
 };
@@ -98,7 +98,7 @@ export type Job = {
 /** A job that waits for `open` calls, and then goes on with the step `next`. */
 export type Calling = { readonly job: Job; readonly next: number; readonly open: number };
 
-/** A worker with its job. `until` is the end of the work; a database's connection stays until after the answer. */
+/** A worker with its job. `until` is the end of the work; a database's connection stays busy until after the answer. */
 export type Worker = {
   readonly job: Job;
   readonly from: Nanoseconds;
@@ -114,7 +114,7 @@ export type Call = {
   readonly scope: Scope;
   readonly target: number;
   readonly node: NodeId | null;
-  /** The node is given: by a fan-out, or by a replica that has named the primary. */
+  /** The node is fixed: by a fan-out, or by a replica that has named the primary. */
   readonly isPinned: boolean;
   readonly attempt: number;
   /** When the attempt went out; null before that. */
@@ -135,7 +135,7 @@ export type Pool = {
   readonly capped: { readonly size: number; readonly until: Nanoseconds };
 };
 
-/** What a control plane has last heard of an instance, and what that had reported at the last decision. */
+/** A control plane's record of an instance: its `last` report, and the one `counted` at the last scaling decision. */
 export type Watched = {
   readonly heardAt: Nanoseconds;
   readonly isStopping: boolean;
@@ -145,7 +145,7 @@ export type Watched = {
   readonly status: 'running' | 'leaving' | 'stopping' | 'dead';
   /** When a dead instance is restarted, and when a running one is or was ready. */
   readonly due: Nanoseconds;
-  /** Its crashes since it last ran for long. */
+  /** The number of crashes since the back-off was last reset. */
   readonly crashes: number;
 };
 export type Reading = { readonly at: Nanoseconds; readonly busy: number; readonly requests: number };
@@ -162,17 +162,17 @@ export type Control = {
   readonly replicas: Replicas;
   readonly rollout: Rollout;
   readonly decidedAt: Nanoseconds;
-  /** What the callers were last told. */
+  /** The absent instances, as last sent to the callers. */
   readonly absent: readonly NodeId[];
   readonly watched: readonly Watched[];
 };
 
-/** What a caller knows of a part. `openUntil` is null while the breaker is closed; `probe` is the call that tries it. */
+/** A caller's record of a part. `openUntil` is null while the breaker is closed; `probe` is its trial call. */
 export type Peer = {
   readonly failures: number;
   readonly openUntil: Nanoseconds | null;
   readonly probe: number;
-  /** For each shard, the place of its primary among its nodes. */
+  /** For each shard, the index of its primary among its nodes. */
   readonly primaries: readonly number[];
   /** The instances that may be called, and those of them that first attempts prefer. */
   readonly usable: readonly NodeId[];
@@ -199,7 +199,7 @@ export type Load = {
   readonly since: Nanoseconds;
   readonly at: Nanoseconds;
   readonly area: number;
-  /** The same since the instance started. */
+  /** The same integral since the instance started. */
   readonly total: number;
   readonly seconds: readonly number[];
 };
@@ -213,15 +213,15 @@ export type InstanceState = {
   readonly begun: number;
   readonly since: Nanoseconds;
   readonly workers: number;
-  /** When each core has done the work that it was given. */
+  /** When each core will have finished its assigned work. */
   readonly cores: readonly Nanoseconds[];
   readonly bootedAt: Nanoseconds;
   readonly waiting: JobQueue<Job>;
-  /** The next three are by the number of the job or call. */
+  /** The next three maps are keyed by the id of the job or call. */
   readonly busy: NumberMap<Worker>;
   readonly calling: NumberMap<Calling>;
   readonly calls: NumberMap<Call>;
-  /** Calls that are not a first attempt, under way or waiting. */
+  /** The number of retries, in flight or waiting. */
   readonly retrying: number;
   readonly peers: readonly Peer[];
   readonly bucket: TokenBucket;
@@ -231,7 +231,7 @@ export type InstanceState = {
   readonly failed: number;
   readonly isStopping: boolean;
   readonly phase: Phase;
-  /** The instance has stood by for two probes. The first leaves time for the requests that are on their way. */
+  /** The instance has been on standby for two probes. The first leaves time for requests in flight. */
   readonly isShutDown: boolean;
   /** The instances of other parts that their control planes have taken out. */
   readonly absent: readonly NodeId[];
@@ -244,10 +244,10 @@ export type InstanceState = {
 
 export type State = InstanceState | BalancerState;
 
-/** The state while one event changes it: a copy that the handlers of that event write to. */
+/** A mutable copy of the state, which the handlers of one event write to. */
 export type Instance = { -readonly [Key in keyof InstanceState]: InstanceState[Key] };
 
-/** Numbers must not repeat after a restart: `ids` is above all that were given. */
+/** Ids must not repeat after a restart, so `ids` is above all that were assigned. */
 export type Disk = { readonly ids: number; readonly begun: number } & Partial<Pick<Control, 'replicas' | 'rollout'>>;
 export type Timer =
   | BalancerTimer

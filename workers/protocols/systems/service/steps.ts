@@ -30,7 +30,7 @@ export function finishWork(self: Process, instance: Instance, id: number): void 
   self.tell(config.replication, { kind: 'write', ref: id, key: job.scope.key } satisfies StoreOperation);
 }
 
-/** Goes on from a step until the job has to wait; after the last step the job is done. */
+/** Runs a job's steps from `first` until it has to wait; after the last step the job is done. */
 export function takeSteps(self: Process, instance: Instance, job: Job, first: number): void {
   const steps = listSteps(self.config, job.endpoint);
   for (let at = first; at < steps.length; at++) {
@@ -56,7 +56,7 @@ export function takeSteps(self: Process, instance: Instance, job: Job, first: nu
   finish(self, instance, job, 'ok');
 }
 
-/** A job that has given its worker back waits for one again, behind those that have come meanwhile. */
+/** A job that has released its worker queues for one again, behind the jobs that have arrived meanwhile. */
 function resumeWork(self: Process, instance: Instance, before: Job, step: number): void {
   const job = { ...before, step, queuedAt: self.monotonic };
   instance.calling = numberMapRemove(instance.calling, job.id);
@@ -118,14 +118,14 @@ function askCache(self: Process, instance: Instance, job: Job): void {
   else if (form !== 'joined') answer(self, instance, job, isHit ? 'ok' : 'miss');
 }
 
-/** The caller that missed first has not filled the key, so those who waited for it miss too. */
+/** The caller that missed first has not filled the key in time, so the callers that waited for it miss too. */
 export function expireLease(self: Process, instance: Instance, key: string): void {
   const { cache } = instance;
   instance.cache = { ...cache, fetching: tableRemove(cache.fetching, key) };
   for (const job of tableGet(cache.fetching, key) ?? []) answer(self, instance, job, 'miss');
 }
 
-/** What was read is kept, what was written is invalidated, and those who waited for the same key are answered. */
+/** Caches the key after a read, invalidates it after a write, and answers the jobs that waited for that key. */
 function updateCache(self: Process, instance: Instance, { scope, endpoint }: Job, outcome: Outcome): void {
   const { key, write } = scope;
   const { cache } = instance;

@@ -1,4 +1,4 @@
-/** What the kubelet does to containers: it restarts dead ones, and stops those that hang or are no longer needed. */
+/** Like the kubelet: restarts dead instances, and stops those that hang or are no longer needed. */
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Process, Watched } from './state.ts';

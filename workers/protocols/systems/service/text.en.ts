@@ -3,7 +3,7 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 import { texts as balancerTexts } from '../../balancing/balance/text.en.ts';
 import { texts as policyTexts } from '../../balancing/text.en.ts';
 
-/** What is said of services, caches and databases. */
+/** English captions and labels for services, caches and databases. */
 export const texts = {
   'service.message.Reset': 'Connection reset',
   'service.message.Members': 'Member list',

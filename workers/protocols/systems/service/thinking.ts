@@ -2,7 +2,7 @@
 import { planThinking } from '../../shared/requests/clients.ts';
 import type { InstanceState, Process } from './state.ts';
 
-/** @param id tells this user's timer and draw from those of the others */
+/** @param id distinguishes this user's timer and random draw from those of other users */
 export function startThinking(self: Process, { since }: InstanceState, id: number): void {
   const { users, think } = self.config;
   if (users === 0) return;

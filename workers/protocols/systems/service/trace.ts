@@ -1,7 +1,7 @@
-/** The names that tie the notes of one request together. */
+/** The span and trace ids that tie the notes of one request together. */
 import type { NodeId } from '../../../core/model/topology.ts';
 
-/** The `id`-th request, call or job of a node. A callee can make the name of its caller's span too. */
+/** The span id of a node's `id`-th request, call or job. A callee can derive its caller's span id this way too. */
 export function spanOf(node: NodeId, id: number): string {
   return `${node}/${id}`;
 }

@@ -1,4 +1,4 @@
-/** The time that a slow request takes if it waits nowhere, from the times that the scenario states. */
+/** The latency of a slow request that never queues, computed from the service times in the scenario. */
 import { longestRoundTrip, type Scenario } from '../../../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -80,7 +80,7 @@ class UnloadedTimes {
 /** Each seek makes a new kernel, which asks again. */
 const known = new WeakMap<Scenario, Map<string, Nanoseconds>>();
 
-/** @param group a part, an endpoint or an async callee; any other name stands for the slowest consumer */
+/** @param group a part, an endpoint or an async callee; any other name means the slowest consumer */
 export function unloadedTime(scenario: Scenario, group: string): Nanoseconds {
   const times = known.get(scenario) ?? known.set(scenario, new Map()).get(scenario)!;
   if (!times.has(group)) times.set(group, Math.round(new UnloadedTimes(scenario).ofGroup(group)));

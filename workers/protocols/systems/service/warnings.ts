@@ -1,4 +1,4 @@
-/** Where calls as messages give other figures than the segments of TCP would. */
+/** Warns where sending calls as single messages gives other results than TCP's segments would. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
@@ -8,7 +8,7 @@ import type { LinkDirection } from '../../../core/model/topology.ts';
 /** Ten segments: TCP sends more only after a round trip, until its window has grown (RFC 6928). */
 const INITIAL_WINDOW = 14_480;
 
-/** Whether a link holds more than the initial window. */
+/** Whether a link's bandwidth-delay product exceeds the initial window. */
 function slowsLargeBodies({ latency = 0, bandwidth = 0 }: Partial<LinkDirection>): boolean {
   return latency > 0 && (bandwidth === 0 || (2 * latency * bandwidth) / SECOND > 8 * INITIAL_WINDOW);
 }

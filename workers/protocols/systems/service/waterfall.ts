@@ -9,21 +9,21 @@ import { durationInNote } from '../../shared/folds/notes.ts';
 import { messageTrace } from './trace.ts';
 
 type Span = Omit<WaterfallSpan, 'depth'> & { readonly id: string; readonly parent: string };
-/** `messages`: those that the request has caused, by the names that their consumers give them. */
+/** `messages`: the trace ids, as consumers name them, of the messages that the request has published. */
 type Trace = { readonly spans: readonly Span[]; readonly messages: readonly string[]; readonly omitted: number };
 type Message = { readonly trace: string; readonly parent: string; readonly to: string; readonly at: Nanoseconds };
 type Chosen = { readonly [which in Waterfall['which']]: string | null };
 
-/** `traces` has the requests under way, and the chosen ones. */
+/** `traces` has the requests in flight, and those chosen for display. */
 type Traces = { readonly traces: Table<Trace>; readonly messages: Table<Message>; readonly chosen: Chosen };
 
-/** Past these, further requests are not followed, and further spans only counted. */
+/** Beyond these limits, further requests are not traced, and further spans are only counted. */
 const TRACES_MAX = 5000;
 const SPANS_MAX = 120;
-/** A chosen request stays so long, so that a person can read it and its messages can be consumed. */
+/** A chosen request is shown this long, so that a person can read it and its messages can be consumed. */
 const SHOWN = SECOND;
 
-// Spans and traces are written out key by key: spreading them would cost the page a tenth of its time.
+// Spans and traces are copied field by field: spreading them would cost the page a tenth of its time.
 function withTrace({ traces, messages, chosen }: Traces, name: string, trace: Trace): Traces {
   return { traces: tableSet(traces, name, trace), messages, chosen };
 }
@@ -60,7 +60,7 @@ function rootOf({ traces }: Traces, name: string | null): Span | undefined {
   return name === null ? undefined : tableGet(traces, name)?.spans[0];
 }
 
-/** A request has ended: it takes the place of a chosen one, or is forgotten. */
+/** A request has ended: it replaces one of those chosen for display, or is forgotten. */
 function ended(before: Traces, name: string, time: Nanoseconds, hasFailed: boolean): Traces {
   const value = closed(before, name, '', time, hasFailed);
   const root = rootOf(value, name);
@@ -190,7 +190,7 @@ function abandoned(before: Traces, node: string): Traces {
   return value;
 }
 
-/** Each span is followed by those below it, in the order in which they began. */
+/** The spans in depth-first order, siblings in the order in which they began. */
 function ordered(spans: readonly Span[], parent: string, depth: number): readonly WaterfallSpan[] {
   return spans
     .filter((span) => span.parent === parent)

@@ -1,4 +1,4 @@
-/** Systems of parts, run to their end. */
+/** Test helpers that build systems of parts and run them to the end. */
 import { Kernel } from '../../../core/kernel/kernel.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Intervention } from '../../../core/model/intervention.ts';

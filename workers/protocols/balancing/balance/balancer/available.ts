@@ -46,8 +46,8 @@ function measureLevel(lanes: readonly Lane[], isBackup: boolean) {
 }
 
 /**
- * Envoy's "Priority levels" and "Panic threshold": the backups get the share of the requests that the primaries' health
- * lacks. Only if both together fall short of 100% does a level panic, and use its unhealthy servers too.
+ * Envoy's "Priority levels" and "Panic threshold": the backups get the share of the requests by which the primaries'
+ * health falls short. Only if both together fall short of 100% does a level panic, and use its unhealthy servers too.
  */
 function shareByPriority(lanes: readonly Lane[], threshold: number) {
   const levels = [measureLevel(lanes, false), measureLevel(lanes, true)] as const;

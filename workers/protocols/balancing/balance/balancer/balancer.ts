@@ -217,9 +217,9 @@ function expireRetryTime(self: Process, state: BalancerState, stream: number): B
 }
 
 /**
- * Frees the places of the requests whose clients have given up, as a proxy does when a client closes its connection.
- * Without that, a request whose packet was lost would keep its place for ever.
- * @param timeout that of the clients; 0: none
+ * Frees the slots of the requests whose clients have given up, as a proxy does when a client closes its connection.
+ * Without that, a request whose packet was lost would keep its slot for ever.
+ * @param timeout the clients' timeout; 0: none
  */
 export function dropAbandoned(self: Process, state: BalancerState, timeout: Nanoseconds): BalancerState {
   if (timeout === 0) return state;

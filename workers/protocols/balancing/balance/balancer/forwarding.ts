@@ -102,7 +102,7 @@ function serveBacklogs(self: Process, state: BalancerState): BalancerState {
   return after;
 }
 
-/** Chooses between the primary servers and the backups that share their load. A hashed key keeps its choice. */
+/** Chooses the priority level, primaries or backups, at random. With hashing, a key always gets the same level. */
 function sendOn(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { spill, open, panic, memory } = state;
   if (!spill) return sendToLevel(self, state, asked);
@@ -114,7 +114,7 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
   return balancerWith(after, { open, panic, memory, spill: { ...spill, memory: after.memory } });
 }
 
-/** Chooses one of the open servers, and sends the request there or lets it wait for room. */
+/** Chooses one of the available servers, and sends the request there, or queues it if all are full. */
 function sendToLevel(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { config } = self;
   const { staysAt } = asked;

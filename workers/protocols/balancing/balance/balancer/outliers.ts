@@ -72,7 +72,7 @@ function eject(self: Process, state: BalancerState, index: number, errors: numbe
 
 /**
  * Ends a server's ejection.
- * @param note the log key for the reason: the ejection time is over (`return`), or a health check passed (`readmit`)
+ * @param note the note for the reason: the ejection time is over (`return`), or a health check passed (`readmit`)
  */
 export function readmitServer(self: Process, known: Known, note: 'balance.return' | 'balance.readmit'): Known {
   self.note(note, {

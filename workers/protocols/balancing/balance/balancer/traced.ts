@@ -1,8 +1,8 @@
 import type { RequestContext } from '../state.ts';
 
 /**
- * In a system, `request` is only the number of a call. All other parts name the request by its trace.
- * @param args changed in place: a spread that adds a key would cost a twentieth of a system's run
+ * In a system, `request` is only the id of a call, so the note also gets the trace id that all other parts use.
+ * @param args changed in place: a spread that adds a key would cost a twentieth of a system's run time
  */
 export function traced<const Args extends { readonly request: number }>(
   args: Args,

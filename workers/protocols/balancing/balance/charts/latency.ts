@@ -1,4 +1,4 @@
-/** The percentiles of the delay. They come from the account of work, so the chart and the strip show the same p99. */
+/** The latency percentiles. They come from the live metrics' account, so the chart and the strip show the same p99. */
 import type { ChartFold } from '../../../../core/model/presentation/chart.ts';
 import { delayAt } from '../../../../core/model/work/delays.ts';
 import { allDelays, sumOutcomes } from '../../../../core/model/work/reading.ts';

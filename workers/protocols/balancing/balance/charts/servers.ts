@@ -15,7 +15,7 @@ import type { ServerState } from '../state.ts';
 type Slice = { readonly waiting: Counts; readonly picks: Counts };
 
 type Seen = {
-  /** The name of each server, by its index; empty until the server has appeared in an event-log message. */
+  /** The name of each server, by its index; empty until the server has appeared in a note. */
   readonly names: readonly NodeId[];
   readonly waiting: Counts;
   readonly picks: Counts;
@@ -203,7 +203,7 @@ function overloadedIn(
   });
 }
 
-/** The load before an intervention says nothing about a server after it, so only the shortest window reaches across. */
+/** The load before an intervention is no guide to the load after it, so only the shortest window may span one. */
 function windowsAt({ changedAt }: Seen, time: Nanoseconds): readonly Nanoseconds[] {
   return WINDOWS.filter((window) => changedAt === null || window <= time - changedAt || window === WINDOWS.at(-1));
 }

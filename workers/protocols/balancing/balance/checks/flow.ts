@@ -35,7 +35,7 @@ export const conservation: Invariant<Flow> = {
     if (state?.role !== 'client') return before;
     const known = tableGet(before.waiting, client) ?? 0;
     const notes = countsOf(event);
-    // A client that restarts with an empty disk cannot log the pending requests that it has forgotten, so the check
+    // A client that restarts with an empty disk writes no note for the pending requests that it forgot, so the check
     // counts them as lost.
     const lost = event.input.kind === 'start' && notes.forgotten === 0 ? known : 0;
     const arrived = before.arrived + notes.arrived;

@@ -12,7 +12,7 @@ import type { Message } from '../state.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
 import { forEachLostWithServer, waitsForEver } from './metrics.ts';
 
-/** A slow request on the slowest server, and its round trips to the balancer and from there. */
+/** The latency without queueing: a slow request on the slowest server, plus the round trips on both legs. */
 function unloadedTime(scenario: Scenario): Nanoseconds {
   const [config] = configsOf(scenario, 'balance', balanceSettings).values();
   if (!config) return 0;

@@ -1,6 +1,6 @@
 /**
- * Queues whose answers are known, and what is measured of them. µ = 1 a second everywhere, and links that cost next to
- * no time: what is measured is the queue. The first requests do not count: they came to an empty system.
+ * Queues with known theoretical results, and their measurement. µ = 1 a second everywhere, and links take almost no
+ * time, so only the queue is measured. The first requests do not count, because they came to an empty system.
  */
 import { Kernel } from '../../../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
@@ -16,15 +16,15 @@ export type Queue = {
   readonly servers: number;
   readonly config: JsonObject;
   /**
-   * What theory says, in s: the mean time in the system, the mean wait in the line, the 99th percentile of the time in
-   * the system.
+   * The theoretical values, in s: the mean time in the system, the mean wait in the queue, and the 99th percentile of
+   * the time in the system.
    */
   readonly theory: { readonly [figure in Figure]?: number };
   /** The number of initial requests that are not measured. */
   readonly warmUp: number;
 };
 
-/** For one server, or a few: several times as long as such a queue remembers, 1 / (1 − √ρ)² services. */
+/** For one server, or a few: several times the queue's relaxation time of 1 / (1 − √ρ)² services. */
 function warmUpFor(load: number): number {
   return Math.ceil((5 * load) / (1 - Math.sqrt(load)) ** 2);
 }
@@ -77,8 +77,8 @@ export function randomSplit(rate: number): Queue {
 }
 
 /**
- * The mean time of those who join the shorter of d lines drawn at random, of very many (Mitzenmacher 2001, theorem 1):
- * Σ λ^((d^i − d) / (d − 1)), i ≥ 1.
+ * The mean time in the system if each request joins the shortest of d random queues out of very many (Mitzenmacher
+ * 2001, theorem 1): Σ λ^((d^i − d) / (d − 1)), i ≥ 1.
  */
 export function meanOfChoices(rate: number, choices: number): number {
   let sum = 0;
@@ -95,12 +95,12 @@ export function supermarket(rate: number, choices: number): Queue {
     servers: MANY,
     config: { rate: rate * MANY, policy: 'power-of-two', choices },
     theory: { mean: meanOfChoices(rate, choices) },
-    // After this time the lines of so many servers are as long as they will be.
+    // After this time the queues of that many servers have reached their steady state.
     warmUp: Math.round((3 / (1 - rate)) * rate * MANY),
   };
 }
 
-/** Of one run (s); `little` is L / λW, which Little's law says is 1. */
+/** The results of one run (s). `little` is L / λW, which is 1 by Little's law. */
 export type Measured = { readonly [figure in Figure]: number } & { readonly little: number };
 
 const text = { title: '', watch: '', try: '' };
@@ -137,14 +137,14 @@ export function measure({ servers, config, warmUp }: Queue, counted: number, see
   return observer.read();
 }
 
-/** What the notes of a run say of its requests, which one client numbers in their order. */
+/** Collects latencies from a run's notes. A single client numbers the requests in order. */
 class Observer {
   readonly #warmUp: number;
   readonly #requests: number;
   readonly #latencies: number[] = [];
   #waits = 0;
   #served = 0;
-  /** Requests in the system × time (s), from the first that counts to the last that came. */
+  /** Requests in the system × time (s), from the first measured arrival to the last arrival. */
   #area = 0;
   #inSystem = 0;
   #from = 0;

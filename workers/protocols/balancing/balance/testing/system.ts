@@ -36,7 +36,7 @@ export function systemOf({ seed = 1, direction, ...shape }: Shape, config: JsonO
   };
 }
 
-/** Runs it to quiescence or to the horizon, and forgets its events unless they are looked at. */
+/** Runs a system to quiescence or to the horizon. Events are discarded unless the caller observes them. */
 export function runSystem(
   scenario: Scenario,
   look: (event: TapeEvent) => void = () => undefined,

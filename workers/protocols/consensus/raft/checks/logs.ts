@@ -138,7 +138,7 @@ type Completeness = {
 
 /**
  * State Machine Safety: "If a server has applied a log entry at a given index to its state machine, no other server
- * will ever apply a different log entry for the same index." A snapshot stands for all entries that it replaces.
+ * will ever apply a different log entry for the same index." A snapshot counts as all entries that it replaces.
  */
 const stateMachineSafety: Invariant<ByIndex<Applied>> = {
   name: 'raft.state-machine-safety',

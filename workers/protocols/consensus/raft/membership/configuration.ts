@@ -66,7 +66,7 @@ function goalOf({ voters, learners }: Configuration, change: Change): Configurat
   }
 }
 
-/** Why a membership change is refused now, as the key of an event-log message; null if the change may begin. */
+/** Why a membership change is refused now, as the key of a note; null if the change may begin. */
 function whyNot(
   self: Process,
   state: State,

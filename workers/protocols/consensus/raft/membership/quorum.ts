@@ -64,8 +64,8 @@ function descending(voters: readonly NodeId[], numberOf: (server: NodeId) => num
 }
 
 /**
- * For an event-log message: how many voters agree, and how many are needed. In a joint configuration, the `…Old` fields
- * count the old voters.
+ * For a note: how many voters agree, and how many are needed. In a joint configuration, the `…Old` fields count the old
+ * voters.
  */
 export type Tally = {
   readonly count: number;
@@ -94,8 +94,8 @@ export function tallyOf(
 }
 
 /**
- * Adds a count of voters to an event-log message's arguments in place, because object spread is slow and this runs for
- * every entry and every read.
+ * Adds a count of voters to a note's arguments in place, because object spread is slow and this runs for every entry
+ * and every read.
  */
 export function withTally<Args extends object>(args: Args, tally: Tally): Args & Tally {
   if (tally.form) return { ...args, ...tally };
@@ -106,7 +106,7 @@ export function withTally<Args extends object>(args: Args, tally: Tally): Args &
   return counted;
 }
 
-/** A count of voters in which only this server agrees, for an event-log message that says how many are needed. */
+/** A count of voters in which only this server agrees, for a note that says how many are needed. */
 export function tallyOfOwnVote(self: Pick<Process, 'bug' | 'id'>, configuration: Configuration): Tally {
   return tallyOf(self, configuration, (server) => server === self.id);
 }

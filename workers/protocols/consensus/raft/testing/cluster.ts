@@ -1,6 +1,6 @@
 /**
- * A handful of Raft servers without a network: messages lie there until somebody delivers or drops them, and time
- * passes when told.
+ * A few Raft servers without a network, for tests: messages stay in flight until the test delivers or drops them, and
+ * time passes only on request.
  */
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { Json } from '../../../../core/util/json.ts';
@@ -18,13 +18,13 @@ export type Flying = {
   readonly sentAt: Nanoseconds;
 };
 
-/** What came of one thing that happened. */
+/** One recorded result of a step. */
 export type Outcome =
   | { readonly kind: 'note'; readonly node: NodeId; readonly key: string; readonly args: NoteArgs }
   | { readonly kind: 'send'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
   | { readonly kind: 'tell'; readonly node: NodeId; readonly told: LogNotification };
 
-/** One server's surroundings. */
+/** One server's fake `Self`. */
 class Surroundings implements Self<Config, Message, Timer> {
   readonly links: readonly Interface[] = [];
   readonly timers = new Map<Timer, { readonly at: Nanoseconds; readonly order: number }>();
@@ -61,14 +61,14 @@ class Surroundings implements Self<Config, Message, Timer> {
     return this.#cluster.bugs.has(name);
   }
   /**
-   * Of n servers the first draws nothing, the second 1/n of the range, and so on, and each the next one's part the next
-   * time.
+   * Deterministic draws: of n servers the first draws 0, the second 1/n of the range, and so on. Each further draw
+   * moves on by 1/n.
    */
   random(below: number): number {
     const place = this.#cluster.ids.indexOf(this.id) + this.#draws++;
     return Math.floor((below * (place % this.#cluster.ids.length)) / this.#cluster.ids.length);
   }
-  /** Raft draws by order alone. */
+  /** Raft uses only `random`, never keyed draws. */
   draw(): number {
     return 0;
   }
@@ -140,7 +140,7 @@ export class Cluster {
     this.happened({ kind: 'send', from, to, message });
   }
 
-  /** What came of everything since the last time this was asked. */
+  /** The outcomes since the last call. */
   takeOutcomes(): Outcome[] {
     return this.#outcomes.splice(0);
   }
@@ -156,7 +156,7 @@ export class Cluster {
     server.state = raft.start(server.self, server.self.config, server.self.synced);
   }
 
-  /** Volatile state is gone; what was not synced too. */
+  /** Loses the volatile state and all unsynced writes. */
   crash(id: NodeId): void {
     const server = this.server(id);
     server.state = null;
@@ -166,14 +166,14 @@ export class Cluster {
   request(id: NodeId, request: Request): void {
     const server = this.server(id);
     if (!server.state) return;
-    // What a snapshot holds is told by the process above.
+    // A snapshot's content comes from the state machine.
     server.state =
       request.kind === 'snapshot'
         ? raft.told!(server.self, server.state, 'kv', request)
         : raft.request!(server.self, server.state, request);
   }
 
-  /** @returns whether it got there. */
+  /** @returns whether the message arrived */
   deliver(flying: Flying): boolean {
     this.flying = this.flying.filter((other) => other !== flying);
     const server = this.servers.get(flying.to);

@@ -1,4 +1,4 @@
-/** One server, `S1`, of five: the test plays the other four. */
+/** A single server, `S1`, in a cluster of five: the test plays the other four. */
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { LogNotification } from '../../../shared/layers/replicated-log.ts';
@@ -18,7 +18,7 @@ export class Lone {
   readonly #told: LogNotification[] = [];
   readonly #notes: { readonly key: string; readonly args: NoteArgs }[] = [];
 
-  /** Its disk holds `terms` in `currentTerm` (the last of them, unless told otherwise). */
+  /** The server's disk holds `terms` and `currentTerm` (default: the last of `terms`). */
   constructor(initial: Partial<Initial> = {}, config: Partial<Config> = {}, bugs: readonly string[] = []) {
     const { terms = [], currentTerm = terms.at(-1) ?? 0, votedFor = null } = initial;
     for (const bug of bugs) this.cluster.bugs.add(bug);
@@ -40,7 +40,7 @@ export class Lone {
     const { log } = this.state;
     return Array.from({ length: log.lastIndex }, (_item, at) => entryAt(log, at + 1)!.term).join('');
   }
-  /** When a timer runs out; null where it does not run. */
+  /** When a timer expires; null if it is not set. */
   timer(timer: Timer): number | null {
     return this.cluster.server('S1').self.timers.get(timer)?.at ?? null;
   }
@@ -70,7 +70,7 @@ export class Lone {
     }
   }
 
-  /** What it has sent since the last time this was asked. */
+  /** The messages sent since the last call. */
   takeSent(): { readonly to: NodeId; readonly message: Message }[] {
     const sent = this.cluster.flying.filter(({ from }) => from === 'S1').map(({ to, message }) => ({ to, message }));
     this.cluster.flying = [];
@@ -79,11 +79,11 @@ export class Lone {
   takeTold(): LogNotification[] {
     return this.#told.splice(0);
   }
-  /** Keys of its notes. */
+  /** The keys of the notes since the last call. */
   takeNotes(): string[] {
     return this.#notes.splice(0).map(({ key }) => key);
   }
-  /** What its notes say in English: their sentences, or the reasons below them. */
+  /** The English texts of the notes: their captions, or the explanations below them. */
   takeSentences(part: 'sentence' | 'why' = 'sentence'): string[] {
     return this.#notes.splice(0).map(({ key, args }) => {
       const text = known[`${key}.${part}_${String(args['form'])}`] ?? known[`${key}.${part}`] ?? key;
@@ -138,7 +138,7 @@ export class Lone {
     });
   }
 
-  /** Makes it the leader of the next term. */
+  /** Makes the server the leader of the next term. */
   elect(): this {
     this.expire('election');
     this.vote('S2');

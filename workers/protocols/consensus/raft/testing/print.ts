@@ -5,7 +5,7 @@ import { entryAt } from '../log.ts';
 import type { Configuration, Entry, Message } from '../state.ts';
 import type { Outcome, Server } from './cluster.ts';
 
-/** Notes that say no more than the message itself. */
+/** Notes that add nothing to the message itself. */
 const ROUTINE = ['raft.heartbeat', 'raft.heartbeat-sent', 'raft.answered', 'raft.matched'];
 
 export function printMessage(message: Message): string {

@@ -1,6 +1,6 @@
 /**
- * Golden transcripts, in the manner of etcd/raft's datadriven tests: a file of commands, and under each, after `----`,
- * what came of it. A blank line ends what came of it; `#` begins a comment.
+ * Golden transcripts, in the manner of etcd/raft's datadriven tests: a file of commands, each followed by `----` and
+ * its output. A blank line ends the output; `#` begins a comment.
  */
 import type { Json } from '../../../../core/util/json.ts';
 import { MILLISECOND, parseDuration } from '../../../../core/model/time.ts';
@@ -11,8 +11,8 @@ import { Cluster, type Flying, type Outcome } from './cluster.ts';
 import { printLog, printMessage, printOutcomes, printServer } from './print.ts';
 
 /**
- * Runs a transcript's commands; several lines together have their outcome together.
- * @returns the transcript as it should be.
+ * Runs a transcript's commands; consecutive command lines share one output.
+ * @returns the transcript with the actual outputs
  */
 export function runTranscript(text: string): string {
   const script = new Script();
@@ -36,7 +36,7 @@ class Script {
   #settings: Settings = {};
   #quiet = false;
 
-  /** @returns the lines that came of a command. */
+  /** @returns the command's output lines */
   run(line: string): string[] {
     const [command = '', ...args] = line.split(/\s+/);
     const lines = this.#do(command, args);
@@ -160,7 +160,7 @@ class Script {
     return [];
   }
 
-  /** Time passes, and what was sent stays on its way. */
+  /** Advances time without delivering messages. */
   #elapse(duration: number): string[] {
     const cluster = this.#cluster;
     const end = cluster.now + duration;
@@ -177,7 +177,7 @@ class Script {
     return lines;
   }
 
-  /** Time passes, and what is sent arrives after a millisecond. Only what is worth a note is said. */
+  /** Advances time, and delivers each message after a millisecond. Sends are not printed. */
   #runFor(duration: number): string[] {
     const cluster = this.#cluster;
     const end = cluster.now + duration;
@@ -214,8 +214,8 @@ function durationOf(text: string): number {
 }
 
 /**
- * `name=value`: true and false, numbers, durations, lists with commas; `log=1124 term=5` begins a server in the middle
- * of a story.
+ * Parses `name=value`: true and false, numbers, durations, lists with commas. `log=1124 term=5` starts a server with an
+ * existing log and term.
  */
 function settingsOf(args: readonly string[]): Settings {
   const settings: { [name: string]: Json } = {};

@@ -1,6 +1,6 @@
 /**
- * Stories that are told from outside: nobody times out, whoever is to stand is told to, and links and crashes come when
- * they are meant to.
+ * Fully scripted runs: no election timer expires, candidates campaign on request, and cuts and crashes come at given
+ * times.
  */
 import type { AddressedIntervention, Intervention } from '../../../../core/model/intervention.ts';
 import type { Scenario, WorkloadRequest } from '../../../../core/model/scenario.ts';
@@ -60,7 +60,7 @@ export const campaign = (time: number, node: NodeId): WorkloadRequest => ask(tim
 export const propose = (time: number, node: NodeId): WorkloadRequest =>
   ask(time, node, { kind: 'propose', data: `x←${time}` });
 
-/** What is done to the network, each at its time (ms). */
+/** Interventions, each at its time (ms). */
 export function actions(...list: readonly (readonly [time: number, action: Intervention])[]): AddressedIntervention[] {
   return list.map(([time, action], order) => at(ms(time), action, order));
 }

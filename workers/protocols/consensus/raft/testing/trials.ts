@@ -106,7 +106,7 @@ export function firstElection(
   }
 }
 
-/** The value below which this part of them lies. */
+/** The value below which the fraction `part` of the values lies. */
 export function percentile(values: readonly number[], part: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(part * sorted.length))]!;

@@ -20,7 +20,7 @@ import type {
   Purpose,
 } from '../state.ts';
 
-/** A program that could not connect waits up to so long before it tries again. */
+/** A program that could not connect waits up to this long before it tries again. */
 const PAUSE = SECOND;
 /** However long a session may last, a client is never silent for longer (`MAX_SEND_PING_INTERVAL`). */
 const PING_MAX = 10 * SECOND;
@@ -56,7 +56,7 @@ export function startClient(self: Process): ClientState {
   };
 }
 
-/** The next server of the list; at first the one that it was told, or any. */
+/** The next server of the list; at first the one from `connectTo`, or any. */
 function nextServer(self: Process, { server }: ClientState): string {
   const { servers, observers, connectTo } = self.config;
   const all = [...servers, ...observers];
@@ -108,7 +108,7 @@ export function ask(self: Process, state: ClientState, operation: Operation, pur
   };
 }
 
-/** The library itself answers a request. */
+/** The client library answers a request itself, without a server. */
 export function answerLocally(
   self: Process,
   operation: Operation,

@@ -126,7 +126,7 @@ function resume(self: Process, before: ClientState): ClientState {
   self.note('zookeeper.resume', { node: self.id, time: Math.round((self.monotonic - since) / MILLISECOND) });
   const timers = missed.filter((each) => 'timer' in each);
   const rest = missed.filter((each) => !('timer' in each));
-  // A program that wakes up does first what it was about to do.
+  // A program that resumes first does the write that it was about to do.
   const writes = timers.filter(({ timer }) => timer === 'write');
   const otherTimers = timers.filter(({ timer }) => timer !== 'write');
   const awake: ClientState = { ...before, paused: null };

@@ -1,6 +1,6 @@
 /**
- * What programs make of ZooKeeper, as its page "Recipes and Solutions" has it: a lock, the choice of a leader, and a
- * number that one program writes and others read.
+ * The recipes of ZooKeeper's "Recipes and Solutions": a lock, leader election, and a number that one program writes and
+ * others read.
  */
 import { NO_SESSION } from '../deliver.ts';
 import { ask, valueFor } from './client.ts';
@@ -14,7 +14,7 @@ function withWork(state: ClientState, work: Partial<Work>): ClientState {
   return { ...state, work: { ...state.work, ...work } };
 }
 
-/** The number at the end of a name: the order of those who wait, and the token of whoever has the lock. */
+/** The sequence number at the end of a node's name: it orders the waiters, and is the lock holder's fencing token. */
 export function numberOf(name: string): number {
   return name === '' ? -1 : Number(name.slice(-10));
 }
@@ -27,7 +27,7 @@ export function inOrder(names: readonly string[]): readonly string[] {
   return names.filter((name) => /\d{10}$/.test(name)).toSorted((a, b) => numberOf(a) - numberOf(b));
 }
 
-/** Every program calls its nodes by its own name, so that it finds them again when an answer was lost. */
+/** Every program names its nodes after itself, so that it finds them again when an answer was lost. */
 const prefixOf = ({ id }: Process): string => `${id}-`;
 
 // ── Lock and leader election ──
@@ -143,7 +143,7 @@ function rest(self: Process, state: ClientState): ClientState {
   return withWork(state, { ...nothing, step: 'rests' });
 }
 
-// ── What the lock protects ──
+// ── The storage that the lock protects ──
 
 /** A client that believes that it holds the lock writes, with its node's sequence number as the fencing token. */
 export function store(self: Process, state: ClientState): ClientState {
@@ -169,7 +169,7 @@ export function stored(
   return withWork(state, { refused: state.work.refused + 1 });
 }
 
-// ── A number that one writes and others read ──
+// ── A number that one client writes and others read ──
 
 const isWriter = ({ id, config }: Process): boolean => config.clients[0] === id;
 
@@ -187,7 +187,7 @@ export function count(self: Process, state: ClientState): ClientState {
   return ask(self, state, { type: 'setData', path, data: String(state.work.value + 1), version: -1 }, 'write');
 }
 
-// ── What happens to a program ──
+// ── A program's events ──
 
 export function begin(self: Process, state: ClientState, how: 'new' | 'resumed'): ClientState {
   const { recipe } = self.config;

@@ -186,7 +186,7 @@ export function runSpf(self: Process, state: State): State {
 const GAINED = 1e15;
 
 /**
- * Ranks a route change, to pick the one that the log describes: a lost destination first, then a new one (the farthest
+ * Ranks a route change, to pick the one that the note describes: a lost destination first, then a new one (the farthest
  * first), then a changed cost.
  */
 function weightOf(before: Route | undefined, after: Route | undefined): number {
@@ -201,7 +201,7 @@ type Change = {
   readonly weight: number;
 };
 
-/** Logs an SPF run: how many routes changed, and the cost calculation of the route that changed most. */
+/** Notes an SPF run: how many routes changed, and the cost calculation of the route that changed most. */
 function noteChange(
   self: Process,
   state: State,

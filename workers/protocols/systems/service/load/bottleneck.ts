@@ -1,4 +1,4 @@
-/** The bottleneck is the place with the largest charge. Where that is small, it is what is near its limit, or nothing. */
+/** The bottleneck is the place charged with the most waiting and failures, or else a nearly saturated one, if any. */
 import type { Bottleneck, PartLoad, SystemFold } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -27,16 +27,16 @@ import {
 
 /** A failed request weighs as much as a wait for the usual timeout. */
 const FAILURE_WEIGHT = 10 * SECOND;
-/** From this share on, one instance or link stands for its whole part. */
+/** An instance or link with at least this fraction of its part's charges is named instead of the part. */
 const STANDS_OUT = 0.75;
-/** From this utilisation on, queues grow fast. */
+/** At or above this utilisation, queues grow fast. */
 const BUSY = 0.7;
 
 const sum = (charges: readonly Charge[], of: (charge: Charge) => number = weigh): number =>
   charges.reduce((total, each) => total + of(each), 0);
 const weigh = ({ time, failed }: Charge): Nanoseconds => time + failed * FAILURE_WEIGHT;
 
-/** The charges that have the same key, the largest sum first. */
+/** Groups the charges by key, the group with the largest sum first. */
 function rank(charges: readonly Charge[], keyOf: (charge: Charge) => string): readonly (readonly Charge[])[] {
   const byKey = new Map<string, Charge[]>();
   for (const each of charges) byKey.set(keyOf(each), [...(byKey.get(keyOf(each)) ?? []), each]);
@@ -65,7 +65,7 @@ function locateAtBroker({ nodes, config }: Part, locator: Locator): readonly Pla
   return places.map((place) => ({ ...place, part }));
 }
 
-/** Messages that do not get through are held up by their consumers' workers or, if those are idle, by the broker. */
+/** Charges a backlog of messages to the consumers' workers or, if those are idle, to the broker. */
 function chargeBacklog(part: Part, { query }: Period, locator: Locator): readonly Charge[] {
   const group = findConsumerGroup(part, query);
   if (!group || isWell(group.state)) return [];
@@ -77,7 +77,7 @@ function chargeBacklog(part: Part, { query }: Period, locator: Locator): readonl
   return places.map((place) => ({ ...place, time, failed: 0 }));
 }
 
-/** Whether a charge is worth a sentence: it explains an outage, or 1% of the requests, or a third of their time. */
+/** Whether a charge is worth reporting: it explains an outage, or 1% of the requests, or a third of their time. */
 function isNotable(own: readonly Charge[], all: readonly Charge[], { first, last, query }: Period): boolean {
   const { headline, outages } = query.report;
   const outageTime = outages.reduce(
@@ -87,7 +87,7 @@ function isNotable(own: readonly Charge[], all: readonly Charge[], { first, last
   if (outageTime > 0) return sum(own) >= outageTime / 2;
   const { offered } = query.period === 'whole' ? headline : headline.recent;
   const waited = sum(own, ({ time }) => time);
-  // One failure, or a queue that is mostly empty, is chance.
+  // A single failure, or a queue that is mostly empty, is noise.
   const isQueueing = waited >= Math.max(last.time - first.time, sum(all, ({ time }) => time) / 3);
   return isQueueing || sum(own, ({ failed }) => failed) > Math.max(1, offered / 100);
 }

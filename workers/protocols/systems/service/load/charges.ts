@@ -1,4 +1,4 @@
-/** Charges requests to the places where they failed, counted one by one, and where they were held up, by sampling. */
+/** Charges each failed request to the place where it failed, and waiting time, by sampling, to where requests wait. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { SystemTimes } from '../../../../core/model/presentation/system.ts';
@@ -15,7 +15,7 @@ export type Charge = Place & { readonly time: Nanoseconds; readonly failed: numb
 export type Charges = {
   readonly byPlace: Table<Charge>;
   readonly sampledAt: Nanoseconds;
-  /** Where most of the last sample was held up. */
+  /** The place where most calls of the last sample were waiting. */
   readonly held: Place | null;
   readonly causes: Causes;
 };
@@ -28,7 +28,7 @@ function charge(byPlace: Table<Charge>, place: Place, time: Nanoseconds, failed:
   const { part, node, reason, caller } = place;
   const key = joinNames([node, caller ?? '', reason]);
   const before = tableGet(byPlace, key) ?? { time: 0, failed: 0 };
-  // Key by key: a spread that adds keys would cost a slow system a twentieth of its run.
+  // Built field by field: a spread that adds keys would cost a slow system a twentieth of its run time.
   return tableSet(byPlace, key, {
     part,
     node,
@@ -39,7 +39,7 @@ function charge(byPlace: Table<Charge>, place: Place, time: Nanoseconds, failed:
   });
 }
 
-/** Charges the time since the last sample for each call of a client or a consumer, and each that nobody waits for. */
+/** Charges the time since the last sample to the current place of each call of a client or consumer, or async call. */
 export function sample(before: Charges, locator: Locator): Charges {
   const { worldView, time } = locator;
   let { byPlace } = before;

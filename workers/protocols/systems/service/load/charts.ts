@@ -24,7 +24,7 @@ function curvesOf({ second, count, busy, waiting, curves }: Reports): readonly C
   return withPoint(withWaiting, 'instances', [(second - 1) * SECOND, count]);
 }
 
-/** A part that was down has neither worked nor held a queue since its last report. */
+/** The curves up to `second`. A part that was down since its last report counts as idle, with an empty queue. */
 function curvesBefore(reports: Reports, second: number): readonly Curve[] {
   const curves = curvesOf(reports);
   const next = reports.second + 1;

@@ -1,4 +1,4 @@
-/** What each instance has done, counted from the notes, so that the counts outlast a restart. */
+/** Counters for each instance, kept from the notes so that they survive a restart. */
 import { keysOfReaders, readNote, type NoteReaders } from '../../../shared/folds/notes.ts';
 import { isNote, type NoteKey } from '../../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
@@ -28,7 +28,7 @@ export type CallCounts = {
 
 export type Counts = { readonly nodes: Table<NodeCounts>; readonly calls: Table<CallCounts> };
 
-/** The counts at a time, with what only the world knows: each instance's busy time, and each link's counters. */
+/** The counts at one time, with data from the world view: each instance's busy time, and each link's counters. */
 export type Snapshot = Counts & {
   readonly time: Nanoseconds;
   readonly busy: Table<Nanoseconds>;
@@ -39,7 +39,7 @@ export type Snapshot = Counts & {
 /** The counts of one node, and those of its calls by their destination. */
 type OfNode = { readonly own: Mutable<NodeCounts>; calls: Table<Mutable<CallCounts>> };
 
-/** Changed in place. */
+/** Mutated in place. */
 export type Counters = { nodes: Table<OfNode>; snapshots: readonly Snapshot[]; charges: Charges };
 
 export const noNodeCounts: NodeCounts = { done: 0, failed: 0, peak: 0 };
@@ -80,7 +80,7 @@ export const countedNotes = [
 ];
 
 function countsOfCall(ofNode: OfNode, from: string, args: NoteArgs): Mutable<CallCounts> {
-  // A service tells of a failure by the part that it called, a balancer by the instance.
+  // A service's failure note names the part that it called; a balancer's names the instance.
   const to = String(args.to ?? args.target ?? args.part);
   let counts = tableGet(ofNode.calls, to);
   if (!counts) ofNode.calls = tableSet(ofNode.calls, to, (counts = { from, to, calls: 0, retries: 0, failed: 0 }));

@@ -1,4 +1,4 @@
-/** Traces a failure to its origin. A node that fails an answer keeps the cause, and its caller takes that over. */
+/** Traces a failure to its origin. A node that returns an error records the cause, and its caller inherits it. */
 import { isNote, type NoteKey } from '../../../../core/model/note.ts';
 import type { Effect, NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
@@ -17,11 +17,11 @@ import type { Locator, Place } from './locate.ts';
 export type Causes = Table<{ readonly place: Place; readonly at: Nanoseconds }>;
 
 const ATTEMPTS: readonly NoteKey[] = ['service.return', 'service.pool', 'balance.bad', 'balance.timeout'];
-/** The caller does not even try, because of the attempts that failed before. */
+/** Notes of calls that were not even attempted, because earlier attempts failed. */
 const UNTRIED: readonly NoteKey[] = ['service.breaker-refuses', 'balance.nobody'];
 const ANSWERS: readonly NoteKey[] = ['service.refuse', 'balance.reply'];
 export const failureNotes = new Set<NoteKey>([...ATTEMPTS, ...UNTRIED, ...ANSWERS, 'service.fail', 'service.skip']);
-/** These are written for a success too. */
+/** Notes that are written after a success too. */
 const ENDS: readonly NoteKey[] = ['service.return', 'service.pool', 'balance.reply'];
 
 export function isFailure(effect: Effect): effect is Effect & { readonly key: NoteKey; readonly args: NoteArgs } {
@@ -42,7 +42,7 @@ export class FailureTracer {
   readonly #node: NodeId;
   readonly #locator: Locator;
 
-  /** @param before `held` is where most requests are held up, which may be what a timeout had spent its time on */
+  /** @param before `held` is where most requests wait: the likely cause of a timeout that has no other */
   constructor(before: { readonly causes: Causes; readonly held: Place | null }, event: TapeEvent, locator: Locator) {
     this.causes = before.causes;
     this.#held = before.held;
@@ -74,7 +74,7 @@ export class FailureTracer {
     return place;
   }
 
-  /** A search takes as long as there are requests under way, so its result serves for as long as a sample's does. */
+  /** A search is linear in the requests in flight, so its result is cached for one sampling interval. */
   #search(subject: string, find: () => Place): Place {
     const known = this.#recall(subject);
     if (known && this.#event.time < known.at + this.#locator.interval) return known.place;
@@ -108,7 +108,7 @@ export class FailureTracer {
     return locator.stopped(peer) ?? locator.place(peer, 'slow', node);
   }
 
-  /** The call is gone from its caller's state, so the instance that it went to is known only by what is left. */
+  /** A call that timed out is gone from its caller's state, so its callee is inferred from the remaining state. */
   #ofTimeout(nodes: readonly NodeId[], args: NoteArgs): Place {
     const [locator, from] = [this.#locator, this.#node];
     const client = String(args.client ?? from);

@@ -1,4 +1,4 @@
-/** Follows a request down its calls to the place where it is now. One that is queued is where those before it are. */
+/** Follows a request down its calls to its current place. A queued request takes the place of those ahead of it. */
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { Bottleneck, SystemTimes } from '../../../../core/model/presentation/system.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
@@ -13,7 +13,7 @@ import { service } from '../protocol.ts';
 import type { Call, InstanceState, Job } from '../state.ts';
 import { spanOf } from '../trace.ts';
 
-/** A node, or with `caller` the network between the two. `usual`: the request takes no longer there than it should. */
+/** A node, or with `caller` the network between the two. `usual`: the request is not abnormally delayed there. */
 export type Place = {
   readonly part: string;
   readonly node: NodeId;
@@ -24,14 +24,14 @@ export type Place = {
 /** A request as its caller knows it. `at`: when it was sent. */
 export type Sent = { readonly client: NodeId; readonly request: number; readonly at: Nanoseconds };
 
-/** What a node is busy with. `workers`: the requests that keep those in its queue waiting. */
+/** The requests and calls at a node. `workers`: the requests that occupy its workers, and so block its queue. */
 type Contents = {
   readonly bySpan: ReadonlyMap<string, Job | ForwardedRequest>;
   readonly workers: readonly (Job | ForwardedRequest)[];
   readonly calls: readonly Call[];
 };
 
-/** The name of a node's part; of anything else, its own name. */
+/** The name of a node's part, or the node's own name if it belongs to none. */
 export function partName(worldView: WorldView, node: NodeId): string {
   return configOf(service, worldView, node)?.part || node;
 }
@@ -40,7 +40,7 @@ export const SAMPLES_A_WINDOW = 16;
 
 const noContents: Contents = { bySpan: new Map(), workers: [], calls: [] };
 
-/** Valid for one instant: it indexes the nodes that it passes. */
+/** Valid for one instant only, because it caches the contents of the nodes that it visits. */
 export class Locator {
   readonly worldView: WorldView;
   readonly time: Nanoseconds;
@@ -48,7 +48,7 @@ export class Locator {
   readonly interval: Nanoseconds;
   readonly #unloaded: SystemTimes['unloaded'];
   readonly #contents = new Map<NodeId, Contents>();
-  /** The queues on the way so far. In a deadlock the way leads in a circle. */
+  /** The queues visited so far, because in a deadlock the search would go in a circle. */
   readonly #passed = new Set<NodeId>();
 
   constructor(worldView: WorldView, time: Nanoseconds, { window, unloaded }: SystemTimes) {
@@ -114,7 +114,7 @@ export class Locator {
     return this.place(to, this.#judge(from, this.time - at), from);
   }
 
-  /** A queue can be too long to search at every sample, but it holds nothing that was sent long before its head came. */
+  /** Avoids searching a long queue at each sample: it holds no request that was sent long before its head arrived. */
   #mayBeQueued(from: NodeId, to: NodeId, sentAt: Nanoseconds): boolean {
     const state = stateOf(service, this.worldView, to);
     if (state?.role === 'balancer') return state.waiting.size + state.backlogged > 0;
@@ -128,7 +128,7 @@ export class Locator {
     const { id, scope, source, arrivedAt } = begun;
     const { role, busy, calling } = stateOf(service, this.worldView, node) as InstanceState;
     const { calls } = this.contents(node);
-    // The requests that a cache has joined wait for the call of the first.
+    // Requests that a cache has coalesced wait for the call of the first one.
     const isForKey = (call: Call): boolean => role === 'cache' && call.scope.key === scope.key;
     const call = calls.find(({ job }) => job === id) ?? calls.find(isForKey);
     if (call) return this.ofCall(node, call);
@@ -144,7 +144,7 @@ export class Locator {
 
   /**
    * The place of one of the node's workers, or the node itself if nothing holds that worker up.
-   * @param turn chooses the worker, so that many requests share out as the workers do
+   * @param turn chooses the worker, so that many requests are spread evenly over the workers
    */
   behindQueue(node: NodeId, reason: Place['reason'], turn: number): Place {
     const { workers } = this.contents(node);
@@ -155,7 +155,7 @@ export class Locator {
     return place.reason === 'usual' ? this.place(node, reason) : place;
   }
 
-  /** The same for a pool of connections to one of `callees`. A connection is with a call, or with a job that holds it. */
+  /** Like `behindQueue`, for a pool of connections to one of `callees`. Each is used by a call or held by a job. */
   behindPool(node: NodeId, callees: readonly NodeId[], turn: number): Place {
     const state = stateOf(service, this.worldView, node) as InstanceState;
     const holders = new Set(callees.flatMap((callee) => numberMapValues(poolFor(state, callee).holders)));

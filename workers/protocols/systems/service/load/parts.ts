@@ -99,7 +99,7 @@ export function measureFlows(period: Period): readonly PartFlow[] {
   }));
 }
 
-/** The figures of the messages that are meant for a part; undefined unless it consumes. */
+/** The statistics of a part's consumer group; undefined unless the part consumes. */
 export function findConsumerGroup({ name, nodes, config }: Part, { report, worldView }: SystemQuery) {
   const { 'group.id': kafkaGroup } = (worldView.config(nodes[0]!, config.broker) ?? {}) as {
     readonly 'group.id'?: string;
@@ -107,7 +107,7 @@ export function findConsumerGroup({ name, nodes, config }: Part, { report, world
   return report.groups.find((each) => config.consumes && (each.name === name || each.name === kafkaGroup));
 }
 
-/** The messages that a consumer's group has yet to begin with, in the broker or in its own queue. */
+/** The number of messages that a consumer group has not started on, at the broker or in its own queues. */
 function backlogOf(part: Part, instances: readonly InstanceState[], query: SystemQuery): number {
   const [group, { config }] = [findConsumerGroup(part, query), part];
   const begun = instances.reduce((sum, { busy, calling }) => sum + busy.size + (config.blocking ? 0 : calling.size), 0);

@@ -2,14 +2,14 @@
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { Instance, InstanceState, Load, Process } from '../state.ts';
 
-/** Utilisation is the mean of at most so many seconds. */
+/** Utilisation is averaged over at most this many seconds. */
 const WINDOW = 60;
 
 export function startLoad(self: Process): Load {
   return { since: self.monotonic, at: self.monotonic, area: 0, total: 0, seconds: [] };
 }
 
-/** Brings the load up to now. Called before each event, while the workers are still as they were. */
+/** Integrates the load up to now. Called before each event, while the workers are still unchanged. */
 export function accrued({ load, busy, workers, cores }: InstanceState, now: Nanoseconds): Load {
   if (now <= load.at) return load;
   const computing = cores.length && cores.filter((end) => end > load.at).length / cores.length;
