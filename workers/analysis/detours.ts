@@ -19,7 +19,7 @@ const PAUSE_EVENTS = 16;
 /** The smallest share of the traffic that is reported. */
 const PART_MIN = 0.005;
 
-/** The world at rest, after only this action. */
+/** The world at quiescence after this action alone. */
 function* restOf({ setup }: Tape, world: World, action: Intervention | null): Steps<World | null> {
   const done = setup.interventions.slice(0, world.intervention);
   const interventions = action
@@ -34,7 +34,7 @@ function* restOf({ setup }: Tape, world: World, action: Intervention | null): St
   return kernel.world;
 }
 
-/** What each link carries of all data, and how much of that does not arrive. */
+/** Each link's share of all traffic, and the share that has no route. */
 function carried(
   world: World,
   seed: number,

@@ -5,8 +5,8 @@ import { hasServedClients } from '../protocols/shared/layers/served-store.ts';
 import { InputError } from '../io/text/input-error.ts';
 
 /**
- * The scenario as it can be explored. Exploring delivers to any node, so an own algorithm does without its routing.
- * @throws InputError for several protocols: each process of a node would have to be told of the others at once
+ * Prepares a scenario for exploration, which delivers to any node, so a user's algorithm needs no routing.
+ * @throws InputError for several protocols: the processes of a node would have to notify each other synchronously
  */
 export function explorable(scenario: Scenario, registry: Registry): Scenario {
   if (hasServedClients(scenario)) throw new InputError('explore.clients');

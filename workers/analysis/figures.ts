@@ -1,4 +1,4 @@
-/** The figures of a run by their names, as lessons and expectations know them. */
+/** A run's figures under the names that lessons and expectations use. */
 import type { Kernel } from '../core/kernel/kernel.ts';
 import { judgeExpectations, type JudgedExpectation } from '../core/model/expectation.ts';
 import { summaryFields, type WorkSummary } from '../core/model/headline.ts';
@@ -8,7 +8,7 @@ import { lookUp } from '../core/util/names.ts';
 
 export type Figures = { readonly [name: string]: number | string | null };
 
-/** A headline as `--json` has it. */
+/** A headline in the format of `--json`. */
 export function publishedSummary(summary: WorkSummary): WorkSummary {
   return Object.fromEntries(summaryFields.map((field) => [field, summary[field]])) as WorkSummary;
 }
@@ -33,7 +33,7 @@ export function readFigures({ world, folds }: Kernel, time: Nanoseconds = world.
   };
 }
 
-/** @param replaced figures that stand in for those of the whole run */
+/** @param replaced figures that override those of the whole run */
 export function judgeRun(kernel: Kernel, time: Nanoseconds, replaced: Figures = {}): JudgedExpectation[] {
   const { expect = [] } = kernel.setup.scenario;
   if (expect.length === 0) return [];

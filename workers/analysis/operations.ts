@@ -1,4 +1,4 @@
-/** What the clients of a run asked and were answered, read along its tape. */
+/** The clients' requests and responses, read from a run's tape. */
 import {
   History,
   historyEventOf,
@@ -16,16 +16,16 @@ import type { Json } from '../core/util/json.ts';
 
 /** The maximum number of operations reported. */
 const OPERATIONS_MAX = 2000;
-/** Steps of the search for each key: within a second. */
+/** The search's step limit for each key, which takes under a second. */
 const STEPS_MAX = 200_000;
-/** Events between two pauses. */
+/** Events between two yields. */
 const PAUSE_EVENTS = 64;
 
 /** Reads a tape once, from its beginning, and goes on where it stopped. */
 export class OperationsReader {
   readonly #kernel: Kernel;
   readonly #history = new History();
-  /** Event of each place in the history. */
+  /** The event number of each position in the history. */
   readonly #events: number[] = [];
   readonly #hasClients: boolean;
 
@@ -96,7 +96,7 @@ export class OperationsReader {
   }
 }
 
-/** Orders of operations, each once, with places in the part of the history that is told. */
+/** Distinct orders of operations, with positions relative to the reported part of the history. */
 class Orders {
   readonly all: OperationOrder[] = [];
   readonly #first: number;
@@ -106,7 +106,7 @@ class Orders {
     this.#first = first;
   }
 
-  /** @returns its place */
+  /** @returns the order's index */
   add({ key, operations }: KeyJudgement, linearization: Linearization): number {
     const known = this.#known.get(linearization);
     if (known !== undefined) return known;

@@ -7,7 +7,7 @@ import type { Path } from '../core/model/consequence.ts';
 import { layersOf } from '../core/model/presentation/layers.ts';
 import type { NodeId } from '../core/model/topology.ts';
 
-/** The routes between all of so many nodes are examined. Of a larger network, as many are picked. */
+/** All routes are examined up to this many nodes. A larger network is sampled to this many. */
 const NODES_MAX = 32;
 
 export function isRouter({ world }: Kernel, id: NodeId): boolean {
@@ -33,7 +33,7 @@ export function isSamePath(a: Path | null, b: Path | null): boolean {
   return a?.links.join('\n') === b?.links.join('\n');
 }
 
-/** The pairs of nodes whose routes are examined. @param wanted nodes that are among them in any case */
+/** The pairs of nodes whose routes are examined. @param wanted nodes that are always included */
 export function samplePairs({ worldView }: Kernel, wanted: readonly NodeId[]): { from: NodeId; to: NodeId }[] {
   const spread = worldView.nodes.filter((_node, at, all) => at % Math.ceil(all.length / NODES_MAX) === 0);
   const nodes = [...new Set([...wanted.slice(0, NODES_MAX), ...spread])];

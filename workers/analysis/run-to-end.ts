@@ -1,4 +1,4 @@
-/** One run from its start to its end, and what is said of it: for the command line and the library. */
+/** Runs a scenario to its end and summarises the run, for the command line and the library. */
 import type { Kernel } from '../core/kernel/kernel.ts';
 import type { TapeEvent } from '../core/model/event.ts';
 import type { Scenario } from '../core/model/scenario.ts';
@@ -6,7 +6,7 @@ import { SECOND, type Nanoseconds } from '../core/model/time.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { judgeRun, publishedSummary } from './figures.ts';
 
-/** How far a run goes. */
+/** The conditions that end a run. */
 export type End = {
   readonly until: number;
   readonly events: number;
@@ -17,12 +17,12 @@ export type End = {
   readonly isReached?: () => boolean;
 };
 
-/** A run ends at its horizon or at rest. An `until` that the scenario's author has written is the end in any case. */
+/** A run ends at its horizon or at quiescence. An `until` written in the scenario overrides both. */
 export function usualEnd({ horizon, source }: Scenario): End {
   return { until: horizon, events: Infinity, atQuiescence: source?.document['until'] === undefined };
 }
 
-/** The latest time of the next event. At rest, a run ends just before the event that makes the settling time full. */
+/** The latest time of the next event. A quiescent run ends just before the settling time has elapsed. */
 export function nextEventBy(kernel: Kernel, { until, atQuiescence }: End): Nanoseconds {
   const { world, setup, settling } = kernel;
   const isIdle = atQuiescence && world.foreground === 0 && world.intervention === setup.interventions.length;
@@ -52,7 +52,7 @@ function progressText({ world }: Kernel, { events, until, atQuiescence }: End): 
 }
 
 /**
- * Runs a kernel to its end, and yields after each slice of events how far the run has come.
+ * Runs a kernel to its end, and yields its progress after each slice of events.
  * @throws InputError when the run stopped itself
  */
 export function* slices(kernel: Kernel, end: End, visit?: Visit): Generator<string> {

@@ -15,12 +15,12 @@ import {
 import type { NodeId } from '../core/model/topology.ts';
 import type { Steps } from '../core/tape/tape.ts';
 
-/** Events between two pauses. */
+/** Events between two yields. */
 const PAUSE_EVENTS = 64;
 
 type Labelled = { readonly id: NodeId; readonly label: string };
 
-/** What a person reads for an id: the label, with the id behind it where several nodes have the same. */
+/** The display name of a node: its label, followed by its id if several nodes share the label. */
 export function nodeNamer(nodes: readonly Labelled[]): (id: NodeId) => string {
   const counts = new Map<string, number>();
   for (const { label } of nodes) counts.set(label, (counts.get(label) ?? 0) + 1);

@@ -1,4 +1,4 @@
-/** What the checks say of a run, in English: for the command line and the library. */
+/** The verdicts of a run's checks in English, for the command line and the library. */
 import type { Kernel } from '../core/kernel/kernel.ts';
 import type { NoteArgs } from '../core/model/event.ts';
 import type { Undecided, Violation } from '../core/model/invariant.ts';
@@ -15,12 +15,12 @@ function listArgs(args: NoteArgs): string {
     .join(', ');
 }
 
-/** What is wrong, in the check's own sentence; for a check without one, its details. May be empty. */
+/** A violation's message from its check, or its details if the check has no message. May be empty. */
 export function explainViolation(
   { invariant: name, args }: Pick<Violation, 'invariant' | 'args'>,
   registry: Registry,
 ): string {
-  // An own algorithm stands last, and may use the name of a built-in check.
+  // A user's algorithm comes last, and may reuse the name of a built-in check.
   const invariant = registry.flatMap(({ invariants }) => invariants).findLast((each) => each.name === name);
   const sentence = invariant?.explain?.(args) ?? listArgs(args);
   const { waited, form } = args;
@@ -65,7 +65,7 @@ const gapTexts: { readonly [gap in Gap]: string } = {
   clock: 'a handler reads self.now or self.monotonic, which stay 0 here',
 };
 
-/** What an exploration has left open. */
+/** Warnings about the gaps of an exploration. */
 export function explorationWarnings({ gaps, ends, eventually }: Exploration): WrittenWarning[] {
   const unjudged = ends === 0 ? eventually : [];
   return [

@@ -32,7 +32,7 @@ function repeated(value: string, before: readonly string[] = []): readonly strin
   return [...before, value];
 }
 
-/** What `--help` and docs/command-line.md show of each command. */
+/** The examples of each command in `--help` and docs/command-line.md. */
 export const examples: { readonly [command: string]: readonly string[] } = {
   list: ['list', 'list --search "weighted round-robin"'],
   show: [
@@ -90,7 +90,7 @@ async function inThisThread(catalog: Catalog): Promise<WorkerPool> {
   return alone(catalog);
 }
 
-/** The commands. What one of them returns, the exit status, goes to `finished`. */
+/** Defines the commands. Each passes its exit status to `finished`. */
 export function program(
   terminal: Terminal,
   catalog: Catalog,
@@ -440,10 +440,10 @@ function addTools({ command, terminal, catalog, finished }: Adding): void {
   );
 }
 
-/** What to print for an error that is somebody's to correct; null for a fault of ours. */
+/** The message for an error that the user can correct; null for an internal error. */
 function sentenceOf(error: unknown): string | null {
   if (error instanceof CommandError || error instanceof InputError) return error.message;
-  // By its name, because the error of a thread has lost its class.
+  // Matched by name, because an error from a thread has lost its class.
   if (error instanceof Error && ['CodeStopped', 'InputError'].includes(error.name)) return error.message;
   if (error instanceof CommanderError) {
     return `${error.message.replace(/^error: |\.$/g, '')}; \`netsplit --help\` says what is expected`;
@@ -453,7 +453,7 @@ function sentenceOf(error: unknown): string | null {
 
 /**
  * Runs one command.
- * @param workerPool who does the work of a hunt
+ * @param workerPool runs the seeds of a hunt
  * @returns the exit status: 0 fine, 1 an invariant was violated or a check failed, 2 bad input, 130 interrupted
  */
 export async function netsplit(
@@ -474,7 +474,7 @@ export async function netsplit(
     terminal.fail(
       `netsplit: ${sentence ?? `something failed that should not: ${error instanceof Error ? error.message : String(error)}`}`,
     );
-    // A run that stopped itself is no fault of the input's form.
+    // A run that halted is not an error in the input's format.
     const stopped = error instanceof InputError && error.key.startsWith('kernel.');
     return sentence === null || stopped ? 1 : 2;
   }

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command `netsplit`. An installed package brings its build along; a checkout has a script that brings it up to date.
+// The command `netsplit`. An installed package includes its build; a checkout has a script that rebuilds it.
 import { existsSync } from 'node:fs';
 
 const rebuild = new URL('../dev/tools/rebuild.js', import.meta.url);

@@ -1,7 +1,7 @@
 /** The bytes of a file that need not be in memory as a whole. */
 import { joined } from '../wire/joined.ts';
 
-/** A `Uint8Array` is one. */
+/** A `Uint8Array` implements this. */
 export interface FileBytes {
   readonly length: number;
   /** Fewer bytes where the file ends before `end`. */
@@ -10,10 +10,10 @@ export interface FileBytes {
 
 export const BLOCK_BYTES = 262_144;
 
-/** Room for a reader that alternates between many places, as in captures that were appended to each other. */
+/** Enough for a reader that alternates between many offsets, as in concatenated captures. */
 const BLOCKS_MAX = 128;
 
-/** Blocks that are read at once where a reader goes straight on: in a browser, each read waits for another process. */
+/** Blocks read at once during sequential access: in a browser, each read waits for another process. */
 const READ_AHEAD = 16;
 
 /** A file that is read on demand, in blocks, of which the last ones are cached. */
@@ -59,7 +59,7 @@ export function bytesFrom(file: FileBytes, offset: number): FileBytes {
   return { length: file.length - offset, subarray: (start, end) => file.subarray(offset + start, offset + end) };
 }
 
-/** Files, one after the other. */
+/** Concatenates files. */
 export function joinBytes(files: readonly FileBytes[]): FileBytes {
   const starts = [0];
   for (const { length } of files) starts.push(starts.at(-1)! + length);

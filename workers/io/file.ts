@@ -26,11 +26,11 @@ import { listLoggedSpans } from './traces/access-log.ts';
 import { holdsTraces, readingTraces } from './traces/large-file.ts';
 import { readSpans, readTraces } from './traces/read.ts';
 
-/** What a file turns out to hold. */
+/** The content of an opened file. */
 export type Opened =
   | { readonly kind: 'graph'; readonly graph: Graph }
   | { readonly kind: 'scenario'; readonly scenario: Scenario }
-  /** Packets of a real network, as a scenario that tells them again. */
+  /** Packets of a real network, as a scenario that replays them. */
   | { readonly kind: 'capture'; readonly scenario: Scenario }
   | { readonly kind: 'recording'; readonly recording: Recording };
 
@@ -39,7 +39,7 @@ const SAVED_START = /^\s*\{\s*"(netsplit|\$schema|version)"/;
 
 const headOf = (file: FileBytes): string => new TextDecoder().decode(file.subarray(0, 100));
 
-/** Any file but one of packets. */
+/** Parses any file except a packet capture. */
 function parseFile(fileName: string, file: FileBytes, isMasked = true): Parsed {
   const head = headOf(file);
   if (head.startsWith('{"netsplitRuns"')) throw fileError('file.runs');
@@ -58,7 +58,7 @@ function validatedFile(parsed: Parsed, registry: Registry, second?: Registry): O
 }
 
 /**
- * Reads a file by what it holds, whatever it is called.
+ * Reads a file by its content, whatever its name.
  * @param registry the protocols that a scenario or a recording may name
  * @throws InputError that says where it is wrong and what was expected
  */

@@ -53,12 +53,12 @@ export type Parsed =
  */
 export const composed = (text: string): string => text.normalize('NFC');
 
-/** The file's name without folders and ending, for what has no name of its own. */
+/** The file's name without folders and extension: the fallback for content without a name. */
 export function baseName(name: string): string {
   return name.replace(/^.*[/\\]/, '').replace(/(\.[^.]*)?(\.gz)?$/i, '') || name;
 }
 
-/** An object a line, as Neo4j exports graphs, as one list. No text in JSON holds the end of a line. */
+/** Joins one object per line, as Neo4j exports graphs, into a list. A JSON string cannot contain a newline. */
 function listOfLines(text: string): string {
   return /^\s*\{.*\}[ \t]*\r?\n\s*\{/.test(text) ? `[${text.replace(/\}([ \t]*\r?\n\s*)\{/g, '},$1{')}]` : text;
 }
@@ -66,7 +66,7 @@ function listOfLines(text: string): string {
 /** `[12:00:00.001] INFO`: a JSON array is never followed by text. */
 const LOG_START = /^\[[^\]\n{["]+\](?!\s*$)/;
 
-/** A text, as the formats look at it. */
+/** A text file, as the format detectors see it. */
 class TextFile {
   readonly name: string;
   readonly text: string;
@@ -90,7 +90,7 @@ class TextFile {
     return isBracketed && !isLiteral && !/\.ya?ml$/i.test(name) ? 'json' : 'text';
   }
 
-  /** @throws InputError where it is none */
+  /** @throws InputError if the text is not JSON */
   get json(): Json {
     return (this.#json ??= parseJson(listOfLines(this.text)));
   }
@@ -104,11 +104,11 @@ class TextFile {
 type Format = {
   readonly name: string;
   readonly holds: 'graph' | 'scenario' | 'traffic' | 'configuration';
-  /** Usual endings. They decide only where the content does not. */
+  /** Usual file extensions. They decide only where the content does not. */
   readonly endings: readonly string[];
   /** With a media type, the installed page offers to open files with these endings. */
   readonly mediaType?: string;
-  /** By each syntax in which it is written. A capture has none: it is known by its first bytes. */
+  /** A detector for each syntax of the format. A capture has none: it is recognised by its first bytes. */
   readonly recognises: { readonly [Syntax in TextFile['syntax']]?: (file: TextFile) => boolean };
   readonly read?: (file: TextFile, format: string) => Parsed;
 };
@@ -346,7 +346,7 @@ export const formats: readonly Format[] = [
   },
 ];
 
-/** Some files are read, but not by opening them. */
+/** Detects files that Netsplit reads in another way than by opening them. */
 function otherUse(text: string): 'file.history' | 'file.access-log' | null {
   if (/\s:invoke[\s,]|"type":\s*":?invoke"/.test(text)) return 'file.history';
   return isAccessLog(text) ? 'file.access-log' : null;
@@ -371,7 +371,7 @@ export function parseText(name: string, text: string, isMasked: boolean): Parsed
   const format = formats.find(({ recognises }) => recognises[syntax]?.(file)) ?? formats.find(hasEnding);
   if (format?.read) return format.read(file, format.name);
   if (syntax === 'json') throw fileError(otherUse(text) ?? 'file.unknown-document');
-  // What precedes the JSON is named with its place.
+  // Any text before the JSON is reported with its position.
   if (/\.json$/i.test(file.name)) parseJson(text);
   const lists = { graphs: namesOf('graph'), traffic: namesOf('traffic'), configurations: namesOf('configuration') };
   throw fileError(otherUse(text) ?? 'file.unknown-format', lists);

@@ -40,7 +40,7 @@ function portions<Item>(items: readonly Item[]): Item[][] {
   return found;
 }
 
-/** Remembering an object takes longer than counting so many values again. */
+/** Objects with fewer values are counted again, which is faster than remembering them. */
 const REMEMBERED_FROM = 64;
 
 /**

@@ -1,4 +1,4 @@
-/** The worker's methods for weak spots, loaded with the first search. They throw an `InputError` for what cannot be tried. */
+/** The worker's methods for weak spots, loaded with the first search. They throw an `InputError` for invalid input. */
 import { writeReport } from '../analysis/report/report.ts';
 import { planWeakSpots } from '../analysis/weak-spots/plan.ts';
 import { tryFailure } from '../analysis/weak-spots/trial.ts';

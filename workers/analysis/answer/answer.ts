@@ -1,4 +1,4 @@
-/** Answers what a change does, by running the same run without it and with it. */
+/** Measures the effect of a change by running the scenario with and without it. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Address } from '../../core/model/intervention.ts';
 import type { RunDifference } from '../../core/model/presentation/answer.ts';
@@ -10,7 +10,7 @@ import { judgeWritten, wantedBy, type JudgedResult } from './written.ts';
 
 /** The user is waiting, so two long runs are compared over at most this many events in total. */
 const EVENTS_MAX = 600_000;
-/** A scenario's own answer speaks of the end of both runs. */
+/** A higher limit for a scenario's written answer, which describes the end of both runs. */
 const WRITTEN_EVENTS_MAX = 4_000_000;
 
 export type Answered = RunDifference & { readonly results: readonly JudgedResult[] };
@@ -18,7 +18,7 @@ export type Answered = RunDifference & { readonly results: readonly JudgedResult
 /**
  * @param kernels the run without the change and the run with it, neither of them beyond `from`
  * @param suggestion given if the change is the one that the scenario suggests
- * @throws InputError where a run halts, or the suggestion names what the runs do not have
+ * @throws InputError where a run halts, or the suggestion uses a name that the runs do not have
  */
 export function* answerChange(
   kernels: readonly [without: Kernel, changed: Kernel],

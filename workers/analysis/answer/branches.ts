@@ -1,4 +1,4 @@
-/** Finds the run that a branch is compared with, and whether the scenario's own answer is about these two. */
+/** Finds a branch's baseline run, and whether the scenario's written answer applies to the pair. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
@@ -13,7 +13,7 @@ import { BEGINNING, runTo } from '../lessons/moments.ts';
 import { answerChange, type Answered } from './answer.ts';
 import { addressAfter, countsFromAction } from './suggestion.ts';
 
-/** What decides the events of a run, besides its interventions. */
+/** The scenario fields that determine a run's events, besides its interventions. */
 const RUN_PARTS = ['seed', 'bugs', 'ttl', 'topology', 'processes', 'workload'] as const;
 
 function isSameRun(a: Scenario, b: Scenario): boolean {
@@ -31,7 +31,7 @@ function withSettings(scenario: Scenario, settings: Suggestion, { registry }: Se
 }
 
 /**
- * Whether a run is what a suggestion makes of the original, at whatever moment its actions were done.
+ * Whether a run is the original with the suggestion applied, at any time.
  * @returns the moment from which the answer counts; null if the run is not the suggested one
  */
 function findSuggested(original: Scenario | null, run: Setup, suggestion: Suggestion): Address | null {
@@ -86,7 +86,7 @@ function* dropsSuggested(tape: Tape, { do: actions = [] }: Suggestion, at: Addre
 
 /**
  * @param asked the scenario's suggestion and the moment of its action, if its question is about these two runs
- * @throws InputError where a run halts, or the suggestion names what the runs do not have
+ * @throws InputError where a run halts, or the suggestion uses a name that the runs do not have
  */
 export function* answerTapes(
   unchanged: Tape,

@@ -1,4 +1,4 @@
-/** Says how any two runs differ: what the protocol did, what that costs, and the figures. Knows no protocol. */
+/** Describes how two runs differ in protocol activity, cost and metrics. Independent of the protocol. */
 import { leadersOf } from '../../core/kernel/folds.ts';
 import type { HeadlineUnit, WorkSummary } from '../../core/model/headline.ts';
 import {
@@ -57,7 +57,7 @@ function tellAgreement(runs: TwoRuns): AnswerSentence | null {
   return { key: before === null ? 'answer.outcome' : 'answer.outcome.new', args: { outcome: is.value, before } };
 }
 
-/** When the last message of a finite job has arrived. */
+/** Compares the arrival time of a finite job's last message. */
 function compareEnd({ without, with: changed, until }: TwoRuns): ComparedFigure {
   const endOf = (run: RunWatch): number | null => {
     const { lastDoneAt } = run.report(until).headline;
@@ -120,7 +120,7 @@ function differs({ name, without, with: now }: ComparedFigure): boolean {
   return (without === null ? null : formatFigure(name, without)) !== (now === null ? null : formatFigure(name, now));
 }
 
-/** The nodes that run to the end of both runs, and then show another role, badge or table. */
+/** Reports the nodes that are up at the end of both runs, but differ in role, badge or table. */
 function tellNodes(runs: TwoRuns): AnswerSentence | null {
   const looksOf = (run: RunWatch) =>
     [...run.views()].flatMap(([node, views]) => {

@@ -1,4 +1,4 @@
-/** Says how the routes at the end of two runs differ. */
+/** Describes how the routes at the end of two runs differ. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Path } from '../../core/model/consequence.ts';
 import type { AnswerSentence } from '../../core/model/presentation/answer.ts';

@@ -15,7 +15,7 @@ import { readFigures, type Figures } from '../figures.ts';
 import { FactWatch, notesOf, viewsOf } from '../lessons/facts.ts';
 import { pathBetween } from '../paths.ts';
 
-/** What must be counted while the run goes on. */
+/** The facts and figures to collect during a run. */
 export type Wanted = { readonly facts: readonly Fact[]; readonly figures: readonly AnswerFigure[] };
 
 /** The figures that an answer has beyond those of `expect`. */
@@ -44,7 +44,7 @@ export class RunWatch {
   readonly #figures: readonly AnswerFigure[];
   readonly #sightings = new Map<AnswerFigure, Sightings>();
 
-  /** @param kernel stands just before the action, whose time is `from` */
+  /** @param kernel paused just before the action, whose time is `from` */
   constructor(kernel: Kernel, from: Nanoseconds, { facts, figures }: Wanted) {
     this.kernel = kernel;
     this.facts = new FactWatch(kernel, facts);
@@ -82,7 +82,7 @@ export class RunWatch {
     return summariseWork(since, until - this.#from, this.report(until).headline.state);
   }
 
-  /** The figures that every run has, and those that are wanted. */
+  /** The standard figures of every run, plus the requested ones. */
   figures(until: Nanoseconds): Figures {
     const { headline, outages } = this.report(until);
     const lengths = outages.map(({ from, to }) => Math.max(0, (to ?? until) - Math.max(from, this.#from)));
@@ -104,7 +104,7 @@ export class RunWatch {
     return [...new Set([...world.violations, ...world.losses, ...blocked].map(({ invariant }) => invariant))];
   }
 
-  /** What the running processes of each node show on the stage. */
+  /** The views of each node's running processes. */
   views(): ReadonlyMap<NodeId, readonly View[]> {
     const { world } = this.kernel;
     return new Map(world.nodes.map((node) => [node.spec.id, viewsOf(world, node)]));

@@ -1,4 +1,4 @@
-/** Carries out what a scenario suggests. */
+/** Applies a scenario's suggested change. */
 import type { BranchEdit, PlannedSuggestion } from '../../core/contract/types.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
@@ -85,12 +85,12 @@ export function* planSuggestion(run: LessonRun, suggestion: Suggestion, now: Nan
   return { edits, time: added.length > 0 ? at.time : yield* findStart(suggested, suggestion) };
 }
 
-/** The charts are computed too, because they know the streams whose routes an answer speaks of. */
+/** The charts are computed too, because they list the streams whose routes an answer describes. */
 function kernelFor({ scenario, registry }: LessonRun, interventions = scenario.interventions): Kernel {
   return new Kernel({ scenario, registry, seed: scenario.seed, interventions: inOrder(interventions) });
 }
 
-/** The other one of two runs gets the same actions at the same moment, unless the suggestion is for one run only. */
+/** The comparison run gets the same actions at the same moment, unless the suggestion is for one run only. */
 function kernelBeside({ scenario, registry }: LessonRun, suggestion: Suggestion, lead: SuggestedRun): Kernel {
   if (suggestion.in) return kernelFor({ scenario, registry });
   return kernelFor({ scenario: applySettings(scenario, suggestion, registry), registry }, lead.interventions);
@@ -117,7 +117,7 @@ export function* answerSuggestion({ scenario, registry }: LessonRun, now = 0): S
 
 /**
  * A run that begins again, or lacks one of its events, may differ from its beginning on. A question about two runs side
- * by side needs no action: its time `at` then stands for one.
+ * by side needs no action: its time `at` then replaces the action's.
  */
 export function countsFromAction(suggestion: Suggestion): boolean {
   const hasMoment = suggestion.do !== undefined || typeof suggestion.at === 'number';

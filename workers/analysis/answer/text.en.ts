@@ -1,4 +1,4 @@
-/** What is said of the difference between any two runs. */
+/** Sentences that describe the difference between two runs. */
 export const texts = {
   'answer.check.fails': '<b>{violation}</b>.',
   'answer.check.mended': 'This no longer happens: <b>{violation}</b>.',

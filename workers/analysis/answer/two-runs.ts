@@ -52,7 +52,7 @@ export function* runBoth(
   const end = Math.max(...kernels.map(({ setup }) => deadlineAfter(from.time, setup.scenario)));
   const until = yield* advance(without, changed, end, eventsMax);
   for (const run of [without, changed]) {
-    // A step that finds no event still judges the checks that are due at rest.
+    // A step without an event still evaluates the checks that are due at quiescence.
     run.step(until);
     const { halt } = run.kernel;
     if (halt) throw new InputError(halt.key, halt.args);

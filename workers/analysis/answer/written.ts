@@ -1,4 +1,4 @@
-/** Judges what a scenario expects of its two runs, and fills in the answer that is written for it. */
+/** Evaluates a scenario's expectations on its two runs, and fills in its answer template. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { judgeExpectations, parseExpectation, type JudgedExpectation } from '../../core/model/expectation.ts';
 import {
@@ -23,7 +23,7 @@ import type { TwoRuns } from './two-runs.ts';
 /** One expected result with the suggestion, and `without` it. */
 export type JudgedResult = JudgedExpectation & { readonly without: Omit<JudgedExpectation, 'text'> };
 
-/** A figure, a sign, and a bound that may be a multiple of `before`. */
+/** A figure, a comparison operator, and a bound that may be a multiple of `before`. */
 const EXPECTATION = /^ *(.*?) *([<>=!]+) *(?:(\d+(?:\.\d+)?) *\* *(?=before *$))?(.*?) *$/;
 const PREFIX = /^(?:(before|increase|decrease)\.)?(.*)$/s;
 
@@ -53,7 +53,7 @@ export function wantedBy({ expect = [], figures = [] }: Suggestion, kernel: Kern
  * @returns undefined if neither run has the figure
  */
 function valueOf(reference: string, after: Figures, before: Figures): FigureValue | undefined {
-  // A group may be called like a prefix.
+  // A group may have the same name as a prefix.
   if (lookUp(after, reference) !== undefined) return lookUp(after, reference);
   const [, prefix, name = ''] = PREFIX.exec(reference)!;
   const [now, was] = [lookUp(after, name), lookUp(before, name)];

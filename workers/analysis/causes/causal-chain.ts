@@ -22,8 +22,8 @@ function reasonOf(facts: Facts, event: number): number | null {
 }
 
 /**
- * Whether a timer is merely periodic, like a heartbeat's, and not caused by a loss: it set itself, its notes are light,
- * and something that it sent last time has arrived.
+ * Whether a timer is merely periodic, like a heartbeat's, and not caused by a loss: it set itself, its notes have a low
+ * weight, and a message that it sent last time has arrived.
  */
 function isBeat(facts: Facts, cause: number, event: number): boolean {
   const [last, now] = [facts.actionOf(cause), facts.actionOf(event)];
@@ -38,7 +38,7 @@ function lossAt({ losses }: Facts, event: number): Loss | undefined {
   return losses[firstLoss(losses, event)]?.event === event ? losses[firstLoss(losses, event)] : undefined;
 }
 
-/** Place of the first loss at or after an event: they are in order. */
+/** Index of the first loss at or after an event; the losses are sorted. */
 function firstLoss(losses: readonly Loss[], event: number): number {
   return partitionPoint(losses, (loss) => loss.event < event);
 }
@@ -106,7 +106,7 @@ const TOLD_MAX = 8;
 /** An event with a lower weight is skipped. */
 const WEIGHT_MIN = 40;
 
-/** The steps of a chain that are shown: both ends, and the weightiest of each process's consecutive steps. */
+/** The steps to show: both ends of the chain, and the highest weight among each process's consecutive steps. */
 export function worthTelling(facts: Facts, way: readonly number[]): readonly number[] {
   const steps = way
     .map((event, at) => ({ event, ...facts.actionOf(event), isEnd: at === 0 }))

@@ -33,13 +33,13 @@ export class Facts {
   readonly #causes: number[] = [];
   readonly #actions: Action[] = [];
   readonly losses: Loss[] = [];
-  /** Where links were cut and nodes went down, in the order of the tape. */
+  /** The events that cut links or took nodes down, in tape order. */
   readonly #cuts: { readonly event: number; readonly link: LinkId }[] = [];
   readonly #crashes: { readonly event: number; readonly node: NodeId }[] = [];
   readonly #routes: { readonly event: number; readonly node: NodeId }[] = [];
   readonly #interventions = new Map<string, number>();
   readonly #by = new Map<number, string>();
-  /** Messages that another protocol carries, and where they were sent. */
+  /** The send event of each message that another protocol carries. */
   readonly #carried = new Map<string, number>();
   /** The weight of each note, by its key. */
   readonly #weights: ReadonlyMap<string, number>;
@@ -88,7 +88,7 @@ export class Facts {
     for (const effect of effects) this.#note(effect, number, node);
   }
 
-  /** Where a message was sent that has been carried here. */
+  /** The send event of a message that another protocol has delivered. */
   #sentAt({ input }: TapeEvent): number | null {
     if (input.kind !== 'receive' || input.link !== null) return null;
     const sent = this.#carried.get(input.packet) ?? null;
@@ -133,9 +133,9 @@ export class Facts {
     return kind === 'timer' && !this.#fixedTimers.get(process)?.includes(name);
   }
 
-  /** Whether an event follows from another, over whatever came between. */
+  /** Whether an event is a direct or indirect effect of another. */
   follows(event: number, from: number): boolean {
-    // A cause is always earlier than what it brings about.
+    // A cause always precedes its effect.
     let at: number | null = event;
     while (at !== null && at > from) at = this.causeOf(at);
     return at === from;

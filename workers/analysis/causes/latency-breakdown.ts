@@ -1,15 +1,13 @@
-/**
- * Where the time of an operation went: each stretch of the way from its end back to its beginning is one kind of delay.
- */
+/** Splits an operation's latency by kind of delay, walking its causal path back from the end. */
 import type { Course, Wait } from '../../core/contract/types.ts';
 import type { Effect, TapeEvent } from '../../core/model/event.ts';
 import type { PacketId } from '../../core/model/packet.ts';
 import type { LinkId } from '../../core/model/topology.ts';
 
 /**
- * @param events all from the beginning of the operation to its end
+ * @param events all events from the beginning of the operation to its end
  * @param losses events at which packets were lost that the end had to wait for
- * @returns null where the end does not follow from the beginning
+ * @returns null where no causal path leads from the beginning to the end
  */
 export function courseOf(events: readonly TapeEvent[], losses: readonly number[]): Course | null {
   const [first, last] = [events[0], events.at(-1)];

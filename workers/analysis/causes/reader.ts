@@ -9,7 +9,7 @@ import { courseOf } from './latency-breakdown.ts';
 import { Facts } from './facts.ts';
 import { wayBack, wayOfMissing, worthTelling } from './causal-chain.ts';
 
-/** Events between two pauses. */
+/** Events between two yields. */
 const PAUSE_EVENTS = 64;
 /** How many events later a missing message may still arrive. */
 const AHEAD = 2000;

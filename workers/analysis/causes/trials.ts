@@ -11,7 +11,7 @@ import type { Json } from '../../core/util/json.ts';
 import type { Parameter } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
 
-/** Events between two pauses. */
+/** Events between two yields. */
 const PAUSE_EVENTS = 16;
 /** A trial lasts until the scenario's end, or this long after the loss, so that a mere delay is no remedy. */
 const LONGER = SECOND;
@@ -22,7 +22,7 @@ const FACTOR = 4;
 type Operation = { readonly node: string; readonly process: string; readonly key: string; readonly args: NoteArgs };
 
 /**
- * @param cause the event to which the loss goes back; where that was done to the network, the run is played without it
+ * @param cause the root cause of the loss; if it is an intervention, the run is replayed without it
  * @param registry with the protocols that other settings may need
  */
 export function* trialsOf(
@@ -64,7 +64,7 @@ export function* trialsOf(
   return trials;
 }
 
-/** The values that are tried instead of the one that a parameter has. */
+/** Alternative values to try for a parameter. */
 function otherValues({
   type,
   list,
@@ -84,7 +84,7 @@ function otherValues({
   );
 }
 
-/** Null where this value does not go with the others. */
+/** Null if the value conflicts with the other settings. */
 function kernelWith(setup: Setup, name: string, value: Json): Kernel | null {
   try {
     return new Kernel({

@@ -13,9 +13,9 @@ import { RouteFollower } from './rerouting.ts';
 /** The user is waiting, so a busy run is followed for at most this many events. */
 const EVENTS_MAX = 60_000;
 const PAUSE_EVENTS = 16;
-/** The work is read again when the time since the fault has grown by this share. */
+/** The work is sampled again when the time since the fault has grown by this fraction. */
 const READING_STEP = 1 / 12;
-/** A unit that hangs shows within this many of its limits. */
+/** A hanging unit of work is detected within this many deadlines. */
 const LIMITS_AWAITED = 3;
 
 type Reading = Place & { readonly work: WorkReport };
@@ -31,7 +31,7 @@ function outagesSince({ work }: Reading, fault: Nanoseconds): readonly RunOutage
   return work.outages.filter(({ to }) => to === null || to > fault);
 }
 
-/** The outages that end after the fault, as one. */
+/** The outages that end after the fault, merged into one. */
 function outageSince(reading: Reading, fault: Nanoseconds): RunOutage | null {
   const outages = outagesSince(reading, fault);
   return outages.length === 0 ? null : joinOutages(outages);
@@ -63,7 +63,7 @@ function* follow(kernel: Kernel, fault: Place, { news, routes }: Observers): Ste
   for (let event; world.event - fault.event < EVENTS_MAX && (event = kernel.step(limit));) {
     routes.see(event, news.see(event));
     if (event.event % PAUSE_EVENTS === 0) yield;
-    // The work is read once an instant, and before a long pause.
+    // The work is sampled at most once per instant, and before a long pause.
     if (event.time < due && kernel.nextTime! < 2 * event.time - fault.time) continue;
     if (kernel.nextTime === event.time) continue;
     const reading = readWork(kernel);

@@ -5,12 +5,12 @@ import type { Registry } from '../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { joinNames, lookUp } from '../../core/util/names.ts';
 
-/** Lighter notes are routine. */
+/** Notes with a lower weight are routine. */
 const NEWS_WEIGHT = 50;
 /** A pause is a wait if it takes this share of the time from the fault to the last news. */
 const WAIT_SHARE = 1 / 8;
 
-/** News: a node's routes change, it is told of a link, or it writes a weighty note that it has not written before. */
+/** Novel events: a node's routes change, it learns of a link change, or it writes a new high-weight note. */
 export class News {
   readonly #registry: Registry;
   readonly #written = new Set<string>();

@@ -1,4 +1,4 @@
-/** Follows the forwarding tables after a fault, so that a network without any traffic can tell what it would lose. */
+/** Follows the forwarding tables after a fault, to estimate the losses of a network that has no traffic. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Path, Place, Rerouting, RouteStory } from '../../core/model/consequence.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
@@ -20,7 +20,7 @@ export class RouteFollower {
   readonly #noticed = new Map<NodeId, number | null>();
 
   /**
-   * @param kernel stands before the fault
+   * @param kernel paused before the fault
    * @param near the nodes at which the fault happens
    */
   constructor(kernel: Kernel, near: readonly NodeId[]) {
@@ -32,7 +32,7 @@ export class RouteFollower {
     this.#routes = pairs.map(({ from, to }) => ({ from, to, before: pathBetween(kernel, from, to), paths: [] }));
   }
 
-  /** Whether a route has no path that had one before the fault. */
+  /** Whether a route that had a path before the fault has none now. */
   get isBroken(): boolean {
     return this.#routes.some((route) => route.before && !pathNow(route));
   }
@@ -90,7 +90,7 @@ export class RouteFollower {
   }
 }
 
-/** Of the routes that have changed, the one that was broken for longest. */
+/** The changed route that was broken for longest. */
 function findWorst(stories: readonly RouteStory[]): RouteStory | null {
   const changed = stories.filter((story) => story.lostFor > 0 || !isSamePath(story.before, pathNow(story)));
   return changed.toSorted((a, b) => b.lostFor - a.lostFor)[0] ?? null;

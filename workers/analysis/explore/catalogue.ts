@@ -13,7 +13,7 @@ export type Figure = {
   readonly timers: readonly string[];
 };
 
-/** Something that is still to come to a process: a message, or a request of the scenario. */
+/** A pending input of a process: a message, or a request from the scenario. */
 export type Pending =
   | { readonly kind: 'receive'; readonly process: number; readonly from: NodeId; readonly message: Json }
   | { readonly kind: 'request'; readonly process: number; readonly request: Json };

@@ -47,12 +47,12 @@ class CounterexampleReplay {
     return this.#kernel.world.event;
   }
 
-  /** Lets everything start, and holds what is sent. */
+  /** Starts all processes, and holds the packets that they send. */
   begin(): void {
     while (this.#kernel.nextTime === 0) this.#see(this.#kernel.step()!);
   }
 
-  /** @returns whether the step could be taken here as well */
+  /** @returns whether the simulator could take the step */
   take(step: Step): boolean {
     const time = this.#kernel.world.time + this.#pause;
     switch (step.kind) {
@@ -139,7 +139,7 @@ function nameOf({ process, from, to, message }: Extract<Step, { readonly message
   return JSON.stringify([process, from, to, message]);
 }
 
-/** @returns null where the simulator cannot go that way, as when another timeout of the same node must come first */
+/** @returns null if the simulator cannot follow the path, as when another timeout of the same node must come first */
 export function replayCounterexample(
   scenario: Scenario,
   registry: Registry,

@@ -1,6 +1,6 @@
 /**
  * Visits every state that a small system can reach, whatever order its messages, timeouts and faults come in, breadth
- * first: the first state that breaks a rule is the nearest one.
+ * first: the first state that violates an invariant is the nearest one.
  */
 import type { Invariant, WorldView } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
@@ -13,9 +13,9 @@ import { Rows } from './rows.ts';
 import type { Fixed } from './self.ts';
 import { COMBINATIONS_MAX, System, type Outcome } from './system.ts';
 
-/** One step of a path, spelt out without the catalogues' numbers. */
+/** One step of a path, with values instead of catalogue numbers. */
 export type Step = Happening & {
-  /** What `self.random` has given in this step, where that made a difference. */
+  /** The values of `self.random` in this step, if they affected the outcome. */
   readonly draws?: readonly number[];
 };
 
@@ -36,20 +36,20 @@ export type Broken = {
   readonly depth: number;
   readonly args: NoteArgs;
   readonly steps: readonly Step[];
-  /** What `self.random` has given to the nodes at their start, where that made a difference. */
+  /** The values of `self.random` at each node's start, if they affected the outcome. */
   readonly drawsAtStart?: { readonly [node: NodeId]: readonly number[] };
 };
 
-/** Why states may be missing: something was `Fixed`, or the search has stopped at a `limit`. */
+/** Why states may be missing: a handler used a `Fixed` input, or the search stopped at a `limit`. */
 export type Gap = Fixed | 'limit';
 
 export type Exploration = {
-  /** Different states that were reached. */
+  /** The number of distinct states reached. */
   readonly states: number;
   /** The number of transitions between states, including those from a state to itself. */
   readonly transitions: number;
   readonly depth: number;
-  /** Whether the system has no other states. If it may have, `gaps` says why. */
+  /** Whether all reachable states were visited. If not, `gaps` gives the reason. */
   readonly complete: boolean;
   readonly gaps: readonly Gap[];
   /** The shortest path to a violation of each check. */
@@ -57,12 +57,12 @@ export type Exploration = {
   /** The number of checks evaluated in each state. */
   readonly checks: number;
   /**
-   * The invariants that are judged in every state, and those judged where nothing can happen any more. Those that need
-   * a run's past are in neither.
+   * The invariants checked in every state, and those checked in terminal states. Checks that need a run's history are
+   * in neither list.
    */
   readonly always: readonly string[];
   readonly eventually: readonly string[];
-  /** For each case that should be reached: after how many steps at the earliest, or null. */
+  /** For each reachability check, the fewest steps that satisfy it, or null. */
   readonly sometimes: { readonly [name: string]: number | null };
   /** The number of terminal states. */
   readonly ends: number;
@@ -71,13 +71,13 @@ export type Exploration = {
 };
 
 /**
- * Where a state's numbers begin: first the faults so far, then the figure of each process, then what is under way,
- * ascending.
+ * Layout of a state's row: this many fault counts, then each process's state number, then the pending inputs in
+ * ascending order.
  */
 const FAULTS = 3;
 const faultKinds = ['losses', 'duplicates', 'crashes'] as const;
 
-/** A step is spelt out lazily, only for a reported path. */
+/** A step is decoded lazily, only for a reported path. */
 type Visit = (step: () => Step, numbers: readonly number[], notes: readonly string[]) => void;
 
 type Statement = { readonly name: string; readonly wrong: (worldView: WorldView) => NoteArgs | null };
@@ -92,7 +92,7 @@ export class Explorer {
   readonly #atRest: readonly Statement[];
   readonly #sought: readonly Invariant[];
   readonly #reached = new Map<string, number>();
-  /** For each state in which the system can begin, how each process has started. */
+  /** For each initial state, the start outcome of each process. */
   readonly #beginnings: (readonly Outcome[])[] = [];
   readonly #states = new Rows();
   /** The state from which each state was first reached. The step between them is recomputed when needed. */
@@ -153,10 +153,7 @@ export class Explorer {
     ];
   }
 
-  /**
-   * Goes on until so many states are known, or all that are at most so many steps away, or so many statements are
-   * broken.
-   */
+  /** Explores until one limit is reached: the number of states, the depth, or the number of violated checks. */
   explore({
     states,
     depth,
@@ -291,7 +288,7 @@ export class Explorer {
     }
   }
 
-  /** A node goes down with its process, or comes back with what its disk holds. */
+  /** A node crashes with its process, or restarts from its disk. */
   #fail(numbers: readonly number[], visit: Visit): void {
     for (const [process, { node }] of this.#system.members.entries()) {
       const { state, disk } = this.#system.figures.at(numbers[FAULTS + process]!);
@@ -312,7 +309,7 @@ export class Explorer {
     }
   }
 
-  /** One fault more; null where no more of its kind are allowed. */
+  /** Counts one more fault; null if the limit for its kind is reached. */
   #withFault(numbers: readonly number[], kind: number): readonly number[] | null {
     const count = numbers[kind]! + 1;
     const most = this.#allowance[faultKinds[kind]!];

@@ -27,7 +27,7 @@ function recordWithSeed(scenario: Scenario, registry: Registry, { steps, invaria
   if (!told) return null;
   const kernel = new Kernel({ ...told, seed: scenario.seed, registry, folds: 'metrics' });
   const { world } = kernel;
-  // Checks that need the past of a run are not judged in exploring, and one of them may fail earlier on the way.
+  // Checks that need a run's history are skipped in exploration, and one of them may fail earlier on the path.
   while (world.event < told.events && kernel.step());
   const until = world.time + scenario.horizon;
   while (world.violations.length === 0 && kernel.step(until));

@@ -8,7 +8,7 @@ export type Sent = { readonly to: NodeId; readonly message: Json };
 /** A random choice among so many values is tried with each; a wider one with its lowest and highest value. */
 export const CHOICES_MAX = 16;
 
-/** What a handler has used that exploring cannot vary in full. */
+/** The inputs of a handler that exploration cannot enumerate in full. */
 export type Fixed = 'random' | 'clock';
 
 /** A handler's draw: the value that it got, and the next one to try, if there is one. */
@@ -21,7 +21,7 @@ export class ExploringSelf implements Self<Json, Json, string> {
   readonly peers: readonly NodeId[];
   readonly #topology: Topology;
   readonly #bugs: ReadonlySet<string>;
-  // A timer can elapse at any moment, so no reading of a clock tells anything.
+  // A timer can fire at any moment, so clock readings carry no information.
   readonly now = 0;
   readonly monotonic = 0;
   readonly followers = [];
@@ -50,7 +50,7 @@ export class ExploringSelf implements Self<Json, Json, string> {
     });
   }
 
-  /** Before each handler: what the process has set and written so far. */
+  /** Called before each handler with the process's current timers and disk. */
   begin(timers: readonly string[], disk: Json | undefined, given: readonly number[]): void {
     this.#given = given;
     this.draws = [];

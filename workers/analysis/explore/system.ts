@@ -11,7 +11,7 @@ import { Catalogue, type Figure, type Pending } from './catalogue.ts';
 import type { Step } from './explore.ts';
 import { ExploringSelf, type Fixed } from './self.ts';
 
-/** What a process becomes and what it sends, as numbers of the catalogues, and the keys of its notes. */
+/** A handler's new state and sent messages, as catalogue numbers, and the keys of its notes. */
 export type Outcome = {
   readonly figure: number;
   readonly sent: readonly number[];
@@ -35,7 +35,7 @@ export class System {
   readonly members: readonly Member[];
   readonly figures = new Catalogue<Figure>();
   readonly pending = new Catalogue<Pending>();
-  /** What comes of each input, by the figure that gets it. */
+  /** Cached outcomes, by process state and input. */
   readonly #known: Map<number | string, readonly Outcome[]>[] = [];
   readonly #processesOn = new Map<NodeId, readonly number[]>();
   readonly nodes: readonly NodeId[];
@@ -72,19 +72,19 @@ export class System {
     return -1;
   }
 
-  /** What any handler has used so far that exploring cannot vary in full. */
+  /** The inputs used by handlers so far that exploration cannot enumerate in full. */
   get fixed(): readonly Fixed[] {
     return [...new Set(this.members.flatMap(({ self }) => [...self.fixed]))].sort();
   }
 
-  /** Starts a process, for the first time or with what its disk holds. */
+  /** Starts a process, for the first time or from its disk. */
   start(process: number, disk: Json | undefined, reason: 'boot' | 'restart'): readonly Outcome[] {
     const { protocol, config, self } = this.members[process]!;
     return this.#withEveryDraw(process, [], disk, () => protocol.start(self, config, disk, reason));
   }
 
   /**
-   * Delivers a pending message, or fires a timer. Handlers are pure, so each pair of a figure and an input is run once.
+   * Delivers a pending message, or fires a timer. Handlers are pure, so each pair of state and input is run once.
    * @param input the number of the pending message, or the name of a timer
    * @returns no outcome if nothing changes, since the message might as well still be pending
    */
@@ -135,7 +135,7 @@ export class System {
       : protocol.receive(self, state, pending.from, pending.message, null);
   }
 
-  /** What the process has become, and what it has sent. */
+  /** The process's new state and sent messages. */
   #collect(process: number, state: Json): Outcome {
     const { self, name } = this.members[process]!;
     const figure = this.figures.numberOf({ process, state, disk: self.disk, timers: [...self.timers].sort() });
@@ -148,7 +148,7 @@ export class System {
     return { figure, sent, notes: self.notes };
   }
 
-  /** What happens to something that is under way, spelt out. */
+  /** The step that receives, loses or duplicates a pending message. */
   stepOf(pending: number, kind: 'receive' | 'lose' | 'duplicate'): Step {
     const input = this.pending.at(pending);
     const { node, name } = this.members[input.process]!;

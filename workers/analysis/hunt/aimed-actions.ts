@@ -1,4 +1,4 @@
-/** What an aimed fault can do to the node and the packets of a step. */
+/** The actions of an aimed fault on the node and the packets of a step. */
 import type { World } from '../../core/kernel/world.ts';
 import type { FaultKind } from '../../core/model/fault.ts';
 import type { Cut } from '../../core/model/intervention.ts';
@@ -8,7 +8,7 @@ import { isolation, pause, type FaultAction, type Pair } from './faults.ts';
 import { countSharedEntries } from './logs.ts';
 import { findProcess, nextTimerOf, type Send } from './steps.ts';
 
-/** A rule at the moment at which it acts. */
+/** The context in which a rule fires. */
 type Aim = {
   readonly world: World;
   readonly process: string;
@@ -103,8 +103,8 @@ function halve({ sends, length, fraction }: Aim): FaultAction[] {
 }
 
 /**
- * The node loses its peers, and keeps whoever has just spoken to it, such as a client. Mostly it takes the largest
- * minority along, which goes on acknowledging what cannot be committed.
+ * The node loses its peers, but keeps the sender of its last message, such as a client. Mostly it takes the largest
+ * minority along, which goes on acknowledging entries that cannot be committed.
  */
 function cutReceivers({ node, sends, links, length, fraction }: Aim): FaultAction[] {
   const used = new Set(sends.map(({ flight }) => flight!.link));
@@ -158,7 +158,7 @@ type Action = {
   readonly act: (aim: Aim) => readonly FaultAction[];
 };
 
-/** What a rule may do, each with the kinds of fault that must be on for it. */
+/** The actions of rules, each with the kinds of fault that it requires. */
 export const actions = {
   // The node crashes after sending, and restarts before its peers notice.
   bounce: {
@@ -200,7 +200,7 @@ export const actions = {
   deafen: { kinds: ['one-way'], weight: 1, act: (aim) => oneWay(aim, false) },
   lose: { kinds: ['loss'], weight: 2, act: ({ one }) => (one ? [lost(one)] : []) },
   halve: { kinds: ['loss', 'delay'], weight: 1, act: halve },
-  // As a change of priority in PCT (Burckhardt and others, ASPLOS 2010): all else overtakes what this step has sent.
+  // As a change of priority in PCT (Burckhardt and others, ASPLOS 2010): other packets overtake this step's.
   delayAll: { kinds: ['delay'], weight: 2, act: ({ sends, length }) => sends.map((send) => delayed(send, length)) },
   scatter: {
     kinds: ['delay'],

@@ -1,7 +1,7 @@
 /**
- * Faults that are aimed by the run. Many bugs need a fault within a millisecond of one kind of step, which random times
- * almost never give. So a run draws a few rules, such as "a node that writes to its disk crashes, and is back at once",
- * and follows them when such a step happens.
+ * Faults triggered by steps of the run. Many bugs need a fault within a millisecond of one kind of step, which random
+ * times almost never give. So a run draws a few rules, such as "a node that writes to its disk crashes, and is back at
+ * once", and follows them when such a step happens.
  *
  * No rule knows a protocol: steps are told apart by their shape, and times are multiples of the run's own timers.
  */
@@ -25,7 +25,7 @@ const classes = {
 } satisfies { readonly [name: string]: (shape: Shape, changesRole: boolean) => boolean };
 
 export type Rule = {
-  /** Keys the rule's draws. */
+  /** The key of the rule's random draws. */
   readonly number: number;
   /** A class of steps, or one shape. */
   readonly trigger: keyof typeof classes | Shape;
@@ -97,7 +97,7 @@ export function aimedEvents({
 /** A run's draws are keyed by this many numbers: one for the run, and one for each rule. */
 export const NUMBERS_A_RUN = 16;
 
-/** What a run's rules are made of. */
+/** The inputs from which a run's rules are drawn. */
 export type Material = {
   readonly allowed: readonly FaultKind[];
   /** The shapes that the seed's runs have had. */
@@ -108,7 +108,7 @@ export type Material = {
   readonly known: readonly Rule[];
 };
 
-/** @param first keys the run's draws; the rules take the next numbers */
+/** @param first the key of the run's random draws; the rules take the next numbers */
 export function drawRules(seed: number, first: number, material: Material): readonly Rule[] {
   const dice = new Dice(seed, first);
   const rules = drawNewRules(seed, first, material).map((rule, at) =>
@@ -158,10 +158,10 @@ function drawNewRules(seed: number, first: number, { allowed, shapes }: Material
 /** The interventions of one fault, and a rule that would cause it again. */
 export type AimedFault = { readonly actions: readonly FaultAction[]; readonly rule: Rule };
 
-/** The draws of one occasion of a rule; the first ones of a rule are its own. */
+/** Random draws per firing of a rule; the first block belongs to the rule itself. */
 const DRAWS = 16;
 
-/** Follows rules through one run. */
+/** Applies rules during one run. */
 export class Aimer {
   readonly #rules: readonly { readonly rule: Rule; readonly dice: Dice; readonly acted: Map<Shape, number> }[];
   readonly #links: readonly LinkSpec[];

@@ -1,7 +1,7 @@
 /**
- * What a run has reached, without knowledge of the protocol. A state has too many values ever to come again, so only its
- * features count: its words, such as a role, and how its numbers and lists compare with those before the step, with
- * the message's and with other nodes'. "A leader's log is shorter than a follower's, and differs" is one feature.
+ * A run's coverage, for any protocol. A state has too many values ever to recur, so only its features count: its enum
+ * strings, such as a role, and how its numbers and lists compare with those before the step, with the message's and
+ * with other nodes'. "A leader's log is shorter than a follower's, and differs" is one feature.
  */
 import type { ProcessRecord, World } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
@@ -17,7 +17,7 @@ const COMBINED_PEERS_MAX = 2;
 
 const TRANSITION = '@';
 
-/** Whether a feature is a change of a state's summary, such as from candidate to leader, or a lacking entry. A protocol has few of these. */
+/** Whether a feature is a transition, such as from candidate to leader, or a missing log entry. These are few. */
 export const isTransition = (feature: string): boolean => feature.startsWith(TRANSITION);
 
 /** A text with digits is a value or a node's id. */
@@ -34,7 +34,7 @@ function compareNumbers(a: Json | undefined, b: Json | undefined): string {
   return result;
 }
 
-/** Numbers compare by size, and texts by whether they differ. Lists of records, such as logs, compare by length and by their last common place. */
+/** Numbers compare by size, texts by equality, and lists of records (logs) by length and last common index. */
 function compare(a: Json | undefined, b: Json | undefined): string {
   if (typeof a === 'number' && typeof b === 'number') return order(a, b);
   if (typeof a === 'string' && typeof b === 'string') return a === b ? '' : '!';
@@ -71,7 +71,7 @@ function fieldsPointingPast(fields: readonly string[], state: JsonObject, length
   return names;
 }
 
-/** A state's words, and how each list of records compares with the rest: whether a log ends in the present term. */
+/** A state's enum strings, and how each list of records compares with the rest: whether a log ends in this term. */
 function summaryOf(fields: readonly string[], state: JsonObject): string {
   let summary = wordsOf(fields, state);
   for (const field of fields) {

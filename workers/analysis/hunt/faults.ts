@@ -2,8 +2,7 @@
  * Random faults. Swarm testing (Groce, Zhang, Eide, Chen, Regehr: "Swarm Testing", ISSTA 2012): each seed also draws
  * which kinds of fault are on and how many there are, because one kind of fault can hide a bug that another would show.
  *
- * Every draw is keyed by (seed, fault, what it is for), and no draw of a run has such a key: faults change no other
- * draw.
+ * Every draw is keyed by (seed, fault, purpose), and no draw of a run has such a key: faults change no other draw.
  */
 import { drawFraction, nameWords, seedKey, type DrawWords } from '../../core/kernel/draws.ts';
 import type { World } from '../../core/kernel/world.ts';
@@ -25,12 +24,10 @@ export type FaultAction = {
   readonly mend?: { readonly after: Nanoseconds; readonly do: Intervention };
 };
 
-/**
- * The run as a fault may look at it: the world, and the event that has just happened; null where only time has passed.
- */
+/** The context in which a fault is chosen: the world and the last event; null if only time has passed. */
 export type Moment = { readonly world: World; readonly event: TapeEvent | null };
 
-/** One thing that is to be done. */
+/** One scheduled step of a fault. */
 export type Step = {
   /** Not before this time. */
   readonly time: Nanoseconds;
@@ -41,7 +38,7 @@ export type Step = {
 /** The steps of one fault. */
 export type Fault = { readonly kind: FaultKind; readonly steps: readonly Step[] };
 
-/** After this part of the horizon all faults are repaired, so that liveness can be checked. */
+/** After this fraction of the horizon all faults are repaired, so that liveness can be checked. */
 const RESTLESS = 0.6;
 
 /** The last moment of a fault. */
@@ -58,23 +55,23 @@ export function horizonWithCalm(calm: Nanoseconds): Nanoseconds {
 const COUNT_EXPONENTS = 5;
 
 /**
- * The shortest fault, as a part of the horizon; it may last up to 2^(DOUBLINGS) times as long, and mostly short and
+ * The shortest fault, as a fraction of the horizon; it may last up to 2^(DOUBLINGS) times as long, and mostly short and
  * long are equally likely.
  */
 const SHORTEST = 1 / 4096;
 const DOUBLINGS = 10;
 
-/** The shortest fault that has several steps, as a part of the horizon. */
+/** The shortest fault that has several steps, as a fraction of the horizon. */
 const STORY = 1 / 16;
 
-/** How far off clocks are: by what they show, and by how fast they run (parts per million; a quartz is within 100). */
+/** Maximum clock error: the offset, and the drift (parts per million; a quartz is within 100). */
 const OFFSET_MAX = 500 * MILLISECOND;
 const DRIFTS = [-100_000, -1_000, 1_000, 100_000];
 
-/** Packets that one fault of kind `delay` or `duplicate` takes hold of. */
+/** The most packets that one fault of kind `delay` or `duplicate` affects. */
 const PACKETS_MAX = 6;
 
-/** What a draw is for; apart from all purposes in `draws.ts`. */
+/** The purposes of random draws; distinct from those in `draws.ts`. */
 const Slot = {
   on: 0,
   count: 1,
@@ -266,7 +263,7 @@ export function pause(node: NodeId): Pair {
   ];
 }
 
-/** All links of one node. */
+/** Cuts all links of one node. */
 export function isolation(node: NodeId, links: readonly LinkSpec[]): Pair {
   const own = links.filter(({ ends }) => ends.includes(node)).map(({ id }) => id);
   return [
@@ -275,7 +272,7 @@ export function isolation(node: NodeId, links: readonly LinkSpec[]): Pair {
   ];
 }
 
-/** Some link one way, or everything that one node says. */
+/** Cuts one link in one direction, or all outgoing directions of one node. */
 function oneWayCuts(links: readonly LinkSpec[], dice: Dice): Cut[] {
   const link = dice.pick(Slot.target, links);
   const from = link.ends[dice.below(Slot.way, 2)]!;
@@ -283,7 +280,7 @@ function oneWayCuts(links: readonly LinkSpec[], dice: Dice): Cut[] {
   return links.filter(({ ends }) => ends.includes(from)).map(({ id }) => ({ link: id, from }));
 }
 
-/** The links between two sides of the network: one node alone, or every node on the side that a coin says. */
+/** The links across a partition: one node against the rest, or each node on a random side. */
 function partitionCuts(nodes: readonly NodeId[], links: readonly LinkSpec[], dice: Dice): Cut[] {
   const alone = dice.pick(Slot.target, nodes);
   const coin = dice.fraction(Slot.way) < 0.3 ? () => false : (at: number) => dice.fraction(Slot.side + at) < 0.5;
@@ -292,12 +289,12 @@ function partitionCuts(nodes: readonly NodeId[], links: readonly LinkSpec[], dic
 }
 
 function split(cuts: readonly Cut[], span: Span): readonly Step[] {
-  // Where a coin put every node on one side, nothing is cut.
+  // If all nodes are on one side, nothing is cut.
   if (cuts.length === 0) return [];
   return [during(span, { kind: 'partition', cuts }, { kind: 'heal', links: cuts.map((cut) => cut.link) })];
 }
 
-/** Another value of a parameter for one link, or for all of them, and the scenario's own again. */
+/** Changes a parameter of one link or of all links, and later restores the scenario's value. */
 function changed(
   parameter: 'loss' | 'latency',
   change: (before: number) => number,
@@ -322,7 +319,7 @@ function changed(
   });
 }
 
-/** Something done to packets that are on their way: the first that there are, from this time on. */
+/** A fault on packets in flight, applied as soon as there are any after the span begins. */
 function packets(
   dice: Dice,
   { begin }: Span,

@@ -13,7 +13,7 @@ import type { AimedFault, Rule } from './aimed-faults.ts';
 import { calmAfter, horizonWithCalm, type Fault, type FaultAction, type Step } from './faults.ts';
 import { lateCopy, oldMessages, type Arrival } from './late-copies.ts';
 
-/** What is hunted in: the scenario with its settings and bug switches, and the kinds of fault that may be on. */
+/** The input of a hunt: the scenario with its settings and bug switches, and the allowed kinds of fault. */
 export type Hunt = {
   readonly scenario: Scenario;
   readonly registry: Registry;
@@ -22,7 +22,7 @@ export type Hunt = {
   readonly effort?: number;
 };
 
-/** A step that is to be taken, of which fault. `repairsAfter` marks a repair, with the length that was drawn for its fault. */
+/** A pending step and its fault. `repairsAfter` marks a repair, with the duration that was drawn for its fault. */
 type Pending = { readonly step: Step; readonly fault: number; readonly repairsAfter?: Nanoseconds };
 
 /** A moment of a run from which other runs can go on. */
@@ -44,7 +44,7 @@ export class FaultyRun {
   readonly exposed: Scenario;
   /** When all faults are repaired. */
   readonly calm: Nanoseconds;
-  /** Nodes that no fault touches, and neither their packets. */
+  /** Nodes that faults never affect, nor their packets. */
   readonly spared: ReadonlySet<NodeId>;
   /** The rule of each aimed fault so far; null for late copies. */
   readonly rules: (Rule | null)[];
@@ -180,7 +180,7 @@ export class FaultyRun {
     return { do: { ...action.do, by: Math.max(1, Math.min(action.do.by, this.calm - this.kernel.world.time)) } };
   }
 
-  /** What waits is asked after every event. */
+  /** Offers each event to the waiting steps. */
   #askAll(event: TapeEvent): void {
     if (this.#waiting.length === 0 || this.spared.has(event.node ?? '')) return;
     const { world } = this.kernel;
@@ -191,7 +191,7 @@ export class FaultyRun {
     });
   }
 
-  /** Its time has come, before whatever happens at that time. */
+  /** Tries a step that is due, before any event of that instant. */
   #ask(pending: Pending): void {
     const { step, fault } = pending;
     const action = this.#unlessSpared(step.choose({ world: this.kernel.world, event: null }));

@@ -1,6 +1,6 @@
 /**
  * Looks for the same failure with fewer faults. Leaving faults out is not enough: without an early one, every later
- * timeout is another. So a guided search steers towards the failure's own states, from wherever they are reached sooner.
+ * timeout changes. So a guided search steers towards the failure's own states, from wherever they are reached sooner.
  */
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { aimedEvents } from './aimed-faults.ts';
@@ -15,7 +15,7 @@ const BUDGET_FACTOR = 20;
 /** A failure with no more faults is short enough. */
 const FAULTS_FEW = 2;
 const RULES_MAX = 6;
-/** Runs for leaving out single faults. */
+/** The run budget for removing single faults. */
 const THINNING_RUNS = 60;
 
 /** Leaves out each fault that the failure does not need: the last first, because that one changes least. */

@@ -22,12 +22,12 @@ export type Goal = {
   readonly rules: readonly Rule[];
 };
 
-/** What a run adds to its checkpoint: at most `faults` faults by these rules. It goes on for `watched` after the last. */
+/** The faults that a run adds to its checkpoint: at most `faults`, by these rules. It runs `watched` past the last. */
 type Plan = { readonly rules: readonly Rule[]; readonly faults: number; readonly watched: Nanoseconds };
 
 /** The numbers that key the search's draws lie beyond those of random faults. */
 const FIRST_NUMBER = 1000;
-/** What a draw is for; apart from the draws of `drawRules`. */
+/** The purposes of random draws; distinct from those of `drawRules`. */
 const Slot = {
   start: 100,
   repairs: 101,
@@ -44,7 +44,7 @@ const Slot = {
 const EVENTS_MIN = 30;
 /** A run is given up after this many events, and three times those of an ordinary run: its faults have caused a storm. */
 const STORM_EVENTS = 20_000;
-/** After its last fault a run goes on for at least this many events, and this part of the horizon. */
+/** After its last fault a run goes on for at least this many events, and this fraction of the horizon. */
 const WATCHED_EVENTS = 100;
 const WATCHED_PART = 1 / 32;
 /** The share of all events for runs that go on to a verdict on liveness and expectations. */
@@ -102,7 +102,7 @@ const hasOpenCheck = ({ kernel }: FaultyRun): boolean => kernel.undecided.some((
 export class GuidedSearch {
   /** The events that the runs have computed. */
   events = 0;
-  /** Without a goal, the search looks for anything new. */
+  /** Without a goal, the search looks for any new feature. */
   goal: Goal | undefined;
   readonly #hunt: Hunt;
   readonly #seed: number;
@@ -155,7 +155,7 @@ export class GuidedSearch {
     return { outcome: outcomeOf(run.kernel, 'cut'), faults: [] };
   }
 
-  /** @param number keys the run's draws */
+  /** @param number the key of the run's random draws */
   #runFrom(entry: Entry, number: number): Trial {
     const { start } = entry;
     const run = this.#resume(entry, new Dice(this.#seed, number));
@@ -177,7 +177,7 @@ export class GuidedSearch {
     return FaultyRun.withLateCopies(this.#hunt, this.#seed, checkpoint, event.node!, age);
   }
 
-  /** How old the messages are at least whose copies begin a run; undefined for a run without copies. */
+  /** The minimum age of the messages whose copies begin a run; undefined for a run without copies. */
   #drawCopiesAge({ start: { checkpoint, event }, feature, uses }: Entry, dice: Dice): number | undefined {
     const { faults } = this.#hunt;
     const mayCopy = faults.includes('duplicate') && faults.includes('stale') && event.event < REPLAYED_MAX;
@@ -219,7 +219,7 @@ export class GuidedSearch {
     };
   }
 
-  /** Adds faults, and watches what comes of the last one. */
+  /** Adds faults, and runs on to observe the effect of the last one. */
   #addFaults(run: FaultyRun, start: Start, number: number, isStorm: () => boolean): void {
     const timers = this.#shapes.timers(run.exposed.topology.links, run.calm);
     const plan = this.#planFaults(run, start, number, timers.at(-1)!);

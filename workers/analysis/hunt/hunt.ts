@@ -1,5 +1,5 @@
 /**
- * Tries a scenario with many seeds and random faults, and says what became of each. A seed determines both the run
+ * Tries a scenario with many seeds and random faults, and reports the outcome of each. A seed determines both the run
  * and its faults, so a failure can be reproduced on any machine.
  */
 import type { World } from '../../core/kernel/world.ts';

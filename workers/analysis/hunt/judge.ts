@@ -1,4 +1,4 @@
-/** Tells whether a failure still happens with other faults. */
+/** Tests whether a failure still occurs with other faults. */
 import type { HuntOutcome } from '../../core/contract/types.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
@@ -13,14 +13,14 @@ type Place = { readonly event: number; readonly time: Nanoseconds; readonly args
 
 const placeOf = ({ event, time, args }: Place): Place => ({ event, time, ...(args && { args }) });
 
-/** Whether interventions still bring the violation about, at the cost of one run each. */
+/** Tests whether interventions still cause the violation, at the cost of one run each. */
 export class Judge {
   runs = 0;
   readonly #hunt: Hunt;
   readonly #seed: number;
   readonly #invariant: string;
   readonly #runsMax: number;
-  /** Where the violation is with the best interventions so far. */
+  /** The position of the violation with the best interventions so far. */
   best: Place;
 
   constructor(hunt: Hunt, outcome: Failure['outcome'], runsMax: number) {
@@ -39,7 +39,7 @@ export class Judge {
     return violationIn(this.#hunt, this.#seed, this.#invariant, added, until);
   }
 
-  /** Whether these still fail (with `sooner`: by fewer events than the best so far); if so they are the best. */
+  /** Whether these interventions still fail (with `sooner`: in fewer events); if so they become the best. */
   fails(added: readonly AddressedIntervention[], sooner = false): boolean {
     const place = this.#place(added);
     if (!place || (sooner && place.event >= this.best.event)) return false;
@@ -49,8 +49,8 @@ export class Judge {
 }
 
 /**
- * Where the invariant is violated with these interventions besides those of the scenario; null where it is not, or
- * where another one is before it: then what goes wrong first is something else.
+ * Where the invariant is violated with these interventions added to the scenario's; null if it holds, or if another
+ * invariant is violated first, which is a different failure.
  */
 function violationIn(
   { scenario, registry }: Hunt,

@@ -1,8 +1,8 @@
 /**
- * Copies of old messages that arrive now. Whoever delays a message cannot know when its arrival will do harm, as an
- * acknowledgement does two elections later. So the search chooses the arrival first, and then adds the fault to the past.
- * A copy takes no bandwidth and changes no other packet's id, so the run stays the same until it arrives. It waits at
- * the receiver's end of the link, where no cut and no crash of the sender can destroy it.
+ * Copies of old messages that arrive now. A fault that delays a message cannot predict when its arrival will do harm,
+ * as an acknowledgement does two elections later. So the search chooses the arrival first, and then adds the fault to
+ * the past. A copy takes no bandwidth and changes no other packet's id, so the run stays the same until it arrives. It
+ * waits at the receiver's end of the link, where no cut and no crash of the sender can destroy it.
  */
 import { duplicateId } from '../../core/kernel/network.ts';
 import type { World } from '../../core/kernel/world.ts';
@@ -29,7 +29,7 @@ const COPIES_MAX = 24;
 const numberIn = (message: Json, field: string): number =>
   isObject(message) && typeof message[field] === 'number' ? message[field] : 0;
 
-/** Whether a message has a larger number than all later ones, and so reports something that has since been undone. */
+/** Whether a message has a larger number than all later ones, and so reports a state that has since been undone. */
 function isUndone(message: Json, later: readonly Json[]): boolean {
   const isLargest = (field: string): boolean =>
     later.every((other) => numberIn(message, field) > numberIn(other, field));

@@ -16,8 +16,8 @@ function isLacking(log: Json | undefined, position: Json | undefined, other: Jso
 }
 
 /**
- * Any number may be a position in a log. These features tell who lacks the entry there: "most peers lack the entry at
- * `commit`", "a peer lacks the entry at its `match`", "a leader lacks the entry at a peer's `commit`".
+ * Any number may be a position in a log. These features record which nodes lack the entry there: "most peers lack the
+ * entry at `commit`", "a peer lacks the entry at its `match`", "a leader lacks the entry at a peer's `commit`".
  */
 export function lackingEntries(fields: readonly string[], state: JsonObject, peers: Peers): string[] {
   const features: string[] = [];
@@ -38,7 +38,7 @@ export function lackingEntries(fields: readonly string[], state: JsonObject, pee
   return features;
 }
 
-/** How many entries of the first state's logs the second has in the same places. A node that is down has none. */
+/** How many entries of the first state's logs the second has at the same indexes. A node that is down has none. */
 export function countSharedEntries(state: Json | undefined, other: Json | undefined): number {
   if (!isObject(state) || !isObject(other)) return 0;
   let count = 0;

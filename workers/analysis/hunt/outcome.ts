@@ -1,4 +1,4 @@
-/** Runs a hunt's run to its end, and says what became of it. */
+/** Runs a hunt's run to its end, and reports its outcome. */
 import type { HuntOutcome } from '../../core/contract/types.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Liveness } from '../../core/kernel/liveness.ts';
@@ -24,11 +24,11 @@ export const hasFailed = ({ result }: HuntOutcome): boolean => result === 'viola
 export function runOn(kernel: Kernel, horizon: Nanoseconds, over: (world: World) => boolean): void {
   const { world, setup } = kernel;
   while (!over(world)) {
-    // With only background work left the run ends where the settling time is full, and is judged there.
+    // With only background work left, the run ends and is checked when the settling time has elapsed.
     const idle = world.foreground === 0 && world.intervention === setup.interventions.length;
     if (!kernel.step(idle ? Math.min(horizon, world.lastForeground + kernel.settling - 1) : horizon)) break;
   }
-  // A seed whose liveness was never judged would say nothing, so the run goes on to a verdict.
+  // A seed whose liveness was never checked proves nothing, so the run continues to a verdict.
   const isOpen = (property: Liveness): boolean => property.undecided(world, kernel.nextTime ?? Infinity) === 'early';
   for (const property of kernel.folds.liveness) {
     while (!over(world) && isOpen(property) && kernel.step(property.decidedBy(world)));
@@ -39,7 +39,7 @@ export function runOn(kernel: Kernel, horizon: Nanoseconds, over: (world: World)
 export function firstFailure(kernel: Kernel): ViolationPlace | undefined {
   const { world, setup, halt } = kernel;
   if (world.violations[0] || halt || !setup.scenario.expect) return world.violations[0];
-  // Expectations are judged where `run` ends, which may be after the rest at which a hunt stops.
+  // Expectations are checked where `run` ends, which may be after the quiescence at which a hunt stops.
   const end = usualEnd(setup.scenario);
   while (kernel.step(nextEventBy(kernel, end)));
   const time = measuredAt(kernel, end);

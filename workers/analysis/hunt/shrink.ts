@@ -1,7 +1,7 @@
 /**
- * Makes a failure small: as few interventions as still bring it about, each as simple as can be, and no tape beyond the
+ * Shrinks a failure: the fewest interventions that still cause it, each as simple as possible, and no tape beyond the
  * violation. Fewer are found by delta debugging (Zeller, Hildebrandt: "Simplifying and Isolating Failure-Inducing
- * Input", IEEE TSE 28(2), 2002: ddmin); simpler ones by trying what a person would write.
+ * Input", IEEE TSE 28(2), 2002: ddmin); simpler ones by trying round values.
  */
 import type { NoteArgs } from '../../core/model/event.ts';
 import { compareAddresses, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
@@ -11,23 +11,23 @@ import { withFewerFaults } from './fewer-faults.ts';
 import { Judge, together } from './judge.ts';
 import type { Trial } from './outcome.ts';
 
-/** A failure that was made small. `event` is that of the violation: the tape may end there. */
+/** A shrunk failure. `event` is the violation's event, where the tape may end. */
 export type Small = {
   readonly seed: number;
   readonly invariant: string;
   readonly event: number;
   readonly time: Nanoseconds;
   readonly args?: NoteArgs | undefined;
-  /** All that happens to the network, what the scenario does itself included, in the order of the tape. */
+  /** All interventions, including the scenario's own, in tape order. */
   readonly interventions: readonly AddressedIntervention[];
-  /** Runs that it took. */
+  /** The number of runs used. */
   readonly runs: number;
 };
 
 /** The maximum number of runs for shrinking. */
 export const RUNS_MAX = 600;
 
-/** @param runsMax runs that it may take, besides the search for fewer faults */
+/** @param runsMax the run budget, not counting the search for fewer faults */
 export function shrink(hunt: Hunt, trial: Trial, runsMax: number = RUNS_MAX): Small {
   if (trial.outcome.result !== 'violation') throw new Error(`Seed ${trial.outcome.seed} has nothing to shrink`);
   const { outcome, faults } = withFewerFaults(hunt, { ...trial, outcome: trial.outcome });
@@ -41,7 +41,7 @@ export function shrink(hunt: Hunt, trial: Trial, runsMax: number = RUNS_MAX): Sm
   const needed = (list: readonly AddressedIntervention[]): readonly AddressedIntervention[] =>
     sense === 'eventually' ? list : fewest(list, (kept) => judge.fails(kept));
   const single = needed(fewer.flat()).toSorted((a, b) => compareAddresses(a.at, b.at));
-  // An intervention that has moved may bring the violation before the others.
+  // Moving one intervention may make others unnecessary for the violation.
   const added = needed(simplest(single, judge, sense === 'eventually' ? fewer : []));
   return {
     seed,
@@ -53,8 +53,8 @@ export function shrink(hunt: Hunt, trial: Trial, runsMax: number = RUNS_MAX): Sm
 }
 
 /**
- * The smallest part of a list that still fails, as far as leaving out one piece of it after another tells (ddmin).
- * @param fails judges a part; that the whole fails is known
+ * The smallest failing subset of a list that removing one chunk at a time can find (ddmin).
+ * @param fails tests a subset; the whole list is known to fail
  */
 export function fewest<Item>(list: readonly Item[], fails: (part: readonly Item[]) => boolean): readonly Item[] {
   if (list.length === 0 || fails([])) return [];
@@ -137,13 +137,13 @@ function fewerTargets(one: AddressedIntervention, fails: Try): AddressedInterven
   return one;
 }
 
-/** Earlier, where that makes the tape shorter. */
+/** Moves an intervention earlier if that shortens the tape. */
 function earlier(one: AddressedIntervention, fails: Try): AddressedIntervention {
   const times = [0.1, 0.25, 0.5, 0.75, 0.9].map((part) => Math.floor(one.at.time * part));
   return times.map((time) => movedTo(one, time)).find((other) => fails(other, true)) ?? one;
 }
 
-/** The same at the beginning of another instant. */
+/** The intervention, moved to the beginning of another instant. */
 function movedTo(one: AddressedIntervention, time: Nanoseconds): AddressedIntervention {
   return { ...one, at: { time, done: 0, order: one.at.order } };
 }

@@ -70,7 +70,7 @@ function sendsOf({ effects }: TapeEvent) {
   return effects.filter((effect) => effect.kind === 'send');
 }
 
-/** The messages of an event that are on their way. */
+/** The messages that an event has put in flight. */
 function toldIn(event: TapeEvent): Old[] {
   const { node } = event;
   return node === null

@@ -1,4 +1,4 @@
-/** What a hunt can tell of a step without knowing its protocol. */
+/** Classifies steps without knowledge of their protocol. */
 import { findNode, processNamed, type ProcessRecord, type World } from '../../core/kernel/world.ts';
 import type { Effect, TapeEvent } from '../../core/model/event.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
@@ -18,7 +18,7 @@ export type Shape = {
   readonly isOfWorkload: boolean;
 };
 
-/** What a message is called; empty where it does not say. */
+/** A message's `kind` or `type`; empty if it has none. */
 export function kindOf(message: Json): string {
   const kind = isObject(message) ? (message['kind'] ?? message['type']) : message;
   return typeof kind === 'string' ? kind : '';

@@ -19,14 +19,14 @@ const VALUE_MAX = 32;
 export type ReplayedEvent = TapeEvent & {
   readonly becomes: string | null;
   readonly before: Json | undefined;
-  /** The step's own feature (`coverage.ts`); null for what is no step, or a step of the clients' protocol. */
+  /** The step's own feature (`coverage.ts`); null if the event is no step, or a step of the clients' protocol. */
   readonly feature: string | null;
   /** Whether a timer of the process was running before the step, and is after it. */
   readonly hadTimer: boolean;
   readonly hasTimer: boolean;
 };
 
-/** Gives a phrase of the story in one language, with its slots filled. */
+/** Translates a phrase of the story, and fills its slots. */
 export type Say = (key: keyof typeof en, args?: NoteArgs) => string;
 
 export function sayIn(language: keyof InEachLanguage): Say {
@@ -128,14 +128,14 @@ function changedFields(before: JsonObject, state: JsonObject): readonly Change[]
     .filter(({ was, now }) => !hasSameJsonText(was, now));
 }
 
-/** Of an object in which only one entry has changed, that entry: `match.n2`. */
+/** Narrows the change of an object to its only changed entry: `match.n2`. */
 function narrowed(change: Change): Change {
   const { field, was, now } = change;
   const [only, ...others] = isObject(was) && isObject(now) ? changedFields(was, now) : [];
   return only && others.length === 0 ? narrowed({ ...only, field: `${field}.${only.field}` }) : change;
 }
 
-/** Of two large objects, only the entries that differ. */
+/** Narrows the change of a large object to the entries that differ. */
 function differing(change: Change): Change {
   const { field, was, now } = change;
   if (!isObject(was) || !isObject(now) || valueText(now).length <= VALUE_MAX) return change;
@@ -147,7 +147,7 @@ function differing(change: Change): Change {
 /** The fields that a step has changed. */
 function changesText({ before, state, becomes }: ReplayedEvent, say: Say): readonly string[] {
   if (!isObject(before) || !isObject(state)) return [];
-  // The new role is told already.
+  // The new role is already reported.
   const others = changedFields(before, state).filter(({ now }) => becomes === null || now !== becomes);
   const changes = others
     .map(narrowed)
@@ -160,7 +160,7 @@ function changesText({ before, state, becomes }: ReplayedEvent, say: Say): reado
   return told.length > 0 ? [told.join(', ')] : [];
 }
 
-/** One message is told whole; several by their kinds. */
+/** A single message is shown in full; several only by their kinds. */
 function sentText(event: TapeEvent, say: Say): readonly string[] {
   const sends = sendsOf(event);
   const whole = [...new Set(sends.map(({ message }) => messageText(message)))];

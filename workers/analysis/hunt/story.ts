@@ -23,14 +23,14 @@ import {
   type Say,
 } from './story-text.ts';
 
-/** Besides the faults. */
+/** The most steps in a story, not counting faults. */
 const STEPS_MAX = 18;
 /** More faults than these would hide the steps. */
 const FAULTS_MAX = 12;
 const CAUSES_MAX = 4;
-/** A run with no more changes of state than these is told whole. */
+/** A run with at most this many state changes is shown in full. */
 const WHOLE_MAX = 10;
-/** The states of more nodes than these are not told. */
+/** The most nodes whose states are shown. */
 const STATES_MAX = 5;
 
 const faultOf = ({ input }: TapeEvent): Intervention | null =>
@@ -63,7 +63,7 @@ function earlierChanges(step: ReplayedEvent, steps: readonly ReplayedEvent[]): r
 
 /**
  * The last step of each other node that has changed the same number. An invariant compares nodes, and the step that
- * breaks it is often right, while an earlier one elsewhere was wrong. A restart is told with its fault.
+ * breaks it is often right, while an earlier one elsewhere was wrong. A restart is shown with its fault.
  */
 function changesElsewhere(step: ReplayedEvent, steps: readonly ReplayedEvent[]): readonly ReplayedEvent[] {
   const { state } = step;
@@ -157,8 +157,8 @@ function operationsOn(key: Json | undefined, events: readonly ReplayedEvent[]): 
 }
 
 /**
- * The steps that may matter, the most telling first.
- * @param sentence the violation's; the nodes that it names matter most
+ * The steps that may matter, the most relevant first.
+ * @param sentence the violation's message; the nodes that it names matter most
  * @param usual the features of a run without faults
  */
 function rankSteps(
@@ -207,7 +207,7 @@ function rankSteps(
   return [...new Set(ranked.flat())];
 }
 
-/** Runs until `isOver`, and keeps each event with what the story needs of it. */
+/** Runs until `isOver`, and keeps each event with the data that the story needs. */
 function replayEvents(kernel: Kernel, isOver: (world: World) => boolean): readonly ReplayedEvent[] {
   const { world } = kernel;
   const events: ReplayedEvent[] = [];
@@ -227,12 +227,12 @@ function replayEvents(kernel: Kernel, isOver: (world: World) => boolean): readon
     events.push({ ...event, becomes, before: known?.state, feature, hadTimer, hasTimer });
     last.set(whose, { role, state: event.state, hasTimer });
   }
-  // Liveness, and what holds at rest, are judged after the last event.
+  // Liveness and quiescence checks are evaluated after the last event.
   kernel.step(-1);
   return events;
 }
 
-/** Where faults are many, those on packets that no told step receives share one line between two steps. */
+/** With many faults, those on packets that no shown step receives share one line between two steps. */
 function faultLines(events: readonly ReplayedEvent[], steps: readonly ReplayedEvent[], say: Say): readonly StoryLine[] {
   const faults = events.filter((event) => faultOf(event));
   const lines = new Map<ReplayedEvent | number, ReplayedEvent[]>();

@@ -4,7 +4,7 @@ import { fileError, type FileProblemKey } from '../../io/text/file-error.ts';
 import { explainViolation } from '../verdicts.ts';
 import type { Hunt } from './hunt.ts';
 
-/** What became of the seeds, in their order. */
+/** Summarises the outcomes of the seeds, in seed order. */
 export function tally(outcomes: readonly HuntOutcome[], { scenario, registry }: Pick<Hunt, 'scenario' | 'registry'>) {
   const sorted = outcomes.toSorted((a, b) => a.seed - b.seed);
   const { invariants } = new Folds({ scenario, registry, seed: 0, interventions: [], folds: 'invariants' });

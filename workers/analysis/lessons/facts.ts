@@ -29,7 +29,7 @@ export function notesOf({ effects }: TapeEvent, { note, slots = {} }: NotePatter
   });
 }
 
-/** Whether later events can spoil a fact about the run so far, so that only the end of the run tells. */
+/** Whether later events can falsify a fact, so that it is decided only at the end of the run. */
 export function isTotal(fact: Fact): boolean {
   return (
     fact.kind === 'metric' ||
@@ -43,7 +43,7 @@ export function underway(world: World, kind: string): PacketInFlight[] {
   return flightsOf(world).filter(({ message }) => (isObject(message) ? message['kind'] : message) === kind);
 }
 
-/** The intervention that an action means where the kernel stands. @throws InputError without such a message in flight */
+/** Resolves a lesson's action in the kernel's current state. @throws InputError if no such message is in flight */
 export function resolveAction(action: LessonAction, { world }: Kernel): Intervention {
   if (action.kind !== 'drop-message') return action;
   const [flight] = underway(world, action.message);
@@ -69,7 +69,7 @@ export class FactWatch {
   readonly #counts = new Map<Extract<Fact, { kind: 'notes' }>, number>();
   #last: TapeEvent | null = null;
 
-  /** @param facts all that will be asked: their notes are counted from here on */
+  /** @param facts all facts that will be queried: their notes are counted from here on */
   constructor(kernel: Kernel, facts: readonly Fact[]) {
     this.#kernel = kernel;
     for (const fact of facts) if (fact.kind === 'notes') this.#counts.set(fact, 0);
@@ -85,7 +85,7 @@ export class FactWatch {
     return facts.length > 0 && facts.every((fact) => this.#holds(fact));
   }
 
-  /** Says what is missing, where a number or a name helps the learner. */
+  /** The error that names the unmet condition, with a number or a name where that helps the learner. */
   shortfall(facts: readonly Fact[], deadline: Nanoseconds): InputError {
     const index = facts.findIndex((each) => !this.#holds(each));
     const fact = facts[index];

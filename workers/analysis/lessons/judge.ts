@@ -17,7 +17,7 @@ import { FactWatch, isTotal } from './facts.ts';
 import { deadlineAfter, kernelOf, placeOf, runTo, runUntil, type LessonRun } from './moments.ts';
 import { checkSettings, checkUnchangedSettings } from './settings.ts';
 
-/** Does long work: in slices in the worker, at once on the command line. */
+/** Runs a long computation: in slices in the worker, at once on the command line. */
 export type Perform = <Result>(work: Steps<Result>) => Promise<Result>;
 
 export type Judging = LessonRun & { readonly catalog: Catalog; readonly perform: Perform };
@@ -66,7 +66,7 @@ async function runOf(attempt: Attempt, { allow = [] }: Task, judging: Judging): 
 const isAwaitedNote = (fact: Fact): boolean => fact.kind === 'notes' && !isTotal(fact);
 
 /**
- * @returns where the goal is reached. If only the end tells: where the notes that it asks for were written, or the end
+ * @returns where the goal is reached; for one decided at the end, where its notes were written, or else the end
  * @throws InputError that says why the attempt does not count
  */
 function* reach(run: LessonRun, task: Task, start: TaskStart, attempt: Attempt): Steps<Place> {

@@ -65,7 +65,7 @@ function hasReached(kernel: Kernel, at: Address): boolean {
   return next > at.time || (next === at.time && (world.time === at.time ? world.done : 0) >= at.done);
 }
 
-/** Computes all that happens before an intervention at this address would. */
+/** Runs all events that precede an intervention at this address. */
 export function* runTo(kernel: Kernel, at: Address, watch?: FactWatch): Steps<Place> {
   if (!hasReached(kernel, at)) {
     yield* runUntil(kernel, at.time, (event) => {
@@ -88,7 +88,7 @@ function* seek(kernel: Kernel, moment: SoughtMoment, watch?: FactWatch): Steps<F
   };
   const deadline = deadlineAfter(Math.max(time, kernel.world.time), kernel.setup.scenario);
   if (!(yield* runUntil(kernel, deadline, isMoment))) return null;
-  // The picture stays that of this event.
+  // The displayed time stays before the next event.
   const shownAt = Math.min(kernel.nextTime ?? Infinity, kernel.world.time + after);
   return { ...placeOf(kernel, shownAt), slots: slots ?? {} };
 }

@@ -1,4 +1,4 @@
-/** A condition that names what the run does not have would never hold, or always: it is refused instead. */
+/** Rejects conditions with names that the run does not have: they would hold never, or always. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Fact, LessonStep } from '../../core/model/presentation/lesson.ts';
 import { namesOf } from '../../io/scenarios/scenario.ts';

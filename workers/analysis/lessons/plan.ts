@@ -1,4 +1,4 @@
-/** Plays a lesson once, with the solutions of its tasks: where each step stands, and which answers are right. */
+/** Plays a lesson once with its tasks' solutions, to find each step's position and the correct answers. */
 import type { FoundMoment, PlannedStep } from '../../core/contract/types.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../../core/model/intervention.ts';
@@ -15,7 +15,7 @@ import { settingIn } from './settings.ts';
 
 type Found = Omit<PlannedStep, 'interventions' | 'solution'>;
 
-/** The lesson's own run, which grows by what its steps do. */
+/** The lesson's own run, extended by the actions of its steps. */
 class Rehearsal {
   interventions: readonly AddressedIntervention[];
   readonly #run: LessonRun;
@@ -30,7 +30,7 @@ class Rehearsal {
     this.#kernel = kernelOf(run, interventions);
   }
 
-  /** A faulty step stays where the step before has ended, and does nothing. */
+  /** An invalid step stays at the end of the previous step, and does nothing. */
   *find(step: LessonStep, path: string): Steps<Found> {
     const { interventions } = this;
     const before = this.#here;
@@ -76,7 +76,7 @@ class Rehearsal {
 
   *#act(actions: readonly LessonAction[], path: string): Steps<void> {
     const { at } = this.#here;
-    // The steps that are already placed would no longer be true.
+    // Acting earlier would invalidate the steps that are already placed.
     if (compareAddresses(at, this.#latest) < 0) throw fileError('lesson.acts-early', { path });
     const { scenario, registry } = this.#run;
     const added = actions.map((action, index) => ({

@@ -62,7 +62,7 @@ export function checkSettings(set: JsonObject, allow: readonly Permission[], run
 /**
  * A limit also holds for a setting that the learner leaves alone: eight servers are not "at most five".
  * @param run with the learner's settings, since one setting can change another, as `load` does with `rate`
- * @throws InputError for a setting above its limit, or one whose value the run does not tell
+ * @throws InputError for a setting above its limit, or one without a single value in the run
  */
 export function checkUnchangedSettings(set: JsonObject, allow: readonly Permission[], run: LessonRun): void {
   for (const { name, max } of settingsOf(allow)) {

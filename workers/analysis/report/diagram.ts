@@ -17,7 +17,7 @@ const MAP_HEIGHT = 330;
 /** More boxes would cover each other. */
 const BOXES_MAX = 40;
 
-/** Each box stands in its column, and the columns are centred. */
+/** Places each box in its column, and centres the columns. */
 function placeInColumns(groups: readonly (readonly NodeSpec[])[]): Point[] {
   const columnOf = (nodes: readonly NodeSpec[]): number => nodes[0]!.column!;
   return groups.map((nodes) => {

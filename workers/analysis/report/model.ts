@@ -1,4 +1,4 @@
-/** What a report says about the model: what was measured on the real system, and what is assumed. */
+/** The report's section on the model: values measured on the real system, and assumed values. */
 import { formatFigure } from '../../core/model/presentation/answer.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { listEndpoints } from '../../core/model/recorded.ts';
@@ -20,7 +20,7 @@ function meanWorkOf(part: Part): Nanoseconds {
   return sum / part.endpoints.length;
 }
 
-/** The timeouts that single calls have of their own. */
+/** Describes the timeouts of individual calls. */
 function describeCalls({ endpoints = [] }: Part, text: Text): string[] {
   const calls = endpoints.flatMap(({ steps }) => steps).flatMap((step) => ('calls' in step ? step.calls : []));
   const words = calls.flatMap(({ to, options: { timeout } }) =>

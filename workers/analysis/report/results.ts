@@ -12,7 +12,7 @@ import type { Text } from './report.ts';
 /** The number of rows that fit on the page. The others are folded. */
 const ROWS_SHOWN = 10;
 
-/** Beyond its limit a system does less than it is offered, so that load follows from the one at the limit. */
+/** Beyond its limit a system's throughput is below the offered load, so that load is scaled from the limit's. */
 function listRates({ loads, limit: { value, throughputPerS } }: Capacity): number[] {
   if (value === null || throughputPerS === null) return [];
   return loads.map(

@@ -4,22 +4,22 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isWell } from '../../core/model/work/state.ts';
 
-/** Over this many requests, a 10% overload builds a queue three times as long as chance does. */
+/** Over this many requests, a 10% overload builds a queue three times as long as random arrivals do. */
 const REQUESTS = 5000;
-/** A run stops once this share of them has failed or piled up. */
+/** A run stops once this share of its requests has failed or piled up. */
 const HOPELESS = 0.1;
-/** A run is not made longer beyond so many events. */
+/** A run is not extended beyond this many events. */
 const EVENTS_MAX = 1_000_000;
-/** From this utilisation on, a part has to see all the requests itself, however few of the clients' reach it. */
+/** At or above this utilisation, a part must itself receive `REQUESTS` requests, however small its share. */
 const BUSY = 0.7;
-/** A run is looked at each time that it has grown by this factor. */
+/** A run is checked each time its length has grown by this factor. */
 const GROWTH = 1.1;
 
 const isSet = (value: unknown): boolean => (Array.isArray(value) ? value.length > 0 : Boolean(value));
 const setsAny = ({ processes }: Scenario, ...names: string[]): boolean =>
   processes.some(({ config }) => names.some((name) => isSet(config[name])));
 
-/** A longer run would water down the events, or outlast a load that is not that of steady clients. */
+/** A longer run would dilute the scenario's events, or outlast a load that does not come from steady clients. */
 export const keepsItsLength = (scenario: Scenario): boolean =>
   scenario.interventions.length > 0 || !setsAny(scenario, 'clients') || setsAny(scenario, 'curve', 'trace', 'requests');
 
@@ -33,7 +33,7 @@ function inspect({ folds, world }: Kernel, time: Nanoseconds) {
   const parts = folds.system(world, 'whole', report)?.parts ?? [];
   const { offered, done, failed } = folds.outcomes(world, time);
   const queued = parts.reduce((sum, { waiting }) => sum + waiting, 0);
-  // What is not in a part's queue is being served, or waits for a pool, a balancer or a link.
+  // Requests outside the parts' queues are being served, or wait for a pool, a balancer or a link.
   return { headline: report.headline, parts, offered, failed, queued, elsewhere: offered - done - failed - queued };
 }
 
@@ -77,8 +77,8 @@ export class CapacityRun {
   }
 
   /**
-   * `hasKeptUp`: all is well, and no queue is longer than chance makes it, which shows long before a deadline does.
-   * `load`: what the busiest part was asked to do, as a share of what it can do.
+   * `hasKeptUp`: all is well, and no queue is longer than random arrivals explain, which shows long before a deadline
+   * does. `load`: the busiest part's offered load, as a share of its capacity.
    */
   judge(time: Nanoseconds): { readonly hasKeptUp: boolean; readonly load: number } {
     const { headline, parts, offered, elsewhere } = inspect(this.#kernel, time);

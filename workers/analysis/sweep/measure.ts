@@ -66,10 +66,10 @@ function endOfWarmUp(snapshots: readonly Snapshot[], warmUp: WarmUp): number {
   return snapshots.findIndex((snapshot) => countOf(snapshot) === left);
 }
 
-/** The metrics that a run has to compute: those that are asked for, and those that its expectations may mean. */
+/** The metrics that a run must compute: the requested ones, and those that its expectations may refer to. */
 function neededMetrics({ expect = [] }: Scenario, { metrics }: SweepMethod): Pick<Setup, 'metrics'> {
   const expected = expect.map((text) => parseExpectation(text)!.name);
-  // The figure `key` stands for a metric that only the protocol knows.
+  // The name `key` is an alias for a metric that only the protocol knows.
   return metrics && !expected.includes('key') ? { metrics: [...metrics, ...expected] } : {};
 }
 
@@ -101,7 +101,7 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
   if (kernel.halt) return { metrics: {}, steady: null, violation, halted: kernel.halt.key };
   const measured = snapshots.slice(endOfWarmUp(snapshots, method.warmUp));
   const [first, last] = [measured[0]!, measured.at(-1)!];
-  // What is overdue at the end counts, whenever it was offered.
+  // Work that is overdue at the end counts, whenever it was offered.
   const { waits } = kernel.folds.outcomes(kernel.world, last.time);
   const headline = computeFigures({ ...totalsBetween(first, last), waits }, last.time - first.time);
   const judged = judgeRun(kernel, measuredAt(kernel, end), headline);

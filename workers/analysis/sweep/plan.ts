@@ -15,7 +15,7 @@ import { declaring, ratesAtLoad, undeclaredParameters } from '../../io/scenarios
 
 export const VALUES_MAX = 100;
 export const RUNS_MAX = 100_000;
-/** Values of a range without a step. */
+/** The number of values in a range without a step. */
 const VALUES_USUAL = 10;
 
 const isNumeric = ({ type }: Parameter): boolean => type === 'integer' || type === 'number' || type === 'duration';
@@ -51,7 +51,7 @@ function readValues(scenario: Scenario, parameter: Parameter, text: string): rea
     );
 }
 
-/** The values as `--set` takes them, numbers in one unit. */
+/** The values in the syntax of `--set`, with all numbers in one unit. */
 function labelsOf(parameter: Parameter, values: readonly Json[]): readonly string[] {
   const itemsOf = (value: Json): readonly Json[] => (Array.isArray(value) ? value : [value]);
   const numbers = values.flatMap(itemsOf).filter((item) => typeof item === 'number');
@@ -82,7 +82,7 @@ function readAxis(scenario: Scenario, { name, values: text }: Varied): SweepAxis
   return { name, values: ordered.map((value, index) => ({ value, label: labels[index]! })) };
 }
 
-/** @param seeds how many there are */
+/** @param seeds the number of seeds */
 export function readAxes(
   scenario: Scenario,
   vary: readonly Varied[],
@@ -158,7 +158,7 @@ function suggestedFor(parameter: Parameter): string {
   return labelsOf(parameter, fitting).join(', ');
 }
 
-/** What a sweep can vary in a scenario, the load first. */
+/** The settings that a sweep can vary in a scenario, the load first. */
 export function variablesOf(scenario: Scenario, registry: Registry): readonly Variable[] {
   const hasLoad = knowsCapacity(scenario, registry) || ratesAtLoad(scenario, 1, registry) !== null;
   const general = generalParameters.filter(({ name }) => !scenario.parameters.some((own) => own.name === name));

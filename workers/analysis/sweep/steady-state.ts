@@ -4,9 +4,9 @@
 export type Totals = { readonly count: number; readonly sum: number };
 
 const DELIVERIES_MIN = 100;
-/** By this factor the halves of a steady run differ at most. */
+/** The largest ratio between the two halves of a steady run. */
 const HALVES_RATIO_MAX = 1.5;
-/** Five batches that each lie above the one before are chance in 1 of 120 runs; the last must also be so much higher. */
+/** Five rising batches occur by chance in 1 of 120 runs, so the last must also be higher by a minimum factor. */
 const TREND_BATCHES = 5;
 const TREND_RATIO_MAX = 1.1;
 

@@ -1,4 +1,4 @@
-/** Lists the single failures of a settled run. Of equal nodes, and of equal links, one stands for all. */
+/** Lists the single failures of a settled run. One node or link represents each group of equivalent ones. */
 import type { Failure } from '../../core/contract/weak-spots.ts';
 import { leadersOf } from '../../core/kernel/folds.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
@@ -33,7 +33,7 @@ function isSourceOrDestination({ world }: Kernel, node: NodeRecord): boolean {
   return isProbed || SOURCES.includes(viewsOf(world, node).at(-1)?.glyph ?? '');
 }
 
-/** Chance, and keys that spread unevenly, make the packets of equal instances differ by so much. */
+/** Randomness and unevenly spread keys make the packet counts of equivalent instances differ by this much. */
 function isSimilar(a: number, b: number): boolean {
   const most = Math.max(a, b);
   return Math.abs(a - b) <= 0.2 * most + 2 * Math.sqrt(most);
@@ -58,7 +58,7 @@ function groupEquals<Item>(
   return [...kinds.values()].flat();
 }
 
-/** What a node runs, in which role and where. A router's links have costs of their own, so it equals no other. */
+/** A node's processes, role and location. A router's links have their own costs, so it is equivalent to no other. */
 function kindOfNode({ world, setup }: Kernel, node: NodeRecord): string {
   const { id, region } = node.spec;
   const views = viewsOf(world, node);
@@ -67,7 +67,7 @@ function kindOfNode({ world, setup }: Kernel, node: NodeRecord): string {
   return JSON.stringify([runs, views.map(({ glyph, role }) => [glyph, role]), region]);
 }
 
-/** Equal nodes have the same neighbours, and send about as much: that tells a heavy or an idle one from the others. */
+/** Equivalent nodes have the same neighbours and similar traffic, which separates out a busy or an idle node. */
 function groupNodes(kernel: Kernel, nodes: readonly NodeRecord[]): Equals<NodeRecord>[] {
   const neighboursOf = (node: NodeRecord, other: NodeRecord): string[] =>
     node.links

@@ -18,7 +18,7 @@ export type Subject = { readonly scenario: Scenario; readonly registry: Registry
 /** A failure lasts from `from` to `repair`. */
 export type Period = { readonly from: Nanoseconds; readonly repair: Nanoseconds };
 
-/** A failure lasts a whole number of these. */
+/** A failure's duration is a multiple of this. */
 export const DURATION_STEP = 100 * MILLISECOND;
 
 export function startKernel(
@@ -56,7 +56,7 @@ export function listMissed(kernel: Kernel, now: Nanoseconds): string[] {
 
 /**
  * Runs until one deadline after the repair, when each unit of the period is done, failed or overdue.
- * @param kernel stands just before the period
+ * @param kernel paused just before the period
  */
 export function measurePeriod(kernel: Kernel, { from, repair }: Period, deadline: Nanoseconds): WorkDuring {
   const { world, folds } = kernel;

@@ -24,17 +24,17 @@ import {
 } from './period.ts';
 import { FEW_UNITS } from './report/ranking.ts';
 
-/** Caches fill for a quarter of the scenario's length, but at most so long. */
+/** Caches fill for a quarter of the scenario's length, but at most this long. */
 const WARM_UP_MAX = 10 * SECOND;
-/** A run has settled once every group has been served for so long, */
+/** A run has settled once every group has been served for this long, */
 const SERVED = 2 * SECOND;
-/** and no route has changed for so long: OSPF reacts slowly until the network has been quiet for 10 s (RFC 8405). */
+/** and no route has changed for this long: OSPF reacts slowly until the network has been quiet for 10 s (RFC 8405). */
 const ROUTES_STABLE = 11 * SECOND;
 /** A run that has not settled by then is taken as it is. */
 const SETTLING_MAX = 30 * SECOND;
-/** The run without a failure goes on for so long after the time of the repair. */
+/** The run without a failure goes on for this long after the time of the repair. */
 const AFTERWARDS = 5 * SECOND;
-/** The settings that end a load after so many units, unless they are 0. */
+/** The settings that limit a load to a number of units, unless they are 0. */
 const COUNTS = ['requests', 'messages', 'count'];
 
 function isServing({ headline, groups }: WorkReport): boolean {
@@ -69,7 +69,7 @@ function listEndlessLoads({ scenario, registry }: Subject): Intervention[] {
   });
 }
 
-/** The interventions at one time, after those that the time has already. */
+/** Adds interventions at one time, after the existing ones of that time. */
 function withActions(before: FailureTrial['interventions'], time: Nanoseconds, actions: readonly Intervention[]) {
   const first = Math.max(0, ...before.map(({ at }) => (at.time === time ? at.order + 1 : 0)));
   const added = actions.map((action, at) => ({ at: { time, done: 0, order: first + at }, do: action }));
@@ -90,7 +90,7 @@ function describeOutage(kernel: Kernel, report: WorkReport, from: Nanoseconds): 
   };
 }
 
-/** @param kernel stands just before the period */
+/** @param kernel paused just before the period */
 function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkReport) {
   const { from, repair } = period;
   const deadline = headline.overdueAfter ?? DEADLINE_MIN;

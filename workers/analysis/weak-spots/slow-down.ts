@@ -7,7 +7,7 @@ import type { Actions } from './failures.ts';
 
 const FACTOR = 10;
 
-/** Multiplies each time of work in the settings of a service: means, percentiles, and those of steps. */
+/** Multiplies each work duration in a service's settings: means, percentiles, and those of steps. */
 function withLongerWork(value: Json, key = ''): Json {
   if (typeof value === 'number') return key === 'work' || key === 'time' ? FACTOR * value : value;
   if (Array.isArray(value)) return value.map((item: Json) => withLongerWork(item));

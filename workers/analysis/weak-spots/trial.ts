@@ -17,11 +17,11 @@ import {
   type Subject,
 } from './period.ts';
 
-/** A repair can cause an outage of its own, such as an election, so a run has to stay well for so long after it. */
+/** A repair can cause an outage of its own, such as an election, so a run has to stay healthy this long after it. */
 const CALM = 2 * SECOND;
-/** An outage is watched for so long after the repair, beyond the protocols' own timeouts, */
+/** An outage is watched for this long after the repair, beyond the protocols' own timeouts, */
 const PATIENCE = 30 * SECOND;
-/** and so long while its backlog shrinks, or the trial has had few events. */
+/** and up to this long while its backlog shrinks, or the trial has had few events. */
 const PATIENCE_MAX = 120 * SECOND;
 const FEW_EVENTS = 20_000;
 
@@ -39,7 +39,7 @@ function forkSettled(subject: Subject, { interventions }: FailureTrial, { from, 
   return startKernel(subject, interventions, repair - from, copyWorld(settled.world));
 }
 
-/** @param kernel stands one deadline after the repair */
+/** @param kernel paused one deadline after the repair */
 function awaitRecovery(kernel: Kernel, { from, repair }: Period, { deadline, baseline }: TrialTerms) {
   const eventsMax = kernel.world.event + FEW_EVENTS;
   // Kafka, for one, waits 45 s for a consumer's session to end.

@@ -3,7 +3,7 @@ import { shown } from '../../io/text/input-error.ts';
 import { CommandError } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 
-/** Prints the benchmark table. What it compares with is loaded only now: no other command needs it. */
+/** Prints the benchmark table. Its code is loaded lazily: no other command needs it. */
 export async function bench(parts: readonly string[], terminal: Terminal): Promise<number> {
   const { bench: run, benchParts } = await import('../../dev/bench/main.ts');
   for (const part of parts) {

@@ -9,7 +9,7 @@ export type CaptureFlags = {
   readonly filter?: string;
   /** False with `--no-mask`. */
   readonly mask?: boolean;
-  /** The files of traces after the first. */
+  /** The trace files after the first. */
   readonly more?: readonly string[];
 };
 

@@ -30,7 +30,7 @@ type KeyResult = {
   readonly steps: number;
   /** The longest order found. */
   readonly prefix: readonly ShownOperation[];
-  /** What the key then holds. */
+  /** The key's value after the prefix. */
   readonly value: Value;
   /** The operation that could not come next. */
   readonly blocked: ShownOperation | null;

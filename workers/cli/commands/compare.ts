@@ -54,7 +54,7 @@ function readSeeds(text: string): number[] {
   throw new CommandError('--seeds gives {count}; an interval takes 2 to {most} seeds', { count, most: RUNS_MAX / 2 });
 }
 
-/** What the figures count goes without saying only where both designs do the same ongoing work. */
+/** Remarks on the units of work, unless both designs do the same ongoing work. */
 function remarksOnUnits(a: Design, b: Design): string[] {
   if (a.subject.unit === b.subject.unit && hasOngoingWork(a.subject)) return [];
   return [
@@ -96,7 +96,7 @@ function differenceText(metric: string, each: Difference): string {
   return `${difference} (${low} to ${high})`;
 }
 
-/** What went wrong in the runs of one design. */
+/** Remarks on the problems in the runs of one design. */
 function remarksOn(name: string, runs: readonly Measurement[]): string[] {
   const faults = runs.flatMap(({ halted, violation, missed = [] }) => [
     ...(halted === null ? [] : ['stops with an error, which "netsplit run" names,']),

@@ -15,7 +15,7 @@ import type { Terminal } from '../system/terminal.ts';
 
 export type DecodeOptions = { readonly again?: true; readonly json?: true };
 
-/** A message as it was typed, and where. */
+/** A message as it was typed, and its location. */
 type Line = { readonly place: string; readonly sender: Sender; readonly bytes: Uint8Array };
 
 type Result = {
@@ -23,7 +23,7 @@ type Result = {
   readonly bytes: string;
   readonly fields: JsonObject;
   readonly places: readonly FieldPosition[];
-  /** The bytes that the fields make, or what they lack. */
+  /** The re-encoded bytes, or the reason why the fields cannot be encoded. */
   readonly again?: string;
   readonly same?: boolean;
 };
@@ -40,10 +40,7 @@ function protocolOf(name: string): Codec {
   });
 }
 
-/**
- * `>` (from the one who opened the conversation, and where nothing is said) or `<`, then hexadecimal digits, in groups
- * or not.
- */
+/** Parses `>` (from the initiator of the connection; the default) or `<`, then hexadecimal digits, grouped or not. */
 function lineOf(text: string, place: string): Line {
   const [, arrow, digits = ''] = /^\s*([<>]?)(.*)$/s.exec(text) ?? [];
   const bytes = bytesOfHex(digits.replace(/\s+/g, ''));
@@ -75,7 +72,7 @@ function withPlace<Value>(place: string, read: () => Value): Value {
   }
 }
 
-/** What the fields of a message make, encoded again. */
+/** Re-encodes the fields of a message. */
 function againOf(
   protocol: Codec,
   { sender, bytes }: Line,
@@ -104,7 +101,7 @@ function rowsOf(fields: readonly Field[], indent = ''): readonly (readonly (stri
   ]);
 }
 
-/** Prints the fields of messages with their places. @returns 1 where `--again` makes other bytes of them */
+/** Prints the fields of messages with their offsets. @returns 1 if `--again` re-encodes them to different bytes */
 export async function decode(name: string, input: string, options: DecodeOptions, terminal: Terminal): Promise<number> {
   const protocol = protocolOf(name);
   const messages: Result[] = [];

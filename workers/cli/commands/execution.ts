@@ -10,10 +10,7 @@ import { JsonLines } from '../system/json-bytes.ts';
 import type { Terminal } from '../system/terminal.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 
-/**
- * Everything that is done to the network: what the scenario does itself, and what is added, in the order of their
- * addresses.
- */
+/** All interventions, the scenario's own and the added ones, in the order of their addresses. */
 export function interventionsOf(scenario: Scenario, added: readonly AddressedIntervention[]): AddressedIntervention[] {
   return [...scenario.interventions, ...added].sort((a, b) => compareAddresses(a.at, b.at));
 }

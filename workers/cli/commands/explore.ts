@@ -30,10 +30,10 @@ export type ExploreOptions = {
 
 const STATES_MAX = 20_000_000;
 
-/** States after which the terminal hears how far it has come, and Ctrl+C is heard. */
+/** States between two progress reports and checks for Ctrl+C. */
 const BATCH = 1000;
 
-/** The scenario says what may go wrong, unless the options do. */
+/** The allowed faults come from the options, or else from the scenario. */
 function allowanceOf({ allows }: Scenario, { losses, duplicates, crashes }: ExploreOptions): Allowance {
   const most = (option: string, text: string | undefined, usual = 0): number =>
     text === undefined ? usual : wholeNumber(option, text, 100);
@@ -47,7 +47,7 @@ function allowanceOf({ allows }: Scenario, { losses, duplicates, crashes }: Expl
   };
 }
 
-/** One step in a line: who gets what from whom. */
+/** One step as a line: its receiver, message and sender. */
 function stepText(step: Step): string {
   switch (step.kind) {
     case 'receive':
@@ -145,7 +145,7 @@ export async function explore(
   const start = performance.now();
   const found = await explored(explorer, { states: statesMax, depth }, terminal, signal);
   const seconds = Math.round(performance.now() - start) / 1000;
-  // An interrupted search has not come to its limit.
+  // An interrupted search has not reached its limit.
   const open = explorationWarnings(found).filter(({ code }) => !found.interrupted || code !== 'incomplete-limit');
   for (const { text } of open) terminal.fail(`netsplit: ${text}`);
   const [first] = found.violations;

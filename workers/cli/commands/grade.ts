@@ -72,12 +72,12 @@ async function findLesson(name: string, catalog: Catalog): Promise<{ lesson: Les
   return { lesson, scenario: scenarioIn(recording) };
 }
 
-/** A link is too long to stand in a table. */
+/** A link is too long for a table cell. */
 function labelOf(name: string, index: number): string {
   return name.includes('#/') && !existsSync(name) ? `link ${index + 1}` : name;
 }
 
-/** All of a scenario that affects its events. */
+/** The parts of a scenario that affect its events. */
 function essenceOf(scenario: Scenario): Json {
   const { seed, topology, processes, workload, interventions, bugs, ttl, horizon } = scenario;
   return [seed, topology, processes, workload, interventions, bugs, ttl, horizon, algorithmCode(scenario) ?? null];
@@ -111,7 +111,7 @@ async function rowOf(name: string, label: string, teaching: Teaching): Promise<R
 
 async function markRecording(recording: Recording, label: string, teaching: Teaching): Promise<Row> {
   const { learner = null, responses = [] } = recording.progress ?? {};
-  // An earlier result may have had the lesson's own code stopped.
+  // Grading an earlier result may have stopped the lesson's own code.
   const registry = await registryFor(teaching.scenario, teaching.catalog);
   const marks = await markResponses({ ...teaching, registry }, teaching.lesson, teaching.plan, responses);
   const changed = changedProtocols(recording.behaviours, teaching.registry);

@@ -34,20 +34,20 @@ const schema = object({
     object({ seed: whole, invariant: name, event: whole, time, reason: v.exactOptional(v.string()) }),
     SEEDS_MAX,
   ),
-  /** Seeds of which a check could not say. */
+  /** Seeds for which a check had no verdict. */
   unknown: list(
     object({ seed: whole, invariant: name, why: v.exactOptional(v.picklist(['budget', 'unrepaired', 'early'])) }),
     SEEDS_MAX,
   ),
   /** Seeds whose run stopped itself. */
   halted: list(object({ seed: whole, problem: name, args: json, text: v.exactOptional(v.string()) }), SEEDS_MAX),
-  /** For each case that should be reached, the number of seeds that have. */
+  /** For each reachability check, the number of seeds that satisfied it. */
   sometimes: v.exactOptional(v.record(v.string(), whole)),
   seconds: amount,
   seedsPerSecond: amount,
-  /** How the failure with the lowest seed comes about. */
+  /** The recording of the failure with the lowest seed. */
   recording: v.nullable(recordingSchema),
-  /** What matters of that recording. */
+  /** The key steps of that recording. */
   story: v.exactOptional(
     list(
       object({ event: whole, time, kind: v.picklist(['fault', 'step', 'state', 'violation']), text: v.string() }),
@@ -68,9 +68,9 @@ export function readResult(file: string, registry: Registry): HuntResult {
 }
 
 /**
- * Shares of one hunt as one result: its speed is that of all of them working at the same time.
+ * Merges the shards of one hunt. The speed assumes that they ran in parallel.
  * @param results by the files that they come from
- * @throws CommandError where they are of different hunts, or one share comes twice
+ * @throws CommandError where they belong to different hunts, or a shard is repeated
  */
 export function merged(results: readonly (readonly [file: string, result: HuntResult])[]): HuntResult {
   const shards = mergedShards(results, 'hunts', [
@@ -89,7 +89,7 @@ export function merged(results: readonly (readonly [file: string, result: HuntRe
     all.reduce((total, { sometimes }) => total + (sometimes?.[sought] ?? 0), 0);
   const { sometimes } = all[0]!;
   return {
-    // The share with the lowest failing seed brings its recording and its story.
+    // The shard with the lowest failing seed supplies the recording and the story.
     ...(lowest?.result ?? all[0]!),
     ...(sometimes && { sometimes: Object.fromEntries(Object.keys(sometimes).map((key) => [key, reached(key)])) }),
     shards,

@@ -64,7 +64,7 @@ function faultsOf(text: string | undefined, protocols: Registry): readonly Fault
   });
 }
 
-/** Seeds that a thread gets at once: few enough that all end together, enough that talking costs nothing. */
+/** Seeds per batch: few enough that threads finish together, enough that the messaging overhead is negligible. */
 const BATCH_MAX = 16;
 
 /**

@@ -6,7 +6,7 @@ import type { Catalog } from '../../protocols/catalog.ts';
 
 /** Columns of a terminal whose width is unknown. */
 const COLUMNS_USUAL = 80;
-/** From this width on, the table names the protocols too. */
+/** The minimum terminal width at which the table also lists the protocols. */
 const COLUMNS_WIDE = 120;
 const GAP = 2;
 

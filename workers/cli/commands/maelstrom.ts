@@ -43,7 +43,7 @@ type Range = ReturnType<typeof seedsOf>;
 type Finished = {
   readonly kernel: Kernel;
   readonly digest: string;
-  /** What repeats the run, where the kernel's own scenario does not. */
+  /** The scenario that reproduces the run, if the kernel's own does not. */
   readonly scenario?: Scenario;
 };
 
@@ -93,7 +93,7 @@ const firstFailing = ({ invalid, missingThreshold, unknown, stricter, first }: S
 /** More events than these in a quarter of a second are far beyond any challenge. */
 const CROWDED_EVENTS = 20_000;
 
-/** Says once that nodes keep each other so busy that time hardly passes. */
+/** Warns once if nodes keep each other so busy that virtual time hardly advances. */
 function crowdWatch(terminal: Terminal): (event: TapeEvent) => void {
   let since: number | null = 0;
   return ({ event, time }) => {
@@ -158,7 +158,7 @@ function shrunkOf(scenario: Scenario): NonNullable<Report['shrunk']> {
   return { timeLimit: configIn(scenario).timeLimit, faults: faultsIn(scenario).length, cuts: cutCount(scenario) };
 }
 
-/** In a thread, which Ctrl+C can end. */
+/** Shrinks in a thread, so that Ctrl+C can end it. */
 async function shrunk(test: Test, seed: number, context: Context): Promise<Scenario | null> {
   context.terminal.progress?.(`making seed ${seed} small`);
   const small = await withWorkerPool(context, async (workerPool) => workerPool.shrinkTest(test, seed));
@@ -174,12 +174,12 @@ async function testVirtual(
   flags: MaelstromOptions,
   context: Context,
 ): Promise<Pick<Report, 'seeds' | 'shrunk'> & { readonly finished: Finished }> {
-  // A small test is not held to the thresholds, so the whole one is tried first.
+  // A shrunk test is exempt from the thresholds, so the full one is tried first.
   const isTriedFirst = range.last > range.first || (flags.shrink && test.below);
   const seeds = isTriedFirst ? await trySeeds(test, range, context) : undefined;
   const seed = seeds ? firstFailing(seeds) : range.first;
   const small = flags.shrink && !context.signal?.aborted ? await shrunk(test, seed, context) : null;
-  // What was found before an interruption is still reported.
+  // Results found before an interruption are still reported.
   const signal = context.signal?.aborted ? undefined : context.signal;
   const scenario = small ?? scenarioOfTest(test, seed, registry);
   const finished = await runVirtual(scenario, registry, flags, { ...context, signal });
@@ -191,7 +191,7 @@ async function testVirtual(
   return { finished, ...(seeds && { seeds }), ...(small && { shrunk: shrunkOf(small) }) };
 }
 
-/** From this share of late messages on, the machine has changed the figures. */
+/** At or above this share of late messages, the machine's speed has distorted the figures. */
 const LATE_SHARE_MAX = 0.01;
 
 async function runReal(
@@ -219,12 +219,12 @@ async function runReal(
     const found = `${Math.round(100 * late)}% of the messages came more than ${LATE / MILLISECOND} ms late`;
     terminal.fail(`netsplit: the machine did not keep up: ${found}, which adds to the latencies`);
   }
-  // The short form does not hold what the processes have printed.
+  // The short form does not include the processes' output.
   const { source: _source, ...expanded } = scenario;
   return { kernel, digest: digest.value(), scenario: { ...expanded, workload } };
 }
 
-/** Runs one seed after the other, up to the first that fails: its run cannot be had again. */
+/** Runs the seeds in order, up to the first failure: a real run cannot be reproduced. */
 async function testReal(
   command: Command,
   test: Test,
@@ -244,7 +244,7 @@ async function testReal(
   }
 }
 
-/** The test of a program that runs as real processes. Nobody knows which services it uses. */
+/** The test of a program that runs as real processes. The services that it uses are unknown. */
 function realTestOf(challenge: Test, { bin = '', shrink }: MaelstromOptions, warn: (text: string) => void): Test {
   if (isNativeGo(bin)) {
     warn(
@@ -264,7 +264,7 @@ function realTestOf(challenge: Test, { bin = '', shrink }: MaelstromOptions, war
   return { ...challenge, options: { services: [...SERVICES], ...options } };
 }
 
-/** Maelstrom's: 0 valid, 1 invalid, 2 unknown. A missed threshold is 1 too. */
+/** Maelstrom's exit codes: 0 valid, 1 invalid, 2 unknown. A missed threshold is 1 too. */
 function statusOf({ valid, thresholds, seeds }: Report): number {
   if (valid === false || thresholds.some(({ met }) => !met) || seeds?.missingThreshold.length) return 1;
   return valid === true ? 0 : 2;

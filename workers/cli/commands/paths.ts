@@ -14,7 +14,7 @@ export type RouteLine = {
 
 type Neighbour = { readonly node: number; readonly cost: number };
 
-/** The network as it stands: of parallel edges the cheapest, neighbours in node order. */
+/** The current graph: the cheapest of parallel edges, and neighbours in node order. */
 export class PathFinder {
   readonly #ids: readonly string[];
   readonly #indices: ReadonlyMap<string, number>;

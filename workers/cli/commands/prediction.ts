@@ -3,7 +3,7 @@ import type { Prediction } from '../../core/model/prediction.ts';
 
 const ASK = 'Give the real numbers to "sweep --limit" or "run". Where one is lower, the system gives way sooner.';
 
-/** What gives way in a fitted model, what is not known, and how to give the real numbers. */
+/** A fitted model's bottlenecks and unknowns, and how to supply the real numbers. */
 export function predictionLines(prediction?: Prediction | null): readonly string[] {
   if (!prediction) return [];
   const needs = prediction.unknown.map(

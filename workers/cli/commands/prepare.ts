@@ -10,8 +10,7 @@ import type { LoadedScenario } from '../../service/requested-scenario.ts';
 import type { Warning } from '../../io/scenarios/warnings.ts';
 import { declaring } from '../../io/scenarios/short/source.ts';
 
-/** `NAME=VALUE` as typed; the scenario says what type VALUE has. `NAME=@FILE` reads what may come from a file.
- * @param warnings gets what was left out of such a file */
+/** Parses `NAME=VALUE` by NAME's declared type; `NAME=@FILE` reads a file, whose ignored parts go to `warnings`. */
 export function settingsOf(
   { scenario, registry }: LoadedScenario,
   texts: readonly string[],
@@ -39,8 +38,8 @@ export function settingsOf(
 }
 
 /**
- * The scenario with what the options lay over it.
- * @throws CommandError or InputError for what does not fit
+ * The scenario with the options applied.
+ * @throws CommandError or InputError for an invalid option
  */
 export function prepared(
   loaded: LoadedScenario,

@@ -47,12 +47,12 @@ function runOn(kernel: Kernel, { violations: recorded = [] }: Recording, termina
 function replayEvents(recording: Recording, scenario: Scenario, registry: Registry, terminal: Terminal) {
   const kernel = kernelOf(scenario, interventionsOf(scenario, []), registry);
   const digest = digestOf(kernel, { until: Infinity, events: recording.events, atQuiescence: false }, terminal);
-  // A run that was kept while it was worked on has no digest: then there is nothing to compare.
+  // A recording saved while it was being edited has no digest, so there is nothing to compare.
   const same = recording.digest === undefined || digest === recording.digest;
   return { kernel, digest, same };
 }
 
-/** A recording does not say which network it had, so its events are compared where that matters. */
+/** A recording does not name its version of the network model, so its events are compared where that matters. */
 export function networkWarnings(recording: Recording, registry: Registry, terminal: Terminal): Warning[] {
   const scenario = recordedScenario(recording, registry);
   if (!meetsNetworkChange(scenario.interventions)) return [];
@@ -90,7 +90,7 @@ async function replayed(recording: Recording, terminal: Terminal, catalog: Catal
   return { result, findings, explained: explanations(violations, registry) };
 }
 
-/** Runs a recording again. @returns 1 when its digest is another one now */
+/** Replays a recording. @returns 1 if the digest differs */
 export async function replay(
   name: string,
   options: { readonly json?: true },

@@ -37,7 +37,7 @@ export type RoutesOptions = StepsOptions & {
   readonly cut?: readonly string[];
 };
 
-/** What running the protocol took. */
+/** The cost of running the protocol. */
 type Totals = { events: number; time: number; messages: number };
 
 const toQuiescence = { until: Number.MAX_SAFE_INTEGER, events: Infinity, atQuiescence: true };
@@ -116,9 +116,7 @@ function converged(
 /** Sources whose tables are in memory at a time: all of a large network's would fill it. */
 const SOURCES_AT_ONCE = 64;
 
-/**
- * Runs of the protocol, and which nodes' tables each of them is for. Dijkstra's algorithm runs at the sources alone.
- */
+/** The protocol's runs, each with the nodes whose tables it computes. Dijkstra's algorithm runs only at the sources. */
 function runsOf(
   scenario: Scenario,
   sources: readonly string[],
@@ -136,7 +134,7 @@ function runsOf(
   }));
 }
 
-/** The lines of one source after the other, so that nobody needs all of them at a time. */
+/** Yields the lines source by source, so that they are never all in memory. */
 function* routeLines(
   graph: Graph,
   { scenario, registry }: LoadedScenario,
@@ -154,7 +152,7 @@ function* routeLines(
     broken.push(...world.violations);
     const finder = new PathFinder(ids, worldView, countsHops);
     for (const source of part.sources) {
-      // Once nobody reads the routes, the runs go on for the exit status alone.
+      // Once the output is closed, the runs continue only for the exit status.
       if (terminal.isClosed?.()) break;
       terminal.progress?.(`routes of ${done++} of ${sources.length} nodes`);
       yield finder.lines(source, worldView.routes(source));
@@ -212,7 +210,7 @@ function checkOptions(options: RoutesOptions): void {
   checkFormat(options);
 }
 
-/** The options, and what the file states where they are silent. An exercise means the costs and arrows that it has. */
+/** The options, with defaults from the file. An exercise uses the file's costs and edge directions. */
 function choiceFor(
   { stated = {}, costs, oneWay }: Graph,
   options: RoutesOptions,
@@ -225,7 +223,7 @@ function choiceFor(
   };
 }
 
-/** What the file has that was not used, with the option that uses it. */
+/** Warnings about unused data in the file, with the option that would use it. */
 function readingWarnings(graph: Graph, options: RoutesOptions): Warning[] {
   const { links, costs, oneWay: count } = graph;
   const { cost, directed } = choiceFor(graph, options);
@@ -256,7 +254,7 @@ function readingWarnings(graph: Graph, options: RoutesOptions): Warning[] {
 }
 
 /**
- * How far the heap may grow beyond what is kept before it is collected (percent). V8 itself lets a busy one grow to
+ * How far the heap may grow beyond its live size before it is collected (percent). V8 itself lets a busy one grow to
  * four times as much.
  */
 const GARBAGE = 40;

@@ -64,12 +64,12 @@ export class RunFiles {
 
   commit(): void {
     this.#write((format) => format.end());
-    // A disk that is full shows before the first earlier file is replaced.
+    // Flush first, so that a full disk is detected before any existing file is replaced.
     for (const { output } of this.#files) output.flush();
     for (const { output } of this.#files) output.commit();
   }
 
-  /** Drops whatever was not committed. */
+  /** Discards uncommitted output. */
   close(): void {
     for (const { output } of this.#files) output.close();
   }

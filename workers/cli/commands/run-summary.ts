@@ -21,7 +21,7 @@ import { table } from '../system/terminal.ts';
 
 type Summary = ReturnType<typeof summaryOf> & { readonly halted?: boolean };
 
-/** What the text says besides the fields of `--json`. */
+/** The data that the text needs besides the fields of `--json`. */
 export type RunStory = {
   readonly report: WorkReport;
   readonly subject: HeadlineSubject;
@@ -33,7 +33,7 @@ export type RunStory = {
 /** More outages are only counted. */
 const OUTAGES_MAX = 10;
 
-/** For reading; `--json` has every digit. */
+/** Rounds for display; `--json` has every digit. */
 function rounded(value: number | string | null): string {
   return typeof value === 'number' ? String(Math.round(value * 1000) / 1000) : (value ?? '–');
 }
@@ -48,7 +48,7 @@ export function violationsText(violations: readonly Violation[]): string {
   );
 }
 
-/** For each violated check that says what is wrong: its name, and its sentence at the first violation. */
+/** For each violated check that has a message: its name, and the message of its first violation. */
 export function explanations(violations: readonly Violation[], registry: Registry): readonly string[] {
   return firstViolations(violations).flatMap(({ invariant }) => {
     const sentence = explainViolation(
@@ -67,7 +67,7 @@ const stateNames = {
   idle: 'Idle',
 };
 
-/** So much pending work is worth a word beside "Healthy", if nothing is being done. */
+/** The minimum pending work that is mentioned beside "Healthy" when none is completing. */
 const BACKLOG_MIN = 5;
 
 /** A run can end within a stall, before any of its work is overdue. */
@@ -90,7 +90,7 @@ function stateLine({ headline, outages }: WorkReport, unit: HeadlineUnit, hasErr
   return `${agreement.value === null ? 'No leader with a majority' : `${agreement.value} leads a majority`} since ${at}. ${said}`;
 }
 
-/** What came of a finite job: who was elected, what was chosen, what arrived. */
+/** The outcome of a finite job, such as the elected leader, the chosen value or the delivered data. */
 function resultLine({ headline }: WorkReport, { unit, resultMetrics }: HeadlineSubject): string {
   const { agreement, leaders = [], done, offered, lastDoneAt, metrics } = headline;
   if (agreement) {
@@ -111,7 +111,7 @@ function resultLine({ headline }: WorkReport, { unit, resultMetrics }: HeadlineS
 
 function workLine(summary: WorkSummary): string {
   const { offered, done, failed, overdue, pending, reliability, delayP50Ms, delayP99Ms, throughputPerS } = summary;
-  // Rounded down: 100% says that nothing has failed.
+  // Rounded down: 100% means that nothing has failed.
   const share = reliability === null ? '' : ` Reliability ${Math.floor(reliability * 10_000 + 1e-9) / 100}%.`;
   const delay = delayP50Ms === null ? '' : ` Delay p50 ${rounded(delayP50Ms)} ms, p99 ${rounded(delayP99Ms)} ms.`;
   const counts = `${offered} offered, ${done} done, ${failed} failed, ${overdue} overdue, ${pending} pending.`;

@@ -53,7 +53,7 @@ const LEFT_OUT = "netsplit: an algorithm's messages have no wire format, so the 
 
 type Outcome = { readonly digest: string | null; readonly interrupted: boolean; readonly stopped: InputError | null };
 
-/** Runs a kernel and writes the files. An interrupted run writes none: a part must not replace an earlier whole. */
+/** Runs a kernel and writes the files. An interrupted run writes none, so that complete files are not replaced. */
 async function runIntoFiles(
   kernel: Kernel,
   end: End,
@@ -84,7 +84,7 @@ async function runIntoFiles(
     if (ended && files.hasLeftOut) terminal.fail(LEFT_OUT);
     return { digest: digest?.value() ?? null, interrupted: !ended, stopped: null };
   } catch (error) {
-    // What came before the stop is still worth telling: the violation that explains it, most of all.
+    // The results before the halt are still reported, above all the violation that explains it.
     if (!(error instanceof InputError && kernel.halt)) throw error;
     commit();
     return { digest: digest?.value() ?? null, interrupted: false, stopped: error };
@@ -167,7 +167,7 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   const { scenario, registry, warnings: ofOptions } = prepared(loaded, options);
   const end = endOf(options, scenario, recording);
   const interventions = interventionsOf(scenario, addedInterventions(options.with, scenario, registry));
-  // So many events may fit where the whole run does not.
+  // A run limited by `--events` may fit in the heap where the whole run does not.
   if (end.events === Infinity) checkHeap({ ...scenario, interventions }, registry, end.until);
   const ofRecording = recording
     ? [...recordingWarnings(recording, registry), ...networkWarnings(recording, registry, terminal)]

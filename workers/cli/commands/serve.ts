@@ -26,7 +26,7 @@ export function pageServer(folder: string, served?: ServedFile): Server {
   const files = sirv(folder, { dev: true, etag: true, setHeaders: keepAssets });
   return createServer((request, response) => {
     if (served && request.url === `/${served.id}`) return served.answer(request, response);
-    // Nothing here is long enough to be asked for in parts.
+    // No file here is large enough to need range requests.
     delete request.headers.range;
     files(request, response);
   });
@@ -42,7 +42,7 @@ export function portOf(server: Server): number {
 /** @returns whether the port was free */
 async function listen(server: Server, port: number): Promise<boolean> {
   try {
-    // Of this machine only.
+    // Loopback only.
     server.listen(port, '127.0.0.1');
     await once(server, 'listening');
     return true;
@@ -74,7 +74,7 @@ function hasBrowser(): boolean {
   return process.platform !== 'linux' || Boolean(DISPLAY ?? WAYLAND_DISPLAY);
 }
 
-/** Serves the built page until somebody ends it. */
+/** Serves the built page until interrupted. */
 export async function serve(
   file: string | undefined,
   options: ServeOptions,
@@ -82,7 +82,7 @@ export async function serve(
   catalog: Catalog,
 ): Promise<number> {
   const asked = options.port === undefined ? undefined : wholeNumber('--port', options.port, PORT_MAX);
-  // This runs from the bundle, which stands beside the page.
+  // This runs from the bundle, whose folder is next to the page's.
   const folder = path.join(import.meta.dirname, '../dist');
   if (!existsSync(path.join(folder, 'index.html'))) {
     throw new CommandError('the page is not there: {folder} is missing', { folder });
@@ -105,6 +105,6 @@ export async function serve(
 
 async function announce(url: string, options: ServeOptions, terminal: Terminal): Promise<void> {
   await terminal.write(`Netsplit is at ${url} (Ctrl+C stops it)\n`);
-  // The address is printed: who has no browser here opens it elsewhere.
+  // The address is printed, so a user without a local browser can open it elsewhere.
   if (options.open && hasBrowser()) await open(url).catch(() => undefined);
 }

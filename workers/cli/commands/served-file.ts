@@ -67,7 +67,7 @@ export class ServedFile {
     return file;
   }
 
-  /** Code goes out as it is: the page runs it in its sandbox, and shows errors at their lines. */
+  /** Code is sent unchanged: the page runs it in its sandbox, and shows errors at their lines. */
   async #read(): Promise<Served> {
     const file = path.basename(this.#watch(this.#file));
     try {

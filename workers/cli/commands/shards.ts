@@ -1,11 +1,11 @@
-/** What `hunt` and `sweep` share: a range of seeds, its division among machines, and the threads of one machine. */
+/** Common to `hunt` and `sweep`: seed ranges, sharding across machines, and the threads of one machine. */
 import { createHash } from 'node:crypto';
 import { shown } from '../../io/text/input-error.ts';
 import { unlessInterrupted } from '../system/interrupt.ts';
 import { CommandError, type Terminal } from '../system/terminal.ts';
 import type { WorkerPool } from './worker-pool.ts';
 
-/** Seeds of one result. */
+/** The most seeds in one result. */
 export const SEEDS_MAX = 10_000_000;
 
 /** `1..1000`, or one seed. */
@@ -32,7 +32,7 @@ export function shardOf(text: string | undefined): { readonly index: number; rea
   throw new CommandError('--shard is {text}; I/N is expected, I from 1 to N', { text: shown(text) });
 }
 
-/** Every N-th seed: hard ones stand together, and no share gets them all. */
+/** Every N-th seed: slow seeds cluster, and no shard should get them all. */
 export function share(
   { first, last }: { readonly first: number; readonly last: number },
   { index, count }: { readonly index: number; readonly count: number },
@@ -42,14 +42,14 @@ export function share(
   return seeds;
 }
 
-/** What a hunt or a sweep needs besides its scenario. */
+/** The environment of a hunt or a sweep. */
 export type Context = {
   readonly terminal: Terminal;
   readonly newWorkerPool: () => Promise<WorkerPool>;
   readonly signal: AbortSignal | undefined;
 };
 
-/** Has a pool of its own do some work. @returns undefined when the command was interrupted */
+/** Runs a job on a new worker pool. @returns undefined if the command was interrupted */
 export async function withWorkerPool<Value>(
   { newWorkerPool, signal }: Context,
   work: (workerPool: WorkerPool) => Promise<Value>,
@@ -98,7 +98,7 @@ type Sharded = { readonly shards: readonly number[]; readonly shardCount: number
  * The shards that these results hold, in ascending order.
  * @param results by the files that they come from
  * @param same the parts in which all must agree, with their names
- * @throws CommandError where they are of different work, or one shard comes twice
+ * @throws CommandError where they belong to different jobs, or a shard is repeated
  */
 export function mergedShards<Result extends Sharded>(
   results: readonly (readonly [file: string, result: Result])[],

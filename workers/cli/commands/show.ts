@@ -46,14 +46,14 @@ export async function show(
   const registry = simulate || (short && !found.scenario.source) ? await catalog.registry() : found.registry;
   const deployment = manifests === undefined ? undefined : await load(manifests, catalog, asScenario);
   const fitted = simulate ? simulated(found.scenario, registry) : found.scenario;
-  // As it would be read from a file: the keys in the order of the schema.
+  // Parsed again, so that the keys are in the order of the schema.
   const scenario = readScenario(deployment ? withDeployment(fitted, deployment, registry) : fitted, registry);
   const limits = deployment ? warningsOf(deployment, registry).filter(({ key }) => key === 'warning.import-limit') : [];
   warn([...warningsOf(scenario, registry), ...limits], terminal);
   predictionLines(predict(scenario.source?.document)).forEach((line) => terminal.fail(`netsplit: ${line}`));
   const source = short && shortened(scenario, registry);
   const yaml = source && !json && writeShort(source);
-  // An escape would change a text of YAML that has no quotation marks, and JSON is YAML too.
+  // Escaping would change an unquoted YAML string, so such output is JSON, which is valid YAML too.
   await terminal.write(yaml && printable(yaml) === yaml ? yaml : jsonText(source?.document ?? scenario));
   return 0;
 }

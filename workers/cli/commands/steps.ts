@@ -40,7 +40,7 @@ function stepsJson({ tables }: StepTables) {
   });
 }
 
-/** One table stands alone. Of several, each has its title above it. */
+/** Tables get titles only if there are several. */
 function stepsText({ tables }: StepTables, { format }: StepsOptions): string {
   const style = format === undefined ? undefined : tableFormats[format as keyof typeof tableFormats];
   const written = (steps: StepTable): string => {
@@ -54,7 +54,7 @@ function stepsText({ tables }: StepTables, { format }: StepsOptions): string {
 
 /**
  * Prints the tables. No summary follows them, so the first violation is named on standard error.
- * @param document what `--json` prints beside the tables
+ * @param document the fields that `--json` prints beside the tables
  */
 export async function writeSteps(
   steps: StepTables,

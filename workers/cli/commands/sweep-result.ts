@@ -63,7 +63,7 @@ const schema = object({
   seconds: amount,
   warnings: list(object({ code: name, text: v.string() }), 10_000),
   runs: list(run, RUNS_MAX),
-  /** Follows from `runs`. */
+  /** Derived from `runs`. */
   points: v.exactOptional(json),
   expectations: v.exactOptional(json),
 });
@@ -124,7 +124,7 @@ function describeEdge(title: string, { name: setting, label, throughputPerS, bey
   return `${title}: ${limit}${beyond?.bottleneck ? `; ${beyond.bottleneck} gives way first` : ''}. [${sizes.join(' ')}]`;
 }
 
-/** The answer of a search, which stands before its table. */
+/** The answer of a limit search, printed before its table. */
 function limitAnswer({ requestsPerS, beyond }: Limit): string {
   const sentences = [
     ...(requestsPerS === undefined ? [] : [`It handles about ${requestsPerS} requests a second.`]),
@@ -176,7 +176,7 @@ function expectationLines(result: SweepResult): readonly string[] {
   });
 }
 
-/** What `--json` prints. */
+/** The output of `--json`. */
 export function documentOf(result: SweepResult): object {
   const points = pointsOf(result.axes, result.runs).filter(({ runs }) => !result.limit || runs.length > 0);
   return {

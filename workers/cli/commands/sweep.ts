@@ -154,7 +154,7 @@ async function swept(name: string, options: SweepOptions, catalog: Catalog, cont
   };
 }
 
-/** The points are not known beforehand: each follows from the verdicts so far. */
+/** The points are not known in advance: each depends on the verdicts so far. */
 async function searched(name: string, options: SweepOptions, catalog: Catalog, context: Context): Promise<SweepResult> {
   const other = (['vary', 'shard'] as const).find((key) => options[key] !== undefined);
   if (other) {
@@ -175,7 +175,7 @@ async function searched(name: string, options: SweepOptions, catalog: Catalog, c
   const warnings = warn(warningsOf(scenario, registry), context.terminal);
   const search = new LimitSearch(parameter, scenario, Object.keys(given));
   const start = performance.now();
-  // The search may leave what the other settings allow, as a p50 above its p99 does.
+  // The search may reach a value that conflicts with other settings, such as a p50 above its p99.
   const withSettings = (set: JsonObject): Scenario | null => {
     try {
       return applySettings(scenario, { set }, registry);
@@ -223,7 +223,7 @@ async function searched(name: string, options: SweepOptions, catalog: Catalog, c
   };
 }
 
-/** What a reader must know before trusting the figures. */
+/** Caveats about the figures. */
 function cautionsOf(
   { axes, runs, metrics, shards, shardCount, limit }: SweepResult,
   isMerged: boolean,
@@ -268,7 +268,7 @@ export async function sweep(
         signal,
       });
   const cautions = cautionsOf(found, options.merge !== undefined);
-  // The cautions of one share do not hold for the whole.
+  // The caveats of one shard do not apply to the merged result.
   const warnings = [...found.warnings.filter(({ code }) => !code.startsWith('sweep-')), ...cautions];
   const result = { ...found, warnings };
   const encoder = new TextEncoder();

@@ -28,7 +28,7 @@ function searchHint(name: string, { suggestion }: Scenario): string {
   return `\nThis is one run. The suggestion goes on with a search, which "try" does not run: ${command.join(' ')}\n`;
 }
 
-/** A sentence without the page's marks. The command line knows a check by its name alone. */
+/** A sentence without the page's markup. The command line shows a check by its name alone. */
 function sentenceText({ key, args }: AnswerSentence, { topology }: Scenario): string {
   const nameOf = (id: unknown): string => {
     const node = topology.nodes.find((each) => each.id === id);

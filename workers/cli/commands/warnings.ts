@@ -6,7 +6,7 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Terminal } from '../system/terminal.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 
-/** Says each warning on standard error. @returns them for the command's JSON */
+/** Prints each warning on standard error. @returns them for the command's JSON */
 export function warn(warnings: readonly Warning[], terminal: Terminal): WrittenWarning[] {
   const written = warnings.map(writtenWarning);
   for (const { text } of written) terminal.fail(`netsplit: ${text}`);

@@ -45,7 +45,7 @@ function readMethod(options: WeakSpotsOptions): WeakSpotMethod {
   return { faults: singleFaults.filter((fault) => names.includes(fault)), duration };
 }
 
-/** Tries this shard's share of the failures of each seed. */
+/** Tries this shard's part of each seed's failures. */
 export async function findWeakSpots(
   { scenario, registry, warnings }: ReturnType<typeof prepared>,
   options: WeakSpotsOptions,

@@ -1,4 +1,4 @@
-/** Who does the work of a hunt or a sweep: this thread alone, or one thread a core. */
+/** The worker pool of a hunt or a sweep: this thread alone, or one thread per core. */
 import { availableParallelism } from 'node:os';
 import workerpool from 'workerpool';
 import { counterexample } from '../../analysis/hunt/counterexample.ts';
@@ -12,7 +12,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { ownRegistryFor, registryFor } from '../../io/scenarios/needs.ts';
 
-/** What is hunted in, as it travels to a thread. */
+/** A hunt's input, in the form that is sent to a thread. */
 export type Hunting = {
   readonly scenario: Scenario;
   readonly faults: readonly FaultKind[];
@@ -22,9 +22,9 @@ export type Hunting = {
 type Report = (outcome: HuntOutcome) => void;
 
 export interface WorkerPool {
-  /** How many work at the same time. */
+  /** The number of parallel workers. */
   readonly size: number;
-  /** @param report hears of each seed as soon as it is tried, so that an interrupted hunt loses none */
+  /** @param report called after each seed, so that an interrupted hunt loses no result */
   hunt(hunting: Hunting, seeds: readonly number[], report: Report): Promise<void>;
   record(hunting: Hunting, seed: number, shrink: boolean): Promise<Recording | null>;
   measure(scenario: Scenario, method: SweepMethod): Promise<Measurement>;
@@ -32,11 +32,11 @@ export interface WorkerPool {
   /** Runs a test of Maelstrom with each seed. */
   test(test: Test, seeds: readonly number[], report: (outcome: SeedOutcome) => void): Promise<void>;
   shrinkTest(test: Test, seed: number): Promise<Scenario | null>;
-  /** Stops whatever is under way. */
+  /** Stops all running jobs. */
   end(): Promise<void>;
 }
 
-/** What a thread can be asked to do. */
+/** The methods that a thread offers. */
 function methodsOf(catalog: Catalog): Omit<WorkerPool, 'size' | 'end'> {
   const huntOf = async (hunting: Hunting) => ({ ...hunting, registry: await registryFor(hunting.scenario, catalog) });
   return {
@@ -62,7 +62,7 @@ function methodsOf(catalog: Catalog): Omit<WorkerPool, 'size' | 'end'> {
   };
 }
 
-/** Everything in this thread. */
+/** A pool that runs every job in this thread. */
 export function alone(catalog: Catalog): WorkerPool {
   return { size: 1, ...methodsOf(catalog), end: async () => {} };
 }

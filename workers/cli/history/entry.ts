@@ -8,22 +8,19 @@ import { nearest } from '../../io/text/nearest.ts';
 import { validated, whole } from '../../io/text/validate.ts';
 import { CommandError } from '../system/terminal.ts';
 
-/** A value as a file has it: whole numbers of any length stay what they are. */
+/** A value from a file: integers of any length keep their precision. */
 export type Value = JsonWith<bigint>;
 
-/** What a line of a history says. */
+/** A parsed line of a history. */
 export type HistoryEntry = Pick<HistoryEvent, 'type' | 'client' | 'op' | 'request'> & {
-  /** Null where the line names none. */
+  /** Null if the line has no key. */
   readonly key: string | null;
   readonly value: Value;
-  /** In whatever unit, since whenever: only the order counts. */
+  /** Any unit and epoch: only the order matters. */
   readonly time: number | bigint | null;
 };
 
-/**
- * Names of the fields, in any letter case; the second ones are Jepsen's. Whatever else a line holds is of no matter
- * here.
- */
+/** Field names, in any letter case; the second of each is Jepsen's. Other fields are ignored. */
 const names = {
   type: ['type'],
   client: ['client', 'process'],
@@ -49,7 +46,7 @@ export function isList(value: Value): value is readonly Value[] {
   return Array.isArray(value);
 }
 
-/** A word as it is, or as Clojure writes it: `:ok`. */
+/** A plain word, or a Clojure keyword such as `:ok`. */
 function wordOf(value: Value | undefined): Value | undefined {
   return typeof value === 'string' ? value.trim().replace(/^:/, '').toLowerCase() : value;
 }
@@ -79,10 +76,10 @@ export function noOperation(found: unknown): CommandError {
   );
 }
 
-/** A field that must be there may be there under a name that is nearly right. */
+/** Throws if a required field is missing, and looks for a misspelling of its name. */
 function assertNamed(fields: ReadonlyMap<string, Value>, field: Field): void {
   if (names[field].some((name) => fields.has(name))) return;
-  // As Porcupine keeps its operations.
+  // Porcupine's format for operations.
   if (field === 'type' && fields.has('call')) {
     throw new CommandError(
       'this is a whole operation; a line for its invocation ("type": "invoke") and one for its result ("ok", "fail" or "info") are expected',
@@ -95,7 +92,7 @@ function assertNamed(fields: ReadonlyMap<string, Value>, field: Field): void {
 }
 
 /**
- * What one line, or one item of a list, says; null where it is of no client.
+ * Parses one line or list item; null if it belongs to no client.
  * @throws InputError or CommandError that names the field
  */
 export function entryOf(document: Value): HistoryEntry | null {
@@ -103,7 +100,7 @@ export function entryOf(document: Value): HistoryEntry | null {
   const fields = new Map(Object.entries(document).map(([name, value]) => [name.toLowerCase(), value]));
   const field = (name: Field): Value | undefined =>
     names[name].map((known) => fields.get(known)).find((value) => value !== undefined);
-  // What Jepsen does to the machines stands between what the clients do.
+  // Jepsen logs its fault injection between the clients' operations.
   if (wordOf(field('client')) === 'nemesis') return null;
   for (const name of ['type', 'client', 'op'] as const) assertNamed(fields, name);
   const word = wordOf(field('op'));

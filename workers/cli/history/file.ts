@@ -20,7 +20,7 @@ import { inFile } from '../system/input.ts';
 import { LINE_MAX, linesOf } from '../system/lines.ts';
 import { CommandError } from '../system/terminal.ts';
 
-/** Equal values by one number: the search compares no others. */
+/** Interns values as numbers, which is all that the search compares. */
 class Values {
   readonly #numbers = new Map<string, number>();
   readonly #values: Value[] = [];
@@ -33,7 +33,7 @@ class Values {
     return this.#values.push(value) - 1;
   }
 
-  /** What a number, or a list of numbers, stands for. */
+  /** Decodes a number, or a list of numbers, to its value. */
   of(number: Json): Value {
     return typeof number === 'number'
       ? this.#values[number]!
@@ -54,7 +54,7 @@ const tapeEventSchema = v.object({
   ),
 });
 
-/** What clients did in one event of a tape. */
+/** The client operations in one event of a tape. */
 function entriesOfTape(document: Value): HistoryEntry[] {
   const event = validated(tapeEventSchema, document, 'the line');
   return event.effects.flatMap(({ kind, key, args }) => {
@@ -66,7 +66,7 @@ function entriesOfTape(document: Value): HistoryEntry[] {
 /** The lines of a log that are no operations. */
 type Skipped = { count: number; first: Placed<string> | null };
 
-/** What a file holds, with the lines in which it stands; in a list, its items count as lines. */
+/** A file's documents with their line numbers; the items of a list count as lines. */
 function* documentsOf(file: string, skipped: Skipped): Generator<Placed<Value>> {
   const lines = linesOf(file);
   let line = 0;
@@ -108,7 +108,7 @@ function joined(first: string, lines: Iterable<string>): string {
   return parts.join('\n');
 }
 
-/** Puts the line before whatever is wrong with it. */
+/** Prefixes any error with the line number. */
 function inLine<Result>(line: number, read: () => Result): Result {
   try {
     return read();
@@ -120,7 +120,7 @@ function inLine<Result>(line: number, read: () => Result): Result {
         { line },
       );
     }
-    // A place in the text of one line: which line of the file it is, is known here.
+    // The error's position is relative to this one line, whose number in the file is known only here.
     const placed = error instanceof InputError && 'line' in error.args;
     throw placed ? fileError(error.key, { ...error.args, line }) : new CommandError(`line ${line}: ${error.message}`);
   }
@@ -138,11 +138,11 @@ export type HistoryFile = {
   readonly operations: readonly HistoryOperation[];
   /** The entry at each position of the history. */
   readonly events: readonly Placed<unknown>[];
-  /** What the values of the operations stand for. */
+  /** Decodes the interned values of the operations. */
   readonly values: Values;
 };
 
-/** The value of an entry by its number; of a compare-and-set by two. */
+/** Interns an entry's value as one number, or as two for a compare-and-set. */
 function numbered({ type, op, value }: HistoryEntry, values: Values): Json {
   if (op !== 'cas' || type !== 'invoke') return values.numberOf(value);
   if (!isList(value) || value.length !== 2) {
@@ -173,7 +173,7 @@ function historyOf(placed: readonly Placed<KeyedEntry>[], isTape: boolean): Hist
 }
 
 /**
- * Reads a history: a line an invocation or a result, or a tape, whose clients' notes are taken.
+ * Reads a history: one invocation or result per line, or the clients' notes in a tape.
  * @throws CommandError that names file, line and key
  */
 export function readHistory(

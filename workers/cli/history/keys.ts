@@ -1,4 +1,4 @@
-/** Which register each line of a history speaks of. */
+/** Assigns each line of a history to a register. */
 import { canonicalText } from '../../core/util/canonical.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { isList, type HistoryEntry, type Value } from './entry.ts';

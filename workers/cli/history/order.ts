@@ -1,4 +1,4 @@
-/** In which order the lines of a history happened. */
+/** Orders the lines of a history in time. */
 import type { HistoryOperation } from '../../core/linearizability/history.ts';
 import type { HistoryEntry } from './entry.ts';
 import { CommandError } from '../system/terminal.ts';
@@ -11,18 +11,15 @@ function compareTimes({ entry: a }: Placed<Timed>, { entry: b }: Placed<Timed>):
   return a.time! < b.time! ? -1 : a.time! > b.time! ? 1 : 0;
 }
 
-/**
- * Whether the lines stand in the order of their times, as far as they have one: then they also tell what came first at
- * one time.
- */
+/** Whether the lines with timestamps are sorted by them. If so, the line order also breaks ties. */
 function isInOrder(placed: readonly Placed<Timed>[]): boolean {
   const timed = placed.filter(({ entry }) => entry.time !== null);
   return timed.every((item, at) => at === 0 || compareTimes(timed[at - 1]!, item) <= 0);
 }
 
 /**
- * Lines in the order of their times: logs of several clients may stand one after the other.
- * @returns null where they stand in it already
+ * Sorts lines by time: the logs of several clients may be concatenated.
+ * @returns null if they are already sorted
  * @throws CommandError where a line without a time could be anywhere
  */
 export function byTime<Item extends Timed>(placed: readonly Placed<Item>[]): readonly Placed<Item>[] | null {
@@ -39,8 +36,8 @@ export function byTime<Item extends Timed>(placed: readonly Placed<Item>[]): rea
 
 /**
  * Operations that touch at one time, in different logs, may have overlapped: there, invocations come before results.
- * @param events what stands at each place of the history
- * @returns the operations at their new places, and what stands there
+ * @param events the entry at each position of the history
+ * @returns the operations at their new positions, and the reordered entries
  */
 export function overlapping<Item extends Timed>(
   operations: readonly HistoryOperation[],

@@ -1,4 +1,4 @@
-/** The texts in which histories are written down: JSON, EDN as Clojure prints it, and the log of a Jepsen test. */
+/** The text formats of histories: JSON, EDN as Clojure prints it, and the log of a Jepsen test. */
 import { parseEDNString } from 'edn-data';
 import { parseJson } from '../../io/text/json-text.ts';
 import { noOperation, type Value } from './entry.ts';
@@ -14,22 +14,22 @@ const ednOptions = {
   tagHandlers: { inst: plain, 'jepsen.history.Op': plain, 'knossos.op.Op': plain },
 } as const;
 
-/** Texts are passed over, so that no digits in them are taken for a number. */
+/** Strings are skipped, so that digits in them are not taken for a number. */
 const longNumber = /"(?:[^"\\]|\\.)*"|(?<![\w.+-])-?\d{16,}(?![\w.])/g;
 
-/** All values of a text. Long whole numbers get the mark without which the library rounds them. */
+/** All values of a text. Long integers get the bigint suffix, without which the library rounds them. */
 function ednValues(text: string): readonly Value[] {
   const marked = text.replace(longNumber, (found) => (found.startsWith('"') ? found : `${found}N`));
   return parseEDNString(`[${marked}\n]`, ednOptions) as readonly Value[];
 }
 
-/** `0 :invoke :write 1`, behind whatever a logger puts before it. */
+/** `0 :invoke :write 1`, after any logger prefix. */
 const logLine = /(?:^|[-:]\s)\s*(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)\s+([^\t]*)/;
 
 /** The same in the whole log of a test, where the options and the analysis have keywords too. */
 const loggedOperation = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:(\S+)\s+([^\t]*)/;
 
-/** Whether a file that begins with this line is what a logger wrote, with other lines between the operations. */
+/** Whether a file with this first line is logger output, with other lines between the operations. */
 export function beginsLog(line: string): boolean {
   return !/^\s*(\{|#|[[(]\s*($|[{#\])])|\S+\s+:(invoke|ok|fail|info)\s)/.test(line);
 }
@@ -60,7 +60,7 @@ export function documentsIn(text: string): readonly Value[] {
   return Array.isArray(document) ? (document as readonly Value[]) : [document];
 }
 
-/** Whether a line holds nothing to read: remarks begin as they do in shells, C and Lisp. */
+/** Whether a line is blank, or a comment in the style of shells, C or Lisp. */
 export function isBlank(line: string): boolean {
   return /^\s*($|\/\/|;|#(?![\w.]+\s*\{))/.test(line);
 }

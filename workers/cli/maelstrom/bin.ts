@@ -1,4 +1,4 @@
-/** What `--bin` names: code for the sandbox, or a program that only a real process can run. */
+/** Classifies `--bin`: code for the sandbox, or a program that only a real process can run. */
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { addressOf, isWebAssembly } from '../../io/maelstrom/nodes/go/address.ts';

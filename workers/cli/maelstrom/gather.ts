@@ -1,4 +1,4 @@
-/** Gathers a program in JavaScript or TypeScript, with all that it imports, into one text. */
+/** Bundles a JavaScript or TypeScript program and all its imports into one text. */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import path from 'node:path';
@@ -36,7 +36,7 @@ function fileAt(target: string): string | undefined {
 const foldersAbove = (folder: string): string[] =>
   folder === path.dirname(folder) ? [folder] : [folder, ...foldersAbove(path.dirname(folder))];
 
-/** What a package's `exports` or `imports` lead to. A package may offer only one of `require` and `import`. */
+/** Resolves a package's `exports` or `imports`. A package may offer only one of `require` and `import`. */
 function mapped(
   folder: string,
   lookUp: (options: { require: boolean }) => readonly string[] | void,
@@ -74,7 +74,7 @@ export function gather(main: string, args: readonly string[]): string {
   const first = realpathSync(main);
   const nameOf = (file: string): string => path.relative(path.dirname(first), file).replaceAll(path.sep, '/');
   const files: BundledFile[] = [];
-  // A set that grows while it is gone through.
+  // The set grows during iteration.
   const found = new Set([first]);
   for (const file of found) {
     const [name, text] = [nameOf(file), readFileSync(file, 'utf8')];
@@ -84,7 +84,7 @@ export function gather(main: string, args: readonly string[]): string {
       if (isBuiltin(specifier)) return [];
       const target = resolve(specifier, file, module.isEsModule);
       if (!target && isCertain) throw fileError('node.import', { place: `${name}:${line}`, specifier });
-      // An addon is left out, so the sandbox says that it lacks it.
+      // A native addon is left out, so the sandbox reports it as missing.
       if (!target || target.endsWith('.node')) return [];
       found.add(realpathSync(target));
       return [[specifier, nameOf(realpathSync(target))] as const];

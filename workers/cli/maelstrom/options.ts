@@ -34,7 +34,7 @@ export type MaelstromOptions = { readonly [name in SettingName]?: string } & {
   readonly json?: true;
 };
 
-/** What is no number stays text, and is refused by the setting's type. */
+/** A non-number stays text, and is rejected by the setting's type. */
 const number = (text: string): Json => (/^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text) ? Number(text) : text);
 
 function time(unit: number): (text: string) => Json {
@@ -73,14 +73,14 @@ const readers: { readonly [name in SettingName]: (text: string) => Json } = {
 
 const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
-/** As in Jepsen, the names of all three flags add up. */
+/** As in Jepsen, the node names of all three flags are combined. */
 function namesOf({ nodesFile, nodes, node = [] }: MaelstromOptions): string | undefined {
   const inFile = nodesFile === undefined ? undefined : readSource(nodesFile);
   const given = [inFile, nodes, ...node].filter((names) => names !== undefined);
   return given.length === 0 ? undefined : given.join(',');
 }
 
-/** Maelstrom takes any positive number. One beyond what is simulated becomes the nearest that is. */
+/** Maelstrom accepts any positive number. One outside the simulated range is clamped. */
 function nearestAllowed(setting: Setting, value: Json): Json {
   if (typeof value !== 'number' || value <= 0 || !('minimum' in setting || 'maximum' in setting)) return value;
   if (setting.type === 'integer' && !Number.isInteger(value)) return value;

@@ -7,9 +7,9 @@ import { CommandError } from '../system/terminal.ts';
 
 export type Command = { readonly file: string; readonly args: readonly string[] };
 
-/** The limits of output hold from one input to the next, or for so long (ms): timers may print without an input. */
+/** The limits of output hold from one input to the next, or for this long (ms): timers may print without an input. */
 const FLOOD_WINDOW = 5000;
-/** After an exit, the last output is waited for so long (ms). A child of the node may keep the pipes open. */
+/** After an exit, the last output is awaited for this long (ms). A child of the node may keep the pipes open. */
 const LAST_OUTPUT = 200;
 const hasGroups = process.platform !== 'win32';
 
@@ -23,9 +23,9 @@ export class NodeProcess {
   #window = { start: performance.now(), lines: 0, characters: 0 };
   #isKilled = false;
 
-  /** @param print takes whole lines as soon as they come, and last a failure */
+  /** @param print receives complete lines as they arrive, and finally any failure */
   constructor({ file, args }: Command, print: (output: NodeOutput) => void) {
-    // A group of its own, so that the children of a shell script end with it.
+    // Its own process group, so that the children of a shell script end with it.
     const child = spawn(file, args, { detached: hasGroups });
     this.#child = child;
     this.started = once(child, 'spawn').then(
@@ -45,7 +45,7 @@ export class NodeProcess {
         pass();
       });
     }
-    // A node that has exited is told of below, and not by its broken pipe.
+    // A node's exit is reported below, not through its broken pipe.
     child.stdin.on('error', () => {});
     child.once('exit', (status, signal) => {
       const exited = (): void => {
@@ -72,7 +72,7 @@ export class NodeProcess {
     }
   }
 
-  /** Nothing that the process has printed counts after this. */
+  /** Any output of the process is ignored after this. */
   kill(): void {
     this.signal('SIGKILL');
     this.#isKilled = true;

@@ -1,6 +1,6 @@
 /**
- * A test with real processes. The kernel is the network and the clients, as in any test, and follows the wall clock.
- * What a process prints becomes a `write` request. As the scenario's workload, these repeat the run without any program.
+ * A test with real processes. The kernel is the network and the clients, as in any test, and follows the wall clock. A
+ * process's output becomes a `write` request. As the scenario's workload, these repeat the run without any program.
  */
 import { setImmediate } from 'node:timers/promises';
 import { endOfTest } from './test.ts';
@@ -20,9 +20,9 @@ import type { NodeOutput } from '../../protocols/maelstrom/node.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { NodeProcess, type Command } from './process.ts';
 
-/** A log waits so long for a message with which it can share an event. */
+/** A log line waits this long for a message with which it can share an event. */
 const LOG_DELAY = 100 * MILLISECOND;
-/** Signals and progress are seen to at least so often. */
+/** The longest interval between checks of signals and progress. */
 const SLEEP_MAX = 50 * MILLISECOND;
 /** A message that is handed over later than this after its time is late. */
 export const LATE = 50 * MILLISECOND;
@@ -31,7 +31,7 @@ const LOG_LINE_MAX = 500;
 type Printed = Omit<NodeOutput, 'timer'> & { readonly node: NodeId; readonly at: Nanoseconds };
 
 export type RealRun = {
-  /** What the processes have printed. */
+  /** The processes' output. */
   readonly workload: Scenario['workload'];
   /** The share of messages that came late to their process, because the machine was too slow. */
   readonly late: number;
@@ -63,7 +63,7 @@ class RealTime {
   #wake = (): void => {};
   /** The wall clock at time zero. */
   #origin = wallClock();
-  /** While the processes start, the test's time stands nearly still: its faults and its limit count from zero. */
+  /** While the processes start, the test's clock is almost frozen: its faults and its limit count from zero. */
   #isStarting = true;
   /** During the start: the requests that clients wait for, and those that nodes have got and not answered. */
   #openSetups = 0;
@@ -92,7 +92,7 @@ class RealTime {
       await this.#sleep();
     }
     if (this.#kernel.halt) return;
-    // What is still under way when the clients are done belongs to the run, and so does the verdict at its rest.
+    // Messages still in flight when the clients finish belong to the run, and so does the verdict at quiescence.
     Array.from(slices(this.#kernel, endOfTest(this.#kernel), this.#watching.visit));
   }
 
@@ -178,7 +178,7 @@ class RealTime {
     while (this.#step(time));
   }
 
-  /** Does to the processes what the event has done to their nodes. */
+  /** Applies an event's effects on nodes to their processes. */
   #follow(event: TapeEvent): void {
     const { input, node } = event;
     if (this.#isStarting) this.#followSetup(event);

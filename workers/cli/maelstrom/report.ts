@@ -30,14 +30,14 @@ export type Report = TestResult & {
   readonly challenge?: string;
   /** With `--seeds`; the rest is then the result of the first seed that fails, or else of the first seed. */
   readonly seeds?: SeedsResult;
-  /** With `--shrink`; the rest is then the result of the small test. */
+  /** With `--shrink`; the rest is then the result of the shrunk test. */
   readonly shrunk?: { readonly timeLimit: number; readonly faults: number; readonly cuts: number };
 };
 
 type Row = readonly [string, string];
 
 const BODY_LENGTH_MAX = 100;
-/** Seeds, faults and links that are named one by one. */
+/** The most seeds, faults or links that are listed individually. */
 const NAMED_MAX = 8;
 
 const seconds = (time: number): string => `${(time / SECOND).toFixed(4)} s`;
@@ -165,7 +165,7 @@ export function reportText(report: Report): string {
 
 export const logLine = (time: number, line: string): string => `${seconds(time)} ${line}`;
 
-/** What `--log-stderr`, `--log-net-send` and `--log-net-recv` print of an event. */
+/** An event's lines for `--log-stderr`, `--log-net-send` and `--log-net-recv`. */
 export function logLines(event: TapeEvent, { logStderr, logNetSend, logNetRecv }: MaelstromOptions): readonly string[] {
   if (!logStderr && !logNetSend && !logNetRecv) return [];
   const { input, effects, node, time } = event;

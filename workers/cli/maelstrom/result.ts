@@ -1,4 +1,4 @@
-/** What a finished test says: both verdicts, each finding as a sentence with its operations, and the figures. */
+/** The result of a finished test: both verdicts, each finding as a sentence with its operations, and the figures. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
 import type { WorldView } from '../../core/model/invariant.ts';
@@ -34,7 +34,7 @@ export type ShownFinding = {
   /** Its place on the tape. */
   readonly at: Moment;
   readonly operations: readonly ShownOperation[];
-  /** For a node that has failed: the end of its log, which mostly says why. */
+  /** For a failed node: the end of its log, which usually shows the cause. */
   readonly log?: readonly string[];
 };
 
@@ -72,7 +72,7 @@ function logOf(worldView: WorldView, node: string): readonly string[] {
   return state?.role === 'node' ? newest(state.log).slice(-LOG_LINES_KEPT) : [];
 }
 
-/** The failures of a node that may be right, and would run on under Maelstrom. */
+/** Sandbox limits: a node that fails this way may be correct, and would keep running under Maelstrom. */
 const SANDBOX_LIMITS = ['missing', 'memory', 'never-rests', 'no-service', 'endless'];
 
 /** Why a test has not come to its verdict. */
@@ -95,7 +95,7 @@ function failureOf({ world, worldView, halt }: Kernel, end: Moment): ShownFindin
   return { kind: 'unfinished', text, valid: 'unknown', at: end, ...usual };
 }
 
-/** What the nemesis does, and until when. The id of a repair is that of its fault with `.1`. */
+/** The nemesis's faults and their end times. The id of a repair is that of its fault with `.1`. */
 export function faultsIn({ interventions }: Pick<Scenario, 'interventions'>) {
   const byId = new Map(interventions.map((intervention) => [intervention.id, intervention]));
   return interventions
@@ -107,7 +107,7 @@ const FIGURES: readonly Figure[] = ['messagesPerOperation', 'stableLatencyMedian
 
 export type TestResult = ReturnType<typeof resultOf>;
 
-/** @param kernel one with metrics, at the end of its test */
+/** @param kernel has metrics, and is at the end of its test */
 export function resultOf(kernel: Kernel, below?: Challenge['below']) {
   const { world, folds, setup } = kernel;
   const config = configIn(setup.scenario);

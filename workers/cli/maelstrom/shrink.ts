@@ -1,4 +1,4 @@
-/** Makes a failing test small: first shorter, then with fewer and simpler faults, as a hunt does. */
+/** Shrinks a failing test: first shorter, then with fewer and simpler faults, as a hunt does. */
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { compareAddresses, type AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Violation } from '../../core/model/invariant.ts';
@@ -17,7 +17,7 @@ import { registryOfTest, scenarioOfTest, type Test } from './test.ts';
 type Case = { readonly scenario: Scenario; readonly faults: Trial['faults'] };
 
 const TIME_LIMITS = [100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000].map((ms) => ms * MILLISECOND);
-/** Events of all runs with fewer faults together: about a minute. */
+/** The total event budget of the runs with fewer faults: about a minute. */
 const EVENTS_MAX = 1_000_000;
 const RUNS_MIN = 20;
 
@@ -73,7 +73,7 @@ function asCut(intervention: AddressedIntervention, all: readonly AddressedInter
   return { ...intervention, do: action === fault ? { kind: 'cut', ...cut } : { kind: 'restore', link: cut.link } };
 }
 
-/** @returns the small test's scenario with its faults; null where no check breaks */
+/** @returns the shrunk test's scenario with its faults; null where no check breaks */
 export async function shrinkTest(test: Test, seed: number): Promise<Scenario | null> {
   const registry = await registryOfTest(test);
   const original = caseOf(test, null, seed, registry);

@@ -14,7 +14,7 @@ import { slices, type End } from '../../analysis/run-to-end.ts';
 import { resultOf } from './result.ts';
 
 export type Test = {
-  /** As `run.maelstrom` of the short form has them. */
+  /** In the format of the short form's `run.maelstrom`. */
   readonly options: JsonObject;
   /** The node's source. Real processes and the built-in examples have none. */
   readonly code?: string;
@@ -71,7 +71,7 @@ export function trySeed(test: Test, seed: number, registry: Registry): SeedOutco
   return outcomeOf(kernel, test);
 }
 
-/** @param kernel one at the end of its test */
+/** @param kernel at the end of its test */
 export function outcomeOf(kernel: Kernel, test: Test): SeedOutcome {
   const { seed, valid, strictlyValid, thresholds } = resultOf(kernel, test.below);
   return { seed, valid, strictlyValid, missesThreshold: thresholds.some(({ met }) => !met) };

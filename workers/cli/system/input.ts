@@ -37,7 +37,7 @@ export function codeOf(error: unknown): string {
   return error instanceof Error && 'code' in error ? String(error.code) : '';
 }
 
-/** What the system says of a file, in words. */
+/** Turns a file system error into a readable message. */
 function fileError(file: string, error: unknown): CommandError {
   const code = codeOf(error);
   return new CommandError('{file}: {problem}', {
@@ -56,7 +56,7 @@ function inFileError(file: string, error: unknown): unknown {
   return error instanceof Error && 'syscall' in error ? fileError(file, error) : error;
 }
 
-/** Puts the name of a file before whatever is wrong with it. @throws CommandError */
+/** Prefixes any error with the file's name. @throws CommandError */
 export function inFile<Value>(file: string, read: () => Value): Value {
   try {
     return read();
@@ -65,11 +65,11 @@ export function inFile<Value>(file: string, read: () => Value): Value {
   }
 }
 
-/** Reads a file, and puts its name before whatever is wrong with it. */
+/** Reads a file, and prefixes any error with its name. */
 export function readFile<Value>(file: string, read: (name: string, bytes: Uint8Array) => Value): Value {
   return inFile(file, () => {
     const { size } = statSync(file);
-    // Whoever reads it may take less.
+    // The format's reader may have a lower limit.
     if (size > SAVED_BYTES_MAX) throw new InputError('file.too-large', { bytes: size, maximum: SAVED_BYTES_MAX });
     return read(file, unpacked(readFileSync(file)));
   });
@@ -77,7 +77,7 @@ export function readFile<Value>(file: string, read: (name: string, bytes: Uint8A
 
 export const readSource = (file: string): string => readFile(file, (_name, bytes) => decodeText(bytes));
 
-/** Opens the file for each read, so that nobody has to close it. */
+/** Opens the file for each read, so that callers need not close it. */
 function readRange(file: string, start: number, end: number): Uint8Array {
   const [descriptor, bytes] = [openSync(file, 'r'), new Uint8Array(end - start)];
   try {
@@ -118,7 +118,7 @@ function joinTraces(files: readonly string[]): FileBytes {
   return joinBytes([...parts.filter((part) => !isGzip(part)), ...parts.filter(isGzip)]);
 }
 
-/** How a capture is read, and where its progress and the files that it takes in are told. */
+/** Options for reading a capture or traces, and the terminal for reporting progress and the files read. */
 export type Reading = {
   readonly capture?: CaptureOptions;
   readonly mask?: boolean | undefined;
@@ -152,7 +152,7 @@ async function loadWith<Value>(
 }
 
 /**
- * Reads a file that may be a stranger's, and loads the protocols that it names. It imports no module and reads no other file.
+ * Reads an untrusted file, and loads the protocols that it names. It imports no module and reads no other file.
  * @throws CommandError
  */
 export async function load<Value>(file: string, catalog: Catalog, take: (opened: Opened) => Value): Promise<Value> {
@@ -214,7 +214,7 @@ export async function findScenario(name: string, catalog: Catalog, reading: Read
 function linkOf(name: string): string | undefined {
   if (!existsSync(name)) return name.includes('#/') ? name : undefined;
   const stats = statSync(name);
-  // A pipe can be read only once. Before the link may stand the address of the page.
+  // A pipe can be read only once. The page's address may precede the link.
   if (!stats.isFile() || stats.size > 2 * LINK_LENGTH_MAX) return undefined;
   const text = readFile(name, (_file, bytes) => new TextDecoder().decode(bytes).trim());
   return /^(?:\w+:\/\/\S*)?#\/\S+$/.test(text) ? text : undefined;
@@ -226,14 +226,14 @@ export async function findRecording(name: string, catalog: Catalog): Promise<Rec
   return link === undefined ? load(name, catalog, asRecording) : readLink(link, catalog);
 }
 
-/** What `run` takes: a scenario with its own protocols, or a recording with the branch that it looks at as the scenario. */
+/** The input of `run`: a scenario with its own protocols, or a recording with its current branch as the scenario. */
 export async function findRun(
   name: string,
   catalog: Catalog,
   reading: Reading = {},
 ): Promise<LoadedScenario & { readonly recording?: Recording }> {
   const take = (opened: Opened) => (opened.kind === 'recording' ? opened.recording : asScenario(opened));
-  // A file with the name of a built-in scenario is not looked at.
+  // A built-in scenario takes precedence over a file of the same name.
   const link = existsSync(name) && (await catalog.scenario(name)) ? undefined : linkOf(name);
   if (link) refuseOptions(reading);
   const found = link
@@ -244,7 +244,7 @@ export async function findRun(
   return { scenario: recordedScenario(found, registry), registry, recording: found };
 }
 
-/** For what is no file. @throws InputError */
+/** Rejects the options for files when the input is not a file. @throws InputError */
 function refuseOptions({ capture = {}, more = [] }: Reading): void {
   if (more.length > 0) throw new CommandError('too many arguments: only files of traces are read several at once');
   if (Object.keys(capture).length > 0) throw new InputError('capture.options');

@@ -1,10 +1,10 @@
-/** Ctrl+C, for commands that have something to say or to tidy up before they end. */
+/** Handles Ctrl+C for commands that must report or clean up before they exit. */
 import { constants } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** npm passes Ctrl+C on to a process that has already got it from the terminal: so soon (ms) it is the same one. */
+/** npm forwards Ctrl+C to a process that already got it from the terminal: within this time (ms) it is a duplicate. */
 const ECHO = 500;
 
 /** Takes over Ctrl+C and `kill`; a second one ends the process. The reason of the abort is the exit status. */

@@ -12,7 +12,7 @@ const [BRACKET, BRACKET_END, BRACE, BRACE_END] = [code('['), code(']'), code('{'
 /** Numbers below this have at most nine digits, and fit into 32 bits. */
 const BILLION = 1_000_000_000;
 
-/** What is rare: fractions, negative numbers, and strings with escapes or beyond ASCII. */
+/** The slow path: fractions, negative numbers, and strings with escapes or beyond ASCII. */
 function writeStringified(bytes: Uint8Array, at: number, value: string | number): number {
   const encoded = Buffer.from(JSON.stringify(value));
   if (at + encoded.length <= bytes.length) bytes.set(encoded, at);
@@ -36,7 +36,7 @@ function writeString(bytes: Uint8Array, at: number, text: string): number {
   return at + length + 2;
 }
 
-/** @param least the number of digits, filled up with zeros */
+/** @param least the minimum number of digits, padded with zeros */
 function writeDigits(bytes: Uint8Array, at: number, number: number, least: number): number {
   let count = 1;
   for (let power = 10; power <= number; power *= 10) count++;

@@ -4,11 +4,11 @@ import { isGzip, unpacked } from '../../io/text/gzip.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import { CommandError } from './terminal.ts';
 
-/** Characters of a line: longer than any of a tape. A file without line ends is something else. */
+/** The longest line in characters, above any line of a tape. A file without line ends is not in this format. */
 export const LINE_MAX = 100_000_000;
 const CHUNK = 1 << 16;
 
-/** Pieces of a file; each is gone when the next one comes. */
+/** Chunks of a file; each is overwritten by the next. */
 export function* piecesOf(file: string): Generator<Uint8Array> {
   const buffer = Buffer.allocUnsafe(CHUNK);
   const descriptor = openSync(file, 'r');
@@ -21,13 +21,13 @@ export function* piecesOf(file: string): Generator<Uint8Array> {
   }
 }
 
-/** The place that is an offset of this text further on. */
+/** The position reached by advancing `offset` characters through this text. */
 function beyond({ line, column }: TextPlace, text: string, offset: number): TextPlace {
   const inner = placeAt(text, offset);
   return inner.line === 1 ? { line, column: column + offset } : { line: line + inner.line - 1, column: inner.column };
 }
 
-/** A packed file is unpacked in memory. */
+/** A compressed file is decompressed in memory. */
 function* plainPiecesOf(file: string): Generator<Uint8Array> {
   const packed: Uint8Array[] = [];
   let isPacked: boolean | undefined;
@@ -60,8 +60,8 @@ function* textsOf(file: string): Generator<string> {
 }
 
 /**
- * Lines of a file in any encoding that it marks, read piece by piece: a tape may be longer than a string.
- * @throws CommandError or InputError, and what the system says of the file
+ * Lines of a file in the encoding of its byte order mark, read in chunks: a tape may be longer than a string.
+ * @throws CommandError or InputError, or a file system error
  */
 export function* linesOf(file: string): Generator<string> {
   let parts: string[] = [];

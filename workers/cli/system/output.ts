@@ -1,4 +1,4 @@
-/** The files that commands write. A file is written under a temporary name and renamed: it is whole, or as it was. */
+/** The files that commands write. Each is written under a temporary name and renamed, so the update is atomic. */
 import { randomUUID } from 'node:crypto';
 import * as fs from 'node:fs';
 import os from 'node:os';
@@ -7,10 +7,10 @@ import { codeOf, inFile } from './input.ts';
 import { piecesOf } from './lines.ts';
 import { CommandError } from './terminal.ts';
 
-/** What `/dev/stdout` and its like lead to, on Linux and on macOS. */
+/** The targets of `/dev/stdout` and similar links, on Linux and on macOS. */
 const DESCRIPTOR = /^\/(?:dev|proc\/\d+)\/fd\/(\d+)$/;
 
-/** The path that a write reaches behind all symbolic links. Unlike `realpath`, this also follows a link to no file. */
+/** The path that a write reaches through all symbolic links. Unlike `realpath`, this follows a dangling link too. */
 function destinationOf(file: string): string {
   const folder = fs.realpathSync.native(path.dirname(file));
   const found = path.join(folder, path.basename(file));
@@ -110,11 +110,11 @@ function checkWritable(file: string): void {
   if (stats?.isDirectory() || file.endsWith('/')) throw new CommandError('this is a folder; a file is expected');
   if (!stats && DESCRIPTOR.test(destinationOf(file))) throw new CommandError('this descriptor is not open');
   if (stats) fs.accessSync(file, fs.constants.W_OK);
-  // Opening a pipe would wait for its reader, and closing the pipe would send that reader away.
+  // Opening a pipe would block until it has a reader, and closing it would give that reader EOF.
   if (!stats || stats.isFile()) sinkOf(file).close();
 }
 
-/** Whether the shell has sent standard output into this file, so that replacing the file would lose what is printed. */
+/** Whether standard output is redirected to this file, so that replacing the file would lose the printed output. */
 function isRedirectedTo(file: string): boolean {
   const printed = fs.fstatSync(1, { bigint: true });
   return printed.isFile() && inodeOf(printed) === identityOf(file) && !DESCRIPTOR.test(destinationOf(file));
@@ -135,7 +135,7 @@ export function checkOutputs(
     if (file === undefined) continue;
     if (file === '') throw new CommandError('{option} is empty; the name of a file is expected', { option });
     inFile(file, () => checkWritable(file));
-    // `/dev/null` and a terminal hold nothing that could be lost.
+    // `/dev/null` and a terminal have no content to lose.
     if (statsOf(file)?.isCharacterDevice()) continue;
     const other = taken.get(identityOf(file)) ?? (isRedirectedTo(file) ? 'standard output' : undefined);
     if (other !== undefined) {
@@ -145,7 +145,7 @@ export function checkOutputs(
   }
 }
 
-/** Bytes that are gathered before they are written. */
+/** The size of the write buffer in bytes. */
 const GATHERED = 65_536;
 
 /** A file that is written piece by piece. Every method throws a CommandError that names the file. */
@@ -179,13 +179,13 @@ export class OutputFile {
     this.#bytes = 0;
   }
 
-  /** Gives what was written the name of the file. */
+  /** Renames the temporary file to its destination. */
   commit(): void {
     this.flush();
     inFile(this.#file, () => this.#sink.commit());
   }
 
-  /** Drops whatever was not committed. */
+  /** Discards uncommitted output. */
   close(): void {
     inFile(this.#file, () => this.#sink.close());
   }

@@ -1,7 +1,7 @@
-/** The line on a terminal that says how far long work has come. */
+/** The progress line on a terminal. */
 import { oneLine } from './terminal.ts';
 
-/** The least time between two counts (ms). */
+/** The minimum time between two updates of a count (ms). */
 const INTERVAL = 100;
 const ERASE_LINE = '\r\u001b[K';
 

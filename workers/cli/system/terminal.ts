@@ -4,19 +4,19 @@ import { filled } from '../../io/text/input-error.ts';
 export type Terminal = {
   /** The width of standard output, where that is a terminal. */
   readonly columns?: number;
-  /** Standard output. Resolves when more may be written, so that nobody piles up what the reader has not taken. */
+  /** Writes to standard output. Resolves when more may be written (backpressure). */
   write(text: string): void | Promise<void>;
   /** One line on standard error. */
   fail(line: string): void;
-  /** How far long work has come, where a person looks on. Whatever is written next takes its place. */
+  /** Shows progress on an interactive terminal. The next output replaces it. */
   progress?(text: string): void;
-  /** Whether the reader of standard output has gone, as `head` does. */
+  /** Whether the reader of standard output has closed it, as `head` does. */
   isClosed?(): boolean;
   /** From this call on, Ctrl+C aborts the signal, and leaves it to the command to end. */
   catchInterrupt?(): AbortSignal;
 };
 
-/** What is wrong with a command as it was typed. Texts for the page are not needed: only the terminal has commands. */
+/** An error in a typed command. It needs no texts for the page: only the terminal has commands. */
 export class CommandError extends Error {
   constructor(sentence: string, args: { readonly [slot: string]: string | number | readonly string[] } = {}) {
     super(filled(sentence, args));
@@ -28,7 +28,7 @@ export class CommandError extends Error {
 // oxlint-disable-next-line no-control-regex -- these are what is looked for
 const STEERING = /(?!\r\n)[\0-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
 
-/** Text that cannot steer a terminal. What could is written as in JSON, so a JSON document keeps its value. */
+/** Escapes terminal control characters as JSON does, so a JSON document keeps its value. */
 export function printable(text: string): string {
   return text.replace(STEERING, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
@@ -45,7 +45,7 @@ export function escaping(terminal: Terminal): Terminal {
   };
 }
 
-/** How wide a terminal draws a text: East Asian characters take two columns (Unicode, UAX 11), marks none. */
+/** A text's width in a terminal: East Asian characters take two columns (UAX 11), combining marks none. */
 function width(text: string): number {
   // Nearly every text is plain, and a large network has millions of them.
   if (/^[ -~]*$/.test(text)) return text.length;
@@ -62,7 +62,7 @@ function width(text: string): number {
   return columns;
 }
 
-/** A table with a heading, columns two spaces apart. Numbers stand at the right. */
+/** A table with a heading, columns two spaces apart. Numbers are right-aligned. */
 export function table(heading: readonly string[], rows: readonly (readonly (string | number)[])[]): string {
   const lines = [heading, ...rows].map((row) => row.map((cell) => oneLine(String(cell))));
   const numeric = heading.map((_, column) => rows.length > 0 && rows.every((row) => typeof row[column] === 'number'));
@@ -81,7 +81,7 @@ export function table(heading: readonly string[], rows: readonly (readonly (stri
     .join('');
 }
 
-/** Marks what is a number in spite of its quotation marks; no text holds this character (Unicode, noncharacters). */
+/** Marks a quoted string as a number. It is a Unicode noncharacter, so no text contains it. */
 const LONG = '\uFFFF';
 
 /** One JSON document, with all digits of its whole numbers. */

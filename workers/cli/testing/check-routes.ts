@@ -3,7 +3,7 @@ import type { Oracle } from './oracle.ts';
 import { say, temporaryFile } from './terminal.ts';
 import { goldenOf, networkOf, tableDigest, weightedGraphml } from './zoo.ts';
 
-/** What `netsplit routes` came to, and what it should have come to. */
+/** The actual and the expected result of `netsplit routes`. */
 export type Verdict = { readonly found: object; readonly expected: object };
 
 /** Distance vectors end at infinity: here it is beyond all distances. BGP adds up link costs only with AIGP. */
@@ -30,7 +30,7 @@ class Judge {
   };
 }
 
-/** What the golden tables say of all distances: how many, their sum, and all of them. */
+/** The golden tables' summary of all distances: their count, their sum, and their digest. */
 function summaryOf(oracle: Oracle): object {
   const distances = oracle.distances.flat().filter((distance) => distance > 0 && distance < Infinity);
   return { lines: distances.length, sum: distances.reduce((a, b) => a + b, 0), sha256: tableDigest(oracle) };
@@ -47,9 +47,7 @@ function oracleFor(name: string, graphml: string, cut?: readonly [string, string
   return oracle;
 }
 
-/**
- * Runs `netsplit routes` on a network and judges every line by an oracle, and that, without cuts, by the golden table.
- */
+/** Runs `netsplit routes` and checks each line against an oracle; without cuts, the oracle against the golden table. */
 export async function judgedRoutes(name: string, protocol: string, cut?: readonly [string, string]): Promise<Verdict> {
   const graphml = weightedGraphml(name);
   const file = temporaryFile(`${name}.graphml`, graphml);

@@ -1,19 +1,19 @@
-// What routes should be, computed in another way than by any protocol.
+// The expected routes, computed independently of any protocol.
 
 /** An undirected edge between two nodes, by index. */
 export type Edge = { readonly ends: readonly [number, number]; readonly cost: number };
 
 export type Oracle = {
   readonly ids: readonly string[];
-  /** By index; Infinity where there is no way. */
+  /** By index; Infinity where there is no path. */
   readonly distances: readonly (readonly number[])[];
-  /** By index: the first in node order of the neighbours below. */
+  /** By index: the first of the `next` hops in node order. */
   readonly first: readonly (readonly number[])[];
-  /** All neighbours over which the way from one node to another is shortest, in node order. */
+  /** All next hops on a shortest path from one node to another, in node order. */
   readonly next: (from: number, to: number) => readonly number[];
 };
 
-/** Floyd 1962, Warshall 1962: of parallel edges the cheapest, self-loops not. */
+/** Floyd 1962, Warshall 1962. Takes the cheapest of parallel edges, and ignores self-loops. */
 export function oracleOf(ids: readonly string[], edges: readonly Edge[]): Oracle {
   const costs = ids.map(() => ids.map(() => Infinity));
   for (const {
@@ -49,10 +49,7 @@ export type RouteLine = {
   readonly path: readonly string[];
 };
 
-/**
- * The line that belongs between two nodes. Going by the lowest of the equal next hops each time is the first way by
- * node order.
- */
+/** The expected line for two nodes. Always taking the lowest of equal next hops gives the first path by node order. */
 function expectedLine({ ids, distances, first, next }: Oracle, from: number, to: number): RouteLine {
   const path = [from];
   for (let at = from; at !== to && path.length <= ids.length; path.push(at)) at = first[at]![to]!;

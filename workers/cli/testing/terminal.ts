@@ -33,14 +33,14 @@ export async function say(args: readonly string[], eachLine?: (line: string) => 
   return { status, out, error };
 }
 
-/** A folder that is gone after the test. */
+/** A folder that is removed after the test. */
 export function temporaryFolder(): string {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'netsplit-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   return folder;
 }
 
-/** A file that is gone after the test. */
+/** A file that is removed after the test. */
 export function temporaryFile(name: string, content: string | Uint8Array): string {
   const file = path.join(temporaryFolder(), name);
   writeFileSync(file, content);

@@ -6,7 +6,7 @@ export const u16At = (bytes: Uint8Array, at: number): number => (bytes[at]! << 8
 
 export const u32At = (bytes: Uint8Array, at: number): number => u16At(bytes, at) * 0x1_0000 + u16At(bytes, at + 2);
 
-/** `u32At`, or with the lowest byte first. */
+/** `u32At`, or its little-endian form. */
 export function u32In(bytes: Uint8Array, at: number, little: boolean): number {
   if (!little) return u32At(bytes, at);
   return (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)) >>> 0;
@@ -17,7 +17,7 @@ export function hasAt(bytes: Uint8Array, at: number, text: string): boolean {
   return true;
 }
 
-/** Whether those of the bytes that are there are printable ASCII. */
+/** Whether the captured bytes in this range are printable ASCII. */
 export function isPrintable(bytes: Uint8Array, at: number, length: number): boolean {
   return bytes.subarray(at, at + length).every((byte) => byte >= 0x20 && byte < 0x7f);
 }

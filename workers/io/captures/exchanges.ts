@@ -9,7 +9,7 @@ import type { Header } from './headers.ts';
 
 export type HttpHeader = { readonly name: string; readonly value: string };
 
-/** What both versions say of a request or a response. Sizes are bytes on the connection. */
+/** The fields of a request or response that both HTTP versions have. Sizes are bytes on the connection. */
 export type HttpMessage = {
   readonly method: string;
   readonly path: string;
@@ -26,7 +26,7 @@ export type Exchange = {
   readonly server: string;
   readonly request: HttpMessage;
   readonly sent: Nanoseconds;
-  /** How long the handshake of TCP took; null where the connection was open or has served before. */
+  /** The duration of the TCP handshake; null if the connection was already open or is reused. */
   readonly connect: Nanoseconds | null;
   /** The arrival times of the response's first and last byte; null until then. */
   first: Nanoseconds | null;

@@ -1,12 +1,12 @@
 /** Captures as tcpdump, Wireshark and others write them: packets with their times. */
 
-/** A packet as it was seen at one place. */
+/** A packet as it was captured at one interface. */
 export type CapturedPacket = {
   /** Since 1970 (ns). */
   readonly at: bigint;
-  /** How its bytes begin (tcpdump.org/linktypes.html). */
+  /** The link-layer header type (tcpdump.org/linktypes.html). */
   readonly link: number;
-  /** Where it was seen: the number of an interface. */
+  /** The number of the capturing interface. */
   readonly place: number;
   readonly bytes: Uint8Array;
   /** The length on the wire, including bytes that were not captured. */
@@ -16,19 +16,19 @@ export type CapturedPacket = {
 };
 
 export type CaptureFile = {
-  /** Names of addresses, where the file tells them. */
+  /** Host names by address, if the file has any. */
   readonly names: ReadonlyMap<string, string>;
   /** Whether the file ends in the middle of a packet, as when the capture was interrupted. */
   readonly isCutOff: boolean;
 };
 
-/** The packets of a file in their order, and at their end what else the file tells. */
+/** Yields a file's packets in order, and returns the file's metadata. */
 export type Packets = Generator<CapturedPacket, CaptureFile, void>;
 
-/** Long work that pauses often, with the fraction that is done. */
+/** A long computation that often yields the fraction that is done. */
 export type Reading<Result> = Generator<number, Result, void>;
 
-/** @param progress is told the fraction that is done */
+/** @param progress receives the fraction that is done */
 export function finishReading<Result>(reading: Reading<Result>, progress?: (fraction: number) => void): Result {
   for (let next = reading.next(); ; next = reading.next()) {
     if (next.done === true) return next.value;
@@ -36,7 +36,7 @@ export function finishReading<Result>(reading: Reading<Result>, progress?: (frac
   }
 }
 
-/** Packets between two pauses. */
+/** Packets between two yields. */
 export const PAUSE_PACKETS = 1024;
 
 /** The largest file of which a part can be opened. The browser stores all of it with the run. */
@@ -46,7 +46,7 @@ export const CAPTURE_FILE_BYTES_MAX = 750_000_000;
 export const PACKETS_MAX = 1_000_000;
 export const CAPTURE_BYTES_MAX = 500_000_000;
 
-/** So many packets, and bytes of them, are part of a scenario's JSON. More stay in their file, as an attachment. */
+/** Up to this many packets and bytes are inlined in a scenario's JSON. More stay in their file, as an attachment. */
 export const INLINE_PACKETS_MAX = 100_000;
 export const INLINE_BYTES_MAX = 64_000_000;
 

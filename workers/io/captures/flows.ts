@@ -1,4 +1,4 @@
-/** Packets with the same ends, which the network of a capture need not tell apart. */
+/** Flows: packets with the same endpoints, which the network of a capture need not distinguish. */
 import type { Sender } from '../../wire/wire.ts';
 import type { Header } from './headers.ts';
 import type { Named } from './naming.ts';
@@ -13,7 +13,7 @@ export type Flow = {
   readonly dst: string;
   readonly dstPort: number;
   readonly transport: Place | Connectionless;
-  /** The machine on which both ends are; null where they are on two. */
+  /** The machine that has both endpoints; null if they are on two machines. */
   readonly machine: string | null;
   /** The names that the sender gives itself. Only "one" and "several" matter, so two are enough. */
   speakers: readonly string[];
@@ -30,7 +30,7 @@ export class Flows {
   readonly all: Flow[] = [];
   readonly #numbers = new Map<Place | string, number>();
 
-  /** @returns the place of the packet's flow in `all` */
+  /** @returns the index of the packet's flow in `all` */
   take({ src, dst, dstPort }: Header, transport: Flow['transport'], machine: string | null, named: Named): number {
     const key =
       'connection' in transport ? transport : `${src} ${dst} ${dstPort} ${transport.seenAt} ${transport.sender}`;

@@ -1,4 +1,4 @@
-/** What a browser or a proxy saves of its requests (HTTP Archive 1.2). */
+/** Reads HAR files, in which browsers and proxies save their requests (HTTP Archive 1.2). */
 import { fileError } from '../text/file-error.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -20,7 +20,7 @@ const textAt = (value: Json | undefined, name: string): string => {
   const found = at(value, name);
   return typeof found === 'string' || typeof found === 'number' ? String(found) : '';
 };
-/** A number of milliseconds; −1 says that there is none. */
+/** A number of milliseconds; −1 means none. */
 const timeAt = (value: Json | undefined, name: string): number | null => {
   const found = at(value, name);
   // Some programs write numbers as texts.
@@ -54,7 +54,7 @@ function phasesOf(entry: Json): readonly number[] {
   );
   const [time, sum] = [timeAt(entry, 'time'), blocked + dns + connect + send + wait + receive];
   if (sum + ssl === 0) return [0, 0, 0, 0, time ?? 0, 0];
-  // By the standard, `ssl` is a part of `connect`. Firefox and mitmproxy write it beside, and count both in `time`.
+  // By the standard, `ssl` is part of `connect`. Firefox and mitmproxy keep them apart, and add both to `time`.
   const isBeside =
     time === null
       ? ssl > connect
@@ -63,7 +63,7 @@ function phasesOf(entry: Json): readonly number[] {
   return [blocked, dns, isBeside ? connect : connect - tls, tls, send + wait, receive];
 }
 
-/** Chrome and Safari mark what came from a cache; of Firefox such an entry has no time and no head. */
+/** Chrome and Safari mark cached responses; in Firefox such an entry has no time and no head. */
 function isCached({ entry, phases }: Exchange): boolean {
   const response = at(entry, 'response');
   const transferred = timeAt(response, '_transferSize');
@@ -108,7 +108,7 @@ function exchangeOf(entry: Json, number: number): Exchange {
   };
 }
 
-/** What is done to the texts of an archive that may hold secrets. Sizes are those of the texts as they were. */
+/** Masks the texts of an archive that may contain secrets. Sizes remain those of the original texts. */
 type Mask = { readonly url: typeof maskUrls; readonly header: typeof maskHeader; readonly body: typeof maskBody };
 
 const masked: Mask = { url: maskUrls, header: maskHeader, body: maskBody };
@@ -123,7 +123,7 @@ function messageOf(message: Json | undefined, start: string, body: string, mask 
   return encodeUtf8(`${mask.url(start)}\r\n${headers.join('')}\r\n${mask.body(body)}`);
 }
 
-/** The tag that names the protocol of what follows, and the last one. */
+/** The tag that names the payload's protocol, and the end-of-options tag. */
 const tags = hexOf(Uint8Array.of(0, 12, 0, 4, ...encodeUtf8('http'), 0, 0, 0, 0));
 
 function packetsOf(

@@ -7,7 +7,7 @@ import { u16At, u32At } from './bytes.ts';
 import { behindLink, IPV4, ipTunnels, udpTunnels, upToIp, type Next } from './transport/encapsulation.ts';
 
 export const [TCP, UDP] = [6, 17] as const;
-/** In the place of such a number where nothing is known of what carried a message. */
+/** The protocol number of a bare message, whose transport is unknown. */
 export const ALONE = -1;
 
 export type Flags = {
@@ -30,10 +30,10 @@ export type Header = {
   /** Where the header of IP begins, and that of TCP or UDP. */
   readonly ip: number;
   readonly transport: number;
-  /** Where the payload begins, and where it ends: short frames of Ethernet are filled up. */
+  /** The start and end of the payload: short Ethernet frames are padded. */
   readonly start: number;
   readonly end: number;
-  /** Bytes of the payload on the wire; more than are here where only the beginning was captured. */
+  /** The payload's length on the wire, which exceeds the captured bytes of a truncated packet. */
   readonly length: number;
   /** The identification of IPv4, or of a fragment of IPv6. */
   readonly id: number;
@@ -91,7 +91,7 @@ function setPayload(header: Draft, bytes: Uint8Array, start: number, whole: numb
   return header;
 }
 
-/** @param wire the length of the frame on the wire: what a network card will cut into packets has no length yet */
+/** @param wire the frame's length on the wire: with segmentation offload, the IP header has no length yet */
 function ip4(bytes: Uint8Array, at: number, wire: number): Draft | null {
   if (bytes.length < at + 20 || bytes[at]! >> 4 !== 4) return null;
   const header = draftOf(ipv4At(bytes, at + 12), ipv4At(bytes, at + 16), bytes[at + 9]!, at);
@@ -101,7 +101,7 @@ function ip4(bytes: Uint8Array, at: number, wire: number): Draft | null {
   return setPayload(header, bytes, at + 4 * (bytes[at]! & 0x0f), length === 0 ? wire : at + length);
 }
 
-/** Headers that may stand between that of IPv6 and what it carries (RFC 8200, section 4). */
+/** The extension headers of IPv6 (RFC 8200, section 4). */
 const FRAGMENT = 44;
 const extensions = new Set([0, 43, FRAGMENT, 60]);
 
@@ -148,7 +148,7 @@ function withTransport(header: Draft, bytes: Uint8Array): Draft {
 
 const TUNNELS_MAX = 8;
 
-/** A tunnel that carries something else than IP stays closed. */
+/** A tunnel that carries anything but IP is not decapsulated. */
 function above(ip: Draft, bytes: Uint8Array, depth: number): Draft {
   if (ip.fragment) return ip;
   const header = withTransport(ip, bytes);
@@ -166,12 +166,12 @@ function from(first: Next | null, bytes: Uint8Array, wire: number, depth: number
   return header;
 }
 
-/** The headers in the payload that fragments have together. @param length with what was not captured */
+/** The headers in the reassembled payload of fragments. @param length includes the bytes that were not captured */
 export function reassembledHeader(last: Header, payload: Uint8Array, length: number): Header {
   return above(setPayload({ ...last, fragment: null }, payload, 0, length), payload, 0);
 }
 
-/** A message alone, without what carried it (LINKTYPE_WIRESHARK_UPPER_PDU): tags with their lengths come before it. */
+/** A bare message without lower layers (LINKTYPE_WIRESHARK_UPPER_PDU), preceded by tags with their lengths. */
 export const MESSAGE_LINK = 252;
 
 function aloneOf(bytes: Uint8Array): Header {
@@ -180,7 +180,7 @@ function aloneOf(bytes: Uint8Array): Header {
   return setPayload(draftOf('', '', ALONE, 0), bytes, start + 4, bytes.length);
 }
 
-/** @returns null where it is no packet of IP, or ends within the header of IP */
+/** @returns null if the packet is not IP, or ends within the IP header */
 export function headerOf(link: number, bytes: Uint8Array, wire = bytes.length): Header | null {
   return link === MESSAGE_LINK ? aloneOf(bytes) : from(behindLink(link, bytes), bytes, wire, 0);
 }

@@ -41,8 +41,8 @@ export function introduced(flows: readonly Flow[]): ReadonlyMap<string, string> 
 }
 
 /**
- * Programs on one machine: a server is where it listens. Clients that call themselves alike are one program, and so are
- * all that give no name, except subscribers.
+ * Splits a machine into programs. A server is identified by its port. Clients with the same name are one program, and
+ * so are all unnamed clients except subscribers.
  */
 export function withPrograms(flows: readonly Flow[]): readonly Flow[] {
   if (flows.every(({ machine }) => machine === null)) return flows;
@@ -65,7 +65,7 @@ export function withPrograms(flows: readonly Flow[]): readonly Flow[] {
 /** Packet ids end in a dot and a number, so node ids must not. */
 export const idOf = (address: string): string => address.replaceAll('.', '-');
 
-/** Characters of a name that have room in a picture. */
+/** The longest name that is drawn, in characters. */
 const LABEL_LENGTH_MAX = 200;
 
 export function nodesOf(addresses: readonly string[], names: ReadonlyMap<string, string>): readonly NodeSpec[] {

@@ -21,7 +21,7 @@ type Direction = {
   acknowledged: number | null;
   /** The packet that last carried a segment, by its sequence number. */
   readonly packets: Map<number, number>;
-  /** The segment that reaches farthest. */
+  /** The segment with the highest sequence number. */
   highest: Sent | null;
 };
 
@@ -36,7 +36,7 @@ const PAUSE_MIN = 2 * MILLISECOND;
 export class Ways {
   /** The shortest round-trip time from the capture point to a host, by requester and responder. */
   readonly #shortest = new Map<string, Map<string, Nanoseconds>>();
-  /** When a datagram was sent that has no answer yet, by its addresses and ports. */
+  /** The send time of each unanswered datagram, by its addresses and ports. */
   readonly #asked = new Map<string, Nanoseconds>();
   readonly #directions = new Map<Connection, readonly [Direction, Direction]>();
   /** Retransmitted segments: both transmissions, and the time of the acknowledgement. */
@@ -49,7 +49,7 @@ export class Ways {
     readonly answerer: string;
   }[] = [];
 
-  /** @returns the packet that this one sends again, or null */
+  /** @returns the packet that this one retransmits, or null */
   take(index: number, at: Nanoseconds, header: Header, place: Place | null): number | null {
     if (place) return this.#segment(index, at, header, place);
     const { src, dst, srcPort, dstPort, protocol, fragment } = header;
@@ -89,7 +89,7 @@ export class Ways {
     const isOld = highest !== null && ahead(end, highest.end) <= 0;
     const sent = { at, index, end, repeats: before };
     own.packets.set(seq, index);
-    // What had arrived already was not lost.
+    // A segment that is already acknowledged was not lost.
     if (acknowledged === null || ahead(end, acknowledged) > 0) own.waiting.push(sent);
     if (!isOld) own.highest = sent;
     if (!isOld || before !== null) return isOld ? before : null;
@@ -121,7 +121,7 @@ export class Ways {
     if (last.repeats === null && last.end === ack) this.#answered(asker, answerer, at - last.at);
   }
 
-  /** The one-way latency from the capture point of two hosts' packets to one of them; 0 if unknown. */
+  /** The one-way latency from the capture point to `host`, for its packets with `from`; 0 if unknown. */
   to(host: string, from: string): Nanoseconds {
     return Math.floor((this.#shortest.get(from)?.get(host) ?? 0) / 2);
   }

@@ -140,7 +140,7 @@ function bgp(fields: JsonObject): Named {
   };
 }
 
-/** By the names of their descriptions; a name that ends in a hyphen stands for all versions. */
+/** Keyed by codec name; a name that ends in a hyphen matches all versions. */
 const namings: readonly (readonly [string, (fields: JsonObject) => Named])[] = [
   ['amqp', amqp],
   ['http-1', http1],
@@ -166,14 +166,14 @@ const namings: readonly (readonly [string, (fields: JsonObject) => Named])[] = [
   ['serf', (fields) => ({ name: textAt(fields, 'type (name)'), about: '' })],
 ];
 
-/** How clients introduce themselves to a server. */
+/** The name by which a client introduces itself to a server. */
 function speakerOf(format: string, fields: JsonObject): string {
   if (format.startsWith('mqtt')) return within(fields, ['clientid']);
   if (format.startsWith('kafka')) return textAt(fields, 'client_id');
   return format.startsWith('amqp') ? textAt(fields, 'arguments', 'client_properties', 'connection_name') : '';
 }
 
-/** Characters of what a message is about that have room beside its name. */
+/** The longest summary beside a message's name, in characters. */
 const ABOUT_MAX = 120;
 
 export function nameOf(format: string, fields: JsonObject): Named {
@@ -184,7 +184,7 @@ export function nameOf(format: string, fields: JsonObject): Named {
   return speaker === '' ? named : { ...named, speaker };
 }
 
-/** Bytes that belong to no protocol that is known: their beginning, where that is text. */
+/** Names bytes of an unknown protocol by their beginning, if that is text. */
 export function nameOfData(bytes: Uint8Array): Named {
   const text = decodeUtf8(bytes.subarray(0, ABOUT_MAX));
   return { name: 'data', about: text !== null && isReadable(text) ? text.split(/\r?\n/)[0]! : '' };

@@ -1,4 +1,4 @@
-/** Where the packets of a capture stand in their file. Typed arrays: an object for each would take four times the room. */
+/** The file offsets of a capture's packets, in typed arrays: an object each would take four times the memory. */
 import { DAY, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { FileBytes } from '../file-bytes.ts';
 import type { CapturedPacket } from './file.ts';
@@ -8,13 +8,13 @@ import { DAYS_MAX } from './scenario.ts';
 /** A packet without its time. */
 export type IndexedPacket = Omit<CapturedPacket, 'at' | 'offset'>;
 
-/** The numbers of a packet, in this order. */
+/** The fields of a packet's entry, in this order. */
 const [OFFSET, CAPTURED, LENGTH, LINK, PLACE, FIELDS] = [0, 1, 2, 3, 4, 5] as const;
 
 const FIRST_CAPACITY = 256;
 const SHORTENED_PAUSE = 60 * SECOND;
 
-/** Packets are called by their places in the order of the file. */
+/** Packets are identified by their index in file order. */
 export class PacketIndex {
   count = 0;
   readonly #file: FileBytes;
@@ -60,8 +60,8 @@ export class PacketIndex {
   }
 
   /**
-   * The packets in the order of their times, and the time of each since the first. Files that were put together, and
-   * clocks that were set, make captures of years, which virtual time cannot hold: their long pauses are shortened.
+   * The packets in the order of their times, and the time of each since the first. Merged files and clock steps make
+   * captures that span years, which virtual time cannot hold: their long pauses are shortened.
    */
   inOrder(report: Report): { readonly order: Uint32Array; readonly times: Float64Array } {
     const at = this.#times;

@@ -7,8 +7,8 @@ import { PACKET_BYTES_MAX, type Packets } from './file.ts';
 const FILE_HEAD = 24;
 
 /**
- * Whether its numbers have their lowest byte first, the nanoseconds in a unit of its fractions of a second, and the
- * bytes before each packet.
+ * Whether the file is little-endian, the nanoseconds per unit of its sub-second timestamps, and the length of each
+ * record's header.
  */
 type Form = { readonly little: boolean; readonly unit: number; readonly head: number };
 
@@ -17,7 +17,7 @@ const forms: { readonly [magic: number]: Form } = {
   0xd4c3b2a1: { little: true, unit: 1000, head: 16 },
   0xa1b23c4d: { little: false, unit: 1, head: 16 },
   0x4d3cb2a1: { little: true, unit: 1, head: 16 },
-  // "Modified pcap" of Kuznetzov's patches, as FRITZ!Box routers write it, also tells each packet's interface.
+  // "Modified pcap" of Kuznetzov's patches, as FRITZ!Box routers write it, also records each packet's interface.
   0xa1b2cd34: { little: false, unit: 1000, head: 24 },
   0x34cdb2a1: { little: true, unit: 1000, head: 24 },
 };
@@ -29,7 +29,7 @@ export function* readPcap(file: FileBytes): Packets {
   const header = file.subarray(0, FILE_HEAD);
   const { little, unit, head } = forms[u32At(header, 0)]!;
   if (file.length < FILE_HEAD) return { names: new Map(), isCutOff: true };
-  // The upper bits say how long the checksum of a frame is.
+  // The upper bits give the length of a frame's checksum.
   const link = u32In(header, 20, little) & 0xffff;
   let at = FILE_HEAD;
   for (let number = 1; at + head <= file.length; number++) {

@@ -11,10 +11,10 @@ import { ipText } from './headers.ts';
 const [SECTION, INTERFACE, SIMPLE, NAMES, PACKET] = [0x0a0d0d0a, 1, 3, 4, 6] as const;
 const [TSRESOL, TSOFFSET] = [9, 14] as const;
 const BYTE_ORDER = 0x1a2b3c4d;
-/** Type and length before a block's body, and the length again behind it. */
+/** Type and length before a block's body, and the length again after it. */
 const [BLOCK_HEAD, BLOCK_TAIL] = [8, 4] as const;
 
-/** Times count units since 1970: `of` to a second. */
+/** Timestamps count units since 1970; `of` is the number of units per second. */
 type Interface = { readonly link: number; readonly of: bigint; readonly offset: bigint };
 
 export const isPcapng = (file: FileBytes): boolean => file.length >= 4 && u32At(file.subarray(0, 4), 0) === SECTION;
@@ -24,13 +24,13 @@ const padded = (length: number): number => length + (-length & 3);
 class Reader {
   readonly #names = new Map<string, string>();
   readonly #file: FileBytes;
-  /** The block that is being read, and where it stands in the file. */
+  /** The current block, and its offset in the file. */
   #bytes: Uint8Array = new Uint8Array();
   #offset = 0;
   #little = true;
-  /** Those of this section; packets name them by their place. */
+  /** The interfaces of this section; packets refer to them by index. */
   #interfaces: Interface[] = [];
-  /** How many came in earlier sections. */
+  /** The number of interfaces in earlier sections. */
   #before = 0;
   /** How many packets were read, and the time of the last. */
   #count = 0;
@@ -92,7 +92,7 @@ class Reader {
       const [code, length] = [this.#u16(at), this.#u16(at + 2)];
       if (code === 0) break;
       const resolution = this.#bytes[at + 4] ?? 6;
-      // The highest bit says that it is a power of two.
+      // The highest bit marks the resolution as a power of two.
       if (code === TSRESOL) of = resolution & 0x80 ? 1n << BigInt(resolution & 0x7f) : 10n ** BigInt(resolution & 0x7f);
       if (code === TSOFFSET && length === 8) offset = this.#i64(at + 4);
       at += 4 + padded(length);
@@ -128,7 +128,7 @@ class Reader {
     return this.#captured(this.#u32(start), this.#u32(start + 12), this.#u32(start + 16), start + 20, end, units);
   }
 
-  /** Without a time: it stands where the one before it does. */
+  /** A simple packet block has no timestamp, so it takes the previous packet's. */
   #simple(start: number, end: number): CapturedPacket {
     if (end - start < 4) throw this.#damaged();
     const [length, where] = [this.#u32(start), this.#interfaces[0]];

@@ -1,4 +1,4 @@
-/** What the packets of a capture do to the queues of a broker that speaks AMQP 0-9-1, as far as they show it. */
+/** Infers the queue operations of an AMQP 0-9-1 broker from the packets of a capture. */
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import type { Sighting } from '../../protocols/messaging/capture/state.ts';
 import type { Header } from './headers.ts';
@@ -71,8 +71,8 @@ export class Queues {
   }
 
   /**
-   * The default exchange leads to the queue of that name. Patterns of topics are not looked at: such a message is seen
-   * when it is handed over.
+   * The default exchange routes to the queue of that name. Topic patterns are not matched: such a message is noticed
+   * when it is delivered.
    */
   #queuesFor(exchange: string, key: string): readonly string[] {
     if (exchange === '') return [key];
@@ -104,7 +104,7 @@ export class Queues {
     const again =
       argument(message, 'redelivered') === true ? this.#given.find((given) => given.queue === queue) : undefined;
     if (again) this.#given = this.#given.filter((given) => given !== again);
-    // What was there before the capture began counts from here on.
+    // A message that was queued before the capture began is counted from here on.
     if (!again && !this.#waiting.get(queue)?.length) this.#put(queue);
     const number = again?.message ?? this.#waiting.get(queue)!.shift()!;
     if (!noAck) this.#given.push({ tag: Number(argument(message, 'delivery_tag')), queue, message: number, channel });

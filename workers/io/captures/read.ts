@@ -1,4 +1,4 @@
-/** Files of captured packets: what they hold becomes a run. */
+/** Turns a file of captured packets into a run. */
 import { fileError } from '../text/file-error.ts';
 import type { InputError } from '../text/input-error.ts';
 import type { FileBytes } from '../file-bytes.ts';
@@ -47,7 +47,7 @@ function endsOf(flows: readonly Flow[]): readonly { readonly from: NodeId; reado
 
 /**
  * Completes the drafts, in place: copies would double the memory.
- * @returns their places in the order in which they left, and when the first one left
+ * @returns their indexes in order of departure, and the first departure time
  */
 function settle({ drafts, flowNumbers, flows, ways }: Sightings): {
   readonly order: number[];
@@ -110,12 +110,12 @@ function withoutPackets(packets: PacketIndex): InputError {
   return fileError('capture.no-packets');
 }
 
-/** A function of its own, so that the closure keeps nothing else of the reading alive. */
+/** A separate function, so that the closure retains no other data of the reader. */
 function readerOf(packets: PacketIndex, indices: Uint32Array): (number: number) => Uint8Array {
   return (number) => packets.at(indices[number - 1]!).bytes;
 }
 
-/** One pass, as a part of the whole reading. */
+/** Scales the progress of one pass to its range of the whole. */
 function* part<Result>(pass: Reading<Result>, from: number, to: number): Reading<Result> {
   for (let next = pass.next(); ; next = pass.next()) {
     if (next.done === true) return next.value;
@@ -127,8 +127,8 @@ function* part<Result>(pass: Reading<Result>, from: number, to: number): Reading
 const [SCANNED, SURVEYED] = [0.1, 0.3];
 
 /**
- * The run that a capture tells; null where the file is none. The run of a large capture goes on reading from `bytes`.
- * @param picked the same file as the page knows it
+ * The run of a capture; null if the file is no capture. The run of a large capture goes on reading from `bytes`.
+ * @param picked the page's handle of the same file
  * @throws InputError where it is damaged, or larger than can be shown
  */
 export function* readingCapture(
@@ -154,7 +154,7 @@ export function* readingCapture(
   if (scan.fitsInline) packets.forEach((packet, at) => (packet.bytes = hexOfPacket(bytesOf(at + 1))));
   const [title, requests, pairs] = [name.replace(/^.*[/\\]/, ''), requestsOf(sightings, begin), pairsOf(flows)];
   const attachment = { name: title, size: bytes.length, options, ...(picked && { picked }) };
-  // A host may speak only to itself.
+  // A host may send only to itself.
   const addresses = [...new Set([...pairs.flat(), ...flows.map(({ src }) => src)])];
   return scenarioOf({
     title,
@@ -167,7 +167,7 @@ export function* readingCapture(
   });
 }
 
-/** `readingCapture` without pauses. */
+/** `readingCapture` without yielding. */
 export function readCapture(name: string, bytes: FileBytes, options?: CaptureOptions): Scenario | null {
   return finishReading(readingCapture(name, bytes, options));
 }

@@ -18,10 +18,10 @@ import {
 import { formatBetweenServers } from './framing/zookeeper.ts';
 import { TCP, UDP } from './headers.ts';
 
-/** The name of a codec in `workers/wire/codecs.ts`, and who sends such bytes, where they tell that. */
+/** The name of a codec in `workers/wire/codecs.ts`, and the sender's role if the bytes reveal it. */
 export type Recognized = { readonly format: string; readonly sender?: Sender };
 
-/** Where services listen (IANA, and what their programs do unless told otherwise). */
+/** Well-known ports (IANA, and the programs' defaults). */
 const tcpPorts: { readonly [port: number]: string } = {
   53: 'dns-tcp',
   80: 'http-1.1',
@@ -56,7 +56,7 @@ function mqttConnect(bytes: Uint8Array): Recognized | null {
   return { format: bytes[mqttBody(bytes, 0) + 6] === 5 ? 'mqtt-5' : 'mqtt-3.1.1', sender: 'client' };
 }
 
-/** What only the first bytes of a conversation look like. They may follow others, as after STARTTLS or SOCKS. */
+/** Signatures that occur only at the start of a protocol. Other bytes may precede, as with STARTTLS or SOCKS. */
 export function byOpening(bytes: Uint8Array): Recognized | null {
   if (hasAt(bytes, 0, 'PRI * HTTP/2')) return { format: 'http-2', sender: 'client' };
   if (isHttpStart(bytes, 0)) return { format: 'http-1.1', sender: hasAt(bytes, 0, 'HTTP/') ? 'server' : 'client' };
@@ -79,7 +79,7 @@ export function byFirstBytes(bytes: Uint8Array): Recognized | null {
   return bytes[3] === 4 && areFrames(bytes, 0) ? { format: 'http-2' } : null;
 }
 
-/** Class and method, as one number. */
+/** The sender of an AMQP method, keyed by class and method id as one number. */
 const amqpSenders: { readonly [method: number]: Sender } = { 0x3c_0028: 'client', 0x3c_003c: 'server' };
 /** By the first byte of a header block: `:method` and `:status` of HPACK's static table. */
 const hpackSenders: { readonly [byte: number]: Sender } = { 0x82: 'client', 0x83: 'client', 0x88: 'server' };
@@ -117,7 +117,7 @@ function isWebSocketText(bytes: Uint8Array): boolean {
   return text.length > 1 && !/(?![\t\r\n])[\p{Cc}\uFFFD]/u.test(new TextDecoder().decode(text));
 }
 
-/** A segment of a connection whose beginning was not captured. */
+/** Recognises a segment of a connection whose beginning was not captured. */
 export function byRunning(bytes: Uint8Array): Recognized | null {
   if (tls.isStart!(bytes, 0, 'client', null)) return { format: 'tls-1.3' };
   if (bytes[0] !== 0x41 && amqp.isStart!(bytes, 0, 'client', null)) {
@@ -136,7 +136,7 @@ export const byTcpPort = (srcPort: number, dstPort: number): string | null =>
 /** NetBIOS has the format of DNS. */
 const NETBIOS = 137;
 
-/** A standard query or its answer, with one question. Whether it is one, shows when it is decoded. */
+/** Looks like a standard query or its answer, with one question. Decoding confirms it. */
 function isDnsLike(ports: readonly number[], bytes: Uint8Array): boolean {
   const hasName = bytes[12]! > 0 && bytes[12]! < 64 && isPrintable(bytes, 13, bytes[12]!);
   return !ports.includes(NETBIOS) && (bytes[2]! & 0x78) === 0 && u16At(bytes, 4) === 1 && hasName;

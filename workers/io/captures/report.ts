@@ -1,4 +1,4 @@
-/** The report of a capture: what was understood, what was left as data, and what was guessed. */
+/** The report of a capture: recognised protocols, undecoded data, and guesses. */
 import { filterNameOfCodec, type Hints } from '../../core/model/bytes.ts';
 import { codecs } from '../../wire/codecs.ts';
 import { spellingOf } from '../../wire/spellings.ts';
@@ -25,10 +25,10 @@ const kinds = [
 ] as const;
 type Kind = (typeof kinds)[number];
 
-/** Names that a sentence lists. */
+/** The most names that a sentence lists. */
 const NAMES_MAX = 6;
 
-/** Codecs as people call their protocols, and the versions of one together. */
+/** The counts by the protocols' usual names, with the versions of a protocol combined. */
 function spelled(counts: ReadonlyMap<string, number>): ReadonlyMap<string, number> {
   const sums = new Map<string, number>();
   for (const [key, count] of counts) {
@@ -39,7 +39,7 @@ function spelled(counts: ReadonlyMap<string, number>): ReadonlyMap<string, numbe
 }
 
 export class Report {
-  /** By kind, and by the name of what is counted. */
+  /** Counts by kind and name. */
   readonly #counts = new Map<Kind, Map<string, number>>(kinds.map((kind) => [kind, new Map()]));
 
   count(kind: Kind, count = 1, name = ''): void {

@@ -1,4 +1,4 @@
-/** Goes through a file of packets, and notes where those stand that are asked for. No packet is decoded. */
+/** Scans a capture file, and records the offsets of the selected packets. No packet is decoded. */
 import type { CaptureOptions, PacketsSummary } from '../../core/contract/types.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import type { FileBytes } from '../file-bytes.ts';
@@ -55,7 +55,7 @@ function captureIn(packed: FileBytes): FileBytes | null {
   if (file.length > CAPTURE_FILE_BYTES_MAX) {
     throw new InputError('file.too-large', { bytes: file.length, maximum: CAPTURE_FILE_BYTES_MAX });
   }
-  // The parts of a Node buffer are slower to make than those of a plain array.
+  // Slicing a Node buffer is slower than slicing a plain typed array.
   return file instanceof Uint8Array ? new Uint8Array(file.buffer, file.byteOffset, file.length) : file;
 }
 
@@ -70,7 +70,7 @@ function* eachPacket(file: FileBytes, take: (packet: CapturedPacket) => void): R
 }
 
 /**
- * What is in a capture; null where the file is none.
+ * Summarises a capture; null if the file is no capture.
  * @throws InputError where it is damaged
  */
 export function* summarizeCapture(bytes: FileBytes): Reading<PacketsSummary | null> {
@@ -82,7 +82,7 @@ export function* summarizeCapture(bytes: FileBytes): Reading<PacketsSummary | nu
 
 export type Scan = CaptureFile & {
   readonly packets: PacketIndex;
-  /** How many packets the file has, with those that were not asked for. */
+  /** The number of packets in the file, including the unselected ones. */
   readonly all: number;
   readonly fitsInline: boolean;
 };

@@ -21,11 +21,11 @@ export type CapturedRun = {
   readonly packets: readonly Sighting[];
   /** Requests of HTTP, in the order in which they began. */
   readonly requests?: Config['requests'];
-  /** Stands in the scenario in place of the packets and requests. */
+  /** Replaces the packets and requests in the scenario. */
   readonly attachment?: IndexedCapture;
-  /** Of traces, whose nodes are services: the words about their requests, and how these are played. */
+  /** For traces, whose nodes are services: the text about their requests, and the opening view. */
   readonly overview?: Pick<Scenario, 'text' | 'opening'>;
-  /** What was understood, left out and estimated. The page and the command line say them whenever the run opens. */
+  /** Notes on recognised, ignored and estimated data. The page and the command line show them on each opening. */
   readonly warnings: readonly Warning[];
 };
 

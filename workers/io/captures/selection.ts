@@ -9,7 +9,7 @@ import type { CapturedPacket } from './file.ts';
 import { headerOf, TCP, UDP, type Header } from './headers.ts';
 import type { DecodeAs } from './sightings.ts';
 
-/** What people call a protocol, and its codec. */
+/** Codecs by the usual names of their protocols. */
 const protocols: ReadonlyMap<string, string> = new Map([
   ['amqp', 'amqp-0-9-1'],
   ['bgp', 'bgp'],
@@ -67,7 +67,7 @@ function layer(
 const addresses = ['addr', 'src', 'dst'] as const;
 const ports = ['port', 'srcport', 'dstport'] as const;
 
-/** What is known of a packet before any stream is read. */
+/** The fields that are known before any stream is decoded. */
 const fields: ReadonlyMap<string, Field> = new Map<string, Field>([
   ['frame.number', ({ number }) => [number]],
   ['frame.time_relative', ({ time }) => [time / SECOND]],
@@ -90,7 +90,7 @@ function filterOf(text: string): Filter {
 }
 
 /**
- * @returns whether a packet is wanted; it is to be asked of each packet of a file, in their order
+ * @returns a predicate for the selected packets, to be called for every packet in file order
  * @throws InputError
  */
 export function selectorOf({ from, to, filter: text }: CaptureOptions): (packet: CapturedPacket) => boolean {

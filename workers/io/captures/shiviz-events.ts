@@ -58,7 +58,7 @@ export function isShiViz(text: string): boolean {
   return lines.some((line, at) => typeof stampOf(line, lines[at - 1])?.host === 'string');
 }
 
-/** @throws InputError where a line has the clock of known hosts, and does not count its own */
+/** @throws InputError where a line has the clock of known hosts, but no entry for its own host */
 function stampsOf(lines: readonly string[]): readonly (Stamp | null)[] {
   const all = lines.map((line, at) => stampOf(line, lines[at - 1]));
   const hosts = new Set(all.map((stamp) => stamp?.host));
@@ -70,7 +70,7 @@ function stampsOf(lines: readonly string[]): readonly (Stamp | null)[] {
   });
 }
 
-/** The places of the stamps of each execution: a delimiter begins one, and so does a host that counts from 1 again. */
+/** The stamps' indexes for each execution. A delimiter starts a new one, as does a host that counts from 1 again. */
 function executionsOf(lines: readonly string[], stamps: readonly (Stamp | null)[]): readonly (readonly number[])[] {
   const executions: number[][] = [[]];
   const begun = new Set<string>();

@@ -1,4 +1,4 @@
-/** The second pass over the packets of a capture: what they say, and who sent them to whom. */
+/** The second pass over a capture: decodes each packet's messages, sender and receiver. */
 import { filterNameOfCodec, type Hints } from '../../core/model/bytes.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
@@ -20,26 +20,26 @@ import { payloadOf, Streams, type Heard } from './streams.ts';
 import type { Survey } from './survey.ts';
 
 /**
- * A packet at the place of the capture. Its time and its nodes are set when all packets are known; until then,
- * `repeats` is a place in the survey.
+ * A packet at the capture point. Its time and nodes are set when all packets are known; until then, `repeats` is an
+ * index in the survey.
  */
 export type Draft = { -readonly [Key in keyof Sighting]: Sighting[Key] };
 
 export type Sightings = {
   /** In the order of the survey. */
   readonly drafts: readonly Draft[];
-  /** For each packet, the place of its flow in `flows`. */
+  /** For each packet, the index of its flow in `flows`. */
   readonly flowNumbers: Uint32Array;
   readonly flows: readonly Flow[];
   readonly ways: Ways;
-  /** Requests of HTTP, with their times at the place of the capture. */
+  /** HTTP requests, with their times at the capture point. */
   readonly exchanges: readonly Exchange[];
 };
 
 /** The names of codecs by port. */
 export type DecodeAs = ReadonlyMap<number, string>;
 
-/** How an analyser calls a packet in which no message ends. */
+/** A packet analyser's name for a packet in which no message ends. */
 function nameOfSegment({ tcp, fragment, length }: Header): string {
   if (fragment) return 'fragment';
   if (!tcp || length > 0) return 'part';
@@ -48,7 +48,7 @@ function nameOfSegment({ tcp, fragment, length }: Header): string {
   return [syn && 'SYN', fin && 'FIN', reset && 'RST', ack && 'ACK'].filter(Boolean).join(', ');
 }
 
-/** What a packet says in a few words: its first message, and how many more there are. */
+/** A packet's summary: its first message, and the number of further ones. */
 function together(header: Header, all: readonly Message[]): Named {
   const messages = all.length > 1 && all[0]!.name === 'data' ? [...all.slice(1), all[0]!] : all;
   const [first] = messages;
@@ -63,7 +63,7 @@ function protocolOf({ length, protocol }: Header, { format, messages }: Heard): 
   return format !== null && (length > 0 || messages.length > 0) ? filterNameOfCodec(format) : transportName(protocol);
 }
 
-/** Programs on one machine that speak with each other share its address: their ports tell them apart. */
+/** Programs that communicate on one machine share its address, so their ports distinguish them. */
 function apart(header: Header): Header {
   const { src, dst, srcPort, dstPort } = header;
   if (src !== dst || srcPort === dstPort) return header;
@@ -171,14 +171,14 @@ class Reader {
       : { time, from: '', to: nobody, protocol, name, length, link, about: this.#interned(named.about) };
   }
 
-  /** One string for equal texts: most packets say what others have said. */
+  /** Interns texts, since most packets repeat those of others. */
   #interned(text: string): string {
     const known = this.#texts.get(text);
     if (known === undefined) this.#texts.set(text, text);
     return known ?? text;
   }
 
-  /** A message that the capture ends in is read as far as it came, and names the last of its segments. */
+  /** A message cut off by the end of the capture is decoded as far as possible, and names its last segment. */
   #close({ connection }: Place): void {
     for (const [side, messages] of this.#streams.close(connection).entries()) {
       const last = this.#lastData.get(2 * connection.number + side);

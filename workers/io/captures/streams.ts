@@ -14,9 +14,9 @@ import { Reassembly } from './transport/reassembly.ts';
 
 /** A packet's part of a conversation. */
 export type Heard = {
-  /** The messages that end in it; none where it has only a part of one, or nothing. */
+  /** The messages that end in this packet; may be empty. */
   readonly messages: readonly Message[];
-  /** How its payload is written; null where nobody knows. */
+  /** The payload's format; null if unknown. */
   readonly format: string | null;
   readonly sender: Sender;
   /** Where its payload begins in the stream of these messages. */
@@ -48,7 +48,7 @@ export class Streams {
     });
   }
 
-  /** @param payload what was captured behind the headers */
+  /** @param payload the captured bytes after the headers */
   take(header: Header, payload: Uint8Array, hints: Hints = {}): Heard {
     if (!header.fragment) {
       if (header.tcp) return this.takeSegment(this.#connections.placeOf(header), header, payload, hints);
@@ -60,7 +60,7 @@ export class Streams {
     return { ...heard, position: heard.position + header.fragment.offset - whole.header.start };
   }
 
-  /** Which connection a segment belongs to; null where it is none of TCP. */
+  /** The number of a segment's connection; null if the packet is not TCP. */
   numberOf(header: Header): number | null {
     return header.tcp ? this.#connections.placeOf(header).connection.number : null;
   }
@@ -105,7 +105,7 @@ function datagram({ protocol, srcPort, dstPort, length }: Header, payload: Uint8
   const codec = format === 'data' ? undefined : codecs.get(format);
   const isCut = payload.length < length;
   const found = codec && decodeBeginning(codec, payload, sender, codec.begin, isCut);
-  // Other protocols use these ports too, so what does not decode is data.
+  // Other protocols use these ports too, so a payload that does not decode counts as data.
   if (codec && found && !found.isMalformed && found.fields.length > 0) {
     const source = { format, conversation: codec.begin, pieces: [payload], length, position: 0 };
     const message: Message = { ...nameOf(format, valuesOf(found.fields)), source };

@@ -1,4 +1,4 @@
-/** The first pass over the packets of a capture: all that must be known of later packets to read earlier ones. */
+/** The first pass over a capture: collects the facts about later packets that decoding earlier ones needs. */
 import { PAUSE_PACKETS, type Reading } from './file.ts';
 import { headerOf } from './headers.ts';
 import type { PacketIndex } from './packet-index.ts';
@@ -11,9 +11,9 @@ import { Gaps } from './transport/gaps.ts';
 
 /** The packets of IP in the order of their times, each once. The first three lists have an entry for each. */
 export type Survey = {
-  /** Their places in the index. */
+  /** The packets' positions in the index. */
   readonly indices: Uint32Array;
-  /** When they passed the place of the capture, since the first packet. */
+  /** The times at the capture point, relative to the first packet. */
   readonly times: Float64Array;
   readonly places: readonly (Place | null)[];
   /** The last packet of each connection, by its number. */

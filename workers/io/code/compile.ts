@@ -1,4 +1,4 @@
-/** From JavaScript or TypeScript to the body of a function of `exports`, `require` and the probes. Every line stays where it is. */
+/** Compiles JavaScript or TypeScript to a function body over `exports`, `require` and the probes, keeping its lines. */
 import { parse, type AnyNode, type Program } from 'acorn';
 import { simple } from 'acorn-walk';
 import { transform } from 'sucrase';
@@ -52,7 +52,7 @@ export function compile(source: string, file: string): Compiled {
   const keys = new Map<string, readonly [number, number]>();
   const unportable = new Map<string, number>();
   const lineOf = (node: AnyNode): number => node.loc!.start.line;
-  // Nodes are visited from the inside out, so what is inserted at one place nests rightly.
+  // Nodes are visited from the inside out, so insertions at one offset nest correctly.
   const wrap = ({ start, end }: AnyNode, before: string, after: string): void => {
     insertions.unshift([start, before]);
     insertions.push([end, after]);

@@ -5,7 +5,7 @@
 import { MEMORY_MAX, POLLS_MAX, STACK_MAX } from './quickjs.ts';
 import { WATCHDOG_CLOCK, type Watchdog } from './watchdog.ts';
 
-/** The address of a value in the guest. Whoever gets one frees it. */
+/** The address of a value in the guest. The receiver must free it. */
 export type Handle = number;
 
 type Exports = { readonly memory: WebAssembly.Memory } & {
@@ -35,7 +35,7 @@ export type Host = {
   readonly guest: 'function' | 'process';
 };
 
-/** An engine between two calls. Its handles hold in every copy. */
+/** An engine's state between two calls. Its handles are valid in every copy. */
 export type Snapshot = { readonly memory: Uint8Array; readonly scratch: number };
 
 const PAGE = 65_536;
@@ -158,7 +158,7 @@ export class Engine {
     this.wasm.qjs_free_value(handle);
   }
 
-  /** Growing the memory empties the views of it. */
+  /** Growing the memory detaches its views. */
   private refresh(): void {
     if (this.view.length > 0) return;
     this.view = new Uint8Array(this.wasm.memory.buffer);

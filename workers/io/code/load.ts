@@ -10,10 +10,10 @@ import { nearest } from '../text/nearest.ts';
 import { texts } from '../text/text.en.ts';
 import type { Compiled } from './compile.ts';
 
-/** What is known of a source. A definition from a program has none. */
+/** Metadata of a source; null for a definition that a program passes in. */
 type Origin = Omit<Compiled, 'body'> | null;
 
-/** The innermost place of a stack that is in the algorithm's file: without a source, the first that is not ours. */
+/** The innermost stack frame in the algorithm's file; without a source, the first frame outside Netsplit. */
 function placeIn(stack: string, origin: Origin): readonly [file: string, line: number] | undefined {
   const frames = [...stack.matchAll(/([^\s(@]+):(\d+):\d+\)?$/gm)].map(
     ([, file, line]) => [file!, Number(line)] as const,
@@ -29,7 +29,7 @@ function nearestOrAll(word: string, known: readonly string[]): string {
 }
 
 function errorOf({ kind, what, line, stack }: Mistake, within: string, origin: Origin): InputError {
-  // A wrong result is found when the function has returned, and the stack knows nothing of it.
+  // A wrong result is detected after the function has returned, so the stack does not show it.
   const found = kind === 'loop' && line > 0 ? undefined : placeIn(stack, origin);
   const named = ['no-result', 'unknown-key', 'definition'].includes(kind) ? what : within;
   const at = found?.[1] ?? (line || (origin?.keys.get(named)?.[0] ?? 0));
@@ -78,8 +78,8 @@ export const withOwn = (builtin: Registry, own: ProtocolEntry): Registry => [
 ];
 
 /**
- * @param builtin the protocols beside which the algorithm runs; a name of theirs gets the prefix `my-`, but for an
- * example's, whose place the algorithm takes
+ * @param builtin the protocols beside which the algorithm runs; a clashing name gets the prefix `my-`, except an
+ * example's, which the algorithm replaces
  * @param text the algorithm's text, as far as it is known
  * @throws InputError where the definition is wrong
  */

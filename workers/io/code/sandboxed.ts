@@ -1,4 +1,4 @@
-/** A runner whose algorithm lives in the sandbox. Only JSON text crosses the border, and only what has changed. */
+/** A runner for an algorithm in the sandbox. Only JSON text crosses the boundary, and only changed values. */
 import * as v from 'valibot';
 import { CodeStopped } from '../../core/model/fault.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
@@ -11,10 +11,10 @@ import { Engine, type Handle } from './engine.ts';
 import { compiledQuickJs } from './quickjs.ts';
 import type { Watchdog } from './watchdog.ts';
 
-/** Characters of one answer: a state with the messages of its event. */
+/** The longest answer in characters: a state with the messages of its event. */
 export const ANSWER_MAX = 2_000_000;
 
-/** Inside the sandbox: makes the runner, and keeps what each node knows. */
+/** Inside the sandbox: creates the runner, and keeps each node's data. */
 const GUEST = `(exported, draw) => {
   const { parse, stringify } = JSON;
   const random = (below) => +draw(below);
@@ -61,12 +61,12 @@ const GUEST = `(exported, draw) => {
 
 const DAMAGED = 'the code has damaged its environment';
 
-/** The guest can answer anything. */
+/** The guest's answer is untrusted. */
 function isMistake(value: unknown): boolean {
   return v.is(v.object({ kind: v.string(), what: v.string(), line: v.number(), stack: v.string() }), value);
 }
 
-/** What no `catch` in the guest can stop, and errors while the file is loaded. */
+/** Converts errors that the guest cannot catch, and errors while the file is loaded. */
 function mistakeOf(error: unknown): Mistake {
   if (!(error instanceof Error) || error instanceof CodeStopped) throw error;
   const mistake = { what: `${error.name}: ${error.message}`, line: 0, stack: error.stack ?? '' };
@@ -91,7 +91,7 @@ export async function sandboxedRunner({ body, file }: Compiled, watchdog: Watchd
     'runner',
   );
   const guest = engine.call(engine.evaluate(GUEST, 'runner'), exported, engine.hostFunction('random'));
-  /** What the guest has of each node. */
+  /** The values last sent to the guest for each node. */
   const sent = new Map<string, { -readonly [Key in keyof Known]?: Json }>();
 
   function call<Value>(request: readonly unknown[], load?: () => Handle): Result<Value> {

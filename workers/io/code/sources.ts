@@ -7,9 +7,9 @@ import { compile, type Compiled } from './compile.ts';
 import { ownProtocolOf, withOwn } from './load.ts';
 import { Watchdog, watchers } from './watchdog.ts';
 
-/** What errors call a source that is no file. */
+/** The name in error messages for a source without a file. */
 const UNNAMED = 'code';
-/** Sources whose protocols are kept: each has a sandbox of a few megabytes. */
+/** The most sources whose protocols are cached: each has a sandbox of a few megabytes. */
 const KEPT_MAX = 8;
 /** A Maelstrom node also holds the transcripts of its last runs, of up to hundreds of megabytes. */
 const NODES_KEPT_MAX = 3;
@@ -28,8 +28,8 @@ const kept = new Map<string, { readonly load: ProtocolLoader; readonly entry: Pr
 watchers.add(({ code }, isStopped) => isStopped && kept.delete(code));
 
 /**
- * Says which file a source is, for its errors. With `load` the source does not run in the sandbox: only the command
- * line gives one, for the file that the user has named. Nothing in a scenario, a recording or a link leads here with one.
+ * Names a source's file, for its errors. With `load` the source does not run in the sandbox: only the command line
+ * gives one, for the file that the user has named. Nothing in a scenario, a recording or a link leads here with one.
  */
 export function declareOrigin(source: string, origin: Origin): void {
   origins.set(source, origin);
@@ -45,7 +45,7 @@ async function loadAlgorithm(source: string, builtin: Registry): Promise<Protoco
   return ownProtocolOf(runner, compiled, builtin, compiled.body);
 }
 
-/** A run of code that was stopped ends at its first event, so that the editor can stand beside it. */
+/** A run of stopped code ends at its first event, so that it can still be opened with the editor. */
 function withoutStart(entry: ProtocolEntry): ProtocolEntry {
   const start = (): never => {
     throw new InputError('code.stopped');
@@ -55,7 +55,7 @@ function withoutStart(entry: ProtocolEntry): ProtocolEntry {
 
 /**
  * All protocols, and last the one that the source defines.
- * @throws InputError with the line of what is wrong, or where the reader has not agreed to the source
+ * @throws InputError with the line of the error, or if the user has not agreed to run the source
  */
 export async function registryWith(
   source: string,

@@ -1,4 +1,4 @@
-/** Reads a valid WebAssembly module, and adds to it what counts its work. */
+/** Parses a valid WebAssembly module, and adds metering instructions. */
 
 export const SECTION = { custom: 0, type: 1, import: 2, function: 3, memory: 5, global: 6, export: 7, code: 10 };
 export const [LOOP, END, GLOBAL_GET, GLOBAL_SET, I32_CONST, I32_SUB, NO_RESULT] = [
@@ -92,7 +92,7 @@ function metered(body: Uint8Array, { entry = [], loop, bulk }: Meters): Uint8Arr
 
 export class WasmModule {
   readonly sections = new Map<number, Uint8Array>();
-  /** Are not written again. */
+  /** Left out when the module is written again. */
   readonly customSections: Uint8Array[] = [];
   readonly #head: Uint8Array;
 
@@ -117,7 +117,7 @@ export class WasmModule {
     return count;
   }
 
-  /** Adds a variable that begins at 1. @returns its index, as instructions have it */
+  /** Adds a global that starts at 1. @returns its index, encoded as in instructions */
   addGlobal(): number[] {
     return leb(this.append(SECTION.global, [I32, 1, I32_CONST, 1, END]));
   }

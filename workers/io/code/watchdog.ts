@@ -33,7 +33,7 @@ export class Watchdog {
     this.#file = file;
   }
 
-  /** The engine was left in the middle of its work, and must not be called again. */
+  /** The engine was interrupted mid-call, and must not be called again. */
   get hasStopped(): boolean {
     return this.#verdict !== null;
   }

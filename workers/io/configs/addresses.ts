@@ -1,6 +1,6 @@
 /** The hosts that a container's variables, arguments and files of settings name. */
 
-/** An argument has no name. A value from a Secret, or from the shell, is not known. */
+/** An argument has no name. A value from a Secret or from the shell is unknown. */
 export type Variable = readonly [name: string, value: string | undefined];
 
 const ADDRESS_NAME = /(ADDR(ESS)?(ES)?|HOSTS?|HOSTNAME|URLS?|URI|DSN|ENDPOINT|SERVERS?|BROKERS?|SERVICE)$/i;
@@ -22,7 +22,7 @@ export function findAddresses(variable: Variable): readonly (readonly [host: str
   return findHosts(variable).map((host) => [host, schemes.get(host) ?? '']);
 }
 
-/** Whether a variable stands for a call to something that is not in the file. */
+/** Whether a variable names a host that is not in the file. */
 export function leadsElsewhere(variable: Variable, isKnown: (host: string) => boolean): boolean {
   const [[name, value], hosts] = [variable, findHosts(variable)];
   if (!ADDRESS_NAME.test(name) || !/^[\w.-]+$/.test(name) || hosts.some(isKnown)) return false;

@@ -59,7 +59,7 @@ export function serverLimits(limits: readonly (number | null)[], written: string
   return common(limits) === null ? ['serverLimits', perServer(limits), written] : ['requestsMax', limits[0]!, written];
 }
 
-/** The policy, and what else differs from the program's defaults. */
+/** The policy, and the other settings that differ from the proxy's defaults. */
 export function balancerSettings({ name, like, settings }: Omit<Backend, 'servers'>, leftOut: Omission[]): JsonObject {
   const declared = partKinds.balancer.settings;
   const defaults = defaultsOf(declared, { like });
@@ -96,7 +96,7 @@ function rateFor(servers: readonly Server[]): number {
   return Math.min(RATE_MAX, Math.round(RATE_OF_SERVER * busy));
 }
 
-/** @param block what the proxy calls a group of servers */
+/** @param block the proxy's term for a group of servers */
 export function importBackends(all: readonly Backend[], block: string, others: readonly Omission[]): Imported {
   const fits = ({ servers }: Backend): boolean =>
     servers.some(({ role }) => role !== 'draining') && servers.length <= SERVERS_MAX;

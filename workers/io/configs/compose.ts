@@ -1,4 +1,4 @@
-/** A Compose file (compose-spec.io): its services become parts, and `depends_on` says who calls whom. */
+/** A Compose file (compose-spec.io): its services become parts, and `depends_on` gives the call graph. */
 import type { JsonObject } from '../../core/util/json.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { parseYaml } from '../scenarios/short/yaml.ts';
@@ -9,14 +9,14 @@ import { Field, wholeNumberOf } from './field.ts';
 import { SECONDS_MAX, type Imported } from './imported.ts';
 import { ROLE_LABEL } from './roles.ts';
 
-/** How a container is built, named, reached, stored and confined. */
+/** Fields without effect on a run: a container's build, names, network, storage and isolation. */
 const HARMLESS =
   /^(version|name|x-.*|build|develop|platform|pull_policy|ports|networks|volumes|tmpfs|secrets|logging|user|working_dir|cap_(add|drop)|security_opt|read_only|privileged|init|stop_signal|tty|stdin_open|deploy\.labels)$/;
 
 /** `${REPLICAS:-3}` is 3: the environment is not known. */
 const withDefaults = (text: string): string => text.replace(/\$\{\w+:?-([^}]*)\}/g, '$1');
 
-/** Compose has tags of its own for merging files. They say nothing about one file. */
+/** Compose has its own YAML tags for merging files. They do not matter for a single file. */
 const withoutTags = (text: string): string =>
   text.replace(/(?<=\s)!(reset|override)\b/g, (tag) => ' '.repeat(tag.length));
 

@@ -14,7 +14,7 @@ import { listNames } from './imported.ts';
 /** Ends of links that are not listed among the nodes. */
 const OUTSIDE = ['host', 'mgmt-net', 'macvlan', 'vxlan', 'vxlan-stitch'];
 
-/** What only the lab's machine needs, addresses, and what `linksOf` reads. */
+/** Fields without effect: settings of the lab's machine, addresses, and those that `linksOf` reads. */
 const HARMLESS =
   /(^|\.)(endpoints?|links\.vars|prefix|mgmt[\w-]*|kind|image|type|license|labels|group|position|ports|mac|ipv[46])$/;
 
@@ -34,7 +34,7 @@ function linksOf(written: Json, path: string): FoundLink[] {
   return [{ source, target, directed: false, attributes: attributesOf(link, ['vars', 'labels']), place: { path } }];
 }
 
-/** @throws InputError with the path of what is wrong */
+/** @throws InputError with the path of the invalid value */
 export function readContainerlab(text: string, fallbackName: string): Graph {
   const template = text.split('\n').findIndex((line) => line.trimStart().startsWith('{{'));
   if (template >= 0) throw fileError('containerlab.template', { line: template + 1 });

@@ -7,12 +7,12 @@ import { findAddresses, leadsElsewhere, type Variable } from './addresses.ts';
 import { freeName, limitTo, type Imported, type Omission } from './imported.ts';
 import { findProxy, guessKind, isTool } from './roles.ts';
 
-/** What a container has become. `consumes`: the kind of its broker. */
+/** The part that a container becomes. `consumes`: the kind of its broker. */
 export type Outline = { readonly kind: KindName; readonly count: number; readonly consumes: KindName | undefined };
 
 export type Container = {
   readonly name: string;
-  /** What the file calls such a thing. Kubernetes' `Service` only spreads calls over those that it depends on. */
+  /** The file's term for this resource. A Kubernetes `Service` only balances calls over its dependencies. */
   readonly is: string;
   readonly image: string | undefined;
   /** The value of `ROLE_LABEL`. */
@@ -20,19 +20,19 @@ export type Container = {
   readonly replicas: number;
   /** The ports on which it listens. */
   readonly ports: readonly number[];
-  /** Requests come to it from outside. */
+  /** Whether it receives requests from outside. */
   readonly isPublic: boolean;
-  /** The containers that the file says it needs. */
+  /** The dependencies that the file declares. */
   readonly dependsOn: readonly string[];
   readonly variables: readonly Variable[];
-  /** The container that a host name means to this one. */
+  /** Resolves a host name to a container, as seen from this one. */
   readonly resolve?: (host: string) => string | undefined;
   /** Reads the further settings that its part can take, and adds all else to `leftOut`. */
   readonly readSettings: (outline: Outline, leftOut: Omission[]) => JsonObject;
 };
 
 type Service = {
-  /** As a part. */
+  /** Its name as a part. */
   readonly name: string;
   readonly container: Container;
   kind: KindName;
@@ -73,7 +73,7 @@ function areClustered(one: Container, other: Container): boolean {
   return stem(one) === stem(other) || listNeeded(one).includes(other.name) || listNeeded(other).includes(one.name);
 }
 
-/** By their names in the file. Several names may stand for one part. */
+/** Keyed by the names in the file. Several names may map to one part. */
 function listServices(containers: readonly Container[], taken: Set<string>, leftOut: Omission[]) {
   const services = new Map<string, Service>();
   const tools = new Set(containers.filter(isTool).map(({ name }) => name));
@@ -137,7 +137,7 @@ function completeCalls(all: readonly Service[]): void {
   }
 }
 
-/** Where requests come in: the foremost programs that publish a port; failing that, the next best. */
+/** The entry points: the frontmost programs that publish a port, or else the parts that nothing calls. */
 function entriesOf(all: readonly Service[]): readonly Service[] {
   const exposed = all.filter((service) => isProgram(service) && service.container.isPublic);
   const behind = reachedFrom(exposed.flatMap(({ needs }) => [...needs]));
@@ -178,7 +178,7 @@ function writePart(service: Service, source: Service | undefined, leftOut: Omiss
   };
 }
 
-/** The file does not say who publishes: those that get requests do, and the others consume. */
+/** The file does not name the publishers: services that get requests publish, and the others consume. */
 function partsOf(all: readonly Service[], taken: Set<string>, leftOut: Omission[]): JsonObject {
   const [found, brokers] = [entriesOf(all), all.filter(isBroker)];
   // Each entry gets clients, and a broker may get a producer and a consumer.
@@ -198,7 +198,7 @@ function partsOf(all: readonly Service[], taken: Set<string>, leftOut: Omission[
 }
 
 /**
- * @param containers a `Service` stands after those that it selects
+ * @param containers a `Service` comes after the containers that it selects
  * @throws InputError where none serves requests or messages
  */
 export function importContainers(containers: readonly Container[]): Imported {

@@ -1,6 +1,6 @@
-/** Tells the configuration files of real systems by what they hold. Their readers are loaded only when one is opened. */
+/** Detects the configuration files of real systems by content. Their readers are loaded only when one is opened. */
 
-/** What `rabbitmqctl export_definitions` and the management plugin write, of all vhosts or of one. */
+/** The output of `rabbitmqctl export_definitions` or the management plugin, for all vhosts or one. */
 export function isDefinitions(document: object): boolean {
   const has = (...keys: readonly string[]): boolean => keys.some((key) => key in document);
   return has('rabbit_version', 'rabbitmq_version', 'queues', 'exchanges', 'vhosts') && !has('topology', 'parts', 'run');

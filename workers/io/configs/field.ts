@@ -1,18 +1,18 @@
-/** A configuration file as a tree of fields that remember what was read, so that all the rest can be named. */
+/** A configuration file as a tree of fields that track reads, so that the unread ones can be reported. */
 import { isObject, type Json } from '../../core/util/json.ts';
 import type { Omission } from './imported.ts';
 
-/** Anything else is not named: a secret that is indented too little, or lacks a backslash, is read as a key. */
+/** Other keys are not reported: a secret that is indented too little, or lacks a backslash, is read as a key. */
 const NAME = /^[a-zA-Z_.][\w./ -]{0,100}$/;
 /** Items of lists, and these levels of Kubernetes' resources, only make a path long. */
 const WRAPPERS = ['', 'spec', 'template', 'metadata'];
 
 export class Field {
   readonly name: string;
-  /** To look at the value does not count as reading it. */
+  /** Accessing this value does not mark the field as read. */
   readonly value: Json | undefined;
   readonly children: readonly Field[];
-  /** An unread field is named as a whole, unless it was opened: then those in it are named. */
+  /** An unread field is reported as a whole, unless it was opened: then its unread children are reported. */
   #use: 'none' | 'opened' | 'read' = 'none';
   #exceeded: number | null = null;
 
@@ -40,7 +40,7 @@ export class Field {
     return next === undefined ? inner : inner.at(next, ...rest);
   }
 
-  /** Reads the field with all that is in it. */
+  /** Marks the field and all its children as read. */
   read(): this {
     this.#use = 'read';
     return this;
@@ -58,7 +58,7 @@ export class Field {
     return this.parse(String);
   }
 
-  /** A number above the maximum is cut down to it, which `listUnread` says. */
+  /** A number above the maximum is clamped, which `listUnread` reports. */
   count(maximum = Infinity, parse = wholeNumberOf): number | undefined {
     const count = this.parse(parse);
     if (count !== undefined && count > maximum) this.#exceeded = maximum;

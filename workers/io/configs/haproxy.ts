@@ -34,7 +34,7 @@ function sectionsOf(text: string): readonly Section[] {
 const FLAG =
   /^(no-.*|force-.*|send-proxy.*|check(-ssl|-send-proxy|-via-socks4)?|agent-check|backup|disabled|enabled|ssl(-reuse)?|(non-)?stick|tfo|tls-tickets|allow-0rtt)$/;
 
-/** Addresses, logs, statistics, headers, certificates, and the process's own set-up. */
+/** Keywords without effect: addresses, logs, statistics, headers, certificates, and the process's own set-up. */
 const HARMLESS =
   /^(bind|mode|description|id|log.*|stats|errorfile|option (\w+log|dontlognull|forwardfor)|cookie|stick-table|default_backend|daemon|user|group|chroot|pidfile|ssl-.*|c(a|rt)-(base|file)|crt)$/;
 
@@ -159,7 +159,7 @@ function keywordOf(line: Line): string {
   return asKeyword(first === 'option' || first === 'timeout' ? `${first} ${second}` : first);
 }
 
-/** A field's value is the place of its line. */
+/** A field's value is the index of its line. */
 function fieldOf({ lines }: Section): Field {
   return Field.group(lines.map((line, at) => new Field(keywordOf(line), at)));
 }

@@ -1,11 +1,11 @@
 /**
- * What every reader of this folder returns. A reader copies only the values that it understands, and of all else only
- * the names: so no password, key or address of a file reaches the scenario, and with it a link or a saved file.
+ * The result of every reader in this folder. A reader copies only the values that it understands, and otherwise only
+ * names: so no password, key or address in a file reaches the scenario, a link or a saved file.
  */
 import type { JsonObject } from '../../core/util/json.ts';
 import { RESERVED_NAMES } from '../text/validate.ts';
 
-/** Something that is left out, with what it belongs to, or a number that is cut down to a limit. */
+/** An ignored setting with its owner, or a number that was clamped to a limit. */
 export type Omission =
   | { readonly name: string; readonly owner?: string }
   | { readonly name: string; readonly maximum: number };
@@ -13,15 +13,15 @@ export type Omission =
 export type Imported = {
   /** A scenario in the short form, without its texts. */
   readonly document: JsonObject;
-  /** What the file says and the scenario does not. */
+  /** The file's settings that the scenario lacks. */
   readonly leftOut: readonly Omission[];
-  /** What each part is was guessed, and a label can correct that. */
+  /** The parts' kinds were guessed, and a label can correct them. */
   readonly guessesRoles?: true;
-  /** The balancers that stand for a Service of Kubernetes. */
+  /** The balancers that model a Kubernetes Service. */
   readonly selectors?: readonly string[];
 };
 
-/** A number within its limit. Going beyond it is noted in `leftOut`. */
+/** Clamps a number to its limit, and records any clamping in `leftOut`. */
 export function limitTo(maximum: number, value: number, name: string, leftOut: Omission[]): number {
   if (value > maximum) leftOut.push({ name, maximum });
   return Math.min(value, maximum);

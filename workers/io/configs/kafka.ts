@@ -10,10 +10,10 @@ import { limitTo, type Imported, type Omission } from './imported.ts';
 
 type Properties = Map<string, string>;
 
-/** Anything else is not named: a line of a secret that lacks its backslash is read as a key. */
+/** Other keys are not reported: a line of a secret that lacks its backslash is read as a key. */
 const KEY = /^[a-z][a-z\d_-]*(\.[\w-]+)+$|^(acks|retries|listeners)$/;
 
-/** Identities, addresses, paths and credentials. */
+/** Keys without effect: identities, addresses, paths and credentials. */
 const HARMLESS =
   /^((broker|node|client)\.id|process\.roles|log\.dirs?|(advertised\.)?listeners|[\w.]*listener\.[\w.]+|bootstrap\.servers|controller\.quorum\.voters|(key|value)\.(de)?serializer|sasl\..*|ssl\.(key|trust)store\..*)$/;
 
@@ -26,7 +26,7 @@ function kafkaName(key: string): string {
   return own?.replaceAll('-', '.') ?? key;
 }
 
-/** Rewrites what Kafka takes in several spellings into the one that the simulation has. */
+/** Normalises values that Kafka accepts in several spellings to the simulation's spelling. */
 function normalise(properties: Properties): void {
   const rewrite = (key: string, change: (text: string) => string): void => {
     if (properties.has(key)) properties.set(key, change(properties.get(key)!));
@@ -109,7 +109,7 @@ export function importKafka(text: string): Imported {
   if (!isKafka) throw fileError('config.no-kafka');
   const brokers = limitTo(BROKERS_MAX, brokersOf(properties, settings, isBroker), 'brokers', leftOut);
   addKafkaDefaults(settings, isBroker, has('group.id'));
-  // A consumer that begins at the end of the log would miss what is published before its group has formed.
+  // A consumer that begins at the end of the log would miss messages published before its group has formed.
   const joined = Number(settings.get('group.initial.rebalance.delay.ms') ?? 0) + 1000;
   const start = settings.get('auto.offset.reset') === 'latest' && { start: `${Math.min(joined, 10_000)}ms` };
   const parts = {

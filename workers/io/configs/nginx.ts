@@ -21,7 +21,7 @@ type Directive = Readonly<{ name: string; args: readonly string[]; block: Direct
 const TOKEN = /#.*|"[^"\\]*(?:\\[^][^"\\]*)*"|'[^'\\]*(?:\\[^][^'\\]*)*'|[{};]|(?:\$\{\w+\}|[^\s{};])+/g;
 const DEPTH_MAX = 50;
 
-/** Names, addresses, files, logs and headers. */
+/** Directives without effect: names, addresses, files, logs and headers. */
 const HARMLESS =
   /^(listen|server_name|server_tokens|user|pid|\w*log\w*|(default_)?types?\w*|charset|root|index|ssl_certificate\w*|\w+_header|fastcgi_param|zone)$/;
 
@@ -72,7 +72,7 @@ function policyOf({ name, args }: Directive): string | undefined {
   return undefined;
 }
 
-/** Each of the modules that pass requests on has these directives, with its own name before them. */
+/** Each upstream module has these directives, with its own name as the prefix. */
 const MODULE = /^(proxy|fastcgi|uwsgi|scgi|grpc)_/;
 
 const TRIES_MAX = 100;
@@ -118,7 +118,7 @@ export function failoverSettings(
   ];
 }
 
-/** What holds where requests are first passed to the upstream. */
+/** The settings in effect at the first directive that passes requests to the upstream. */
 function proxySettings(upstream: string, all: readonly Placed[], leftOut: Omission[]): readonly Mapped[] {
   const pass = all.find(
     ({ directive: { name, args } }) =>

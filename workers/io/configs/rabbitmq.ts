@@ -38,7 +38,7 @@ function withoutSecrets(value: Json, leftOut: Omission[]): Json {
   return Object.fromEntries(entries);
 }
 
-/** What an export writes for every entry, and would only make the scenario long. */
+/** Default values that an export writes for every entry, and that would only lengthen the scenario. */
 function isUsual(key: string, value: Json): boolean {
   if (key === 'auto_delete' || key === 'internal') return value === false;
   return key === 'vhost' ? value === '/' : isObject(value) && Object.keys(value).length === 0;
@@ -97,7 +97,7 @@ function routeOf(binding: JsonObject, { exchanges }: Definitions): Route {
   return { exchange, key: words.join('.'), headers: Object.fromEntries(headers) };
 }
 
-/** Programs publish neither to internal exchanges nor to those that get dead letters. A queue without a binding has its name. */
+/** Programs publish to neither internal nor dead-letter exchanges. An unbound queue is reached by its name. */
 function routesOf(own: Definitions): readonly Route[] {
   const deadExchanges = [
     ...own.queues.map((queue) => fieldsOf(queue['arguments'])['x-dead-letter-exchange']),

@@ -1,4 +1,4 @@
-/** What a container is, by its label, image, ports, name and variables. */
+/** Guesses a container's role from its label, image, ports, name and variables. */
 import type { KindName } from '../../protocols/systems/parts/kinds.ts';
 import { fileError } from '../text/file-error.ts';
 import type { Container } from './containers.ts';
@@ -52,8 +52,8 @@ export function findProxy({ name, image = name }: Container): string | undefined
 /**
  * A word in a name is weak evidence: `orders-db` is a database only if it calls nobody, and `seed` is a job only if it
  * has no port and nobody has its address.
- * @param schemes those of the addresses by which others name it
- * @returns null for what serves no requests
+ * @param schemes the URL schemes by which other containers address it
+ * @returns null for a container that serves no requests
  */
 export function guessKind(container: Container, isCaller: boolean, schemes: readonly string[]): KindName | null {
   const { name, role, ports } = container;

@@ -8,7 +8,7 @@ import { Mentions } from './mentions.ts';
 
 const place = { line: 1, column: 1 };
 
-/** With brackets for its tuples, Python's literal is YAML. */
+/** With its tuples in square brackets, a Python literal is valid YAML. */
 function dictionaryIn(text: string): Map<unknown, unknown> {
   const literal = text
     .slice(text.indexOf('{'), text.lastIndexOf('}') + 1)

@@ -1,11 +1,9 @@
-/** What a file says of a node or a link. A list of numbers is the text of it: `[8.54, 47.37]`. */
+/** An attribute of a node or a link. A list of numbers is kept as text: `[8.54, 47.37]`. */
 export type Attribute = string | number | boolean;
 
 const none: ReadonlyMap<string, Attribute> = new Map();
 
-/**
- * The attributes of one element, above the defaults that all of its kind share: many keys cost each element nothing.
- */
+/** The attributes of one element, layered over the shared defaults of its kind, so defaults take no memory each. */
 export class Attributes {
   readonly own: ReadonlyMap<string, Attribute>;
   readonly defaults: ReadonlyMap<string, Attribute>;
@@ -20,7 +18,7 @@ export class Attributes {
   }
 }
 
-/** The number that an attribute is, also where a file declares its numbers as text; null where it is none. */
+/** An attribute as a number, even if the file declares it as text; null if it is not numeric. */
 export function numberOf(value: Attribute | undefined): number | null {
   if (typeof value === 'number') return Number.isFinite(value) ? value : null;
   if (typeof value !== 'string' || !/^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/.test(value.trim())) return null;
@@ -33,7 +31,7 @@ export function isTrue(value: unknown): boolean {
   return value === true || value === 1 || (typeof value === 'string' && /^(true|1|yes)$/i.test(value.trim()));
 }
 
-/** What `Label`, `d:label` and `node_label` have in common with `label`: a name without prefix, case and marks. */
+/** A name without prefix, case and punctuation: `Label`, `d:label` and `node_label` all become `label`. */
 export function plainName(name: string): string {
   return name
     .replace(/^.*:/, '')
@@ -41,7 +39,7 @@ export function plainName(name: string): string {
     .replace(/[\s_.-]/g, '');
 }
 
-/** Attributes under their plain names. Of `Label` and `label` the one counts that is plain already. */
+/** Attributes under their plain names. Between `Label` and `label`, the already plain name wins. */
 export function plainly(attributes: ReadonlyMap<string, Attribute>): ReadonlyMap<string, Attribute> {
   const plain = new Map<string, Attribute>();
   for (const [name, value] of attributes) {

@@ -21,7 +21,7 @@ export type CostChoice = {
   readonly costDivide?: number;
 };
 
-/** All directions of which the file says something. A self-loop leads nowhere, whatever it costs. */
+/** All link directions that the file describes, except self-loops, whose cost does not matter. */
 function waysOf(links: readonly GraphLink[]): GraphWay[] {
   return links.filter(({ ends }) => ends[0] !== ends[1]).flatMap((link) => (link.back ? [link, link.back] : [link]));
 }
@@ -49,7 +49,7 @@ export function costsOf(links: readonly GraphLink[]): readonly string[] {
     .map(([name]) => name);
 }
 
-/** Whether an attribute is called as costs are, in English or Chinese, with a unit or without. */
+/** Whether an attribute's name is a usual name for a cost, in English or Chinese, with or without a unit. */
 export function isCostName(name: string): boolean {
   return /^(cost|weight|metric|distance|dist|length|label|w|权重|权值|权|代价|开销|费用|成本|距离|长度)([(（].*)?$/.test(
     plainName(name),
@@ -60,7 +60,7 @@ export function likelyCost(costs: readonly string[]): string | undefined {
   return costs.find((name) => /^(cost|weight|metric)$/i.test(name)) ?? costs.find(isCostName);
 }
 
-/** An attribute that looks like the cost and cannot be it must not be passed over in silence. */
+/** Warns about an attribute that is named like a cost but cannot be used as one. */
 export function costNotes(links: readonly GraphLink[], costs: readonly string[]): Note[] {
   const ways = waysOf(links);
   const names = new Set<string>();
@@ -80,7 +80,7 @@ export function costNotes(links: readonly GraphLink[], costs: readonly string[])
     });
 }
 
-/** @throws InputError naming what was probably meant */
+/** @throws InputError that suggests the nearest name */
 export function assertAttribute(links: readonly GraphLink[], costs: readonly string[], attribute: string): void {
   const names = new Set(
     links.flatMap(({ attributes, back }) => [...attributes.own.keys(), ...(back?.attributes.own.keys() ?? [])]),
@@ -94,8 +94,8 @@ export function assertAttribute(links: readonly GraphLink[], costs: readonly str
 }
 
 /**
- * What one direction of a link costs.
- * @throws InputError with the edge's place in the file when the attribute is no cost that the protocol can carry
+ * The cost of one direction of a link.
+ * @throws InputError with the edge's position in the file when the attribute is no cost that the protocol can carry
  */
 export function costOf(
   { attributes, place }: GraphWay,
@@ -127,8 +127,8 @@ export function costOf(
 const powersOfTen = Array.from({ length: 600 }, (_, at) => Number(`1e${at - 300}`));
 
 /**
- * What makes an attribute's numbers whole and small enough for Link-State; null where they are that already. A power of
- * ten, and where there is one, one that loses nothing: 0.1, 0.2 and 0.3 divided by 0.1 are 1, 2 and 3.
+ * The divisor that makes an attribute's numbers whole and small enough for Link-State; null if they already are. It is
+ * a power of ten, lossless if possible: 0.1, 0.2 and 0.3 divided by 0.1 are 1, 2 and 3.
  */
 export function divisorFor(links: readonly GraphLink[], attribute: string): number | null {
   const numbers = waysOf(links).map(({ attributes }) => numberOf(attributes.get(attribute)) ?? 0);

@@ -1,4 +1,4 @@
-/** Tells the networks that people write as text. Their readers are loaded only when one is opened. */
+/** Detects the text formats of graphs. Their readers are loaded only when one is opened. */
 import { plainName } from './attributes.ts';
 
 /** The line that begins a diagram of Mermaid, with the diagram's type. */
@@ -14,7 +14,7 @@ const END_NAMES = [
   /^(target|dst|dest|destination|to|end|head)(node|id|name|host|router|device)?$|^(node|host|router|device|site|end|id)?[bz2]$|^v$|^(终点|终止点?|终止节点|目标|目标节点|目的地?|目的节点|到|节点2|顶点2)$/,
 ];
 
-/** @returns the places of the source and the target among the names of columns; null where one is missing */
+/** @returns the indexes of the source and target columns; null if one is missing */
 export function endColumns(fields: readonly string[]): readonly [number, number] | null {
   const names = fields.map((field) => plainName(field.replace(/^#\s*|^:/, '')));
   // `a,b` and `1,2` are edges.
@@ -32,10 +32,10 @@ export const isDot = (start: string): boolean => DOT_START.test(start.replace(DO
 export const isMermaid = (start: string, text: string): boolean =>
   MERMAID_START.test(start) || /^```mermaid/m.test(text);
 
-/** Remarks, and what a program has before a value: `int graph[V][V] =`, `graph = np.array(`. */
+/** Comments, and the code that precedes a literal: `int graph[V][V] =`, `graph = np.array(`. */
 const BEFORE_VALUE = String.raw`^\s*(?:(?:#|//).*[\r\n]\s*)*(?:[\w ,.:<>[\]]{1,80}=\s*(?:[\w .]{1,30}(?:\(|(?:\[\])+)\s*)?)?`;
 
-/** A list of lists of plain values. What it matches ends before the first bracket. */
+/** A list of lists of plain values. The match ends before the first bracket. */
 export const NESTED_START = new RegExp(
   String.raw`${BEFORE_VALUE}(?=(?:\[\s*(?:#.*\n\s*)?[[(]|\{\s*(?://.*\n\s*)?\{)\s*[^\s[{\]])`,
 );
@@ -73,7 +73,7 @@ function looseFields(line: string): readonly string[][] {
   return [words, plain.split(/[,;\t]/)].map((fields) => fields.map((field) => field.replaceAll('"', '').trim()));
 }
 
-/** Whether most lines are an edge or a row of a matrix: a name, and values behind it or behind a second name. */
+/** Whether most lines are an edge or a row of a matrix: a name, and values after it or after a second name. */
 export function hasRows(start: string): boolean {
   const lines = start
     .normalize('NFKC')

@@ -8,7 +8,7 @@ import { Mentions } from './mentions.ts';
 
 type Entries = readonly (readonly [string, string])[];
 
-/** What `node [...]` and `edge [...]` have set. A subgraph inherits them, and keeps its own to itself. */
+/** The defaults from `node [...]` and `edge [...]`. A subgraph inherits them, and its own stay local. */
 type Defaults = { readonly Node: Entries; readonly Edge: Entries; readonly Graph: Entries };
 
 /** The text of a label without HTML, and without the breaks of lines and the fields of records. */

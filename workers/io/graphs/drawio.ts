@@ -16,7 +16,7 @@ type Cell = {
   readonly label: string;
   readonly style: ReadonlyMap<string, string>;
   readonly element: XmlElement;
-  /** What "Edit Data" adds. */
+  /** The attributes from "Edit Data". */
   readonly data: ReadonlyMap<string, string>;
 };
 
@@ -85,13 +85,13 @@ const parentOf = ({ element }: Cell): string => element.attributes.get('parent')
 const isEdge = ({ element }: Cell): boolean => element.attributes.get('edge') === '1';
 const isText = ({ style }: Cell): boolean => style.has('text') || style.has('edgeLabel');
 
-/** A longer label is a remark. */
+/** A longer label is a comment, not a name. */
 const isName = ({ label }: Cell): boolean => label !== '' && label.length <= 30;
 
 /** How far a loose end may be from its shape, and a number from its connector (px). */
 const [END_REACH, LABEL_REACH] = [12, 40];
 
-/** Groups within groups. */
+/** The deepest nesting of groups. */
 const DEPTH_MAX = 20;
 
 function distanceToLine(point: DrawingPosition, from: DrawingPosition, to: DrawingPosition): number {
@@ -105,7 +105,7 @@ function distanceToLine(point: DrawingPosition, from: DrawingPosition, to: Drawi
 
 class Page {
   readonly #cells: ReadonlyMap<string, Cell>;
-  /** By their centres. */
+  /** The shapes' boxes, positioned by their centres. */
   readonly shapes = new Map<Cell, Box>();
   /** The shapes that a loose end can touch, the smallest first. */
   readonly #targets: readonly (Box & { readonly cell: Cell })[];
@@ -161,7 +161,7 @@ type Connector = { readonly cell: Cell; readonly from: Cell; readonly to: Cell; 
 const isNear = (at: number, from: number, to: number): boolean =>
   at > Math.min(from, to) - LABEL_REACH && at < Math.max(from, to) + LABEL_REACH;
 
-/** Gives each number that stands free to the nearest connector, if that has no label. @returns how many were given */
+/** Labels the nearest unlabelled connector with each free-standing number. @returns how many were attached */
 function attachNumbers({ shapes }: Page, texts: readonly Cell[], connectors: readonly Connector[]): number {
   const lines = connectors.map((connector) => {
     const [from, to] = [shapes.get(connector.from)!, shapes.get(connector.to)!];

@@ -59,7 +59,7 @@ function usualWidth(rows: readonly Row[]): number {
   return [...counts].toSorted((a, b) => b[1] - a[1] || b[0] - a[0])[0]?.[0] ?? 0;
 }
 
-/** How many rows at the beginning count nodes and edges, as in programming contests: `n m`, or `n` and then `m`. */
+/** The number of leading rows with node and edge counts, as in programming contests: `n m`, or `n` and then `m`. */
 function countingRows(rows: readonly Row[], width: number): number {
   const short = rows.findIndex(({ fields }) => fields.length >= width || !fields.every(isWhole));
   if (short !== 0) return Math.max(0, short);
@@ -133,7 +133,7 @@ function partsOf(all: readonly GraphRow[], width: number) {
   return { counting, rows: body.slice(0, end), others };
 }
 
-/** Names of columns show by a weight that is no number, or by ends that no other row has. */
+/** A header row is recognised by a non-numeric weight, or by ends that no other row has. */
 function isHeader({ fields, attributes = [] }: GraphRow, others: readonly Row[]): boolean {
   if (attributes.length > 0) return false;
   if (fields.length > 2) return !fields.slice(2).some(isNumeral);
@@ -228,7 +228,7 @@ function readEdges(table: EdgeTable, name: string): Graph {
 export function readGraphTable(text: string, name: string): Graph {
   refuseDenseMatrix(text);
   const rows = graphRows(text);
-  // Nodes may be called u and v, or start and end: then a number follows them, or they come again.
+  // Nodes may be called u and v, or start and end: then a number follows them, or they recur in other rows.
   const isNames = (fields: readonly string[]): boolean =>
     endColumns(fields) !== null &&
     (fields.length > 2

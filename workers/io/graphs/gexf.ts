@@ -24,9 +24,7 @@ function holdersIn(holder: XmlElement): XmlElement[] {
   ];
 }
 
-/**
- * What a node or an edge says of itself: where it is drawn, declared attributes by their titles, and XML attributes.
- */
+/** The values of a node or an edge: its position, declared attributes by their titles, and XML attributes. */
 function valuesOf(element: XmlElement, titles: ReadonlyMap<string, string>): JsonObject {
   const position = element.children.find((child) => child.tag === 'position')?.attributes ?? [];
   const declared = listed(element, 'attvalues', 'attvalue').map(({ attributes }): [string, Json] => {
@@ -55,7 +53,7 @@ function titlesOf(graph: XmlElement, kind: 'node' | 'edge'): ReadonlyMap<string,
 }
 
 /**
- * Reads GEXF (gexf.net), the format of Gephi: a graph that stands still, of whatever version.
+ * Reads GEXF (gexf.net), the format of Gephi: a static graph, in any version.
  * @param fallbackName the graph's name where the file gives none
  * @throws InputError with line and column
  */

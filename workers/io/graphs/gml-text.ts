@@ -18,7 +18,7 @@ function problemAt(key: FileProblemKey, text: string, offset: number): InputErro
     : fileError(key, { ...placeAt(text, offset), found: shown(found) });
 }
 
-/** Graphviz leaves quotes inside a text as they are: the closing one has a space or a bracket behind it, or nothing. */
+/** Graphviz does not escape quotes in a string: the closing one is followed by a space, a bracket or the end. */
 function endOfText(text: string, start: number): number {
   let end = text.indexOf('"', start);
   while (end >= 0 && !/^[\s\]]?$/.test(text.charAt(end + 1))) end = text.indexOf('"', end + 1);
@@ -49,7 +49,7 @@ function valueOf({ kind, text }: Token): Json {
   return /^[+-]?\d+$/.test(text) && !Number.isSafeInteger(number) ? text : number;
 }
 
-/** A list that is being read, and the key under which it stands in the one around it. */
+/** A list that is being read, and its key in the enclosing list. */
 type Open = { readonly key: string; readonly offset: number; readonly entries: Map<string, Json[]> };
 
 function add({ entries }: Open, key: string, value: Json): void {

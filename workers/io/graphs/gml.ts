@@ -9,7 +9,7 @@ import { attributesOf, elementsOf, isList } from './objects.ts';
 import type { Element } from './objects.ts';
 import { placedError } from '../text/placed-error.ts';
 
-/** GML leaves the case of keys to whoever writes it. */
+/** GML does not fix the letter case of keys. */
 function valuesOf(object: JsonObject, name: string): readonly Json[] {
   return Object.entries(object)
     .filter(([key]) => key.toLowerCase() === name)
@@ -37,7 +37,7 @@ export function readGml(text: string, fallbackName: string): Graph {
   return graphOf({
     name: String(about.get('Network') ?? about.get('name') ?? about.get('label') ?? fallbackName),
     ...elementsOf(elements('node'), elements('edge'), valuesOf(graph, 'directed').some(isTrue)),
-    // Programs that draw on a screen write GML; only Gephi, igraph and Graphviz count upwards.
+    // In GML from screen-based programs y grows downwards; only in Gephi, igraph and Graphviz does it grow upwards.
     downwards:
       !creators.some((creator) => typeof creator === 'string' && /gephi|igraph/i.test(creator)) && !('bb' in graph),
   });

@@ -17,7 +17,7 @@ import { placesOf } from './places.ts';
 
 export { LINKS_MAX, NODES_MAX };
 
-/** Characters of an id; ids of links are made of two. */
+/** The longest node id in characters; a link's id is made of two. */
 const ID_LENGTH_MAX = 200;
 
 export type GraphNode = {
@@ -28,7 +28,7 @@ export type GraphNode = {
   readonly drawn?: DrawingPosition;
 };
 
-/** What a reader guessed or left out. */
+/** A note on data that a reader guessed or ignored. */
 export type Note = { readonly key: keyof typeof texts; readonly args: NoteArgs };
 
 /** A network as a file has it, whatever the format. */
@@ -53,12 +53,12 @@ export type FoundNode = {
   readonly frame?: boolean;
 };
 
-/** What a reader finds in a file. */
+/** The raw nodes and edges that a reader finds in a file. */
 export type Found = {
   readonly name: string;
   readonly nodes: readonly FoundNode[];
   readonly links: readonly FoundLink[];
-  /** What holds where a node or a link says nothing. */
+  /** Default attributes of nodes and links. */
   readonly defaults?: { readonly node: ReadonlyMap<string, Attribute>; readonly link: ReadonlyMap<string, Attribute> };
   /** Whether `y` grows downwards in the tool that wrote the file. */
   readonly downwards: boolean;
@@ -105,8 +105,8 @@ function nodesOf(
 }
 
 /**
- * A graph of what a reader found.
- * @throws InputError for an id that comes twice, an end that is no node, an empty graph, or one beyond the limits
+ * Builds a graph from a reader's raw result.
+ * @throws InputError for a duplicate id, an end that is no node, an empty graph, or one beyond the limits
  */
 export function graphOf({ name, nodes, links, defaults, downwards }: Found): Graph {
   const ends = new Set(nodes.some((node) => node.frame) ? links.flatMap(({ source, target }) => [source, target]) : []);

@@ -9,8 +9,8 @@ function* descendants(element: XmlElement): Generator<XmlElement> {
 }
 
 /**
- * What yEd and yFiles draw: the first label with a text, and the middle of the box. yEd writes `NodeLabel`, `EdgeLabel`
- * and `Geometry`; yEd Live writes `Label.Text`, or `Label` with an attribute, and `RectD` with capital letters.
+ * From yEd's and yFiles' graphics: the first non-empty label, and the box's centre. yEd writes `NodeLabel`, `EdgeLabel`
+ * and `Geometry`; yEd Live writes `Label.Text`, or `Label` with an attribute, and `RectD` with capitals.
  */
 export function drawnAttributes(data: XmlElement): Map<string, Attribute> {
   const found = new Map<string, Attribute>();
@@ -27,7 +27,7 @@ export function drawnAttributes(data: XmlElement): Map<string, Attribute> {
     const [x, y] = [of('x'), of('y')];
     if (x === null || y === null) continue;
     found.set('x', x + (of('width') ?? 0) / 2);
-    // There y grows downwards.
+    // In yEd, y grows downwards.
     found.set('y', 0 - (y + (of('height') ?? 0) / 2));
   }
   return found;

@@ -46,7 +46,7 @@ function defaultsOf(keys: Keys, kind: 'node' | 'edge' | 'graph'): Map<string, At
   return defaults;
 }
 
-/** What the standard says in XML attributes; whatever else stands there (`label`, `weight`) is taken like data. */
+/** The standard's own XML attributes; any others (`label`, `weight`) are treated as data. */
 const standard = new Set(['id', 'source', 'target', 'directed', 'sourceport', 'targetport']);
 
 function attributesOf(element: XmlElement, keys: Keys): Map<string, Attribute> {
@@ -57,7 +57,7 @@ function attributesOf(element: XmlElement, keys: Keys): Map<string, Attribute> {
     if (data.tag !== 'data') continue;
     const id = data.attributes.get('key') ?? '';
     const key = keys.get(id) ?? { name: id, type: 'string', on: 'all' };
-    // A drawing program's data holds elements of its own: of them only the label and the place are attributes.
+    // A drawing program's data has its own elements: only the label and the position become attributes.
     if (data.children.length > 0) {
       for (const [name, value] of drawnAttributes(data)) attributes.set(name, attributes.get(name) ?? value);
     } else if (data.text !== '') attributes.set(key.name, valueOf(key, data.text));
@@ -121,7 +121,7 @@ export function readGraphml(root: XmlElement, place: (element: XmlElement) => Te
   const own = attributesOf(graph, keys);
   const defaults = defaultsOf(keys, 'graph');
   const id = graph.attributes.get('id') ?? '';
-  // `G` is what yEd, igraph and others call every graph.
+  // `G` is the name that yEd, igraph and others give every graph.
   const names = [
     ...['Network', 'name', 'label'].map((each) => own.get(each) ?? defaults.get(each)),
     /^g\d*$/i.test(id) ? '' : id,
@@ -131,7 +131,7 @@ export function readGraphml(root: XmlElement, place: (element: XmlElement) => Te
     nodes,
     links,
     defaults: { node: defaultsOf(keys, 'node'), link: defaultsOf(keys, 'edge') },
-    // yEd says where its nodes are in elements of its own; plain `x` and `y` come from Gephi, igraph or NetworkX.
+    // yEd stores positions in its own elements; plain `x` and `y` come from Gephi, igraph or NetworkX.
     downwards: false,
   });
 }

@@ -1,6 +1,6 @@
-// Apart from `graph.ts`, so that the first picture validates its scenario without the readers of graphs.
+// Separate from `graph.ts`, so that the first screen validates its scenario without loading the graph readers.
 
-/** Ten times the largest network of the Internet Topology Zoo; beyond it a picture is no longer one. */
+/** Ten times the largest network of the Internet Topology Zoo; beyond it a drawing is unreadable. */
 export const NODES_MAX = 5_000;
 export const LINKS_MAX = 20_000;
 

@@ -13,13 +13,10 @@ export type FoundLink = {
   readonly place: FilePosition;
 };
 
-/** What the file says of one direction of a link. */
+/** The file's data for one direction of a link. */
 export type GraphWay = { readonly attributes: Attributes; readonly place: FilePosition };
 
-/**
- * A link carries both ways. `back` is there where the file has an edge of its own that leads from `ends[1]` to
- * `ends[0]`.
- */
+/** A link is bidirectional. `back` is set if the file has a separate edge from `ends[1]` to `ends[0]`. */
 export type GraphLink = GraphWay & {
   readonly id: string;
   readonly ends: readonly [string, string];
@@ -55,7 +52,7 @@ export function isIdentity(name: string): boolean {
   return ['id', 'key', 'suid', 'index', 'gvid', 'edgeid', 'linkid'].includes(plainName(name));
 }
 
-/** The numbers of an edge. Of parallel edges, those that cost the same belong together. */
+/** A key made of an edge's numbers: among parallel edges, those with equal costs are paired. */
 function likeness({ attributes }: FoundLink): string {
   const numbers = [...attributes].filter(([name, value]) => !isIdentity(name) && numberOf(value) !== null);
   return numbers
@@ -64,10 +61,7 @@ function likeness({ attributes }: FoundLink): string {
     .join('\n');
 }
 
-/**
- * For each directed edge the one that leads back: first one with the same numbers, then any, each in the order of the
- * file.
- */
+/** Pairs each directed edge with a reverse edge: first one with the same numbers, then any, in file order. */
 function opposites(links: readonly FoundLink[]): ReadonlyMap<FoundLink, FoundLink> {
   const found = new Map<FoundLink, FoundLink>();
   for (const kindOf of [likeness, () => '']) {
@@ -90,7 +84,7 @@ function opposites(links: readonly FoundLink[]): ReadonlyMap<FoundLink, FoundLin
 }
 
 /**
- * Makes links of edges. Two directed edges that lead there and back become one, all others stay what they are.
+ * Turns edges into links. Two opposite directed edges become one link; every other edge is a link by itself.
  * @returns `oneWay` counts edges that the file calls directed, and that have no opposite
  */
 export function joined(

@@ -11,21 +11,21 @@ import { cellReader, isNumeral, leftOutNotes, trimmed } from './rows.ts';
 const INFINITE = /^(\+?∞|oo|\\infty|([a-z]+\.)?(inf|infty|infinity|max|maxsize|max_value|int_max)|无穷大?)$/i;
 const NOTHING = /^([-–—.x×*/_]|--|nan?|n\/a|none|null|nil)?$/i;
 
-/** What programs write for infinity. */
+/** Numbers that programs use for infinity. */
 const LARGE = /^(9{2,}|10{3,}|32767|65535|1061109567|2147483647)$/;
 
 const isEntry = (field: string): boolean => isNumeral(field) || INFINITE.test(field) || NOTHING.test(field);
 export const isNoCost = (field: string): boolean =>
   isEntry(field) && (!isNumeral(field) || Number(field.normalize('NFKC')) === 0 || field === '-1' || LARGE.test(field));
 
-/** A title, the number of nodes and the like. */
+/** The most rows before a matrix: a title, the number of nodes and the like. */
 const ROWS_BEFORE_MAX = 6;
 
 type Matrix = {
   readonly names: readonly string[] | null;
-  /** With nothing but their entries. */
+  /** The rows with only their entries, without names. */
   readonly rows: readonly Row[];
-  /** The rows of the file that it takes. */
+  /** The range of the file's rows that the matrix occupies. */
   readonly range: readonly [number, number];
 };
 
@@ -80,7 +80,7 @@ function squareFrom(all: readonly Row[], from: number): readonly Row[] | null {
     distinct([fields.slice(from)]).every(isEntry) && (fields.length >= 3 || width <= 3);
   const end = all.findIndex((row) => !isRow(row));
   const count = end < 0 ? all.length : end;
-  // Shorter rows behind the matrix ask for a route.
+  // Shorter rows after the matrix are route queries.
   const size = count > width && all.slice(width, count).every(({ fields }) => fields.length < width) ? width : count;
   const body = all.slice(0, size);
   if (size < 2 || width < size || body.some((row) => trimmed(row).fields.length - from > size)) return null;
@@ -107,7 +107,7 @@ function square(rows: readonly Row[], at: number): Matrix | null {
   return { names, rows: entries, range: [hasNames ? at - 1 : at, at + size] };
 }
 
-/** With one value all along its diagonal. */
+/** Also requires a constant diagonal. */
 function isSymmetric(rows: readonly Row[]): boolean {
   const isMirrored = ({ fields }: Row, row: number): boolean =>
     fields[row] === rows[0]!.fields[0] && fields.every((field, column) => field === rows[column]!.fields[row]);
@@ -147,7 +147,7 @@ export function findMatrix(rows: readonly Row[]): Matrix | null {
   return null;
 }
 
-/** Which numbers stand for "no link", by what the matrix has outside its diagonal. */
+/** The numbers that mean "no link", inferred from the entries off the diagonal. */
 function absentNumbers(entries: readonly string[]): readonly number[] {
   const numbers = entries.flatMap((entry) => numberOf(entry) ?? []);
   const hasMinusOne = numbers.includes(-1) && numbers.every((number) => number >= 0 || number === -1);
@@ -166,13 +166,13 @@ function readCells(rows: readonly Row[]): readonly (readonly string[])[] {
   return rows.map(({ fields }) => fields.map((field) => cells.get(field)!));
 }
 
-/** As a table of distances has. */
+/** Whether one triangle is empty, as in a table of distances. */
 const hasEmptyHalf = (cells: readonly (readonly string[])[]): boolean =>
   [1, -1].some((side) =>
     cells.every((fields, row) => fields.every((cell, column) => side * (row - column) <= 0 || cell === '')),
   );
 
-/** @returns null for a sign that stands for no link */
+/** @returns null for a symbol that means "no link" */
 function weightOf(cell: string, line: number): number | null {
   const weight = numberOf(cell);
   if (weight === null && (isNumeral(cell) || !isEntry(cell))) {
@@ -181,7 +181,7 @@ function weightOf(cell: string, line: number): number | null {
   return weight;
 }
 
-/** @throws InputError that names the line of an entry that is none */
+/** @throws InputError that names the line of an invalid entry */
 export function readMatrix({ names, rows, range }: Matrix, all: readonly Row[], name: string): Graph {
   const ids = names ?? rows.map((_, at) => String(at));
   const cells = readCells(rows);

@@ -11,7 +11,7 @@ export class Mentions {
   readonly #nodes = new Map<string, FoundNode>();
   readonly #links: FoundLink[] = [];
 
-  /** @param defaults what holds for a node that is new */
+  /** @param defaults the attributes of a new node */
   node(id: string, place: FilePosition, attributes: Entries = [], defaults: Entries = []): void {
     const known = this.#nodes.get(id);
     const before = known?.attributes ?? defaults;

@@ -1,12 +1,12 @@
 import type { Attributes } from './attributes.ts';
 
-/** Under which names tools keep what a node is called (plain names), the best first. */
+/** The attributes in which tools keep a node's name (plain names), the best first. */
 const labels = ['label', 'name', 'title', 'displayname', 'sharedname', 'hostname', 'shortname', 'caption'];
 
-/** Further names that say so: JGraphT's `Vertex Label`, `node_name`. */
+/** Further attributes that hold a name: JGraphT's `Vertex Label`, `node_name`. */
 const otherLabels = /label$|^(node|vertex|router|switch|device|site|full|long)(name|title)$/;
 
-/** A longer label is cut: it stands in a picture. */
+/** A longer label is truncated, since it is drawn. */
 const LABEL_LENGTH_MAX = 200;
 
 export type NodeNames = { readonly label: string; readonly name?: string };
@@ -35,8 +35,8 @@ function tellsApart(nodes: readonly Attributes[], name: string): boolean {
 }
 
 /**
- * What each node is called: its label, and its name where that is another.
- * @param ids of the nodes, for those without any
+ * Each node's label, and its name if that differs.
+ * @param ids the fallback for nodes without either
  */
 export function namesOf(nodes: readonly Attributes[], ids: readonly string[]): readonly NodeNames[] {
   const names = new Set(nodes.flatMap(({ own }) => [...own.keys()].filter((name) => otherLabels.test(name))));

@@ -6,7 +6,7 @@ import { fileError } from '../text/file-error.ts';
 import { attributesOf, elementsOf, isEdge, isList } from './objects.ts';
 import type { Element } from './objects.ts';
 
-/** The object that holds the two lists, and where it stands. */
+/** The object that holds the node and edge lists, and its path. */
 type Holder = { readonly path: string; readonly object: JsonObject };
 
 /**
@@ -57,10 +57,7 @@ export function isNodeLink(document: Json): boolean {
   return isObject(document) && (holderOf(document) !== null || isList(document['elements']));
 }
 
-/**
- * Whether edges are directed that do not say so themselves. Those of graphology are, unless the graph is undirected;
- * those of Neo4j always.
- */
+/** The default direction of edges. Graphology's are directed unless the graph is undirected; Neo4j's always are. */
 function isDirected(document: JsonObject, holder: JsonObject, links: readonly Element[]): boolean | null {
   if (links.some(({ value }) => isObject(value) && value['type'] === 'relationship')) return true;
   const { options } = document;
@@ -70,8 +67,8 @@ function isDirected(document: JsonObject, holder: JsonObject, links: readonly El
 }
 
 /**
- * Gephi and what draws for it (graphology, sigma.js) has `attributes` in each node, NetworkX says whether it is a
- * multigraph: there y grows upwards. Everything else draws on a screen.
+ * In Gephi and related libraries (graphology, sigma.js), which have `attributes` in each node, and in NetworkX, which
+ * has a multigraph flag, y grows upwards. All others use screen coordinates.
  */
 function isDownwards(document: JsonObject, nodes: readonly Element[]): boolean {
   return !('multigraph' in document) && !nodes.some(({ value }) => isObject(value) && 'attributes' in value);
@@ -79,7 +76,7 @@ function isDownwards(document: JsonObject, nodes: readonly Element[]): boolean {
 
 /**
  * Reads a graph as JSON: node-link JSON as NetworkX, D3 and TopoHub write it, and its relatives.
- * @throws InputError with the path of what is wrong
+ * @throws InputError with the path of the invalid value
  */
 export function readNodeLink(document: Json, fallbackName: string): Graph {
   const whole = isObject(document) ? document : {};

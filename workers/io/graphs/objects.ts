@@ -14,15 +14,14 @@ export function isList(value: Json | undefined): value is readonly Json[] {
 }
 
 /**
- * Objects inside an element whose entries are attributes of the element itself, and those that say where a node is and
- * how it is drawn.
+ * Nested objects whose entries are attributes of the element itself, and those that hold a node's position and style.
  */
 const holders = ['data', 'attributes', 'attrs', 'metadata', 'properties'];
 const nodeHolders = [...holders, 'position', 'pos', 'geo', 'location', 'coordinates', 'graphics', 'labelgraphics'];
 
 /**
- * Texts, numbers and truth values, and lists of numbers as their text. What is made of other parts (a path's loads, a
- * list of spans) is no attribute. What stands nearer to the element counts first.
+ * Strings, numbers and booleans, and lists of numbers as text. Other compound values (a path's loads, a list of spans)
+ * are not attributes. Less deeply nested values take precedence.
  */
 export function attributesOf(
   object: JsonObject,
@@ -51,7 +50,7 @@ export function attributesOf(
   return attributes;
 }
 
-/** NetworkX uses whatever is hashable as an id, a pair of numbers too: `[0, 1]` is written `0,1`. */
+/** NetworkX allows any hashable id, even a pair of numbers: `[0, 1]` is written `0,1`. */
 function idText(value: Json | undefined): string | null {
   if (typeof value === 'number') return String(value);
   if (typeof value === 'string') return value === '' ? null : value;
@@ -60,7 +59,7 @@ function idText(value: Json | undefined): string | null {
   return parts.includes(null) ? null : parts.join(',');
 }
 
-/** A node or an edge, and where it stands. `key` is its name where nodes are the entries of an object. */
+/** A node or an edge, and its position in the file. `key` is its name if nodes are the entries of an object. */
 export type Element = { readonly value: Json; readonly place: FilePosition; readonly key?: string };
 
 function inside(place: FilePosition, name: string): FilePosition {
@@ -73,10 +72,10 @@ function fieldOf(object: JsonObject, name: string): Json | undefined {
   return object[name] ?? (isObject(data) ? data[name] : undefined);
 }
 
-/** By which of its values a node may be known, the best first. */
+/** The fields that can identify a node, the best first. */
 const identities = ['id', 'key', 'node_id', 'name', 'label', 'hostname', '_gvid'];
 
-/** What the nodes are called by one of their values; null where one has none, or two have the same. */
+/** The nodes' names according to one field; null if a node lacks it, or two are equal. */
 function calledBy(nodes: readonly Element[], name: string): readonly string[] | null {
   const texts = nodes.map(({ value, key }) => key ?? idText(isObject(value) ? fieldOf(value, name) : value));
   const known = texts.filter((text) => text !== null);
@@ -98,8 +97,8 @@ function idsOf(nodes: readonly Element[]): readonly string[] {
 }
 
 /**
- * How edges name their two ends: most, vis.js, ngraph, some editors, Graphviz, network controllers, Neo4j, and
- * containerlab.
+ * The fields for an edge's two ends in: most dialects, vis.js, ngraph, some editors, Graphviz, network controllers,
+ * Neo4j, and containerlab.
  */
 const endNames = [
   ['source', 'target'],
@@ -139,8 +138,8 @@ function endText(value: Json | undefined): string | null {
 }
 
 /**
- * How edges call the nodes: by id, by another of their values, or by their number in the list, as D3 3 and NetworkX 1
- * did. Numbers count so only where no id is one: a mistyped id must not become another node.
+ * How edges refer to nodes: by id, by another field, or by list index, as in D3 3 and NetworkX 1. Indexes count only if
+ * no id is a number: a mistyped id must not become another node.
  */
 function namesInEdges(
   nodes: readonly Element[],
@@ -156,9 +155,7 @@ function namesInEdges(
   return [byId, ...tables].find((table) => table && [...ends].every((end) => table.has(end))) ?? byId;
 }
 
-/**
- * The values of an edge but for its ends. A list may have them third: `["a", "b", 5]` or `["a", "b", {"weight": 5}]`.
- */
+/** An edge's values without its ends. A list may have them third: `["a", "b", 5]` or `["a", "b", {"weight": 5}]`. */
 function edgeAttributes(edge: Json, names: readonly string[]): Map<string, Attribute> {
   if (isList(edge)) return isObject(edge[2]) ? attributesOf(edge[2]) : attributesOf({ weight: edge[2] ?? null });
   const attributes = isObject(edge) ? attributesOf(edge) : new Map<string, Attribute>();
@@ -180,8 +177,8 @@ function framesOf(nodes: readonly Element[]): ReadonlySet<string> {
 
 /**
  * Nodes and edges as they are found in a file.
- * @param directed what an edge is that says nothing of it; null where the graph says nothing either
- * @throws InputError with the place of a node or an edge that names no id
+ * @param directed the default direction of edges; null if the graph does not state one
+ * @throws InputError with the position of a node or an edge that names no id
  */
 export function elementsOf(
   nodes: readonly Element[],

@@ -4,7 +4,7 @@ import type { Attributes } from './attributes.ts';
 
 export type NodePlace = { readonly position: GeographicPosition } | { readonly drawn: DrawingPosition };
 
-/** Two numbers of a file, and what they may be: degrees by their name, points of a drawing by their form, or either. */
+/** A coordinate pair and its kind: degrees (known by name), drawing points (known by format), or either. */
 type Pair = { readonly right: number; readonly up: number; readonly kind: 'degrees' | 'points' | 'either' };
 
 const pairs = ['pos', 'position', 'coordinates', 'coords', 'location', 'geo'];
@@ -59,7 +59,7 @@ function drawnAt(node: Attributes, downwards: boolean): NodePlace | null {
 }
 
 /**
- * Where the nodes are: on Earth where all that the file says can be degrees, otherwise on a drawing.
+ * The nodes' positions: geographic if all coordinates can be degrees, otherwise on a drawing.
  * @param downwards whether `y` grows downwards in the tool that wrote the file, as on a screen, or upwards, as in Gephi
  */
 export function placesOf(nodes: readonly Attributes[], downwards: boolean): readonly (NodePlace | null)[] {

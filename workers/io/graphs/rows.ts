@@ -9,7 +9,7 @@ import { fileError } from '../text/file-error.ts';
 import { NESTED_START } from './detect.ts';
 import { LINKS_MAX } from './limits.ts';
 
-/** `attributes` are those that NetworkX writes behind an edge: `{'weight': 5}`. */
+/** `attributes` are those that NetworkX writes after an edge: `{'weight': 5}`. */
 export type GraphRow = Row & { readonly attributes?: readonly (readonly [string, string])[] };
 
 /** Room for both directions of every link, and for the nodes. A longer table is refused before its fields are read. */
@@ -20,10 +20,10 @@ function unquoted(text: string): string {
   return plain.length > 1 ? plain.replace(/^(["'])(.*)\1$/, '$2') : plain;
 }
 
-/** A remark fills its line, or follows a space. */
+/** A comment fills its line, or follows a space. */
 const REMARK = /^\s*(?:[#%](?![A-Z]+[!?/]|[,;\t])|\/\/).*|\s(?:#\s|\/\/).*/;
 
-/** What a Markdown table has under its header, and what spreadsheets write for an empty row. */
+/** The rule under a Markdown table's header, or a spreadsheet's empty row. */
 const RULE = /^[\s,;"]*$|^[\s|:+=-]*(?:---|===)[\s|:+=-]*$|^sep=.$|^```/;
 
 function wordsIn(line: string): string[] {
@@ -58,7 +58,7 @@ function nestedRows(text: string, start: number): GraphRow[] {
   return rows;
 }
 
-/** What separates the fields is what most lines have. Without one, spaces do. */
+/** The separator is the one that most lines have, or else spaces. */
 export function graphRows(text: string): readonly GraphRow[] {
   const nested = NESTED_START.exec(text.slice(0, 10_000));
   if (nested) return nestedRows(text, nested[0].length);
@@ -86,7 +86,7 @@ export function trimmed<Some extends Row>(row: Some): Some {
   return { ...row, fields: row.fields.slice(0, row.fields.findLastIndex((field) => field !== '') + 1) };
 }
 
-/** Numbers with a decimal comma get a point. `1,234` stays a text unless another number tells what the comma is. */
+/** Converts decimal commas to points. `1,234` stays text unless another number shows what the comma means. */
 export function cellReader(cells: readonly string[]): (cell: string) => string {
   const decimalComma = cells.some((cell) => hasDecimalComma(plainCharacters(cell)));
   return (cell) => {

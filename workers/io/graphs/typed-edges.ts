@@ -29,7 +29,7 @@ type Edge = {
 };
 type Line = { readonly nodes: readonly string[]; readonly edges: readonly Edge[] };
 
-/** The matches of a sticky pattern in a list, which may stand in brackets; null unless they are the whole list. */
+/** The matches of a sticky pattern in a list, which may be in brackets; null unless they are the whole list. */
 function itemsIn(list: string, pattern: RegExp): readonly { readonly [group: string]: string | undefined }[] | null {
   const inner = list.replace(/^\[ ?(.*?) ?\]$|^\{? ?(.*?) ?\}?[.。,;]?$/, '$1$2');
   const matches = [...inner.matchAll(pattern)];

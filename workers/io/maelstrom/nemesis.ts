@@ -1,5 +1,5 @@
 /**
- * The faults of a test. As in Maelstrom, the first begins at once, and repairs and faults alternate at distances that
+ * The faults of a test. As in Maelstrom, the first begins at once, and repairs and faults alternate at intervals that
  * are uniform in [0, 2 × interval). Clients and services are never cut off.
  */
 import { drawBelow, nameWords, seedKey } from '../../core/kernel/draws.ts';
@@ -109,7 +109,7 @@ export function nemesisOf(config: Config, topology: Topology, seed: number): (re
   const distance = (): number => MILLISECOND * (1 + random(Math.ceil((2 * nemesisInterval) / MILLISECOND)));
   const ids = nodes.map(({ id }) => id);
   const faults: (readonly AddressedIntervention[])[] = [];
-  // Init and the topology are through within the first millisecond.
+  // The `init` and `topology` messages are done within the first millisecond.
   for (let time = MILLISECOND; time < timeLimit; time += distance()) {
     const fault = faultOf(nemesis[random(nemesis.length)]!, { nodes: shuffled(ids, random), links }, random);
     const [id, begin] = [`nemesis-${faults.length + 1}`, time];

@@ -1,4 +1,4 @@
-/** A node's program as a file that is opened: a test of the challenge that the program seems to be written for. */
+/** Opens a node's program as a test of the challenge that it seems to be written for. */
 import type { JsonObject } from '../../core/util/json.ts';
 import type { ChallengeName } from '../../protocols/maelstrom/challenges.ts';
 import { addressOf } from './nodes/go/address.ts';
@@ -13,7 +13,7 @@ const requests: readonly (readonly [type: string, challenge: ChallengeName])[] =
   ['add', '4'],
 ];
 
-/** By the types of the answers. A source may put those together from the requests' types, which a binary has anyway. */
+/** Guesses by reply types. Source code may derive those from request types, which a binary contains anyway. */
 function challengeFor(program: string | Uint8Array): ChallengeName {
   const isSource = typeof program === 'string';
   const text = isSource ? program : new TextDecoder().decode(program);

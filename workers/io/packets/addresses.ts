@@ -9,7 +9,7 @@ export class Addresses {
     for (const node of nodes) this.add(node);
   }
 
-  /** A node that came later; one that comes again keeps its number. */
+  /** Adds a node that joins later; a returning node keeps its number. */
   add(node: NodeId): void {
     if (!this.#numbers.has(node)) this.#numbers.set(node, this.#numbers.size + 1);
   }

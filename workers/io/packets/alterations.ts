@@ -24,7 +24,7 @@ export function lastAlterations(interventions: readonly AddressedIntervention[])
   return last;
 }
 
-/** A copy with the wrong bytes in it. Damage makes no packet longer. */
+/** A copy with the damage applied. Damage never lengthens a packet. */
 export function damagedBytes(sound: Uint8Array, damages: readonly Damage[]): Uint8Array {
   const bytes = sound.slice();
   for (const { offset, bytes: wrong } of damages) {

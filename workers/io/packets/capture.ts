@@ -18,7 +18,7 @@ import type { Frame } from './link-frame.ts';
 import { HostNames } from './host-names.ts';
 import { ETHERNET, interfaceBlock, namesBlock, packetBlock, sectionBlock } from './pcapng.ts';
 
-/** Events between two pauses. */
+/** Events between two yields. */
 const PAUSE_EVENTS = 64;
 
 /** The run that is saved. */
@@ -96,7 +96,7 @@ export class Capture implements FileWriter {
   }
 }
 
-/** How a run can be saved for other programs. */
+/** The writer for one export format. */
 export function fileWriter(form: CaptureForm, run: Saved): FileWriter {
   switch (form) {
     case 'pcapng':
@@ -108,7 +108,7 @@ export function fileWriter(form: CaptureForm, run: Saved): FileWriter {
   }
 }
 
-/** The first so many events as one file. @param written is told how many events are in it so far */
+/** The first events of a run as one file. @param written receives the number of events written so far */
 export function* captureOf(
   setup: Setup,
   events: number,

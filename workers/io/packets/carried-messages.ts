@@ -8,7 +8,7 @@ import { SNAP_LENGTH } from './frame.ts';
 /** A message that segments carry, and its offset in the stream. */
 type Carried = { readonly bytes: Uint8Array; readonly rewrite: (message: Json) => Uint8Array; start: number | null };
 
-/** Messages that are remembered after they have arrived, and bytes of them. */
+/** The most messages and bytes that are kept after delivery. */
 const DELIVERED_MAX = 1000;
 const DELIVERED_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -19,7 +19,7 @@ export class CarriedMessages {
   #deliveredBytes = 0;
   readonly #carriedMessages = new Map<PacketId, Carried>();
 
-  /** @param rewrite gives the bytes of another message in its place */
+  /** @param rewrite encodes a replacement message */
   keep(packet: PacketId, bytes: Uint8Array, rewrite: Carried['rewrite']): void {
     this.#carriedMessages.set(packet, { bytes, rewrite, start: null });
   }
@@ -39,14 +39,14 @@ export class CarriedMessages {
 
   /**
    * The data of a segment.
-   * @param isChanged whether a person has changed it: what is longer or shorter than before moves what follows
+   * @param isChanged whether the user has changed it: a part with a new length shifts the following parts
    */
   data(message: Json, bytes: StreamBytes<Json>, isChanged: boolean): Uint8Array {
     const known = bytes.parts(message).flatMap((part) => {
       const content = this.#contentOf(part, isChanged);
       return content ? [{ at: part.at, content, grown: isChanged ? content.length - (part.to - part.from) : 0 }] : [];
     });
-    // A person may have changed the places of the parts too.
+    // The user may have changed the parts' offsets too.
     const data = new Uint8Array(
       within(
         known.reduce((length, { grown }) => length + grown, bytes.length(message)),

@@ -1,12 +1,12 @@
 /**
- * TCP around messages that a run sends whole, without connections of its own: each pair of nodes has one that is open.
+ * Synthetic TCP for messages that a run sends whole, without connections: each pair of nodes has one open connection.
  */
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import type { Sender } from '../../wire/wire.ts';
 
-/** The first of the ports from which connections are made (RFC 6335). */
+/** The first ephemeral port (RFC 6335). */
 const DYNAMIC = 49_152;
 const WINDOW = 501;
 /** Lengths of a header, without and with time stamps. */
@@ -35,7 +35,7 @@ export class Connection {
   /** Bytes before the data of a segment. */
   readonly headerLength: number;
 
-  /** @param place tells it from other connections of these nodes @param isStamped whether segments have time stamps */
+  /** @param place distinguishes the connections of these nodes @param isStamped whether segments have timestamps */
   constructor(port: number, place: number, conversation: Json, isStamped: boolean) {
     this.port = port;
     this.clientPort = DYNAMIC + (place % (0x1_0000 - DYNAMIC));
@@ -43,7 +43,7 @@ export class Connection {
     this.headerLength = isStamped ? STAMPED : PLAIN;
   }
 
-  /** The header of the next segment, and where its last byte stands. */
+  /** The header of the next segment, and the position of its last byte. */
   send(
     sender: Sender,
     length: number,

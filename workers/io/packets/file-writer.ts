@@ -1,6 +1,6 @@
 import type { TapeEvent } from '../../core/model/event.ts';
 
-/** Writes what happens in a run in a form that other programs read, piece by piece. */
+/** Streams the events of a run into a format that other programs read. */
 export interface FileWriter {
   /** Whether messages without a wire format are missing from the file. */
   readonly hasLeftOut?: boolean;

@@ -1,4 +1,4 @@
-/** Packets as they stand on a wire: Ethernet, IP, and TCP or UDP around a payload. */
+/** Packets in wire format: Ethernet, IP, and TCP or UDP around a payload. */
 import type { JsonObject } from '../../core/util/json.ts';
 import { encode } from '../../wire/codec.ts';
 import { bytesOfHex } from '../../wire/kinds/hex.ts';
@@ -17,7 +17,7 @@ export const SNAP_LENGTH = 262_144;
 export const TCP = 6;
 export const UDP = 17;
 
-/** What a packet says besides its payload. */
+/** A packet's header fields. */
 export type Envelope = {
   readonly ethernet: { readonly src: string; readonly dst: string };
   readonly ip: {
@@ -33,7 +33,7 @@ export type Envelope = {
   readonly isChecked: boolean;
 };
 
-/** What the checksums of TCP and UDP cover besides their own header: addresses, protocol, length, and the data. */
+/** The checksum input of TCP and UDP besides their own header: addresses, protocol, length, and the data. */
 export function sumBehind(
   src: string,
   dst: string,
@@ -52,7 +52,7 @@ function transportOf({ ip, transport }: Envelope, payload: Uint8Array): Uint8Arr
       sum,
       length: payload.length,
     }).bytes;
-  // How long the header is depends on its options.
+  // The header's length depends on its options.
   const { length } = ip.protocol === TCP ? encoded(0) : { length: 8 };
   return encoded(sumBehind(ip.src, ip.dst, ip.protocol, length, payload));
 }
@@ -101,7 +101,7 @@ export function frameOf(envelope: Envelope, payload: Uint8Array): Uint8Array {
     bytes.set(part, at);
     at += part.length;
   }
-  // Its lowest byte comes first.
+  // The checksum is little-endian.
   if (isChecked) bytes.set((bytesOfHex(crc32(bytes.subarray(0, at))) ?? new Uint8Array()).reverse(), at);
   return bytes;
 }

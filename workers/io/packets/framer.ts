@@ -14,7 +14,7 @@ import { TCP } from './frame.ts';
 import { payloadOfStream, resetPayloadReading, type Frame, type Payload } from './link-frame.ts';
 import { PacketWriter, type Send, type Sent } from './packet-writer.ts';
 
-/** A packet on its way, and the last frame that was made of it, with what that was made of. */
+/** A packet in flight, its last frame, and the inputs of that frame. */
 type Underway = { readonly sent: Sent; readonly send: Send; readonly ttl: number; readonly frame: Frame };
 
 export class Framer {
@@ -24,7 +24,7 @@ export class Framer {
   readonly #writer: PacketWriter;
   readonly #ttl: number;
   readonly #reads: boolean;
-  /** Packets on their way, by name: what later hops show again, and what an arrival means. */
+  /** Packets in flight, by id, for the frames of later hops and for arrivals. */
   readonly #inFlight = new Map<PacketId, Underway>();
   /** The protocols that send reliable messages, and their lost packets, whose bytes are sent again. */
   readonly #reliable: ReadonlySet<string>;
@@ -71,7 +71,7 @@ export class Framer {
     this.#inFlight.delete(packet);
   }
 
-  /** Where the event that was taken last has altered a packet: what takes the place of that packet's last frame. */
+  /** If the last event altered a packet: the replacement for that packet's last frame. */
   alteredBy(event: TapeEvent): Frame | null {
     const alteration = alterationIn(event);
     return (alteration && this.#inFlight.get(alteration.packet)?.frame) ?? null;
@@ -146,7 +146,7 @@ export class Framer {
     return carriedIn(this.#writer.entries.get(process)?.bytes, message);
   }
 
-  /** A packet that comes with its bytes: its messages follow from those before it. */
+  /** A captured packet, which has its own bytes: its messages depend on the preceding packets. */
   #captured(
     { event, time, node, process }: TapeEvent,
     { packet, to, message, flight }: Send,
@@ -182,7 +182,7 @@ export class Framer {
     ];
   }
 
-  /** Puts a packet on a link. @param reads whether it is a segment whose messages are to be found out */
+  /** Puts a packet on a link. @param reads whether it is a segment whose messages should be decoded */
   #putOnLink(event: TapeEvent, send: Send, sent: Sent, ttl: number, reads = false): readonly Frame[] {
     if (send.flight === null) return [];
     const unread = this.#writer.writeFrame(event, send, sent, ttl);

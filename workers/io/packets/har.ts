@@ -23,7 +23,7 @@ export class Archive implements FileWriter {
   readonly #labels: HostNames;
   readonly #streams = new Streams();
   readonly #exchanges = new Exchanges();
-  /** What servers have sent. */
+  /** The servers' packets in flight. */
   readonly #underway = new Map<PacketId, Frame>();
 
   constructor(scenario: Scenario, registry: Registry) {
@@ -66,7 +66,7 @@ export class Archive implements FileWriter {
     const header = headerOf(captured ?? ETHERNET, bytes);
     if (!header) return;
     const isSegment = header.tcp && (captured !== null || carried !== undefined);
-    // Only a connection tells a copy from a new message.
+    // Only TCP can distinguish a duplicate from a new message.
     if (frame.copied && !isSegment) return;
     const heard = isSegment ? this.#streams.take(header, payloadOf(bytes, header), frame.hints) : wholeIn(frame);
     this.#exchanges.take({ ...heard, time, from, to, header });

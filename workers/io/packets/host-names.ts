@@ -15,12 +15,12 @@ export class HostNames {
     const counts = new Map<string, number>();
     for (const { label } of nodes) counts.set(label, (counts.get(label) ?? 0) + 1);
     const wanted = nodes.map(({ id, label }) => ({ id, name: label !== '' && counts.get(label) === 1 ? label : id }));
-    // `New_York` keeps its name, and `New York` gives way.
+    // `New_York` keeps its name, and `New York` gets another.
     for (const { id, name } of wanted) if (spell(name) === name && !this.#taken.has(name)) this.#give(id, name);
     for (const { id, name } of wanted) if (!this.#names.has(id)) this.#give(id, name);
   }
 
-  /** A node that came while the run played is called by its id. */
+  /** A node that joined during the run is named by its id. */
   of(node: NodeId): string {
     return this.#names.get(node) ?? this.#give(node, node);
   }

@@ -21,7 +21,7 @@ import type { Payload } from './link-frame.ts';
 
 const [IPV4, IPV6] = ['0x0800', '0x86dd'] as const;
 
-/** How packets begin, by the type of their link (tcpdump.org/linktypes.html); those of all others begin with IP. */
+/** The outermost header by link type (tcpdump.org/linktypes.html); all other types begin with IP. */
 const outers: { readonly [link: number]: { readonly name: string; readonly protocol: Codec<null> } } = {
   0: { name: 'null', protocol: loopback },
   1: { name: 'eth', protocol: ethernet },
@@ -42,7 +42,7 @@ function valueOf(fields: readonly Field[], name: string): Json | undefined {
   return fields.find((field) => field.name === name)?.value;
 }
 
-/** A header, and where it ends; null where the bytes are none. */
+/** Decodes a header and finds its end; null if the bytes are not a valid header. */
 function header<Conversation>(
   name: string,
   protocol: Codec<Conversation>,
@@ -59,7 +59,7 @@ function header<Conversation>(
   }
 }
 
-/** The messages in the rest of a packet. What cannot be read, such as the middle of a long one, is data. */
+/** The messages in the rest of a packet. Undecodable bytes, such as the middle of a long message, are data. */
 export function payloadLayers(bytes: Uint8Array, start: number, end: number, payload: Payload): readonly Layer[] {
   if (payload.begun) {
     const whole = joined([payload.begun, bytes.subarray(start, end)]);
@@ -139,7 +139,7 @@ function textOf({ fields }: Layer, name: string): string {
   return typeof value === 'string' ? value : '';
 }
 
-/** The headers below IP, one behind the other, and what follows them. */
+/** The headers below IP in order, and the protocol that follows them. */
 function lowerLayers(
   bytes: Uint8Array,
   link: number,
@@ -158,7 +158,7 @@ function lowerLayers(
   return { layers, at, type: type || ((bytes[at] ?? 0) >> 4 === 6 ? IPV6 : IPV4) };
 }
 
-/** @param ip the layer below, where the checksum can be judged */
+/** @param ip the layer below, if the checksum can be verified */
 function transportLayer(bytes: Uint8Array, at: number, protocol: number, ip: Layer | null): Layer | null {
   const length = protocol === UDP ? 8 : 4 * ((bytes[at + 12] ?? 0x50) >> 4);
   const sum = ip ? sumBehind(textOf(ip, 'src'), textOf(ip, 'dst'), protocol, length, bytes.subarray(at + length)) : 0;
@@ -174,7 +174,7 @@ type HeaderLayers = { readonly layers: readonly Layer[]; readonly start: number;
 const ipLayer = (bytes: Uint8Array, at: number): Layer | null =>
   bytes[at]! >> 4 === 6 ? header('ipv6', ipv6, bytes, at, null) : header('ip', ipv4, bytes, at, { length: 0 });
 
-/** All headers of a tunnel are one layer. Checksums are not judged: a network card may write them after the capture. */
+/** All headers of a tunnel are one layer. Checksums are not verified: a network card may fill them in after capture. */
 function capturedLayers(bytes: Uint8Array, link: number): HeaderLayers {
   const found = headerOf(link, bytes);
   if (link === MESSAGE_LINK) return { layers: [], start: found?.start ?? 0, end: bytes.length };

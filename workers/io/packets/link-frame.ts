@@ -10,14 +10,14 @@ import { joined } from '../../wire/joined.ts';
 import type { Sender } from '../../wire/wire.ts';
 import type { Damage } from './alterations.ts';
 
-/** What a payload says, and to whom: enough to read it again. */
+/** The context needed to decode a payload again. */
 export type Payload = {
   readonly format: string | null;
   readonly sender: Sender;
   readonly conversation: Json;
   /** For a packet that was read as part of a stream: the messages that end in it. */
   readonly read?: { readonly sources: readonly Source[]; readonly position: number };
-  /** For an altered packet: what earlier packets have of its first message. */
+  /** For an altered packet: the bytes of its first message in earlier packets. */
   readonly begun?: Uint8Array;
 };
 
@@ -41,7 +41,7 @@ export type Frame = {
   readonly time: Nanoseconds;
   readonly packet: PacketId;
   readonly process: string;
-  /** Null for what opened a connection before the run began. */
+  /** Null for the messages that opened a connection before the run began. */
   readonly message: Json;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -49,7 +49,7 @@ export type Frame = {
   readonly bytes: Uint8Array;
   /** The full length, including the bytes beyond `SNAP_LENGTH`. */
   readonly length: number;
-  /** Whether Ethernet's checksum is its end. */
+  /** Whether the bytes end with Ethernet's checksum. */
   readonly isChecked: boolean;
   readonly payload: Payload;
   /** The type of the link on which it was captured (tcpdump.org/linktypes.html); null where it was simulated. */
@@ -58,10 +58,10 @@ export type Frame = {
   readonly carried?: readonly CarriedMessage[];
   /** Hints for decoding; only a captured packet has them. */
   readonly hints?: Hints;
-  /** A person has put `message` in the place of the one that was sent. */
+  /** The user has replaced the original message with `message`. */
   readonly changed?: true;
-  /** Made on the way from another packet, by a person or by a link that duplicates. */
+  /** A duplicate of another packet, made by the user or by a link. */
   readonly copied?: true;
-  /** What a person has done to `bytes`. */
+  /** The user's damage to `bytes`. */
   readonly damages?: readonly Damage[];
 };

@@ -1,4 +1,4 @@
-/** What a display filter knows of a packet, under the names that network analysers give it. */
+/** A packet's fields for display filters, under the names that network analysers use. */
 import type { Layer } from '../../core/contract/types.ts';
 import { filterNameOfCodec } from '../../core/model/bytes.ts';
 import { valuesAtPath, type Lookup } from '../../core/model/filter.ts';
@@ -25,7 +25,7 @@ export const usualNames: readonly string[] = [
   'ip.addr',
 ];
 
-/** What can be typed as one word. */
+/** A name that can be typed as one word. */
 const plainName = /^[\w.-]+$/;
 
 const tunnels = ['erspan', 'geneve', 'gre', 'gtp', 'ipip', 'mpls', 'pppoe', 'vxlan'];
@@ -33,7 +33,7 @@ const tunnels = ['erspan', 'geneve', 'gre', 'gtp', 'ipip', 'mpls', 'pppoe', 'vxl
 /** Layers that are read without reading the messages behind them. */
 const headers: readonly string[] = ['eth', 'null', 'sll', 'vlan', 'ip', 'ipv6', 'tcp', 'udp', ...tunnels];
 
-/** What a packet says: its own message, and those that it carries for others. */
+/** A packet's messages: its own, and those that it carries for other protocols. */
 export function saidIn({
   process,
   message,
@@ -51,7 +51,7 @@ export function layersIn({
   return [...layers, ...payloadLayers(bytes, start, end, payload)];
 }
 
-/** The names of all fields, those of groups before what is in them. The elements of a list have none. */
+/** The paths of all fields, each group before its members. List elements have no path. */
 function pathsOf(fields: readonly Field[], before: string): readonly string[] {
   return fields.flatMap(({ name, fields: inner = [], list }) => [
     `${before}.${name}`,
@@ -61,7 +61,7 @@ function pathsOf(fields: readonly Field[], before: string): readonly string[] {
   ]);
 }
 
-/** The names of what a message says: `raft.term`. */
+/** The names of a message's fields: `raft.term`. */
 export function namesInMessages(frame: Frame): readonly string[] {
   return saidIn(frame).flatMap(({ process, message }) =>
     isObject(message) ? [process, ...Object.keys(message).map((key) => `${process}.${key}`)] : [],
@@ -127,7 +127,7 @@ function valuesIn(fields: readonly Field[], path: readonly string[]): readonly J
   return fields.flatMap(({ fields: inner }) => (inner ? valuesIn(inner, path) : []));
 }
 
-/** What needs no decoding. */
+/** The fields that need no decoding. */
 const simple: { readonly [name: string]: (frame: Seen, number: number) => readonly Json[] } = {
   frame: ({ bytes }) => [Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')],
   'frame.number': (_, number) => [number],

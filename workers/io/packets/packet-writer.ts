@@ -23,7 +23,7 @@ type Contents = { readonly envelope: Envelope; readonly content: Uint8Array };
 type Framed = Contents & { readonly process: string; readonly payload: Payload };
 export type Sent = Framed & {
   readonly arrived: () => void;
-  /** The same with another message in its place. */
+  /** Encodes a replacement message in the same way. */
   readonly rewrite: (message: Json) => Contents;
 };
 
@@ -45,8 +45,8 @@ export class PacketWriter {
   /** The newest time stamp that a node has seen of another, in segments of the run's own connections. */
   readonly #echoes = new Map<string, number>();
   /**
-   * A person has changed a message. From then on any message may hold a value that its format has no bytes for: it is
-   * written as zeros.
+   * Whether the user has changed a message. From then on any message may hold a value that its format cannot encode,
+   * which is written as zeros.
    */
   isTampered = false;
 
@@ -140,7 +140,7 @@ export class PacketWriter {
   }
 
   /**
-   * What one end sent when the connection was opened, before the run began.
+   * The messages that one end sent when the connection was opened, before the run began.
    * @param isHere whether that end is the current sender
    */
   #opening(
@@ -278,7 +278,7 @@ export class PacketWriter {
     return { ...header, srcport: known(header['srcport']), dstport: known(header['dstport']) };
   }
 
-  /** A segment of a connection that the run itself has opened: what it carries was written before. */
+  /** A segment of a simulated TCP connection: its messages were encoded earlier. */
   writeSegment(event: TapeEvent, { packet, to, message }: Send, bytes: StreamBytes<Json>): Sent {
     const node = event.node!;
     const stamps = { tsval: stampOf(event.time), tsecr: this.#echoes.get(joinNames([node, to])) ?? 0 };
@@ -311,7 +311,7 @@ export class PacketWriter {
   }
 }
 
-/** Which packet of its sender it is: the identification of IP has 16 bits of it. */
+/** The packet's serial number at its sender; the IP id takes 16 bits of it. */
 function numberOf(packet: PacketId, sender: NodeId): number {
   return Number(/\.(\d+)/.exec(packet.slice(sender.length))?.[1] ?? 0) % 0x1_0000;
 }

@@ -14,12 +14,12 @@ const IPV4_RECORD = 1;
 
 type Option = readonly [code: number, value: Uint8Array];
 
-/** Fills up to a multiple of four bytes. */
+/** Pads to a multiple of four bytes. */
 function padded(length: number): number {
   return length + (-length & 3);
 }
 
-/** A block: its type, its length before and behind, and what is in it. Numbers have their lowest byte first. */
+/** A block: its type, and its body with the length before and after. Numbers are little-endian. */
 function block(
   type: number,
   fixed: readonly number[],
@@ -45,14 +45,14 @@ function block(
   return bytes;
 }
 
-/** The beginning of a file. The length of the section is not known yet, which −1 says. */
+/** The beginning of a file. The section length is −1, meaning unknown. */
 export function sectionBlock(application: string): Uint8Array {
   return block(SECTION, [0x1a2b3c4d, 1, 0xffff_ffff, 0xffff_ffff], undefined, [
     [USER_APPLICATION, encodeUtf8(application)],
   ]);
 }
 
-/** A place where packets are seen; packets name it by its number in the file. */
+/** A capture interface; packets refer to it by its index in the file. */
 export function interfaceBlock(name: string, link: number): Uint8Array {
   return block(INTERFACE, [link, 0], undefined, [
     [IF_NAME, encodeUtf8(name)],
@@ -72,12 +72,10 @@ export function namesBlock(names: readonly (readonly [ip: string, name: string])
   return block(NAMES, [], joined([...records, new Uint8Array(4)]));
 }
 
-/**
- * Bits 5 to 8 of a packet's flags: how many bytes of it are a checksum of the link (4.3.1). Otherwise analysers guess.
- */
+/** Bits 5 to 8 of a packet's flags: the length of its link checksum (4.3.1). Without them analysers guess. */
 const CHECKED = Uint8Array.of(4 << 5, 0, 0, 0);
 
-/** @param length with what was not captured @param isChecked whether Ethernet's checksum is the end of it */
+/** @param length includes uncaptured bytes @param isChecked whether the packet ends with Ethernet's checksum */
 export function packetBlock(
   where: number,
   time: Nanoseconds,

@@ -1,4 +1,4 @@
-/** The packets of a run, read along its tape: listed, looked into, written into a capture. */
+/** Reads a run's packets from its tape, to list, inspect or export them. */
 import { isHttp } from '../captures/exchanges.ts';
 import { headerOf } from '../captures/headers.ts';
 import { Streams } from '../captures/streams.ts';
@@ -32,16 +32,16 @@ import { attachmentOf } from '../../core/model/attachment.ts';
 import { IndexedCapture } from '../../protocols/messaging/capture/contents.ts';
 import { ETHERNET } from './pcapng.ts';
 
-/** Packets that are kept, and events between two pauses. */
+/** The most packets that are kept, and events between two yields. */
 const PACKETS_MAX = 100_000;
 const PAUSE_EVENTS = 64;
 /** The maximum number of rows in one answer. */
 const ROWS_MAX = 500;
 
-/** The packets that a filter lets through, of the first `looked`: as the tape grows, only what is new is looked at. */
+/** The filter's matches among the first `looked` packets: as the tape grows, only new packets are tested. */
 type Found = { readonly text: string; readonly places: number[]; looked: number };
 
-/** The frame at a place of the list before and after an event at which a person altered it. */
+/** The frame at a list index, before and after the event at which the user altered it. */
 type Revision = { readonly event: number; readonly place: number; readonly before: Frame; readonly after: Frame };
 
 export class TrafficReader {
@@ -49,16 +49,16 @@ export class TrafficReader {
   readonly #framer: Framer;
   readonly #streams = new Streams();
   readonly #frames: Seen[] = [];
-  /** Packets on their way, each with the place of the last frame in which it was seen. */
+  /** Packets in flight, each with the index of its last frame. */
   readonly #flying = new Map<PacketId, number>();
   readonly #revisions: Revision[] = [];
   #found: Found = { text: '', places: [], looked: 0 };
   /** Nodes that were captured. */
   readonly #own: ReadonlyMap<NodeId, NodeSpec>;
-  /** The sequences of kinds of messages whose bytes have been looked into for names. */
+  /** The sequences of message kinds whose field names have already been collected. */
   readonly #learnt = new Set<string>();
   readonly #names = new Set<string>(usualNames);
-  /** The kinds of messages, by the name of the field that tells them: `raft.kind`. */
+  /** The kinds of messages, by the field that holds them: `raft.kind`. */
   readonly #kinds = new Map<string, Set<string>>();
 
   constructor(setup: Setup) {
@@ -112,11 +112,11 @@ export class TrafficReader {
     if (place === undefined) return;
     this.#frames[place]!.lost = true;
     this.#flying.delete(packet);
-    // The filter may have judged it while it was on its way.
+    // The filter may have tested the packet while it was still in flight.
     if (this.#found.text.includes(LOST)) this.#forgetFound();
   }
 
-  /** What can be asked of a packet. The names in its bytes are the same for each kind of message. */
+  /** Collects a packet's filter fields. Messages of one kind have the same field names. */
   #learn(frame: Frame): void {
     const kinds = saidIn(frame).flatMap(({ process, message }) =>
       isObject(message) && typeof message['kind'] === 'string' ? [[`${process}.kind`, message['kind']] as const] : [],
@@ -144,7 +144,7 @@ export class TrafficReader {
 
   /**
    * @param end the first event that is not read
-   * @param first the first row that is wanted, of those that the filter lets through
+   * @param first the first row that is wanted, among the filter's matches
    * @param fields names of the filter language, whose values the rows have
    */
   *list(end: number, filter: Filter | null, first: number, fields: readonly string[]): Steps<Answer<PacketList>> {

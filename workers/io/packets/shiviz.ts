@@ -1,7 +1,4 @@
-/**
- * Who sent what to whom, with vector clocks, in the form that ShiViz reads (host, clock, and what happened in the next
- * line).
- */
+/** Exports messages with vector clocks in ShiViz's format: host and clock, then the event on the next line. */
 import type { TapeEvent } from '../../core/model/event.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import type { PacketId } from '../../core/model/packet.ts';
@@ -13,7 +10,7 @@ import { HostNames } from './host-names.ts';
 
 type Clock = ReadonlyMap<string, number>;
 
-/** How a message is called: by its kind, or, where it is none of its own, by its protocol. */
+/** A message's name: its kind, or else its protocol. */
 const nameOf = (message: Json, process: string | null): string =>
   isObject(message) && typeof message['kind'] === 'string' ? message['kind'] : (process ?? 'message');
 

@@ -1,4 +1,4 @@
-/** A packet of a large capture that lies behind the end of the list: it is decoded on demand, from its file. */
+/** A packet of a large capture beyond the end of the list: it is decoded on demand, from its file. */
 import type { PacketId } from '../../core/model/packet.ts';
 import type { Steps } from '../../core/tape/tape.ts';
 import type { IndexedCapture } from '../../protocols/messaging/capture/contents.ts';
@@ -9,7 +9,7 @@ import { payloadOfStream, type Frame } from './link-frame.ts';
 
 const PAUSE_PACKETS = 256;
 
-/** An id is a node and a count of what the node has sent; a packet to a group counts once for each receiver. */
+/** An id is a node and its count of sent packets; a multicast packet counts once for each receiver. */
 function placeOf(packets: readonly Sighting[], id: PacketId): number {
   const [, node, count] = /^(.*)\.(\d+)$/.exec(id) ?? [];
   let left = Number(count);

@@ -5,7 +5,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { bytesFrom, type FileBytes } from '../file-bytes.ts';
 import { InputError, shown } from '../text/input-error.ts';
 
-/** Makes the scenario of a capture; null where the file is none. */
+/** Makes the scenario of a capture; null if the file is no capture. */
 export type CaptureReader = (name: string, bytes: FileBytes, options: CaptureOptions) => Promise<Scenario | null>;
 
 /** Reads the capture that an attachment names; null where it is not at hand. */
@@ -32,7 +32,7 @@ export async function withAttachment(scenario: Scenario, read: AttachmentReader)
   if (!attachment) return scenario;
   const again = await read(attachment);
   if (!again) throw new InputError('capture.not-attached', { name: shown(attachment.name), bytes: attachment.size });
-  // Another version may find other hosts in the same packets. Those that stay keep their places.
+  // Another version may find other hosts in the same packets. The remaining hosts keep their positions.
   const saved = new Map(scenario.topology.nodes.map((node) => [node.id, node]));
   const nodes = again.topology.nodes.map((node) => saved.get(node.id) ?? node);
   return { ...scenario, topology: { ...again.topology, nodes }, processes: again.processes, horizon: again.horizon };

@@ -21,7 +21,7 @@ const optional = v.exactOptional;
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 const hasKey = (value: unknown, key: string): boolean => isObject(value) && key in value;
 
-// Unlike a union, a choice by the input's shape reports what is wrong inside the chosen form.
+// Unlike a union, choosing by the input's shape reports errors inside the chosen form.
 const text = v.lazy((value) => (isObject(value) ? inEachLanguage : words));
 
 const fixedMoment = object({ at: addressSchema });
@@ -51,7 +51,7 @@ const step = v.lazy((value) => (hasKey(value, 'task') ? taskStep : otherStep));
 
 const lesson = object({ title: text, interventions: optional(interventionsSchema), steps: list(step, STEPS_MAX) });
 
-/** A lesson, or the id of one of the course. */
+/** A lesson, or the id of a lesson in the course. */
 export const lessonSchema: v.GenericSchema<unknown, Lesson | string> = v.lazy((value) =>
   typeof value === 'string' ? name : lesson,
 );

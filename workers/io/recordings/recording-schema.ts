@@ -21,7 +21,7 @@ const edit = v.variant('kind', [
   object({ kind: v.literal('draw'), do: drawingSchema }),
 ]);
 
-/** A table by any names. `v.record` would leave out `constructor` and `__proto__`; a Map holds them like others. */
+/** A record with arbitrary keys. `v.record` would drop `constructor` and `__proto__`; a Map keeps them. */
 function tableOf<const Entry extends v.GenericSchema>(entry: Entry) {
   return v.pipe(
     v.custom<object>((value) => typeof value === 'object' && value !== null && !Array.isArray(value), 'value.json'),

@@ -17,7 +17,7 @@ import { handWrittenInterventionsSchema } from '../scenarios/scenario-schema.ts'
 import { checkIntervention, checkInterventions, namesOf, scenarioFrom } from '../scenarios/scenario.ts';
 import { validated } from '../text/validate.ts';
 
-/** What makes a recording of one version one of the next, by the older version's number. */
+/** The migrations from each recording version to the next, by the older version's number. */
 const migrations: { readonly [version: number]: (document: JsonObject) => JsonObject } = {
   // Version 1 held one branch and no playhead, so the playhead goes to its end.
   1: (document) => ({
@@ -74,8 +74,8 @@ function migratedRun(document: JsonObject): JsonObject {
 }
 
 /**
- * Reads a recording that comes from outside.
- * @param limited false for what the page has kept: a run that was computed here once opens again, however long it is
+ * Reads a recording from an untrusted source.
+ * @param limited false for the page's stored runs: a run that was computed here opens again, however long it is
  * @param second the protocols of the second run
  * @throws InputError that says which value is wrong, and what was expected
  */
@@ -96,7 +96,7 @@ export async function loadRecording(document: Json, catalog: Catalog, limited = 
 type OneRun = Omit<Recording, 'beside'>;
 type Written = Omit<OneRun, 'scenario'> & { readonly scenario: Parameters<typeof scenarioFrom>[0] };
 
-/** @param root where it stands in the document */
+/** @param root its path in the document */
 function checked(recording: Written, registry: Registry, root: string): OneRun {
   const scenario = scenarioFrom(recording.scenario, registry, `${root}scenario.`);
   assertUniqueIds(recording.interventions, root);
@@ -181,7 +181,7 @@ function checkBranches(
   }
 }
 
-/** All that is done in one branch of a recording, in the order of its tape. */
+/** All interventions of one branch of a recording, in tape order. */
 export function interventionsIn(
   { interventions, branches }: Pick<Recording, 'interventions' | 'branches'>,
   branch: BranchId,
@@ -195,7 +195,7 @@ export function interventionsIn(
   );
 }
 
-/** What one branch of a recording begins with. */
+/** The initial scenario of one branch of a recording. */
 export function scenarioIn(
   recording: Pick<Recording, 'scenario' | 'branches'>,
   branch: BranchId,
@@ -208,8 +208,8 @@ export function scenarioIn(
 }
 
 /**
- * The recording from the last edit of the short form on that led to its branch: that scenario, and the branches that
- * came of it. Earlier drafts are left out.
+ * Trims a recording to the last short-form edit that led to its branch: that scenario, and the branches that descend
+ * from it. Earlier drafts are dropped.
  */
 export function fromLastSource(recording: Recording, registry: Registry): Recording {
   const { branches, undone: _undone, ...rest } = recording;
@@ -229,7 +229,7 @@ export function fromLastSource(recording: Recording, registry: Registry): Record
   return { ...rest, ...start, branches: kept, branch: numbers.get(recording.branch)! };
 }
 
-/** The branch that a recording looks at, as a scenario with its seed and its interventions. */
+/** A recording's current branch, as a scenario with its seed and its interventions. */
 export function recordedScenario(recording: Recording, registry: Registry): Scenario {
   const rooted = fromLastSource(recording, registry);
   const scenario = scenarioIn(rooted, rooted.branch, registry);
@@ -242,7 +242,7 @@ export function recordedScenario(recording: Recording, registry: Registry): Scen
 
 type HandWritten = string | { readonly time: number; readonly done?: number; readonly order?: number };
 
-/** The place in time that an entry means; after what already stands at the same place, unless it says otherwise. */
+/** The address of an entry: after existing interventions at the same time, unless the entry sets its order. */
 function addressOf(at: HandWritten, path: string, before: readonly AddressedIntervention[]): Address {
   const time = typeof at === 'string' ? parseDuration(at) : at.time;
   if (time === null) throw new InputError('value.when', { path, found: shown(at) });
@@ -256,7 +256,7 @@ function addressOf(at: HandWritten, path: string, before: readonly AddressedInte
 
 /**
  * Reads a list of interventions as a person writes it: `[{"at": "10s", "do": {"kind": "cut", "link": "a-b"}}]`.
- * @returns them alone, with ids and addresses that do not clash with those of the scenario
+ * @returns only the new interventions, with ids and addresses that do not clash with those of the scenario
  * @throws InputError that says which value is wrong, and what was expected
  */
 export function readInterventions(document: Json, scenario: Scenario, registry: Registry): AddressedIntervention[] {

@@ -1,4 +1,4 @@
-/** What has changed since a run was recorded, for the page and the command line alike. */
+/** Reports the changes since a run was recorded, for the page and the command line. */
 import type { Problem, Recording } from '../../core/contract/types.ts';
 import { firstViolations, type Violation, type ViolationPlace } from '../../core/model/invariant.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
@@ -22,7 +22,7 @@ export function meetsNetworkChange(interventions: readonly AddressedIntervention
   return kinds.has('restart') && (kinds.has('delay') || kinds.has('hold'));
 }
 
-/** Names that change as a possible reason for differing events. */
+/** Reports the change to the network model as a possible reason for differing events. */
 export function networkFindings(
   interventions: readonly AddressedIntervention[],
   isSameTape: boolean,
@@ -50,7 +50,7 @@ export async function scenarioFindings(scenario: Scenario, catalog: Catalog): Pr
  * One sentence for each invariant that was violated when the run was recorded, or is now.
  * @param recorded undefined for a recording before version 4, which names no violations
  * @param now the violations of the whole run: in a changed run the same fault may come later
- * @param isSameTape whether the recorded events have come out as they were
+ * @param isSameTape whether the recorded events were reproduced exactly
  */
 export function violationFindings(
   recorded: Recording['violations'],

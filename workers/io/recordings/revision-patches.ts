@@ -1,4 +1,4 @@
-/** What only an old link needs, in a module of its own so that it is loaded only then. */
+/** Only old links need these patches, so they are a separate, lazily loaded module. */
 import { gunzipSync, strFromU8 } from 'fflate';
 import earlier from '../../protocols/revisions/earlier.json?gzip';
 import { bytesOf } from '../code/data-address.ts';

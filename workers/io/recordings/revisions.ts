@@ -1,6 +1,6 @@
 /**
  * Earlier definitions of the built-in scenarios. A link holds only its differences from one revision, so every revision
- * is kept: as the JSON Patch (RFC 6902) that makes it of the next one. `npm run pin` writes the patches.
+ * is kept: as the JSON Patch (RFC 6902) that restores it from the next one. `npm run pin` writes the patches.
  */
 import type { Patch } from 'rfc6902';
 import type { JsonObject } from '../../core/util/json.ts';

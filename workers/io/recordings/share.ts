@@ -17,10 +17,10 @@ import { impliedRevision, loadRecording } from './recording.ts';
 import { definitionAt } from './revisions.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 
-/** Longer links do not survive chats and mails: what does not fit is offered as a file. Characters from `#` on. */
+/** The longest link, in characters from `#` on. Longer ones break in chats and mails, so a file is offered. */
 export const LINK_LENGTH_MAX = 8_000;
 
-/** What a link may unpack to (bytes). A few kilobytes can be made to hold gigabytes. */
+/** The largest decompressed size of a link (bytes). A few kilobytes can expand to gigabytes. */
 export const UNPACKED_MAX = 4_000_000;
 
 /** @returns null where it would be too long */
@@ -40,7 +40,7 @@ export async function writeLink(recording: Recording, catalog: Catalog): Promise
   return link.length <= LINK_LENGTH_MAX ? link : null;
 }
 
-/** The id of a scenario and the keys in which it differs from a base. Null stands for a key that only the base has. */
+/** The id of a scenario and the keys in which it differs from a base. Null marks a key that only the base has. */
 function difference(scenario: JsonObject, base: JsonObject): JsonObject {
   const differs = (key: string): boolean => canonicalText(scenario[key] ?? null) !== canonicalText(base[key] ?? null);
   const keys = Object.keys({ ...scenario, ...base }).filter((key) => key === 'id' || differs(key));
@@ -53,7 +53,7 @@ function merged(base: JsonObject, changes: JsonObject): JsonObject {
 }
 
 /**
- * Reads a link: a whole address, or what stands in it from `#` on.
+ * Reads a link: a whole address, or its part from `#` on.
  * @throws InputError that says which part of it cannot be read
  */
 export async function readLink(link: string, catalog: Catalog): Promise<Recording> {
@@ -106,7 +106,7 @@ async function compressed(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
   return new Uint8Array(await new Response(stream).arrayBuffer());
 }
 
-/** Unpacks piece by piece, and stops where it becomes too much. */
+/** Decompresses in chunks, and stops at the size limit. */
 async function unpacked(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate')).getReader();
   const pieces: Uint8Array[] = [];

@@ -10,7 +10,7 @@ export type Access = { readonly at: bigint; readonly client: string; readonly li
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const LOCAL_TIME = /^\[?(\d\d)\/(\w{3})\/(\d{4})[: ](\d\d:\d\d:\d\d(?:\.\d+)?) ?([+-]\d{4})?\]?$/;
 
-/** The client, two fields about its user, the time and the request. A virtual host or a prefix may stand before. */
+/** The client, two fields about its user, the time and the request. A virtual host or a prefix may come first. */
 const COMMON = /(?:^|\s)(\S+) \S+ \S+ \[(\d\d\/\w{3}\/\d{4}[^\]]*|\d{4}-\d\d-\d\d[^\]]*)\] (?:\S+ )?"/;
 
 /** As nginx, Caddy, Traefik, Envoy, Elastic's schema and the logs of clouds name them; the best first. */

@@ -14,7 +14,7 @@ import { writeDuration } from '../../core/model/time.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { refusal } from './parameter.ts';
 
-/** @param known a name, or with `*` at its end how several begin */
+/** @param known a name, or a prefix followed by `*` */
 export function isCalled(name: string, known: string): boolean {
   return known.endsWith('*') ? name.startsWith(known.slice(0, -1)) : name === known;
 }
@@ -42,7 +42,7 @@ function checkNames(config: JsonObject, known: readonly string[], nameOf: (key: 
   }
 }
 
-/** What a setting may be, in signs that are the same in every language. */
+/** A setting's allowed values, in language-neutral notation. */
 function allowed(setting: Setting): string {
   if (setting.type === 'text' && setting.choices) return ` (${setting.choices.join(', ')})`;
   if (setting.type === 'boolean') return ' (true, false)';
@@ -55,8 +55,8 @@ function allowed(setting: Setting): string {
 }
 
 /**
- * Judges each value by itself.
- * @param nameOf how a setting is called in a refusal: where it stands, or the parameter that sets it
+ * Validates each value by itself.
+ * @param nameOf a setting's name in an error: its path, or the parameter that sets it
  * @throws InputError that names every setting whose value does not fit
  */
 export function checkValues(
@@ -77,8 +77,8 @@ export function checkValues(
 }
 
 /**
- * Judges what is set while a run plays.
- * @throws InputError as `checkValues`, and for what cannot change then
+ * Validates settings that are changed during a run.
+ * @throws InputError as `checkValues`, and for a setting that cannot change during a run
  */
 export function checkChange(set: JsonObject, settings: Settings, nodes: Nodes, nameOf: (key: string) => string): void {
   checkValues(set, settings, nodes, nameOf);
@@ -87,7 +87,7 @@ export function checkChange(set: JsonObject, settings: Settings, nodes: Nodes, n
 }
 
 /**
- * Judges the configuration with which a process starts: its values, and whether they go together.
+ * Validates the configuration with which a process starts: its values, and their consistency.
  * @throws InputError as `checkValues`
  */
 export function checkConfiguration(

@@ -23,7 +23,7 @@ export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry):
   if (drawing.kind === 'remove-node' && scenario.source?.document['parts'] !== undefined) {
     throw new InputError('scenario.instance-of-part', { found: shown(drawing.node) });
   }
-  // The short form does not describe what is drawn over it, and the suggestion was written for another network.
+  // The short form does not describe the drawn edits, and the suggestion was written for another network.
   const { source: _outdated, suggestion: _untried, ...full } = scenario;
   const after = place(redrawn(full, drawing, registry), scenario, registry);
   checkWhole(after, registry);
@@ -99,8 +99,8 @@ function changedBy({ nodes, links }: Topology, change: NetworkChange): Topology 
 }
 
 /**
- * A scenario that has gained nodes: what ran on every node runs on them too, and a setting that listed every node, such
- * as a cluster's voters, lists them too.
+ * A scenario that has gained nodes: a process that ran on every node runs on them too, and a setting that listed every
+ * node, such as a cluster's voters, lists them too.
  */
 function joined(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
   const old = new Set(before.topology.nodes.map(({ id }) => id));
@@ -144,7 +144,7 @@ function relieved(scenario: Scenario, before: Scenario, registry: Registry): Sce
   };
 }
 
-/** What is done to several links is done to those that are left. */
+/** Restricts an intervention on several links to the remaining ones. */
 function onLinks(action: Intervention, links: ReadonlyMap<LinkId, LinkSpec>): Intervention {
   if (action.kind === 'partition') return { ...action, cuts: action.cuts.filter(({ link }) => links.has(link)) };
   return action.kind === 'heal' ? { ...action, links: action.links.filter((link) => links.has(link)) } : action;

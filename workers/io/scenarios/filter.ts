@@ -13,9 +13,9 @@ export function readFilter(text: string): Filter {
 }
 
 /**
- * A filter for a breakpoint, which is judged when a message is sent.
- * @param protocols what the messages of the run are called: `raft`, `http`
- * @throws InputError where it is none, or asks for what is not known then
+ * A filter for a breakpoint, which is evaluated when a message is sent.
+ * @param protocols the filter names of the run's protocols: `raft`, `http`
+ * @throws InputError if the filter is invalid, or uses a field that is unknown at send time
  */
 export function checkBreakpoint(text: string, protocols: readonly string[]): void {
   const known: readonly string[] = [...knownWhenSent, ...protocols];

@@ -25,7 +25,7 @@ export const loadParameter: Parameter = {
 
 export const generalParameters: readonly Parameter[] = [loadParameter, ...linkParameters];
 
-/** The settings that put a process under this load; null where its protocol cannot tell. */
+/** The settings that put a process under this load; null if its protocol does not know its capacity. */
 function settingsAtLoad({ protocol, config }: ProcessSpec, load: number, registry: Registry): JsonObject | null {
   const entry = registry.find((candidate) => candidate.protocol.name === protocol);
   return entry?.atLoad?.({ ...defaultsOf(entry.settings), ...config }, load) ?? null;

@@ -15,7 +15,7 @@ import { nearest } from '../text/nearest.ts';
 import { graphProtocolsOf } from './offers.ts';
 import { place } from './placement.ts';
 
-/** What should run on a graph. */
+/** The choice of protocol and options for a graph. */
 export type GraphChoice = Omit<OpenFileRequest, 'name' | 'bytes'>;
 
 /** The mean radius of the Earth in metres (IUGG). */
@@ -52,7 +52,7 @@ function spelledAsIn(names: readonly string[], typed: string): string {
   return names.includes(typed) ? typed : (names.find((name) => name.toLowerCase() === typed.toLowerCase()) ?? typed);
 }
 
-/** The graph as a network: what each way costs, and how long light takes on it. */
+/** The graph as a network, with the cost and the propagation delay of each link direction. */
 function networkOf(graph: Graph, choice: CostChoice, directed: boolean): Topology {
   const { cost: attribute, costDivide } = choice;
   if (costDivide !== undefined && !(Number.isFinite(costDivide) && costDivide > 0)) {
@@ -111,7 +111,7 @@ export function scenarioOf(
 }
 
 /**
- * The node that a person means: by its id, or by its label where no other node has the same.
+ * Finds a node by its id, or by its label where no other node has the same.
  * @throws InputError naming the nearest one, or the ids among which to choose
  */
 export function findNode(graph: Graph, typed: string): string {

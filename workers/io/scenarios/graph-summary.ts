@@ -2,12 +2,12 @@ import type { GraphProtocol, GraphSummary } from '../../core/contract/types.ts';
 import { divisorFor, likelyCost } from '../graphs/costs.ts';
 import type { Graph } from '../graphs/graph.ts';
 
-/** More costs than a person chooses from. */
+/** The most cost attributes that are offered. */
 const COSTS_MAX = 100;
 
 const SAMPLE_LINKS = 4;
 
-/** What a person is told of a graph, and may choose, before anything runs on it. */
+/** The summary and the choices that the user sees before a graph is run. */
 export function summaryOf(
   { nodes, links, costs: all, oneWay, notes }: Graph,
   protocols: readonly GraphProtocol[],

@@ -12,9 +12,9 @@ function membersOf(scenario: Scenario, { protocol, config }: NonNullable<Paramet
 }
 
 /**
- * The scenario with so many of the nodes that a configuration names in a list: the last ones go, or more come that are
- * like the last one, its links included (`S4` after `S3`). Where it is linked to others of the list, the new ones are
- * linked to it and to each other as well.
+ * Resizes a configuration's list of nodes to `count`: removes the last ones, or adds copies of the last one, its links
+ * included (`S4` after `S3`). Where it is linked to others of the list, the new ones are linked to it and to each other
+ * as well.
  * @throws InputError where the network would not fit into memory
  */
 export function grown(scenario: Scenario, counts: NonNullable<Parameter['counts']>, count: number): Scenario {

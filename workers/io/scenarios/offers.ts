@@ -1,9 +1,9 @@
-/** The protocols that can be put onto a network, as lists to choose from. */
+/** Lists of the protocols that can be placed on a network. */
 import type { GraphProtocol, Offer } from '../../core/contract/types.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { offered, placements } from './placement.ts';
 
-/** What a person may choose from, for a network on the page. */
+/** The protocols that the page offers for a network. */
 export function offersOf(registry: Registry): readonly Offer[] {
   return offered(registry).map(({ placement, family }) => {
     const { name, title, roles, watch, least, nodeRoles = [], convergedBy = null } = placement;

@@ -5,7 +5,7 @@ import { writeDuration } from '../../core/model/time.ts';
 import { InputError } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
 
-/** The same sentence with what was probably meant. */
+/** The variants of these errors that suggest the nearest name. */
 const withNearest = {
   'settings.node': 'settings.node-nearest',
   'value.one-of': 'value.one-of-nearest',

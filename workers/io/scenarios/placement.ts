@@ -1,4 +1,4 @@
-/** What runs on a network that somebody drew or opened: a protocol's placement, put onto the nodes there are. */
+/** Applies a protocol's placement to the nodes of a drawn or imported network. */
 import { completeParameters } from '../../core/model/parameter.ts';
 import { placedOn, assignRoles, type Placement, type PlacementText } from '../../core/model/placement.ts';
 import type { Registry } from '../../core/model/protocol.ts';
@@ -10,7 +10,7 @@ import { applySettings } from './settings.ts';
 
 type Placed = { readonly placement: Placement; /** The id of its family. */ readonly family: string };
 
-/** All that can be put onto a network, in the order in which it is learnt. */
+/** All placements, in teaching order. */
 export function placements(registry: Registry): readonly Placed[] {
   return registry.flatMap(({ family, placements: own = [] }) =>
     family === undefined ? [] : own.map((placement) => ({ placement, family })),
@@ -42,8 +42,8 @@ const keptTraffic = (placement: Placement, { traffic }: Runs): Pick<Runs, 'traff
   traffic && placement.traffic ? { traffic } : {};
 
 /**
- * Puts what runs onto the network as it is now. What was set of it stays, as long as the same runs.
- * @throws InputError where nothing has that name, or the network is too large for it
+ * Applies the chosen placement to the current network. Its settings are kept unless the placement has changed.
+ * @throws InputError if no placement has that name, or the network is too large for it
  */
 export function place(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
   const { runs, topology } = scenario;
@@ -86,7 +86,7 @@ export function place(scenario: Scenario, before: Scenario, registry: Registry):
     opening: { time: 0, speed, paused: true },
   };
   if (before.runs?.what !== placement.name) return placed;
-  // A node that was chosen by a setting stays chosen, unless it is gone or another one was said to begin.
+  // A node that a setting chose stays chosen, unless it is gone or another starting node was named.
   const isLeft = ({ type, default: value }: Parameter): boolean =>
     type !== 'node' || (runs.first === before.runs?.first && topology.nodes.some(({ id }) => id === value));
   const set = before.parameters

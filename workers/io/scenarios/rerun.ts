@@ -11,7 +11,7 @@ import { expansionOf } from './short/source.ts';
 export type Rerun = {
   readonly scenario: Scenario;
   readonly interventions: readonly AddressedIntervention[];
-  /** How many interventions name something that is no longer there. */
+  /** The number of interventions dropped because their target no longer exists. */
   readonly dropped: number;
 };
 

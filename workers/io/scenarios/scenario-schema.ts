@@ -197,7 +197,7 @@ export const addressSchema = object({ time, done: whole, order: whole });
 
 export const interventionsSchema = list(object({ id: name, at: addressSchema, do: interventionSchema }), ENTRIES_MAX);
 
-/** As a person writes them: what is left out follows from where the entry stands in the list. */
+/** Handwritten interventions: omitted fields follow from the entry's position in the list. */
 export const handWrittenInterventionsSchema = list(
   object({
     id: v.exactOptional(name),

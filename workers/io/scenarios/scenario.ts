@@ -35,19 +35,19 @@ function assertUnique(values: readonly string[], pathOf: (at: number) => string)
   return seen;
 }
 
-/** What names may be used in a scenario, and what each link joins. */
+/** The names that a scenario may use, and the ends of each link. */
 export type KnownNames = {
   readonly nodes: ReadonlySet<string>;
   readonly links: ReadonlyMap<string, LinkSpec>;
-  /** The protocols that run on a node; `null` stands for a node that is added later. */
+  /** The protocols that run on a node; `null` means a node that is added later. */
   readonly processes: (node: string | null) => readonly string[];
-  /** What a protocol declares. */
+  /** A protocol's declarations. */
   readonly declared: (
     protocol: string,
   ) => Pick<ProtocolEntry, 'bytes' | 'settings' | 'requests' | 'takesAnyRequest' | 'unsimulated'>;
 };
 
-/** The same names, and those of what is added. */
+/** The known names plus those of added nodes and links. */
 function withAdded<Known extends Pick<KnownNames, 'nodes' | 'links'>>(
   names: Known,
   actions: readonly Intervention[],
@@ -61,7 +61,7 @@ function withAdded<Known extends Pick<KnownNames, 'nodes' | 'links'>>(
   return { ...names, nodes, links };
 }
 
-/** Names of a scenario's topology and of what its interventions add to it. */
+/** The names in a scenario's topology, and those that its interventions add. */
 export function namesOf(
   scenario: Scenario,
   interventions: readonly AddressedIntervention[],
@@ -116,7 +116,7 @@ function checkProcess(node: string, process: string, names: KnownNames, path: st
   throw new InputError('scenario.not-running', { path: `${path}.process`, process: shown(process), node: shown(node) });
 }
 
-/** How analysers call what a protocol writes. */
+/** The names that packet analysers use for a protocol's wire formats. */
 const formatsOf = ({ bytes }: Pick<ProtocolEntry, 'bytes'>): readonly string[] =>
   bytes && 'format' in bytes ? [filterNameOfCodec(bytes.format)] : [];
 
@@ -186,7 +186,7 @@ export function checkIntervention(action: Intervention, names: KnownNames, path:
   }
 }
 
-/** @throws InputError for the first intervention that names what the network never has */
+/** @throws InputError for the first intervention that names a node or link that never exists */
 export function checkInterventions(
   interventions: readonly AddressedIntervention[],
   names: KnownNames,
@@ -257,8 +257,8 @@ export function bugsOf(scenario: Scenario, registry: Registry): string[] {
 }
 
 /**
- * What the shape alone does not say: names that exist, ids that are unique.
- * @throws InputError for the first that is wrong
+ * Checks beyond the schema: names must exist, and ids must be unique.
+ * @throws InputError for the first violation
  */
 export function checkWhole(scenario: Scenario, registry: Registry, prefix = ''): void {
   const { topology } = scenario;
@@ -331,7 +331,7 @@ function migrated(document: Json): Json {
 }
 
 /**
- * Reads a scenario that comes from outside.
+ * Reads a scenario from an untrusted source.
  * @param registry the protocols that it may name
  * @throws InputError that says which value is wrong, and what was expected
  */
@@ -350,7 +350,7 @@ function withStatedTransport(scenario: Scenario): Scenario {
 /**
  * A scenario of the right shape: its parameters are completed from the settings that they set, then everything is
  * cross-checked.
- * @param prefix where it stands in the document
+ * @param prefix its path in the document
  */
 export function scenarioFrom(
   document: v.InferOutput<typeof scenarioSchema>,

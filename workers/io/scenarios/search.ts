@@ -80,7 +80,7 @@ function typosAllowed(word: string): number {
   return word.length >= 8 ? 2 : word.length >= 5 ? 1 : 0;
 }
 
-/** The word, and what it would be if two neighbouring letters had been swapped, which counts as two typos. */
+/** The word, and its variants with two adjacent letters swapped, which would otherwise count as two typos. */
 function withSwaps(word: string): readonly string[] {
   if (!/^[a-z]{4,7}$/.test(word)) return [word];
   const swapAt = (at: number): string => word.slice(0, at) + word[at + 1] + word[at] + word.slice(at + 2);

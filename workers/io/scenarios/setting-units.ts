@@ -17,7 +17,7 @@ export function readNumber(parameter: Parameter, text: string): number | null {
   return quantity && readQuantity(text, quantity);
 }
 
-/** The one unit in which all these numbers read well, and its size in the setting's own number. */
+/** The one unit in which all these numbers read well, and its size in the setting's base unit. */
 export function commonUnit(parameter: Parameter, values: readonly number[]): readonly [symbol: string, size: number] {
   const quantity = quantityOfParameter(parameter);
   return quantity === null ? ['', 1] : unitFor(quantity, Math.max(0, ...values));

@@ -52,7 +52,7 @@ export function checkParameterNames(
   );
 }
 
-/** One value as it is typed; what is no number or truth value stays text, and is refused by its type. */
+/** Parses one typed value; anything but a number or a boolean stays text, and is rejected by its type. */
 function readOne(parameter: Parameter, text: string): Json {
   if (parameter.type === 'integer' || parameter.type === 'number') return readNumber(parameter, text) ?? text;
   if (parameter.type === 'boolean') return text === 'true' ? true : text === 'false' ? false : text;
@@ -184,7 +184,7 @@ function checkNotOverridden({ parameters }: Scenario, set: NonNullable<Overrides
   throw new InputError('settings.overridden', { name: replaced.name, by: (by ?? loadParameter).name });
 }
 
-/** A value that its parameter allows may still be none for the protocol, or not go with the others. */
+/** A value that its parameter allows may still be invalid for the protocol, or conflict with other values. */
 function checkTogether({ processes, parameters, topology }: Scenario, registry: Registry): void {
   const nodes = new Set(topology.nodes.map(({ id }) => id));
   for (const { protocol, config } of processes) {

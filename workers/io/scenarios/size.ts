@@ -30,8 +30,8 @@ export function sizeWarnings(scenario: Scenario, registry: Registry): Warning[] 
 }
 
 /**
- * @param until how far the run is to go
- * @param heap bytes that the engine can give
+ * @param until the end time of the run
+ * @param heap the available heap in bytes
  * @throws InputError where the routes that the nodes are sure to have by then do not fit
  */
 export function checkMemory(scenario: Scenario, registry: Registry, until: Nanoseconds, heap = HEAP_MAX): void {
@@ -42,7 +42,7 @@ export function checkMemory(scenario: Scenario, registry: Registry, until: Nanos
     const memory = entry?.limit?.memory;
     if (!entry || !memory) continue;
     const { nodes, links } = networkOf([spec], scenario.topology);
-    // Even with a route to every node at every node.
+    // Everything fits, even if every node has a route to every node.
     if (nodes.length * (nodes.length * memory.bytes + 2 * links.length * memory.bytesPerLink) <= heap) continue;
     const reliable = links.filter(({ directions }) => directions.every(({ loss }) => loss === 0));
     const hops = memory.hops({ ...defaultsOf(entry.settings), ...spec.config }, time, worstOf(reliable));
@@ -88,7 +88,7 @@ function neighboursOf(nodes: readonly NodeId[], links: readonly LinkSpec[]): rea
   return neighbours;
 }
 
-/** Whether the routes to all nodes within so many hops take more than the heap. */
+/** Whether the routes to all nodes within `hops` hops exceed the heap. */
 function exceeds(neighbours: readonly (readonly number[])[], hops: number, memory: RouteMemory, heap: number): boolean {
   let bytes = 0;
   return neighbours.some((own, node) => {

@@ -1,6 +1,6 @@
 /**
- * Traces of requests: a time a line, or a table (CSV) with the columns `time`, and if they are there `key` and `work`.
- * A number without a unit is seconds. Empty lines, and lines that begin with #, are passed over.
+ * Request traces: one time per line, or a CSV table with the column `time`, and optionally `key` and `work`. A number
+ * without a unit is seconds. Empty lines, and lines that begin with #, are skipped.
  */
 import { SECOND, TIME_MAX, type Nanoseconds } from '../../core/model/time.ts';
 import { tracedTime, type Traced } from '../../core/model/trace.ts';
@@ -16,7 +16,7 @@ import { maskUrls } from '../text/secrets.ts';
 
 const COLUMNS = ['time', 'key', 'work'] as const;
 
-/** Where a column stands, and the unit that its name gives: `time (ms)`. */
+/** A column's index, and the unit that its name gives: `time (ms)`. */
 type Named = { readonly at: number; readonly unit: bigint | null };
 
 function columnOf(name: string): { readonly column: string; readonly unit: bigint | null } {
@@ -26,14 +26,14 @@ function columnOf(name: string): { readonly column: string; readonly unit: bigin
   return unit === null ? { column: plain, unit } : { column, unit };
 }
 
-/** A column may be called so too, where none is called time. */
+/** The fallback name of the column `time`. */
 const TIMESTAMP = 'timestamp';
 
 function isHeader(fields: readonly string[]): boolean {
   return fields.some((field) => ['time', TIMESTAMP].includes(columnOf(field).column));
 }
 
-/** Where the columns stand. Others are passed over, unless one of ours is missing that it was probably meant to be. */
+/** The indexes of the known columns. Others are ignored, unless one looks like a misspelling of a missing column. */
 function columnsOf({ fields, line }: Row): ReadonlyMap<string, Named> {
   const found = fields.map((field, at) => ({ at, ...columnOf(field) }));
   const hasTime = found.some(({ column }) => column === 'time');
@@ -59,8 +59,8 @@ function columnsOf({ fields, line }: Row): ReadonlyMap<string, Named> {
 }
 
 /**
- * The cells that are times, as texts with a decimal point.
- * @returns what reads one. It throws an InputError where a comma may stand before decimals or between thousands
+ * Normalises the cells that are times to use a decimal point.
+ * @returns the reader of a cell. It throws an InputError if a comma could be a decimal or a thousands separator
  */
 function numbersIn(rows: readonly Row[], columns: readonly Named[]): (text: string, line: number) => string {
   const decimalComma = rows.some(({ fields }) =>
@@ -82,7 +82,7 @@ class Clock {
   #earliest = Infinity;
   #isOfDay = true;
 
-  /** @throws InputError for what is no time, or is one of another kind than the first */
+  /** @throws InputError for an invalid time, or one of another kind than the first */
   time(spelled: Spelled | null, text: string, line: number): Nanoseconds {
     if (spelled === null) throw fileError('trace.time', { line, found: shown(text) });
     this.#first ??= { ...spelled, text };
@@ -105,7 +105,7 @@ class Clock {
   }
 }
 
-/** `#DIV/0!`, `#N/A`: what a spreadsheet writes where a formula has failed. */
+/** `#DIV/0!`, `#N/A`: a spreadsheet's value for a failed formula. */
 function isCellError(text: string): boolean {
   return /^#[A-Z]+([!?]|\/(0!|A))$/.test(text);
 }
@@ -164,7 +164,7 @@ function listed(text: string, clock: Clock): Traced[] {
   return requests;
 }
 
-/** What is wrong with names of columns among which there is no time. */
+/** The error for a header without a time column. */
 function headerError({ fields, line }: Row): InputError {
   const wrong = fields.map((field) => columnOf(field).column).find((name) => nearest(name, ['time']) !== null);
   if (wrong !== undefined) {
@@ -173,7 +173,7 @@ function headerError({ fields, line }: Row): InputError {
   return fileError('trace.header', { line, found: shown(fields.join(',')) });
 }
 
-/** Gives each key that may be a secret another name. Different keys stay different, which is all that a run needs of them. */
+/** Renames each key that may be a secret. Distinct keys stay distinct, which is all that a run needs. */
 function withMaskedKeys(requests: readonly Traced[], mask: (key: string) => string): Traced[] {
   const names = new Map<string, string>();
   return requests.map((item) => {
@@ -183,7 +183,7 @@ function withMaskedKeys(requests: readonly Traced[], mask: (key: string) => stri
   });
 }
 
-/** In the place of the client's address or host name, a log may have a user's name or an API key. */
+/** Instead of the client's address or host name, a log may have a user's name or an API key. */
 const maskClient = (client: string): string =>
   /^([\d.:]+|[\da-fA-F.[\]]*:[\da-fA-F.:[\]]*|[a-z][a-z\d-]{0,14}|([a-z\d-]+\.)+[a-z]+|-)$/.test(client)
     ? client

@@ -4,7 +4,7 @@
  */
 import { isObject, type Json } from '../../core/util/json.ts';
 
-/** The values at a path of keys. A list on the way stands for each of its items. */
+/** The values at a path of keys. At a list, the path continues in each item. */
 export function valuesAt(document: Json | undefined, ...path: readonly string[]): Json[] {
   if (Array.isArray(document)) return document.flatMap((item: Json) => valuesAt(item, ...path));
   const [key, ...rest] = path;
@@ -17,7 +17,7 @@ export function runsMaelstrom(document: Json): boolean {
   return valuesAt(document, 'run').some((run) => run === 'maelstrom' || (isObject(run) && 'maelstrom' in run));
 }
 
-/** Whether a short form is a system whose parts say all that runs. */
+/** Whether a short form is a system whose parts define all its processes. */
 export function isOfPartsAlone(document: Json): boolean {
   return isObject(document) && 'parts' in document && !('run' in document) && !('code' in document);
 }

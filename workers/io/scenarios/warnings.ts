@@ -29,7 +29,7 @@ const checks: readonly ((scenario: Scenario, registry: Registry) => readonly War
 
 const hasPrefix = (warning: ProtocolWarning): warning is Warning => warning.key.startsWith(PREFIX);
 
-/** What the readers of recorded traffic report. The worker does not load the sentences, so it knows the keys from here. */
+/** The warning keys of the readers of recorded traffic, listed here because the worker does not load the texts. */
 export const RECORDED_KEY =
   /^warning\.(capture-(cut-off|read|data|guessed|gaps|truncated|incomplete|malformed|fragments|tunnels|duplicates|not-ip|pauses|selected|estimated|saved-whole)|har-(read|masked|no-traffic|no-delay|sizes)|log-(read|executions|lines|missing|steps)|spans-(read|latest|left-out|orphans|skewed|masked)|pauses)$/;
 
@@ -67,7 +67,7 @@ export function warningsOf(scenario: Scenario, registry: Registry): Warning[] {
   return checks.flatMap((check) => check(scenario, registry));
 }
 
-/** As the command line's JSON has it. */
+/** A warning in the command line's JSON. */
 export type WrittenWarning = { readonly code: string; readonly text: string };
 
 export function writtenWarning({ key, args }: Warning): WrittenWarning {

@@ -1,4 +1,4 @@
-/** The programs around a broker that speaks AMQP, as a capture shows them. */
+/** The clients of an AMQP broker, as a capture shows them. */
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';

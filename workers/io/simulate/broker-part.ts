@@ -1,4 +1,4 @@
-/** The broker of a system, and the arrows of its clients. */
+/** The broker part of a system, and its clients' connections to it. */
 import type { NodeId } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import type { Call } from './calls.ts';
@@ -78,7 +78,7 @@ export class BrokerPart {
     return busiest ? model.noteLimit(this.hosts[0]!, 'partitions', busiest, seen) : {};
   }
 
-  /** @param messages what a capture has of the broker's protocol. A trace has none, and gives its model */
+  /** @param messages the captured messages of the broker's protocol. A trace has none, and passes its model */
   settings(messages: readonly Message[], traced: TraceModel | false): JsonObject {
     const { kind } = this.#transfers[0]!;
     const bytes = median(this.#transfers.map((call) => call.bytes));

@@ -13,7 +13,7 @@ import { mqttSetting } from './mqtt.ts';
 import { linkOf, type BrokerSetup, type Setting } from './setting.ts';
 import type { Traffic } from './traffic.ts';
 
-/** The set-ups have producers that are alike, consumers that publish nothing, and of Kafka one topic and one group. */
+/** The set-ups support only identical producers, consumers that do not publish, and for Kafka one topic and group. */
 function isPlain({ calls }: Traffic): boolean {
   const [published, consumed] = [
     calls.filter(({ arrow }) => arrow === 'publishes'),

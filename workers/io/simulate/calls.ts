@@ -7,7 +7,7 @@ import { kindNames, type KindName } from '../../protocols/systems/parts/kinds.ts
 import { InputError } from '../text/input-error.ts';
 import { grouped, sum, type LatencyOf, type Message, type Segment } from './messages.ts';
 
-/** A request, or a message that a program gives to a broker or gets from it. */
+/** A request, or a message that a program publishes to a broker or consumes from it. */
 export type Call = {
   readonly from: NodeId;
   readonly arrow: 'calls' | 'publishes' | 'consumes';
@@ -17,26 +17,26 @@ export type Call = {
   readonly time: Nanoseconds;
   /** Until the caller has its answer, or the consumer has handled the message; null where that was not seen. */
   readonly latency: Nanoseconds | null;
-  /** Of the answer, or of the message. */
+  /** The size of the response, or of the message. */
   readonly bytes: number;
   readonly failed?: boolean;
-  /** The latency is the time since the consumer was done with the message before. */
+  /** Whether `latency` counts from the end of the consumer's previous message. */
   readonly isSerial?: boolean;
-  /** Of a message that one span has handled among others. */
+  /** The message's index and the batch size, if one span handled several messages. */
   readonly inBatch?: readonly [place: number, count: number];
   /** The topic or the routing key. */
   readonly topic?: string;
   /** The consumer group or the queue, where the recording names it. */
   readonly group?: string | undefined;
-  /** Of HTTP in a capture or an archive: the method and the path. */
+  /** The HTTP method and path, in a capture or an archive. */
   readonly route?: string;
-  /** What a trace says besides, or what is inferred in its place. */
+  /** Further data from a trace's span, or inferred if there is no trace. */
   readonly span?: NonNullable<Config['requests'][number]['call']>['span'];
 };
 
 export const listRequests = (calls: readonly Call[]): readonly Call[] => calls.filter(({ arrow }) => arrow === 'calls');
 
-/** A request, and its answer as far as it has come. */
+/** A request, and the part of its response received so far. */
 type Turn = {
   readonly request: Segment;
   readonly route: string;
@@ -61,7 +61,7 @@ const turnOf = (request: Segment, method = '', path = ''): Turn => ({
 
 const textOf = (value: Json | undefined): string => (typeof value === 'object' ? '' : String(value ?? ''));
 
-/** How a simulated service gives a database its connection back. No answer follows. */
+/** The message by which a simulated service releases a database connection. It has no response. */
 const isRelease = ({ name, fields }: Message): boolean =>
   name === 'DELETE' &&
   textOf(fields['uri']).startsWith('/connections/') &&

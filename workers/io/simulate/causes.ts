@@ -1,4 +1,4 @@
-/** Packets do not say which request has caused which call. Their times do, as long as few requests overlap. */
+/** Infers from timing which request caused which call. This works as long as few requests overlap. */
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { lastIndexWhere } from '../../core/util/binary-search.ts';
@@ -51,7 +51,7 @@ export function withLoopbackCallers(calls: readonly Call[]): readonly Call[] {
   return callers.size === 0 ? calls : calls.map((call) => ({ ...call, from: callers.get(call) ?? call.from }));
 }
 
-/** Of the requests around a call, that with the fewest calls to the same host, and of those the first to end. */
+/** A call's cause is the enclosing request with the fewest calls to the same host; in a tie, the first to end. */
 function findCauses(calls: readonly Call[]): ReadonlyMap<Call, Call> {
   const inputs = listInputs(calls);
   const causes = new Map<Call, Call>();
@@ -75,8 +75,8 @@ function findCauses(calls: readonly Call[]): ReadonlyMap<Call, Call> {
 }
 
 /**
- * Gives the calls of a capture or an archive what a trace would say of them.
- * @param alike the hosts whose requests are all one endpoint
+ * Adds inferred span data to the calls of a capture or an archive.
+ * @param alike the hosts whose requests all count as one endpoint
  */
 export function withSpans(calls: readonly Call[], alike: ReadonlySet<NodeId>): readonly Call[] {
   const causes = findCauses(calls);

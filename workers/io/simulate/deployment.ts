@@ -1,4 +1,4 @@
-/** A recording shows the instances that happened to answer. Manifests say how many there are, and how they scale. */
+/** A recording shows the instances that happened to answer. Manifests give their real number, and how they scale. */
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { expandShort } from '../scenarios/short/expand.ts';

@@ -1,6 +1,6 @@
 /**
- * A cluster of Kafka with one topic and one group, as a capture shows them. How long a consumer works on a record is in
- * no packet.
+ * A cluster of Kafka with one topic and one group, as a capture shows them. No packet shows how long a consumer works
+ * on a record.
  */
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
@@ -9,7 +9,7 @@ import { bytesOfOctets } from '../../wire/kinds/octets.ts';
 import { distinct, every, median, rateOf, type Message } from './messages.ts';
 import type { BrokerSetup } from './setting.ts';
 
-/** Newer versions name a topic by its id alone. Only Metadata tells its name. */
+/** Newer versions name a topic by its id alone. Only Metadata gives its name. */
 export function topicNames(messages: readonly Message[]): (topic: Json) => string {
   const field = (topic: Json, name: string): string => {
     const [value] = every(topic, name);
@@ -23,7 +23,7 @@ export function topicNames(messages: readonly Message[]): (topic: Json) => strin
   };
 }
 
-/** What a message says of the topic that is simulated. */
+/** Selects a message's entries for the simulated topic. */
 type About = (message: Message) => readonly Json[];
 
 function producing(about: About, produced: readonly Message[]): JsonObject {
@@ -64,7 +64,7 @@ function joining({ fields }: Message): JsonObject {
   };
 }
 
-/** @returns null where nobody produces anything */
+/** @returns null if the capture has no producer */
 export function kafkaSetting(messages: readonly Message[]): BrokerSetup | null {
   const requests = messages.filter(({ fields }) => 'api_version' in fields);
   const [first] = every(requests.find(({ name }) => name === 'Produce')?.fields ?? null, 'Topic');
@@ -72,7 +72,7 @@ export function kafkaSetting(messages: readonly Message[]): BrokerSetup | null {
   const nameOf = topicNames(messages);
   const topic = nameOf(first);
   const about: About = ({ fields }) => every(fields, 'Topic').filter((one) => nameOf(one) === topic);
-  // A follower is asked by nobody, but names itself when it fetches.
+  // A follower receives no requests, but identifies itself when it fetches.
   const copying = requests.filter(({ name, fields }) => name === 'Fetch' && Number(fields['replica_id']) >= 0);
   const brokers = distinct([...requests.map(({ to }) => to), ...copying.map(({ from }) => from)]);
   const sent = (kind: string): readonly Message[] =>

@@ -1,4 +1,4 @@
-/** Every message of a capture with what it says, by whom and when. */
+/** The decoded messages of a capture, with their senders and times. */
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
@@ -24,7 +24,7 @@ export type Message = Sent & { readonly name: string; readonly fields: JsonObjec
 
 /** A packet with new data, and the messages that end in it. */
 export type Segment = Sent & {
-  /** Of the server. */
+  /** The server's port. */
   readonly port: number;
   readonly isStream: boolean;
   readonly bytes: number;
@@ -64,24 +64,24 @@ export function variation(values: readonly number[]): number {
 /** To three significant digits. */
 export const rounded = (value: number): number => Number(value.toPrecision(3));
 
-/** The one in the middle: a few slow ones do not move it. */
+/** The median, which a few slow values do not move. */
 export function median(values: readonly number[]): number | null {
   return values.length === 0 ? null : values.toSorted((a, b) => a - b)[values.length >> 1]!;
 }
 
-/** The time that so many arrivals take, with the gap behind the last one; 0 where all came at once. */
+/** The time that these arrivals span, plus one gap after the last; 0 if all came at once. */
 export function lengthOf(times: readonly Nanoseconds[]): Nanoseconds {
   const instants = new Set(times).size;
   return instants > 1 ? ((times.at(-1)! - times[0]!) * instants) / (instants - 1) : 0;
 }
 
-/** How many a second, on average. */
+/** The mean rate per second. */
 export function rateOf(times: readonly Nanoseconds[]): number {
   const length = lengthOf(times);
   return length > 0 ? Math.max(0.001, Math.round((times.length * 1e12) / length) / 1000) : 1;
 }
 
-/** What a protocol calls a delivery and its acknowledgement, and by what the two belong together. */
+/** A protocol's names for a delivery and its acknowledgement, and the key that pairs them. */
 export type Receipts = {
   readonly delivery: string;
   readonly acknowledgements: readonly string[];
@@ -111,7 +111,7 @@ export function handlingOf(
 
 export const distinct = <Value>(values: readonly Value[]): readonly Value[] => [...new Set(values)];
 
-/** Every value of a field, however deep it stands. */
+/** Every value of a field, at any depth. */
 export function every(within: Json, name: string): readonly Json[] {
   if (Array.isArray(within)) return within.flatMap((one: Json) => every(one, name));
   return isObject(within)

@@ -21,7 +21,7 @@ export const receipts: Receipts = {
   tagOf: (message) => field(message, 'msgid'),
 };
 
-/** What is left of a PUBLISH without topic, packet identifier and properties (MQTT 5.0, 3.3.3). */
+/** The size of a PUBLISH without topic, packet identifier and properties (MQTT 5.0, 3.3.3). */
 export function payloadBytes(message: Message): number {
   const properties = field(message, 'properties', 'property_len');
   return (
@@ -42,7 +42,7 @@ function widestFilter(subscriptions: readonly Message[], topics: readonly string
   return topicsOf(subscriptions).toSorted((a, b) => matched(b) - matched(a))[0] ?? '#';
 }
 
-/** What a client has asked for when it connected. */
+/** The session options of a client's CONNECT. */
 function sessionOf(connect: Message): JsonObject {
   const expiry = every(connect.fields, 'property')
     .filter(isObject)
@@ -58,7 +58,7 @@ function sessionOf(connect: Message): JsonObject {
   };
 }
 
-/** @returns null where nobody publishes anything, or nobody else subscribes */
+/** @returns null if there is no publisher, or no other client subscribes */
 export function mqttSetting(
   messages: readonly Message[],
   latencyOf: (a: NodeId, b: NodeId) => Nanoseconds,

@@ -15,14 +15,14 @@ import { linkOf, type Guess, type Setting } from './setting.ts';
 import type { Traffic } from './traffic.ts';
 
 const RESPONSE_BYTES_MAX = 100_000_000;
-/** The run goes on so long after a counted number of requests. */
+/** The run continues this long after a fixed number of requests. */
 const TAIL = 5 * SECOND;
 const COUNT_MAX = 1_000_000;
 /** Below this coefficient of variation, times count as constant; an exponential distribution has 1. */
 const STEADY = 0.4;
-/** Fewer arrivals tell nothing about their distribution. */
+/** The fewest arrivals from which their distribution is estimated. */
 const SAMPLE_MIN = 10;
-/** Where one request tells no rate, so many come, one a second. */
+/** A single request gives no rate, so this many are assumed, one per second. */
 const REQUESTS_GUESSED = 10;
 
 type Host = {
@@ -73,7 +73,7 @@ class System {
     if (this.broker?.guessesGroups) this.guessed.add('groups');
   }
 
-  /** It publishes to all its topics with each request. */
+  /** A producer publishes to all its topics with each request. */
   #fitProducer(published: readonly Call[]): JsonObject {
     const times = published.map(({ time }) => time);
     const topics = topicsOf(published).length;
@@ -137,7 +137,7 @@ function hostsOf(calls: readonly Call[], latencyOf: LatencyOf): ReadonlyMap<Node
   );
 }
 
-/** @returns null where nobody asks or publishes anything */
+/** @returns null if there are no requests and no published messages */
 export function systemSetting(
   { calls: recorded, messages, latencyOf }: Traffic,
   nameOf: (host: NodeId) => string,

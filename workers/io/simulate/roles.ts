@@ -1,4 +1,4 @@
-/** Which of the recorded calls a system of parts can hold. */
+/** Selects the recorded calls that a system of parts can represent. */
 import type { NodeId } from '../../core/model/topology.ts';
 import { listRequests, type Call } from './calls.ts';
 import { distinct, grouped } from './messages.ts';
@@ -7,7 +7,7 @@ import { flowsOf } from './traffic.ts';
 
 const HOSTS_MAX = 90;
 
-/** More calls of one server for each request are no part of answering it. */
+/** A host that calls one server more often than this per received request counts as a client. */
 const REPEATS_MAX = 100;
 
 const PRODUCER = 'producer';
@@ -20,7 +20,7 @@ function withOneBroker(calls: readonly Call[]): readonly Call[] {
   return calls.filter((call) => call.arrow === 'calls' || kept.has(call));
 }
 
-/** A traced call that closes a cycle comes from the clients instead, so that the load behind it stays. */
+/** A traced call that closes a cycle comes from the clients instead, so that the downstream load is kept. */
 function asRequestOf(clients: NodeId | undefined, call: Call): readonly Call[] {
   if (!call.span || !clients) return [];
   const { cause: _cause, ...span } = call.span;
@@ -80,7 +80,7 @@ function publishesInTurn(published: readonly Call[], inputs: readonly Call[]): b
   return !hearsItself && Math.abs(published.length / topics.length - inputs.length) <= 1 + 0.2 * inputs.length;
 }
 
-/** Where a host publishes at a pace of its own, its producer becomes a part of its own. */
+/** If a host publishes independently of its inputs, its producer becomes a separate part. */
 function withOwnProducers(calls: readonly Call[]): readonly Call[] {
   const sent = calls.filter(({ arrow }) => arrow === 'publishes').toSorted((a, b) => a.time - b.time);
   const received = calls.filter(({ arrow }) => arrow !== 'publishes');
@@ -98,7 +98,7 @@ function withOwnProducers(calls: readonly Call[]): readonly Call[] {
   );
 }
 
-/** Topics that are delivered, and that nobody was seen to publish, get a producer. */
+/** Adds a producer for each topic that is delivered but has no recorded publisher. */
 function unseenPublishes(calls: readonly Call[]): readonly Call[] {
   const published = distinct(calls.flatMap(({ arrow, topic }) => (arrow === 'publishes' ? [topic] : [])));
   const unseen = calls.filter(({ arrow, topic }) => arrow === 'consumes' && !published.includes(topic));

@@ -11,7 +11,7 @@ export type Guess = (typeof GUESSES)[number];
 export type Setting = {
   /** In the short form, without its texts. */
   readonly document: JsonObject;
-  /** The calls that it is meant to make, and the hosts that it has. */
+  /** The calls that the scenario should make, and its hosts. */
   readonly calls: readonly Call[];
   readonly hosts: readonly NodeId[];
   readonly nodeOf: (host: NodeId) => NodeId;
@@ -27,7 +27,7 @@ export type BrokerSetup = {
   readonly config: JsonObject;
 };
 
-/** Where nothing tells how far away a host is, its link still needs some time. */
+/** The minimum link latency, for a host whose distance is unknown. */
 const LATENCY_MIN = 10 * MICROSECOND;
 
 export function linkOf(a: string, b: string, latency: Nanoseconds): JsonObject {

@@ -19,7 +19,7 @@ import { flowsOf, trafficIn, type Traffic } from './traffic.ts';
 
 const LEFT_OUT_MAX = 20;
 
-/** A part is called as its host is, without the characters that arrows use. */
+/** A part is named after its host, without the characters that arrows use. */
 function partNames(hosts: readonly NodeSpec[]): (host: NodeId) => string {
   const namesakes = grouped(hosts, ({ label }) => label);
   const labels = new Map<NodeId, string>();

@@ -1,4 +1,4 @@
-/** All that a recording shows of its programs. A simulation is measured in the same way, on its own capture. */
+/** The traffic of a recording's programs. A simulation is measured in the same way, on its own capture. */
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
@@ -13,16 +13,16 @@ import { isBrokers, transfersIn } from './transfers.ts';
 export type Traffic = {
   /** In the order of their times. */
   readonly calls: readonly Call[];
-  /** Those of brokers and their clients. */
+  /** The messages of brokers and their clients. */
   readonly messages: readonly Message[];
   readonly latencyOf: LatencyOf;
   /** The protocols and the health checks that were seen and are not simulated. */
   readonly ignored?: readonly string[];
-  /** Only so many of the first packets were looked at. */
+  /** The number of leading packets that were analysed, if not all were. */
   readonly sampled?: number;
 };
 
-/** DNS, DHCP, NTP, NetBIOS, SSDP, mDNS and LLMNR: every host speaks them beside its work. */
+/** DNS, DHCP, NTP, NetBIOS, SSDP, mDNS and LLMNR: background traffic of every host. */
 const BACKGROUND_PORTS = [53, 67, 68, 123, 137, 138, 1900, 5353, 5355];
 
 function latenciesOf({ topology }: Scenario): LatencyOf {
@@ -35,7 +35,7 @@ function latenciesOf({ topology }: Scenario): LatencyOf {
 
 const byTime = (calls: readonly Call[]): readonly Call[] => calls.toSorted((a, b) => a.time - b.time);
 
-/** As many of the first packets of a large capture as a small one has, with their bytes: all their fields are decoded. */
+/** The first packets of a large capture, up to a small capture's limit, with their bytes for full decoding. */
 function firstPackets(attachment: IndexedCapture): readonly Sighting[] {
   const first: Sighting[] = [];
   let size = 0;
@@ -48,7 +48,7 @@ function firstPackets(attachment: IndexedCapture): readonly Sighting[] {
   return first;
 }
 
-/** The calls that a health check has caused go with it. */
+/** Drops health checks, and the calls that they caused. */
 function withoutHealthChecks(calls: readonly Call[]): Pick<Traffic, 'calls' | 'ignored'> {
   const checks = calls.filter(({ span }) => span && isHealthCheck(span.endpoint));
   const caused = grouped(calls, ({ span }) => span?.cause);
@@ -62,7 +62,7 @@ function withoutHealthChecks(calls: readonly Call[]): Pick<Traffic, 'calls' | 'i
 
 export function trafficIn(capture: Scenario): Traffic {
   const latencyOf = latenciesOf(capture);
-  // Judged when the scenario was read.
+  // Validated when the scenario was read.
   const config = (capture.processes.find(({ protocol }) => protocol === 'capture')?.config ?? {}) as Partial<Config>;
   const listed = listedCalls(contentsOf(config).requests ?? []);
   if (listed.length > 0) return { ...withoutHealthChecks(byTime(listed)), messages: [], latencyOf };

@@ -1,4 +1,4 @@
-/** The messages that programs give to brokers and get from them, also where they subscribed before the capture. */
+/** The messages that programs publish to brokers and consume, even if they subscribed before the capture. */
 import type { Json } from '../../core/util/json.ts';
 import { bytesOfOctets } from '../../wire/kinds/octets.ts';
 import { argument, receipts as amqpReceipts } from './amqp.ts';
@@ -9,7 +9,7 @@ import { payloadBytes, receipts as mqttReceipts } from './mqtt.ts';
 
 const textOf = (value: Json | undefined): string | undefined => (typeof value === 'string' ? value : undefined);
 
-/** What follows from who sent a message. */
+/** The fields of a call that follow from a message's sender. */
 function transferOf({ from, to, sender, time }: Message): Pick<Call, 'from' | 'arrow' | 'to' | 'time' | 'latency'> {
   return sender === 'client'
     ? { from, arrow: 'publishes', to, time, latency: null }

@@ -8,7 +8,7 @@ import { InputError } from '../text/input-error.ts';
 
 export const EVENTS = 150;
 
-/** What went wrong besides a refusal, or null. */
+/** Any error other than a clean rejection of the input, or null. */
 export async function faultOf(open: () => Scenario | Promise<Scenario>): Promise<unknown> {
   try {
     const scenario = await open();

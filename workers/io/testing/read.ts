@@ -11,7 +11,7 @@ export function bytesOf(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }
 
-/** What a reader complains about. Anything but an InputError is a fault of the reader. */
+/** The message of a reader's InputError. Any other error is a bug in the reader. */
 export function complaint(read: () => unknown): string {
   try {
     read();

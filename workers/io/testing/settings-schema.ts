@@ -1,4 +1,4 @@
-/** What protocols declare of their settings and requests, as JSON Schema. */
+/** The protocols' declared settings and requests, as JSON Schema. */
 import type { JsonObject } from '../../core/util/json.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Fields, Range, Shape } from '../../core/model/setting.ts';
@@ -69,7 +69,7 @@ function byProtocol(
   };
 }
 
-/** Laid over the schema of a process. */
+/** Merged into the schema of a process. */
 export function configurations(registry: Registry): JsonObject {
   return byProtocol(registry, 'protocol', 'config', ({ settings }) => ({
     type: 'object',
@@ -86,7 +86,7 @@ export function configurations(registry: Registry): JsonObject {
   }));
 }
 
-/** Laid over the schema of a request at a time known beforehand. */
+/** Merged into the schema of a scheduled request. */
 export function requests(registry: Registry): JsonObject {
   return byProtocol(registry, 'process', 'request', (entry) =>
     schemaOf({ type: 'variant', by: 'kind', of: entry.requests ?? {} }),

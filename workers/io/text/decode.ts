@@ -2,16 +2,16 @@ import { lastAtMost } from '../../core/util/binary-search.ts';
 import { fileError } from './file-error.ts';
 import { InputError, shown } from './input-error.ts';
 
-/** More than any network that can be looked at needs, and little enough for a phone. */
+/** The largest text file: enough for any network that can be drawn, and small enough for a phone. */
 export const BYTES_MAX = 20_000_000;
 
 /** A saved scenario or recording holds a capture as hexadecimal digits: this is room for two of the largest. */
 export const SAVED_BYTES_MAX = 400_000_000;
 
-/** Where in a text something stands, counted from 1. */
+/** A position in a text, counted from 1. */
 export type TextPlace = { readonly line: number; readonly column: number };
 
-/** Tells where an offset (UTF-16 code units) lies. The lines are found once, so that asking is cheap. */
+/** Maps offsets (UTF-16 code units) to positions. The lines are indexed once, so that lookups are cheap. */
 export function placesIn(text: string): (offset: number) => TextPlace {
   const starts = [0];
   for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', end + 1)) starts.push(end + 1);
@@ -21,7 +21,7 @@ export function placesIn(text: string): (offset: number) => TextPlace {
   };
 }
 
-/** Where one offset lies. */
+/** The position of one offset. */
 export function placeAt(text: string, offset: number): TextPlace {
   let line = 1;
   let start = 0;
@@ -32,7 +32,7 @@ export function placeAt(text: string, offset: number): TextPlace {
   return { line, column: offset - start + 1 };
 }
 
-/** How files begin whose encoding needs no guess, in hexadecimal digits. The first that fits counts. */
+/** The signatures that identify an encoding, in hexadecimal digits. The first match counts. */
 const signatures: readonly (readonly [start: RegExp, encoding: string])[] = [
   // Byte-order marks.
   [/^efbbbf/, 'utf-8'],
@@ -46,7 +46,7 @@ const signatures: readonly (readonly [start: RegExp, encoding: string])[] = [
   [/^000000(?!00)../, 'utf-32'],
 ];
 
-/** Files that people take for text, because a program shows them as a table. */
+/** Binary formats that users take for text, because a program shows them as a table. */
 const packings: readonly (readonly [start: RegExp, format: string])[] = [
   [/^504b0304/, 'ZIP, as .xlsx and .ods are'],
   [/^d0cf11e0/, 'an .xls workbook'],
@@ -54,10 +54,10 @@ const packings: readonly (readonly [start: RegExp, format: string])[] = [
 ];
 
 /**
- * The encoding of a file: by its byte-order mark, else by where zeros stand in it, else the one that an XML declaration
- * names, else UTF-8.
+ * The encoding of a file: by its byte-order mark, else by its pattern of zero bytes, else the one that an XML
+ * declaration names, else UTF-8.
  * @param start its first bytes
- * @throws InputError where it is no text
+ * @throws InputError if the file is not text
  */
 export function encodingOf(start: Uint8Array): string {
   const first = Array.from(start.subarray(0, 4), (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -84,7 +84,7 @@ export function decoderOf(encoding: string, options: TextDecoderOptions = {}): T
 /**
  * The text of a file.
  * @param maximum bytes that are read at most
- * @throws InputError when it is too large, empty, packed, or not in its encoding
+ * @throws InputError when it is too large, empty, compressed, or not in its encoding
  */
 export function decodeText(bytes: Uint8Array, maximum = BYTES_MAX): string {
   if (bytes.length > maximum) throw new InputError('file.too-large', { bytes: bytes.length, maximum });

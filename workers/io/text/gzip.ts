@@ -9,10 +9,10 @@ import { InputError } from './input-error.ts';
 /** A gzipped file is unpacked in memory. */
 const UNPACKED_BYTES_MAX = 64_000_000;
 
-/** Gzip files that were joined into one. bgzip writes one for every 64 kB. */
+/** The most members in a concatenated gzip file. bgzip writes one for every 64 kB. */
 const MEMBERS_MAX = 5000;
 
-/** Packed bytes that are unpacked at once: they grow by a factor of 1,032 at most. */
+/** Compressed bytes per step: they expand by a factor of 1,032 at most. */
 const PIECE_BYTES = 16_384;
 
 type Bytes = { readonly length: number; subarray(start: number, end: number): Uint8Array };
@@ -22,7 +22,7 @@ export function isGzip(file: Bytes): boolean {
   return first === 0x1f && second === 0x8b;
 }
 
-/** fflate tells where a member ends only when the next one begins, so this header follows the file. */
+/** fflate reports where a member ends only when the next one begins, so this header follows the file. */
 const NEXT_HEADER = Uint8Array.of(0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0);
 
 /** A part of a file's content, and how many of the file's bytes have been read for it. */
@@ -75,7 +75,7 @@ export function gunzip(file: Bytes): { readonly bytes: Uint8Array; readonly isWh
 }
 
 /**
- * What a file holds, whether or not it is packed.
+ * A file's content, decompressed if necessary.
  * @throws InputError where only a part can be unpacked: half a list of edges would be another graph
  */
 export function unpacked<File extends Bytes>(file: File): File | Uint8Array {

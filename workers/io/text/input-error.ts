@@ -16,8 +16,8 @@ export function filled(sentence: string, args: NoteArgs): string {
 }
 
 /**
- * What somebody gave us cannot be used: a file, a setting, an argument. The only error that a reader of this folder
- * throws. `key` names the sentence in `text.en.ts` and `text.zh.ts`; `message` is the English one.
+ * Invalid user input: a file, a setting, an argument. The only error that a reader of this folder throws. `key` names
+ * the sentence in `text.en.ts` and `text.zh.ts`; `message` is the English one.
  */
 export class InputError extends Error {
   readonly key: ProblemKey;

@@ -6,7 +6,7 @@ import { type InputError, shown } from './input-error.ts';
 /** Deeper than anything we read; enough to keep every recursive reader from running out of stack. */
 export const DEPTH_MAX = 200;
 
-/** What may come next: in `key-or-end` and `value-or-end` the bracket just opened may also close. */
+/** The next expected token: in `key-or-end` and `value-or-end` the bracket just opened may also close. */
 type Expected =
   | 'value'
   | 'value-or-end'
@@ -17,9 +17,7 @@ type Expected =
   | 'comma-or-bracket'
   | 'end';
 
-/**
- * For each of them the tokens that fit (`"` a text, `0` a number or a word), and the sentence when none of them comes.
- */
+/** For each state, the valid tokens (`"` a string, `0` a number or a word), and the error for any other. */
 const grammar: { readonly [expected in Expected]: { readonly tokens: string; readonly problem: FileProblemKey } } = {
   value: { tokens: '{["0', problem: 'json.expected-value' },
   'value-or-end': { tokens: '{["0]', problem: 'json.expected-value' },
@@ -52,8 +50,8 @@ function errorAt(text: string, offset: number, problem: FileProblemKey): InputEr
 }
 
 /**
- * Where the text ends whose quotation mark stands at `start`.
- * @throws InputError at the character that cannot stand in it
+ * The end of the string whose opening quotation mark is at `start`.
+ * @throws InputError at the first invalid character
  */
 function textEnd(text: string, start: number): number {
   let offset = start + 1;
@@ -65,15 +63,15 @@ function textEnd(text: string, start: number): number {
   }
 }
 
-/** Words that are no JSON, but that Python and others write. */
+/** Literals that are not JSON, but that Python and others write. */
 const unbounded: { readonly [word: string]: number } = { NaN: Number.NaN, Infinity, '-Infinity': -Infinity };
 
-/** Brackets that are open, with what has come in them. */
+/** An open bracket, with the items read so far. */
 type Open<Long> = { readonly isObject: boolean; readonly names: string[]; readonly items: JsonWith<Long>[] };
 
 /**
- * Reads a text token by token: slower than the engine, but it knows long numbers and `NaN`, and where a mistake is,
- * which every engine tells in another way.
+ * Parses token by token: slower than the engine, but it supports long numbers and `NaN`, and locates errors, which
+ * every engine reports differently.
  */
 class TokenReader<Long> {
   readonly #text: string;
@@ -87,7 +85,7 @@ class TokenReader<Long> {
     this.#long = long;
   }
 
-  /** @throws InputError at the first token that cannot come where it stands */
+  /** @throws InputError at the first unexpected token */
   read(): JsonWith<Long> {
     const text = this.#text;
     for (
@@ -121,7 +119,7 @@ class TokenReader<Long> {
     }
   }
 
-  /** A text, a number or a word: a name or a value. */
+  /** Takes a string, a number or a literal, as a key or a value. */
   #take(written: string): void {
     const value = unbounded[written] ?? (JSON.parse(written) as string | number | boolean | null);
     if (typeof value === 'string' && this.#expected.startsWith('key')) {
@@ -129,7 +127,7 @@ class TokenReader<Long> {
       this.#expected = 'colon';
       return;
     }
-    // What JavaScript itself has written comes back as the number that it was.
+    // A number that JavaScript itself has written is read back as the same number.
     this.#add(
       typeof value === 'number' && /^-?\d{16,}$/.test(written) && String(value) !== written
         ? this.#long(written)
@@ -163,9 +161,9 @@ function assertShallow(text: string): void {
 }
 
 /**
- * Reads JSON (RFC 8259), and `NaN` and `Infinity` as numbers, as Python writes them: whoever needs a number refuses
- * these.
- * @param long what becomes of whole numbers that a `number` cannot hold exactly; without it they are rounded
+ * Reads JSON (RFC 8259), and `NaN` and `Infinity` as numbers, as Python writes them: callers that need a finite number
+ * reject these.
+ * @param long converts integers that a `number` cannot hold exactly; without it they are rounded
  * @throws InputError with line and column where the text is no JSON
  */
 export function parseJson(text: string): Json;

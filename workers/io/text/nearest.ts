@@ -1,6 +1,5 @@
 /**
- * Changes of one letter, or swaps of two neighbours, that make one word the other; `limit + 1` where it takes more than
- * `limit`.
+ * The edit distance of two words, counting a swap of adjacent letters as one edit; `limit + 1` if it exceeds `limit`.
  */
 function distance(a: string, b: string, limit: number): number {
   if (Math.abs(a.length - b.length) > limit) return limit + 1;

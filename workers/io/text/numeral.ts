@@ -1,17 +1,17 @@
 /** Numbers as spreadsheets write them, with a comma for the point and marks between the thousands. */
 
-/** Full-width digits are digits, and every space is one. */
+/** Normalises full-width digits and all kinds of spaces. */
 export function plainCharacters(text: string): string {
   // Most texts are plain ASCII, and the test is faster than normalising.
   return (/^[ -~]*$/.test(text) ? text : text.normalize('NFKC')).trim();
 }
 
-/** Whether a number can only be one with a decimal comma: what follows the comma are no thousands. */
+/** Whether a number's comma must be decimal, because the digits after it are not a group of thousands. */
 export function hasDecimalComma(text: string): boolean {
   return /^(\d+,(\d{1,2}|\d{4,})|0,\d+|\d{1,3}([. ]\d{3})+,\d+)(?!\d)/.test(text);
 }
 
-/** Whether a number has one comma, which may be either. */
+/** Whether a number has one comma, which could be a decimal or a thousands separator. */
 export function isAmbiguous(text: string): boolean {
   return /^\d{1,3},\d{3}(?![\d,.])/.test(text);
 }

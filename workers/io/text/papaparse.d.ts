@@ -1,4 +1,4 @@
-/** What we use of Papa Parse. Its published types bring those of Node into the program of the Web Worker. */
+/** The subset of Papa Parse that we use. Its published types would pull Node's into the Web Worker's program. */
 declare module 'papaparse' {
   type Parsed = {
     readonly data: readonly (readonly string[])[];

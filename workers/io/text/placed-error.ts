@@ -6,7 +6,7 @@ import type { PlacedKey } from './file-errors/text.en.ts';
 /** Where in a file something was found: line and column of a text, or the path in a JSON document. */
 export type FilePosition = TextPlace | { readonly path: string };
 
-/** An error about something that stands in a file: the sentence begins with the place. */
+/** An error at a position in a file: the sentence begins with the position. */
 export function placedError(
   key: PlacedKey,
   place: FilePosition,

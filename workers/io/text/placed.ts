@@ -1,7 +1,7 @@
 /** Sentences for a place that is a line and a column, and for one that is a path in a JSON document. */
 type AtPlaces<Sentences> = { readonly [Key in keyof Sentences & string as `${Key}.line` | `${Key}.path`]: string };
 
-/** Makes of each sentence the two that say where. */
+/** Derives from each sentence its two variants with a position. */
 export function atPlaces<Sentences extends { readonly [key: string]: string }>(
   sentences: Sentences,
   atLine: string,

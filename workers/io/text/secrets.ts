@@ -1,4 +1,4 @@
-/** Masks what may be a secret in the files of real systems, before it becomes part of a run that can be shared. */
+/** Masks possible secrets in the files of real systems, before they become part of a run that can be shared. */
 
 const MASK = '***';
 
@@ -45,7 +45,7 @@ export function maskStatement(text: string): string {
 /** A command to Redis or a similar store keeps its verb and its key. */
 export const maskCommand = (text: string): string => text.replace(/^(auth|\S+ \S+) .*/is, `$1 ${MASK}`);
 
-/** Headers that say how a message is carried and cached. Any other may hold a credential. */
+/** Headers about transport and caching. Any other may hold a credential. */
 const OPEN_HEADER =
   /^(accept(-(encoding|language|ranges))?|age|allow|cache-control|connection|content-(encoding|language|length|range|type)|date|expires|host|keep-alive|last-modified|pragma|range|retry-after|server|transfer-encoding|upgrade|user-agent|vary)$/i;
 

@@ -22,7 +22,7 @@ export function unitOf(name: string): bigint | null {
   return units.get(name.toLowerCase()) ?? null;
 }
 
-/** What a time counts from: the start of the run; midnight, as a clock on the wall; 1970. */
+/** A time and its origin: the start of the run, midnight, or 1970. */
 export type Spelled = { readonly from: 'start' | 'midnight' | '1970'; readonly at: bigint };
 
 /** Whole nanoseconds of a decimal number, exactly: seconds since 1970 have more digits than a `number`. */
@@ -39,10 +39,10 @@ function isDate(at: bigint): boolean {
 }
 
 /**
- * Reads a time.
- * @param text its decimal point is a point
- * @param unit of numbers that have none; null: seconds, and since 1970 whatever gives a date
- * @returns null where it is none
+ * Parses a time.
+ * @param text with a decimal point, not a comma
+ * @param unit of bare numbers; null: seconds, or for a Unix time the unit that gives a plausible date
+ * @returns null if the text is not a time
  */
 export function spelledTime(text: string, unit: bigint | null): Spelled | null {
   const [, decimal, name] = /^((?:\d{1,30}\.?\d{0,30}|\.\d{1,30})(?:e[+-]?\d{1,2})?)\s*([a-zµμ]*)$/iu.exec(text) ?? [];
@@ -67,7 +67,7 @@ export function spelledTime(text: string, unit: bigint | null): Spelled | null {
   return instant === null ? null : { from: '1970', at: instant };
 }
 
-/** A duration; `1:02:03.5` is one too. @returns null where the text is none */
+/** Parses a duration, also as `1:02:03.5`. @returns null if the text is not one */
 export function spelledDuration(text: string, unit: bigint | null): Nanoseconds | null {
   const spelled = spelledTime(text, unit);
   return spelled === null || spelled.from === '1970' ? null : Number(spelled.at);

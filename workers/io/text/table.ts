@@ -26,7 +26,7 @@ function rowsOf(text: string, separator: string, rowsMax: number): readonly Row[
 }
 
 /**
- * The rows of a table from its header on: what separates the fields is what parts the header into most names.
+ * The rows of a table from its header on: the separator is the one that splits the header into the most names.
  * @param isHeader whether these fields are the names of the columns
  * @returns null where there is no header
  * @throws InputError where quotation marks do not close

@@ -1,6 +1,6 @@
 import type { texts as english } from './text.en.ts';
 
-/** 给进来的东西哪里不对。`{name}` 是空位；英文句子在 `text.en.ts`。 */
+/** 无效输入的错误信息。`{name}` 是占位符；英文版在 `text.en.ts`。 */
 
 export const texts: { readonly [key in keyof typeof english]: string } = {
   'file.too-large': '文件有 {bytes} 字节，最多可以读取 {maximum} 字节。',

@@ -43,7 +43,7 @@ export const jsonObject = v.custom<JsonObject>((value) => isJsonObject(value), k
 
 export const time = v.pipe(v.number(), v.safeInteger(key('value.time')), v.minValue(0, key('value.time')));
 export const whole = v.pipe(v.number(), v.safeInteger(key('value.whole')), v.minValue(0, key('value.whole')));
-/** Within ±2^52 ns (52 days), so that what a clock shows is exact. */
+/** Within ±2^52 ns (52 days), so that clock readings are exact. */
 const OFFSET_MAX = 2 ** 52;
 export const clockOffset = v.pipe(
   v.number(),
@@ -128,10 +128,9 @@ function errorOf(issue: v.BaseIssue<unknown>, root: string): InputError {
 }
 
 /**
- * Reads a document that comes from outside.
- * @param root what the document is called where the whole of it is wrong
- * @throws InputError for the first thing that is wrong. A misspelt name comes first: what is then missing follows from
- *   it.
+ * Validates a document from an untrusted source.
+ * @param root the document's name in errors about the whole of it
+ * @throws InputError for the first error. A misspelt key comes first, since it explains a missing one.
  */
 export function validated<Schema extends v.GenericSchema>(
   schema: Schema,

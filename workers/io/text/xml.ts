@@ -18,7 +18,7 @@ export type XmlElement = {
 /** As the parser gives an element: its children under its tag name, its attributes under `:@`. */
 type Parsed = { readonly [name: string]: unknown };
 
-/** Entities stay what they are: nothing that a document type declares is ever evaluated, so none can grow. */
+/** Entities are not expanded: a document type's declarations are never evaluated, so there are no entity bombs. */
 const parser = new XMLParser({
   preserveOrder: true,
   ignoreAttributes: false,
@@ -47,7 +47,7 @@ function offsetOf(parsed: Parsed): number {
   return isParsed(found) && typeof found['startIndex'] === 'number' ? found['startIndex'] : 0;
 }
 
-/** What a CDATA section holds, in which nothing is a reference. */
+/** The content of a CDATA section, where references are not decoded. */
 function rawText(content: unknown): string {
   const first: unknown = Array.isArray(content) ? content[0] : undefined;
   return isParsed(first) && typeof first['#text'] === 'string' ? first['#text'] : '';
@@ -76,7 +76,7 @@ function elementOf(parsed: Parsed): XmlElement | null {
   return { tag, attributes, children, text: text.trim(), offset: offsetOf(parsed) };
 }
 
-/** What the parser says, in the length of a line: it quotes whatever it stumbled over. */
+/** The parser's message, cut to one line: it quotes the offending input at any length. */
 function detailOf(message: string): string {
   return message.length <= 200 ? message : `${message.slice(0, 199)}…`;
 }
@@ -109,7 +109,7 @@ export function parseXml(text: string): XmlElement {
   try {
     parsed = parser.parse(text);
   } catch (error) {
-    // What the validator lets pass and the parser refuses: nesting beyond the limit, names that JavaScript reserves.
+    // Input that the validator accepts but the parser rejects: too deep nesting, or names that JavaScript reserves.
     throw fileError('xml.refused', { detail: detailOf(error instanceof Error ? error.message : String(error)) });
   }
   const roots = (Array.isArray(parsed) ? (parsed as readonly unknown[]) : [])

@@ -38,7 +38,7 @@ function readRequest(line: string) {
   };
 }
 
-/** Whether one of the first requests says how long it took. */
+/** Whether one of the first requests has a duration. */
 export function hasDurations(text: string): boolean {
   return linesOf(text, 20).some((line) => {
     try {
@@ -50,7 +50,7 @@ export function hasDurations(text: string): boolean {
   });
 }
 
-/** Requests without a time are left out, and counted among the spans that are. @throws InputError */
+/** Requests without a time are dropped, and counted among the left-out spans. @throws InputError */
 export function listLoggedSpans(text: string): readonly Span[] {
   const lines = linesOf(text);
   const accesses = listAccesses(text);

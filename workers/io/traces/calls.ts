@@ -1,4 +1,4 @@
-/** The calls and messages between services that spans stand for, by OpenTelemetry's semantic conventions. */
+/** Derives the calls and messages between services from spans, by OpenTelemetry's semantic conventions. */
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { grouped } from '../../core/util/list.ts';
 import type { Config } from '../../protocols/messaging/capture/state.ts';
@@ -6,7 +6,7 @@ import type { Span } from './spans.ts';
 import type { Placed } from './tree.ts';
 import { maskTokens, maskUrls } from '../text/secrets.ts';
 
-/** Who made the requests with which traces begin. */
+/** The name for the callers of the traces' root requests. */
 const CLIENTS = 'clients';
 
 export type SpanCall = {
@@ -25,7 +25,7 @@ export type SpanCall = {
   readonly failed: boolean;
   /** The time that is in the caller's span and not in the callee's; null where there is only one. */
   readonly roundTrip: Nanoseconds | null;
-  /** What the fitting of a model needs besides. */
+  /** Further data for fitting a model. */
   readonly facts: Partial<NonNullable<NonNullable<Config['requests'][number]['call']>['span']>>;
 };
 
@@ -47,7 +47,7 @@ function hasFailed(span: Span): boolean {
 
 const hostOf = (span: Span): string | undefined => tagOf(span, 'server.address', 'net.peer.name');
 
-/** What a client's span calls its callee, where that wrote no span. */
+/** The callee's name according to a client's span, if the callee wrote no span. */
 function peerOf(span: Span): { readonly to: string; readonly kind: string } | null {
   const store = tagOf(span, 'db.system.name', 'db.system', 'db.type');
   const host = /^\w+:\/\/(?:[^/?#]*@)?([^/?#;]{1,80})/.exec(
@@ -213,7 +213,7 @@ export function nameEndpoint({ served, at }: SpanCall): string {
 export const withoutIds = (path: string): string =>
   maskTokens(maskUrls(path.replace(/[?#;].*/s, ''))).replace(/\/(\d+|[\da-f-]{16,}|[\w=-]{32,})(?=\/|$)/gi, '/{id}');
 
-/** For each call, the place of the call during which it was made; null where it begins a trace. */
+/** For each call, the index of the call during which it was made; null if it begins a trace. */
 export function findCauses(calls: readonly SpanCall[]): readonly (number | null)[] {
   const within = new Map<Placed, number | null>(
     calls.flatMap(({ served }, at) => (served ? [[served, at] as const] : [])),

@@ -1,4 +1,4 @@
-/** Tells the files of distributed traces. */
+/** Detects files of distributed traces. */
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 
 export type TraceFormat = 'OpenTelemetry' | 'Jaeger' | 'Zipkin';

@@ -11,7 +11,7 @@ const LONG_LIST = /"(data|resourceSpans|resource_spans|batches)"\s*:\s*$/;
 const [NEWLINE, QUOTE, BACKSLASH] = [0x0a, 0x22, 0x5c];
 const [OPEN_BRACKET, CLOSE_BRACKET, OPEN_BRACE, CLOSE_BRACE] = [0x5b, 0x5d, 0x7b, 0x7d];
 
-/** Parses a text that begins at a place of its file. */
+/** Parses a text that begins at a given position in its file. */
 function parseAt(text: string, start: TextPlace): Json {
   try {
     return parseShallowJson(text);

@@ -1,4 +1,4 @@
-/** Reads traces as a stream, so that only their spans are in memory, and of too many only the latest. */
+/** Streams traces, so that only their spans are in memory, and beyond the limit only the latest. */
 import type { CaptureOptions, PickedFile } from '../../core/model/attachment.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { IndexedCapture } from '../../protocols/messaging/capture/contents.ts';
@@ -18,7 +18,7 @@ import { spansIn } from './spans.ts';
 
 export const SPANS_MAX = 500_000;
 
-/** Unpacked. Jaeger writes half of this for the most spans. */
+/** The uncompressed size limit. Jaeger writes half of this for the maximum number of spans. */
 export const TRACE_BYTES_MAX = 2_000_000_000;
 
 /** Several files may have been joined: plain ones, then gzipped ones. JSON never has gzip's first byte. */

@@ -1,6 +1,6 @@
 import type { Span } from './spans.ts';
 
-/** Keeps the latest whole traces that have at most so many spans, in whatever order the spans come. */
+/** Keeps the latest complete traces within a limit on spans, in whatever order the spans come. */
 export class LatestTraces {
   readonly #maximum: number;
   readonly #dropped = new Set<string>();

@@ -1,4 +1,4 @@
-/** What an opened trace shows first: its services from left to right, and its requests in one sentence. */
+/** The opening view of a trace: its services from left to right, and its requests in one sentence. */
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { SpanCall } from './calls.ts';

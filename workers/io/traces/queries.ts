@@ -1,4 +1,4 @@
-/** What the spans of a request say about its queries: which statement each is, and on which connection it ran. */
+/** Derives each query's statement and connection from the spans of a request. */
 import { grouped } from '../../core/util/list.ts';
 import { maskTokens } from '../text/secrets.ts';
 import { isCheckout, type SpanCall } from './calls.ts';
@@ -11,7 +11,7 @@ const STATEMENT_LENGTH_MAX = 2000;
 const endOf = ({ start, span }: Placed): number => start + span.duration;
 const byStart = (a: Placed, b: Placed): number => a.start - b.start || a.span.duration - b.span.duration;
 
-/** Without its values and comments. */
+/** The statement without its values and comments. */
 function statementOf({ at: { span } }: SpanCall): string {
   const text = span.tags.get('db.query.text') ?? span.tags.get('db.statement') ?? span.tags.get('sql.query') ?? '';
   return text
@@ -58,7 +58,7 @@ function withoutRepeats(queries: readonly SpanCall[]): readonly SpanCall[] {
   });
 }
 
-/** Each query takes the connection that its request has asked for first, and has got by then. */
+/** Each query takes the first checkout of its request to complete, if that has completed before the query. */
 function findCheckouts(queries: readonly SpanCall[], checkouts: readonly Placed[]): readonly (Placed | undefined)[] {
   const open = checkouts.toSorted((a, b) => endOf(a) - endOf(b));
   return queries.map(({ at }) =>

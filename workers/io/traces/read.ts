@@ -51,7 +51,7 @@ function packetsOf(call: SpanCall, latency: Nanoseconds, request: number | null)
   return [there, { ...there, ...back, step: failed ? 'failure' : 'answer' }];
 }
 
-/** A row of the waterfall for each span, and for each further call that a span stands for. */
+/** A row of the waterfall for each span, and for each further call that a span represents. */
 function requestsOf({ spans }: Forest, calls: readonly SpanCall[]): Config['requests'] {
   const rowOf = (placed: Placed, duration: Nanoseconds, failed: boolean) => ({
     name: `${placed.span.service}: ${placed.span.name}`,

@@ -16,10 +16,10 @@ export type Span = {
   /** Empty where the file does not tell a service's instances apart. */
   readonly instance: string;
   readonly name: string;
-  /** The file has literals in the name. */
+  /** Whether literals in the name were masked. */
   readonly isMasked?: boolean;
   readonly kind: (typeof KINDS)[number];
-  /** Since 1970; NaN where the file does not say. */
+  /** Since 1970; NaN if the file has no time. */
   readonly start: Nanoseconds;
   readonly duration: Nanoseconds;
   readonly failed: boolean;
@@ -28,7 +28,7 @@ export type Span = {
   readonly language?: string | undefined;
   /** The instrumentation that wrote it. */
   readonly library?: string | undefined;
-  /** It was kept as one of so many. */
+  /** The span was sampled at one in this many. */
   readonly sampled?: number | undefined;
   /** Its parent does not wait for it. */
   readonly follows?: boolean;
@@ -63,7 +63,7 @@ const NAME_LENGTH_MAX = 80;
 
 const INSTANCE_TAGS = ['service.instance.id', 'k8s.pod.name', 'container.id', 'host.name', 'hostname'];
 
-/** What a resource says of its service. Some exporters put the resource among the tags of each span. */
+/** The service attributes of a resource. Some exporters put the resource among the tags of each span. */
 function describeService(...sources: readonly Span['tags'][]) {
   const find = (...keys: readonly string[]): string | undefined =>
     keys.flatMap((key) => sources.map((tags) => tags.get(key))).find(Boolean);

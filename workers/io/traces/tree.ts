@@ -20,7 +20,7 @@ export type Forest = {
   readonly leftOut: number;
   /** Spans whose parent the file lacks. */
   readonly orphans: number;
-  /** Spans that were moved, with all below them. */
+  /** Spans that were shifted for clock skew, with their descendants. */
   readonly skewed: number;
 };
 

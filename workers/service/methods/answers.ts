@@ -11,7 +11,7 @@ import { answerOrProblem, type Service } from './service.ts';
 
 const loadAnalyses = () => import('../analyses.ts');
 
-/** The scenario as it was opened, or as its text was last edited. */
+/** The branch with the scenario as it was opened, or as its text was last edited. */
 function untouched(run: Run, branch: Branch): Branch {
   const { parent, edit } = branch.info;
   const isNew = parent === null || (edit?.kind === 'draw' && edit.do.kind === 'source');
@@ -24,7 +24,7 @@ function isExperiment({ edit }: BranchInfo, scenario: Scenario): boolean {
   return edit.do.kind === 'settings' || (edit.do.kind === 'source' && algorithmCode(scenario) === undefined);
 }
 
-/** A run to compare with, the branch that it is, and the scenario whose question may be about it. */
+/** A run to compare with, its branch, and the scenario whose question may apply to it. */
 type Baseline = { readonly tape: Tape; readonly branch: BranchAnswer['without']; readonly original: Scenario };
 
 export function answerMethods(service: Service): Pick<Simulator, 'answer'> {

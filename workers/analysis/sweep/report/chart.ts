@@ -29,7 +29,7 @@ export type ChartRequest = {
   readonly titles: { readonly x: string; readonly y: string; readonly key: string };
   readonly width: number;
   readonly height: number;
-  /** Null: as the values suggest. */
+  /** Whether the scale is logarithmic; null chooses by the values. */
   readonly log: boolean | null;
   readonly palette: Palette;
 };
@@ -45,7 +45,7 @@ const CHARACTER_WIDTH = 7;
 /** A narrower chart has the names of its curves above the plot. */
 const NARROW = 520;
 
-/** Around (0, 0). Shape repeats what hue says. */
+/** Marker shapes around (0, 0), so that series differ by more than hue. */
 const shapes = [
   'M-4-4h8v8h-8z',
   'M0-5.5l5 9h-10z',
@@ -67,7 +67,7 @@ function marker(series: number, x: number, y: number, colour: string, fill = col
   return `<path d="${shape}" transform="translate(${pair(x, y)})" fill="${fill}" stroke="${colour}" stroke-width="1.5"/>`;
 }
 
-/** Places in [0, 1]. Numbers stand in proportion, unless a short list of them spans orders of magnitude. */
+/** Positions in [0, 1]. Numbers are spaced linearly, unless a short list of them spans orders of magnitude. */
 function placesOf({ values }: SweepAxis): { readonly places: readonly number[]; readonly isNumeric: boolean } {
   const numbers = values.flatMap(({ value }) => (typeof value === 'number' ? [value] : []));
   if (numbers.length < Math.max(2, values.length)) {

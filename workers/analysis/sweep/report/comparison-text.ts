@@ -17,7 +17,7 @@ export function formatMean(metric: string, value: number | null): string {
 export function formatDifference(metric: string, { difference, low, high }: Difference) {
   const signed = (value: number | null): string => {
     const size = Math.abs(value ?? 0);
-    // With few seeds, an interval may reach beyond what a share can be.
+    // With few seeds, an interval may exceed the valid range of a share.
     const amount =
       metric === 'reliability' ? `${Number((100 * Math.min(1, size)).toPrecision(2))}%` : formatFigure(metric, size);
     return `${value !== null && value < 0 ? '−' : '+'}${amount}`;

@@ -1,4 +1,4 @@
-/** Two designs that were run on the same seeds: how each figure differs, and how sure that is. */
+/** Two designs that were run on the same seeds: how each figure differs, and with what confidence. */
 import type { Measurement, SweepMethod } from '../../../core/contract/sweep.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 
@@ -23,7 +23,7 @@ export const comparedMetrics = [
 
 export const SEEDS_COMPARED = 10;
 
-/** The share of a figure below which a difference is not told. A longer name alone makes every message a little slower. */
+/** The smallest relative difference that is reported. A longer name alone makes every message a little slower. */
 const NEGLIGIBLE = 0.01;
 
 /** Student's t for a two-sided 95% interval, with 1 to 9 degrees of freedom. */
@@ -34,7 +34,7 @@ const studentT = (freedom: number): number => T_95[freedom - 1] ?? 1.96 + 2.372 
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-/** Without a warm-up the figures are those of `run`. Runs of two lengths would differ in an overload for that alone. */
+/** Without a warm-up the figures match `run`. Under overload, unequal lengths alone would make runs differ. */
 export function comparisonMethod(a: Scenario, b: Scenario): SweepMethod {
   return { until: a.horizon === b.horizon ? null : Math.max(a.horizon, b.horizon), warmUp: { share: 0 } };
 }
@@ -47,7 +47,7 @@ export function listFiniteMetrics(pairs: readonly RunPair[]): string[] {
   return [...new Set(['reliability', ...shared, ...comparedMetrics])];
 }
 
-/** The paired t interval: the luck that both designs share in a seed cancels out. It takes two pairs or more. */
+/** The paired t interval: the noise that both designs share in a seed cancels out. It takes two pairs or more. */
 export function compareMetric(pairs: readonly RunPair[], metric: string): Difference {
   const valuesOf = (side: 0 | 1): number[] | null => {
     const values = pairs.flatMap((pair) => pair[side].metrics[metric] ?? []);
@@ -63,7 +63,7 @@ export function compareMetric(pairs: readonly RunPair[], metric: string): Differ
   return { a: mean(a), b: mean(b), difference, low: difference - margin, high: difference + margin };
 }
 
-/** Whether the whole interval lies beyond what is negligible. Reliability is measured by its failures: 99.9% is far from 99.99%. */
+/** Whether the whole interval is beyond `NEGLIGIBLE`. Reliability is compared by failures: 99.9% is far from 99.99%. */
 export function isClear(metric: string, { a, low, high }: Difference): boolean {
   if (a === null || low === null || high === null) return false;
   const negligible = NEGLIGIBLE * Math.abs(metric === 'reliability' ? 1 - a : a);

@@ -7,21 +7,21 @@ import { quantityOf, writeQuantity } from '../../../core/model/units.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { BAND_CURVES, findSteadyLoad, isUnlimited, listBandSettings, type BandCurve } from './prediction.ts';
 
-/** For a scenario that expects nothing. */
+/** The default for a scenario without expectations. */
 export const usualExpectations = ['reliability >= 99%', 'state == healthy'];
 
 /** Among `missed`: the expectations may hold, but the system does not keep up, or would not with the margin. */
 export const KEEPS_UP = 'keeps up';
 /** A finite run absorbs a slight overload, so a load counts only if the system keeps up with this multiple of it. */
 const MARGIN = 1.1;
-/** The search goes at most so many times above or below the present value. */
+/** The search goes at most this factor above or below the present value. */
 const RANGE = 1024;
 /** The first step away from a value that is expected to be near the limit. Each next step is twice as long. */
 const SMALL_STEP = 1.04;
 /** The search ends when its bounds are this close. The edges of a band are rough anyway. */
 const PRECISION = 0.02;
 const EDGE_PRECISION = 0.1;
-/** Settings for which more is harder, and for which more is easier. Others are searched in both directions. */
+/** Settings that stress the system as they rise, and those that relieve it. Others are searched both ways. */
 const LOAD = /(^|\.)(scale|load|rate|users|work(\.min|\.max)?|p[\d.]+|latency|jitter|loss|errors)$/;
 const CAPACITY = /(^|\.)(count(\.min|\.max)?|servers|workers|shards|brokers|partitions|size|bandwidth)$/;
 /** The load on the busiest part is proportional to these. */
@@ -54,7 +54,7 @@ function fitted({ type, minimum = 0, maximum = Infinity }: Parameter, value: num
 /** The search on one curve. It bisects with one seed, and spends the others on the value that it has found. */
 class Bisection {
   readonly runs = new Map<number, readonly Run[]>();
-  /** For each value that was judged, the runs that speak against it. */
+  /** The failing runs of each value that was tested. */
   readonly #objections = new Map<number, readonly Run[]>();
   readonly #parameter: Parameter;
   readonly #precision: number;
@@ -86,7 +86,7 @@ class Bisection {
       return;
     }
     const [run] = (await this.#runsAt(this.#present, [seed])) ?? [];
-    // A run's `load` knows nothing of pools and partitions.
+    // A run's `load` ignores pools and partitions.
     const load = Math.max(run?.capacity?.load ?? 0, saturation && (run?.metrics['throughputPerS'] ?? 0) / saturation);
     const estimate =
       load && RATE.test(this.#parameter.name) ? this.#present * Math.min(RANGE, 1.02 / MARGIN / load) : 0;
@@ -237,7 +237,7 @@ export class LimitSearch {
   readonly #band: Record<BandCurve, JsonObject> | null;
   readonly #bisections: Record<BandCurve, Bisection>;
 
-  /** @param fixed the settings that the user has given, which are no assumptions any more */
+  /** @param fixed the settings that the user has given, which are no longer assumed */
   constructor(parameter: Parameter, { source }: Scenario, fixed: readonly string[] = []) {
     this.#parameter = parameter;
     const document = source?.document ?? {};

@@ -67,7 +67,7 @@ export function unsteadyRuns({ runs }: Point): number {
   return runs.filter(({ steady }) => steady === false).length;
 }
 
-/** Whether a run of the point had too few messages or requests to tell. */
+/** Whether a run of the point had too few messages or requests for a reliable result. */
 export function hasFewSamples({ runs }: Point): boolean {
   return runs.some(({ steady, halted }) => steady === null && halted === null);
 }
@@ -92,12 +92,12 @@ export function valuesMeeting(axes: readonly SweepAxis[], points: readonly Point
   );
 }
 
-/** Four significant digits, and all of a whole part. */
+/** Rounds to four significant digits, but keeps the whole integer part. */
 export function rounded(value: number): number {
   return Math.abs(value) >= 1000 ? Math.round(value) : Number(value.toPrecision(4));
 }
 
-/** A row a run. A number is written without its unit, as JSON has it: durations in nanoseconds, 50% as 0.5. */
+/** One row per run. Numbers have no unit, as in JSON: durations in nanoseconds, 50% as 0.5. */
 export function sweepCsv(axes: readonly SweepAxis[], runs: readonly SweepRun[], metrics: readonly string[]): string {
   const cell = (value: Json | undefined, label: string): string | number => (typeof value === 'number' ? value : label);
   const rows = pointsOf(axes, runs).flatMap((point) =>
@@ -112,7 +112,7 @@ export function sweepCsv(axes: readonly SweepAxis[], runs: readonly SweepRun[], 
   return csvOf([[...axes.map(({ name }) => name), 'seed', ...metrics, 'steady', 'problem'], ...rows]);
 }
 
-/** A point as JSON has it. */
+/** A point in the JSON output. */
 export function summaryOfPoint(point: Point, metrics: readonly string[]) {
   return {
     settings: point.settings,

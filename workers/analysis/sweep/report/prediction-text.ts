@@ -9,7 +9,7 @@ type Language = keyof InEachLanguage;
 
 const wordsIn = (language: Language) => translator<keyof typeof en>({ en, zh }, language);
 
-/** What gives way first, or that the recording shows no limit. */
+/** Names the first bottleneck, or states that the recording shows no limit. */
 export function describeKnownLimit({ limit }: Prediction, language: Language): string {
   const text = wordsIn(language);
   if (!limit) return text('limit.none');
@@ -22,7 +22,7 @@ export function describeNeed({ name, kind, needed }: Prediction['unknown'][numbe
   return wordsIn(language)(`need.${kind}`, { part: splitSettingName(name)[0], needed, s: needed === 1 ? '' : 's' });
 }
 
-/** The sentence that the needs follow. */
+/** The sentence that introduces the list of required resources. */
 export function introduceNeeds({ requestsPerS }: Prediction, language: Language): string {
   return wordsIn(language)('need.all', { rate: requestsPerS, s: requestsPerS === 1 ? '' : 's' });
 }

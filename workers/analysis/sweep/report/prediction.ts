@@ -1,10 +1,10 @@
-/** What a search for a limit sets besides: a steady load, and the workers of a model that was fitted to a recording. */
+/** Extra settings of a limit search: a steady load, and the workers of a model that was fitted to a recording. */
 import { predict } from '../../../core/model/prediction.ts';
 import { listEndpoints, listPoolSizes, objectIn, splitSettingName } from '../../../core/model/recorded.ts';
 import { parseDuration, SECOND } from '../../../core/model/time.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 
-/** Time for caches and brokers to settle, in the place of the recording's length. */
+/** Replaces the recording's length, and gives caches and brokers time to settle. */
 const LENGTH = 20 * SECOND;
 
 export const BAND_CURVES = ['assumed', 'fewest', 'twice'] as const;
@@ -50,7 +50,7 @@ function readRate({ rate, trace }: JsonObject): number {
   return length ? Number((((requests.length - 1) * SECOND) / length).toPrecision(3)) : 1;
 }
 
-/** A load without end in the place of a number of requests, or of a short recording. A curve and events stay. */
+/** An endless load that replaces a fixed number of requests or a short recording. A load curve and events are kept. */
 export function findSteadyLoad(document: JsonObject): JsonObject {
   const clients = Object.entries(objectIn(document['parts'])).flatMap(([name, written]) => {
     const part = objectIn(written);

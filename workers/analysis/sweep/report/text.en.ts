@@ -1,4 +1,4 @@
-/** What gives way in a model that was fitted to a recording, and what is not known. */
+/** Sentences on the bottlenecks and the unknowns of a model that was fitted to a recording. */
 export const texts = {
   'limit.none': 'The recording shows no limit, so it does not say how much load the system takes.',
   'limit.first':

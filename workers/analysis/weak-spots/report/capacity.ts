@@ -12,12 +12,12 @@ import { texts as zh } from './text.zh.ts';
 
 export const CAPACITY_METHOD = { until: null, warmUp: { share: 0.1 }, metrics: [] } as const;
 
-/** The search stays near the limit. A curve also needs these shares of it. */
+/** The search stays near the limit, so a curve also needs runs at these fractions of it. */
 const SHARES_BELOW = [0.5, 0.8];
 
 export const isSystem = ({ source }: Scenario): boolean => source?.document['parts'] !== undefined;
 
-/** The scenario whose capacity is searched: without its events after 0 s, and with something to expect. */
+/** The scenario whose capacity is searched: without its events after 0 s, and with expectations. */
 export function withoutFailures(scenario: Scenario): Scenario {
   const interventions = scenario.interventions.filter(({ at }) => at.time === 0);
   const plain = withoutSuggestion(scenario);
@@ -26,7 +26,7 @@ export function withoutFailures(scenario: Scenario): Scenario {
   return { ...plain, interventions, expect, source: { document } };
 }
 
-/** @param scenario as `withoutFailures` gives it */
+/** @param scenario the result of `withoutFailures` */
 export async function searchCapacity(scenario: Scenario, scale: Parameter, measure: MeasureSeeds): Promise<Capacity> {
   const search = new LimitSearch(scale, scenario);
   await search.run([scenario.seed, scenario.seed + 1], measure);

@@ -1,7 +1,7 @@
-/** Orders weak spots, and says how grave each is. */
+/** Ranks weak spots, and rates their severity. */
 import type { Spot } from '../../../core/contract/weak-spots.ts';
 
-/** A share of fewer units of work is mostly chance. */
+/** With fewer units of work, a percentage is mostly noise. */
 export const FEW_UNITS = 20;
 
 /** 0: no effect. 1: delay, or a few failures. 2: many failures, or an outage of some. 3: most work fails. */
@@ -37,8 +37,8 @@ export function rankSpots(spots: readonly Spot[]): Spot[] {
 }
 
 /**
- * The spot that a summary names. An outage that outlasts its cause, or a violated invariant, comes before any share.
- * Among about equal ones, a node says more than one of its links.
+ * The spot that a summary names. An outage that outlasts its cause, or a violated invariant, comes before any share. In
+ * a near tie, a node is preferred to one of its links.
  */
 export function findWorst(ranked: readonly Spot[]): Spot | undefined {
   const grave = ranked.filter(({ recoversAfterMs, violation }) => recoversAfterMs === null || violation !== null);
@@ -48,7 +48,7 @@ export function findWorst(ranked: readonly Spot[]): Spot | undefined {
   return harmful.find((spot) => spot.kind !== 'link' && isAsBad(spot)) ?? first;
 }
 
-/** The gravest failure of any of these nodes or links, or of their equals. */
+/** The most severe failure of any of these nodes or links, or of their equivalents. */
 export function findWorstAt(ranked: readonly Spot[], kind: 'node' | 'link', ids: readonly string[]): Spot | undefined {
   const isOfKind = (spot: Spot): boolean => (spot.kind === 'leader' ? 'node' : spot.kind) === kind;
   const here = ranked.filter((spot) => isOfKind(spot) && [spot.target, ...spot.alike].some((id) => ids.includes(id)));

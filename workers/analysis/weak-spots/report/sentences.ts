@@ -83,7 +83,7 @@ export class Sentences {
     return parts.join(this.#text('spots.effect.separator')) || this.#text('spots.effect.none');
   }
 
-  /** The one figure that stands at a node or a link; empty if there is none. */
+  /** The figure that labels a node or a link; empty if there is none. */
   figure({ failedShare, addedDelayMs }: Spot): string {
     const { unit, forMs } = this.#baseline;
     if (unit === 'time' && failedShare > 0) return formatTime(failedShare * forMs);
@@ -114,7 +114,7 @@ export class Sentences {
     return this.#text('spots.harmless', { count });
   }
 
-  /** How the failures were tried, and what a reader must know before trusting the result. */
+  /** Notes on the method, and caveats about the result. */
   notes(spots: WeakSpots['spots']): string[] {
     const [text, { unit, fromMs, forMs, offered, eventsLeftOut, missed, outage }] = [this.#text, this.#baseline];
     const method = [

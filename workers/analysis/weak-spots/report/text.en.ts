@@ -1,4 +1,4 @@
-/** What is said of weak spots, on the page, on the command line and in the report. */
+/** Texts about weak spots for the page, the command line and the report. */
 export const texts = {
   'spots.unit.packets': 'packets',
   'spots.unit.probes': 'probes',

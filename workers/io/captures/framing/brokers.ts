@@ -47,7 +47,7 @@ export const kafka: Framing = {
 
 const [CONNECT, PUBLISH, SUBSCRIBE] = [1, 3, 8] as const;
 
-/** Where the variable header of MQTT begins: behind a length of up to four bytes. */
+/** The offset of MQTT's variable header: after a length field of up to four bytes. */
 export function mqttBody(bytes: Uint8Array, at: number): number {
   let next = at + 1;
   while (next < at + 4 && bytes[next]! >= 0x80) next += 1;
@@ -67,7 +67,7 @@ function mqttLength(bytes: Uint8Array, at: number): number {
   return bytes[body - 1]! >= 0x80 || (isPing ? length > 0 : type < 12 && length < 2) ? NONE : body - at + length;
 }
 
-/** A message with a text at a known place: the name of the protocol, a topic or a filter. */
+/** A message with a string at a known offset: the protocol name, a topic or a filter. */
 function isMqttStart(bytes: Uint8Array, at: number): boolean {
   const type = bytes[at]! >> 4;
   if (type !== CONNECT && type !== PUBLISH && type !== SUBSCRIBE) return false;

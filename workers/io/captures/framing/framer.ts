@@ -1,4 +1,4 @@
-/** A framer tells, for one connection, where each message ends. */
+/** A framer finds the message boundaries of one connection. */
 import type { Json } from '../../../core/util/json.ts';
 import type { Sender } from '../../../wire/wire.ts';
 import { chainOf, MORE, NONE, type Framing } from './framing.ts';
@@ -9,7 +9,7 @@ export type Part = {
   readonly isLast: boolean;
   /** For a first part: as `Framing.head`. */
   readonly head?: number;
-  /** For a first part: what the codec must know to read the message, where the framer keeps that. */
+  /** For a first part: the codec state needed to decode the message, if the framer keeps it. */
   readonly conversation?: Json;
   /** For a response: the number of earlier requests whose responses fell into a gap of the capture. */
   readonly unanswered?: number;
@@ -20,9 +20,9 @@ export type Part = {
 export interface Framer {
   /** The part that begins at `at`. */
   next(bytes: Uint8Array, at: number, sender: Sender): Part | typeof MORE | typeof NONE;
-  /** Whether a message begins at `at` of a segment, when the place in the stream is not known. */
+  /** Whether a message begins at `at` of a segment, when the position in the stream is unknown. */
   isStart(bytes: Uint8Array, at: number, sender: Sender, conversation: Json): boolean;
-  /** Forgets the message that is being read. @param begun bytes that were too few to tell a length */
+  /** Drops the message that is being read. @param begun leftover bytes, too few to contain a length */
   abandon?(sender: Sender, begun: Uint8Array): void;
 }
 

@@ -2,13 +2,13 @@
 import type { Json } from '../../../core/util/json.ts';
 import type { Sender } from '../../../wire/wire.ts';
 
-/** In the place of a length: too few bytes are there to tell it, or no message begins there. */
+/** Returned instead of a length: more bytes are needed, or no message begins here. */
 export const [MORE, NONE] = [0, -1] as const;
 
 export type Framing = {
   /** The length of the message that begins at `at`, `MORE` or `NONE`. */
   readonly length: (bytes: Uint8Array, at: number, sender: Sender) => number;
-  /** Whether the bytes at `at` show beyond doubt that a message begins there, at whatever place of a stream. */
+  /** Whether the bytes at `at` are certainly the start of a message, at any position in a stream. */
   readonly isStart?: (bytes: Uint8Array, at: number, sender: Sender, conversation: Json) => boolean;
   /** How many leading bytes give a message's name and its effect on the conversation. Default: all. */
   readonly head?: (bytes: Uint8Array, at: number, sender: Sender) => number;

@@ -4,7 +4,7 @@ import { hasAt, textAt } from '../bytes.ts';
 import type { Framer, Part } from './framer.ts';
 import { MORE, NONE } from './framing.ts';
 
-/** How a body ends: after so many bytes, with its last chunk, or with the connection. */
+/** How a body ends: after a number of bytes, with its last chunk, or with the connection. */
 type Body = number | 'chunks' | 'close' | null;
 
 const [CR, LF] = [13, 10];
@@ -33,7 +33,7 @@ export function isHttpStart(bytes: Uint8Array, at: number): boolean {
   return firstLine.test(line) || (at === 0 && knownMethod.test(line));
 }
 
-/** Behind the first empty line; -1 where there is none yet. */
+/** The offset after the first empty line; -1 if there is none yet. */
 function endOfHead(bytes: Uint8Array, at: number): number {
   for (let end = bytes.indexOf(LF, at); end >= 0; end = bytes.indexOf(LF, end + 1)) {
     if (bytes[end + 1] === LF) return end + 2;
@@ -49,7 +49,7 @@ function bodyOf(head: string): Body {
 }
 
 export class Http1Framer implements Framer {
-  /** The protocol that follows the last response: its name in `Upgrade`, or '' behind CONNECT. */
+  /** The protocol that follows the last response: its name in `Upgrade`, or '' after CONNECT. */
   upgrade: string | null = null;
   /** The methods of the requests that wait for their responses. */
   #methods: string[] = [];
@@ -86,7 +86,7 @@ export class Http1Framer implements Framer {
   next(bytes: Uint8Array, at: number, sender: Sender): Part | typeof MORE | typeof NONE {
     const body = this.#bodies[sender];
     const isLater = sender === 'client' && this.#isBodyLater;
-    // A client that gets a final response in the place of "100 Continue" may send no body.
+    // A client that gets a final response instead of "100 Continue" may send no body.
     if (body === null || ((isLater || body === 'close') && isHttpStart(bytes, at))) {
       return this.#head(bytes, at, sender);
     }
@@ -100,7 +100,7 @@ export class Http1Framer implements Framer {
   }
 
   #head(bytes: Uint8Array, at: number, sender: Sender): Part | typeof MORE | typeof NONE {
-    // Some clients write an empty line behind a body.
+    // Some clients write an empty line after a body.
     if (bytes[at] === CR || bytes[at] === LF) return { length: 1, isLast: true, isTail: true };
     const end = endOfHead(bytes, at);
     if (end < 0) {

@@ -18,7 +18,7 @@ const DNS_HEAD = 12;
 
 export const dns: Framing = {
   length: (bytes, at) => (bytes.length < at + 2 ? MORE : u16At(bytes, at) < DNS_HEAD ? NONE : 2 + u16At(bytes, at)),
-  // One question, and a name behind the header.
+  // One question, and a name after the header.
   isStart: (bytes, at) => at === 0 && u16At(bytes, 0) > DNS_HEAD && u16At(bytes, 6) === 1 && bytes[14]! < 64,
 };
 
@@ -50,7 +50,7 @@ export const FRAME_HEAD = 9;
 export const [DATA, HEADERS] = [0, 1];
 const FRAME_LENGTH_USUAL = 16_384;
 
-/** RFC 9113, section 6, by type: the flags that it has, whether it belongs to a stream, and the lengths that it can have. */
+/** Frame types (RFC 9113, section 6): the valid flags, whether it belongs to a stream, and its valid lengths. */
 const frames: readonly (readonly [flags: number, hasStream: boolean | null, fits: (length: number) => boolean])[] = [
   [0x09, true, () => true],
   [0x2d, true, (length) => length > 0],

@@ -10,7 +10,7 @@ const [FOLLOWERINFO, SNAP, OBSERVERINFO, TYPE_MAX] = [11, 15, 16, 19];
 const SNAPSHOT_END = 'BenWasHere';
 const IDENTITIES_MAX = 100;
 
-/** Where a buffer ends that begins at `at`; beyond the bytes if its length is not there yet. */
+/** The end of the buffer that begins at `at`; past the available bytes if its length has not arrived. */
 function afterBuffer(bytes: Uint8Array, at: number): number {
   if (bytes.length < at + 4) return Infinity;
   return at + 4 + (u32At(bytes, at) === ABSENT ? 0 : u32At(bytes, at));

@@ -1,4 +1,4 @@
-/** Captures as files, made of runs whose truth is known, in the forms in which people save them. */
+/** Capture files in common formats, generated from runs with known results. */
 import type { CaptureForm } from '../../../core/contract/types.ts';
 import { captureOf } from '../../packets/capture.ts';
 import { registry } from '../../../protocols/registry.ts';
@@ -8,7 +8,7 @@ import { joined } from '../../../wire/joined.ts';
 import type { CapturedPacket } from '../file.ts';
 import { readPcapng } from '../pcapng.ts';
 
-/** What the product itself writes of the first so many events of a run. */
+/** Netsplit's own capture of a run's first `events` events. */
 export function captured(scenario: Scenario, events: number, form: CaptureForm = 'pcapng'): Uint8Array {
   return finish(
     captureOf({ scenario, seed: scenario.seed, registry, interventions: scenario.interventions }, events, form),
@@ -17,9 +17,7 @@ export function captured(scenario: Scenario, events: number, form: CaptureForm =
 
 export const packetsIn = (file: Uint8Array): readonly CapturedPacket[] => [...readPcapng(file)];
 
-/**
- * The classic format: numbers with their lowest byte first or last, and fractions of a second of so many nanoseconds.
- */
+/** Classic pcap, little- or big-endian, with sub-second timestamps in units of `unit` nanoseconds. */
 export function asPcap(packets: readonly CapturedPacket[], little: boolean, unit: 1 | 1000, link = 1): Uint8Array {
   const parts = packets.map(({ at, bytes, length }) => {
     const part = new Uint8Array(16 + bytes.length);
@@ -36,7 +34,7 @@ export function asPcap(packets: readonly CapturedPacket[], little: boolean, unit
   return joined([head, ...parts]);
 }
 
-/** A pcap file of so many UDP packets from one host to another, each with a payload of so many bytes. */
+/** A pcap file of `count` UDP packets from one host to another, each with `payload` bytes. */
 export function udpCapture(count: number, payload: number): Uint8Array {
   const bytes = new Uint8Array(28 + payload).fill(65, 28);
   const view = new DataView(bytes.buffer);

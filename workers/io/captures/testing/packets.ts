@@ -1,4 +1,4 @@
-/** Packets that are written byte by byte, and what is read of them. */
+/** Builds packets byte by byte, and reads them back. */
 import type { CaptureOptions } from '../../../core/contract/types.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Config } from '../../../protocols/messaging/capture/state.ts';
@@ -36,7 +36,7 @@ export const ethernet = (type: number, payload: Bytes): Bytes => [
   ...payload,
 ];
 
-/** What the client (`>`) or the server (`<`) writes. */
+/** Bytes sent by the client (`>`) or the server (`<`). */
 export type Write = readonly ['>' | '<', Bytes];
 
 /** One packet of IP for each write, without a handshake. The sequence numbers wrap around. */

@@ -1,4 +1,4 @@
-/** Tells which TCP connection a segment belongs to, and which end of it is the client. */
+/** Assigns TCP segments to connections, and determines which end is the client. */
 import type { Sender } from '../../../wire/wire.ts';
 import type { Header } from '../headers.ts';
 import { isServicePort } from '../recognition.ts';
@@ -39,7 +39,7 @@ export class Connections {
     let place = this.#places.get(`${src} ${srcPort} ${dst} ${dstPort}`);
     if (tcp?.flags.syn && place) {
       const { initial } = place.connection;
-      // The same ports serve again for another connection.
+      // The same ports are reused for another connection.
       const isAnother = beganBefore(place.connection) || (initial[place.side] ?? tcp.seq) !== tcp.seq;
       if (isAnother && !tcp.flags.ack) place = undefined;
     }
@@ -59,7 +59,7 @@ export class Connections {
     return place;
   }
 
-  /** Where no handshake tells it, the server is the end that has more connections. */
+  /** Without a captured handshake, the server is the end that has more connections. */
   findServers(): void {
     const counts = new Map<string, number>();
     for (const { ends } of this.all) for (const end of ends) counts.set(end, (counts.get(end) ?? 0) + 1);

@@ -1,4 +1,4 @@
-/** The messages of one TCP connection: which protocol it speaks, and what each message says. */
+/** The messages of one TCP connection: detects its protocol, and decodes each message. */
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { decodeBeginning } from '../../../wire/codec.ts';
 import { codecs } from '../../../wire/codecs.ts';
@@ -20,14 +20,14 @@ export type Source = {
   readonly format: string;
   readonly conversation: Json;
   readonly pieces: readonly Uint8Array[];
-  /** With the bytes that were not captured. */
+  /** Includes the bytes that were not captured. */
   readonly length: number;
   /** Where it begins in its stream. */
   readonly position: number;
 };
 
 export type Message = Named & {
-  /** Data has none. */
+  /** Absent for undecoded data. */
   readonly source?: Source;
   /** Why it was read only in part: bytes of it were not captured, or they are not what its codec expects. */
   readonly flaw?: 'incomplete' | 'malformed';
@@ -44,7 +44,7 @@ const RECOGNITIONS_MAX = 100;
 
 const dataOf = (bytes: Uint8Array): Message => ({ name: 'data', about: nameOfData(bytes).about, length: bytes.length });
 
-/** The first so many bytes. */
+/** The first `length` bytes. */
 function headOf(pieces: readonly Uint8Array[], length: number): Uint8Array {
   let size = 0;
   const count = pieces.findIndex((piece) => (size += piece.length) >= length) + 1;
@@ -52,7 +52,7 @@ function headOf(pieces: readonly Uint8Array[], length: number): Uint8Array {
 }
 
 export class Conversation {
-  /** The name of its codec; null while nobody knows. */
+  /** The name of its codec; null while unknown. */
   format: string | null = null;
   readonly splitters: readonly [Splitter, Splitter];
   readonly #connection: Connection;
@@ -60,11 +60,11 @@ export class Conversation {
   #framer: Framer | null = null;
   #state: Json = null;
   #messages: Message[] = [];
-  /** Segments that were looked at for a protocol, and whether the format is only that of the port. */
+  /** The segments examined for a protocol, and whether the format is only a guess from the port. */
   #recognitions = 0;
   #isByPort = false;
 
-  /** @param isBrief whether only so much of a message is decoded as its name needs */
+  /** @param isBrief whether to decode only enough of a message to name it */
   constructor(connection: Connection, isBrief: boolean) {
     this.#connection = connection;
     this.#isBrief = isBrief;
@@ -133,7 +133,7 @@ export class Conversation {
   #listenerOf(side: Side): Listener {
     return {
       next: (bytes, at) => {
-        // Where the headers that say so were not captured, gRPC shows in its data.
+        // If its headers were not captured, gRPC is recognised by its data.
         if (this.format === 'http-2' && beganBefore(this.#connection) && isGrpcData(bytes, at)) this.format = 'grpc';
         return this.#framer?.next(bytes, at, this.#senderAt(side)) ?? NONE;
       },
@@ -166,9 +166,9 @@ export class Conversation {
     this.#follow(fields);
   }
 
-  /** A message may say that another protocol follows. */
+  /** A message may announce a switch to another protocol. */
   #follow(fields: JsonObject): void {
-    // gRPC says what it is in the headers of its first request.
+    // gRPC identifies itself in the headers of its first request.
     if (this.format === 'http-2' && JSON.stringify(fields['header'] ?? null).includes('"application/grpc')) {
       this.format = 'grpc';
     }
@@ -178,7 +178,7 @@ export class Conversation {
   #upgrade(protocol: string): void {
     for (const splitter of this.splitters) splitter.isInStep = true;
     this.#use(Object.hasOwn(upgrades, protocol) ? upgrades[protocol]! : null);
-    // The port says nothing of what a tunnel carries.
+    // The port does not identify a tunnel's payload.
     this.#recognitions = 1;
   }
 }

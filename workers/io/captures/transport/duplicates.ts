@@ -1,6 +1,6 @@
 /**
- * Tells which packets were seen before: a bridge or a router passed them on, a tunnel unpacked them, or a switch
- * mirrored two of its ports.
+ * Detects duplicate packets: a bridge or router forwarded them, a tunnel decapsulated them, or a switch mirrored two of
+ * its ports.
  */
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Header } from '../headers.ts';
@@ -11,7 +11,7 @@ export type Sighted = { readonly at: Nanoseconds; readonly packet: IndexedPacket
 const ELSEWHERE_WITHIN = 10 * SECOND;
 const MIRRORED_WITHIN = MILLISECOND;
 
-/** The bytes of a link's header that tell interface, direction, neighbours and VLAN, by the type of the link. */
+/** The link header bytes that identify interface, direction, neighbours and VLAN, by link type. */
 const placeBytes: { readonly [link: number]: number } = { 1: 16, 113: 16, 276: 20 };
 
 function areEqual(a: Uint8Array, aAt: number, b: Uint8Array, bAt: number, length: number): boolean {
@@ -23,7 +23,7 @@ function isSamePlace({ packet: a, header }: Sighted, { packet: b, header: other 
   return a.place === b.place && header.ip === other.ip && areEqual(a.bytes, 0, b.bytes, 0, placeBytes[a.link] ?? 0);
 }
 
-/** Checksums are not compared: a network card may write them between two places. */
+/** Checksums are not compared: a network card may fill them in between two capture points. */
 function isSamePacket({ packet, header: a }: Sighted, { packet: other, header: b }: Sighted): boolean {
   return (
     a.src === b.src &&
@@ -41,7 +41,7 @@ function isSamePacket({ packet, header: a }: Sighted, { packet: other, header: b
   );
 }
 
-/** Bytes of the payload that tell datagrams apart which have no identification. */
+/** The payload bytes that are hashed to distinguish datagrams without an IP id. */
 const HASHED_BYTES = 16;
 
 function hashOf({ packet, header: { id, srcPort, dstPort, length, tcp, fragment, start, end } }: Sighted): number {

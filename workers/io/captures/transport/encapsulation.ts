@@ -54,7 +54,7 @@ export const isKnownLink = (link: number): boolean => link in links;
 
 export const behindLink = (link: number, bytes: Uint8Array): Next | null => links[link]?.(bytes, 0) ?? null;
 
-/** A type up to 1500 is the length of IEEE 802.3; SNAP then tells the type. */
+/** A type up to 1500 is the length of IEEE 802.3; SNAP then gives the type. */
 const ethernet: Step = (bytes, at) => {
   const type = u16At(bytes, at + 12);
   const isSnap = type <= 1500 && u16At(bytes, at + 14) === 0xaaaa;
@@ -63,7 +63,7 @@ const ethernet: Step = (bytes, at) => {
 
 const vlan: Step = (bytes, at) => ({ type: u16At(bytes, at + 2), at: at + 4 });
 
-/** Labels do not say what they carry: IP shows its version, and a pseudowire begins with a control word of 0. */
+/** MPLS labels have no payload type: IP shows its version, and a pseudowire begins with a control word of 0. */
 const mpls: Step = (bytes, at) => {
   if ((bytes[at + 2]! & 1) === 0) return { type: MPLS, at: at + 4 };
   const next = bytes[at + 4]! >> 4 === 0 ? { type: ETHERNET, at: at + 8 } : byVersion(bytes, at + 4)!;
@@ -90,7 +90,7 @@ const steps: { readonly [type: number]: Step } = {
   0x8864: (_, at) => ({ type: PPP, at: at + 6, tunnel: 'pppoe' }),
 };
 
-/** Passes all headers up to one of IP. @returns null where something else follows */
+/** Skips all headers up to IP. @returns null if another protocol follows */
 export function upToIp(bytes: Uint8Array, first: Next | null): Next | null {
   let tunnel = first?.tunnel;
   for (let next = first; next && next.at < bytes.length; next = steps[next.type]?.(bytes, next.at) ?? null) {

@@ -9,7 +9,7 @@ type Piece = { readonly offset: number; readonly end: number; readonly more: boo
 /** 65,535 bytes in fragments of 68 bytes, the least that every link carries. */
 const PIECES_MAX = 1_366;
 
-/** @returns what was captured up to the first byte that was not, and the whole length; null while a piece is missing */
+/** @returns the bytes up to the first uncaptured one, and the full length; null while a fragment is missing */
 function reassembled(pieces: readonly Piece[]): { readonly bytes: Uint8Array; readonly length: number } | null {
   const captured: Uint8Array[] = [];
   let [length, isCut] = [0, false];
@@ -31,7 +31,7 @@ export class Fragments {
     return this.#waiting.size;
   }
 
-  /** @returns the datagram that is whole with this packet, or null */
+  /** @returns the datagram that this packet completes, or null */
   take(header: Header, payload: Uint8Array): Datagram | null {
     const { src, dst, protocol, id, fragment, length } = header;
     if (!fragment) return { header, payload };

@@ -3,7 +3,7 @@ import type { Place } from './connections.ts';
 import type { Header } from '../headers.ts';
 import { ahead } from './sequence.ts';
 
-/** Segments that follow each other, called by the packet of the first. Offsets do not wrap around. */
+/** Contiguous segments, identified by the first one's packet index. Offsets do not wrap around. */
 type Range = { readonly index: number; readonly start: number; end: number };
 
 /** `seq` and `offset` are those of the last segment; offsets count from the first one. */

@@ -11,9 +11,9 @@ export type Piece = Uint8Array | number;
 type Waiting = Segment & { readonly start: number };
 
 export class Reassembly {
-  /** The first byte that has not come. */
+  /** The sequence number of the next expected byte. */
   #next: number | null = null;
-  /** Segments that have overtaken others, the last of the stream first. */
+  /** Out-of-order segments, in descending stream order. */
   readonly #waiting: Waiting[] = [];
 
   get hasBegun(): boolean {
@@ -29,8 +29,8 @@ export class Reassembly {
   }
 
   /**
-   * @param missed so many bytes before the segment will never come
-   * @returns what can be read now
+   * @param missed the number of bytes before the segment that will never arrive
+   * @returns the pieces that are now in order
    */
   take({ seq, payload, length }: Segment, missed: number, isSyn: boolean): readonly Piece[] {
     if (length === 0 && missed === 0 && !isSyn) return [];

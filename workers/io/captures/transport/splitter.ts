@@ -19,7 +19,7 @@ export type Span = {
 export interface Listener {
   next(bytes: Uint8Array, at: number): Part | typeof MORE | typeof NONE;
   isStart(bytes: Uint8Array, at: number): boolean;
-  /** The place in the stream is lost. @param begun bytes that were too few to tell a length */
+  /** The stream is out of sync. @param begun leftover bytes, too few to contain a length */
   lost(begun: Uint8Array): void;
   message(span: Span): void;
   /** Bytes that belong to no message. */
@@ -32,11 +32,11 @@ export class Splitter {
   /** Whether the next byte is known to begin or continue a message. */
   isInStep = false;
   readonly #listener: Listener;
-  /** Bytes that are too few to tell a length. */
+  /** Leftover bytes, too few to contain a length. */
   #begun = nothing;
   #span: Span | null = null;
   #part: Part | null = null;
-  /** Bytes that are still to come of `#part`. */
+  /** The remaining bytes of `#part`. */
   #left = 0;
 
   constructor(listener: Listener) {
@@ -112,7 +112,7 @@ export class Splitter {
     this.#listener.message(span);
   }
 
-  /** @returns where the next message begins; what precedes it, from `start` on, is data */
+  /** @returns the offset of the next message; the bytes from `start` up to there are data */
   #seek(bytes: Uint8Array, start: number, first: number): number {
     let at = first;
     while (at < bytes.length && !this.#listener.isStart(bytes, at)) at += 1;

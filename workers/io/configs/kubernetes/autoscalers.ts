@@ -15,7 +15,7 @@ function readPositive(fields: readonly Field[], maximum: number): number | undef
   return fields.find(({ value }) => typeof value !== 'object' && wholeNumberOf(String(value)))?.count(maximum);
 }
 
-/** Busy workers stand for the processor's utilisation, and a consumer's external metric for its backlog. */
+/** Busy workers model CPU utilisation, and a consumer's backlog models its external metric. */
 function readTarget(spec: Field, broker: string | undefined): JsonObject {
   const ofTriggers = (type: string, ...keys: readonly string[]) => {
     const triggers = spec.list('triggers').filter((one) => one.at('type').value === type);

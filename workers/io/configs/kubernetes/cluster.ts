@@ -1,4 +1,4 @@
-/** The resources of Kubernetes manifests, and how they refer to each other. A Secret is never looked at. */
+/** The resources of Kubernetes manifests, and how they refer to each other. A Secret is never read. */
 import type { Json } from '../../../core/util/json.ts';
 import { objectOf } from '../../scenarios/short/reader.ts';
 import { splitIntoVariables, type Variable } from '../addresses.ts';
@@ -72,7 +72,7 @@ export class Cluster {
     return first && this.name(second ? service : first);
   }
 
-  /** With the arguments, and the lines of the ConfigMaps that are mounted. `$(NAME)` stands for an earlier variable. */
+  /** Includes the arguments, and the lines of mounted ConfigMaps. `$(NAME)` expands to an earlier variable. */
   listVariables(workload: Resource): readonly Variable[] {
     const container = findContainer(workload);
     const readMap = (reference: Field): readonly Variable[] => {

@@ -15,7 +15,7 @@ function readPatience(probe: Field): number | undefined {
   return Math.min(SECONDS_MAX, period * (probe.at('failureThreshold').count(Math.floor(SECONDS_MAX / period)) || 3));
 }
 
-/** Per cent of `maxSurge` are rounded up, and those of `maxUnavailable` down (`ResolveFenceposts`). */
+/** A percentage in `maxSurge` is rounded up, and in `maxUnavailable` down (`ResolveFenceposts`). */
 function readUpdate({ kind, body }: Resource, count: number): readonly [surge: number, unavailable: number] {
   const strategy = body.at('spec', kind === 'StatefulSet' ? 'updateStrategy' : 'strategy');
   const type = strategy.at('type').parse((text) => /^(Recreate|RollingUpdate)$/.exec(text)?.[0]);

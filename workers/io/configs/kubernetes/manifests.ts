@@ -1,4 +1,4 @@
-/** Kubernetes manifests: workloads become parts, and the addresses of Services in their variables say who calls whom. */
+/** Kubernetes manifests: workloads become parts, and the Service addresses in their variables give the call graph. */
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { parseYamlDocuments } from '../../scenarios/short/yaml.ts';
 import { fileError } from '../../text/file-error.ts';
@@ -14,10 +14,10 @@ import { readLifecycle } from './lifecycle.ts';
 
 const RESOURCES_MAX = 2000;
 
-/** Identities, permissions and storage. */
+/** Kinds without effect on a run: identities, permissions and storage. */
 const HARMLESS_KINDS = /^(Namespace|ServiceAccount|(Cluster)?Role(Binding)?|PersistentVolume(Claim)?|StorageClass)$/;
 
-/** The same among fields, how a probe asks, and the bookkeeping of Kubernetes and its tools. */
+/** Fields without effect: identities, permissions, storage, probe details, and the bookkeeping of Kubernetes. */
 const HARMLESS =
   /^(apiVersion|kind|labels|selector|status|uid|generation|resourceVersion|creationTimestamp|managedFields|revisionHistoryLimit|serviceName|\w*[sS]erviceAccount\w*|clusterIPs?|ipFamil\w+|tls|hostnames|parentRefs|scaleTargetRef|dnsPolicy|schedulerName|(containers\.)?(name|ports|imagePull\w+|securityContext|volume\w+|terminationMessage\w+))$/;
 const HARMLESS_INSIDE =

@@ -1,4 +1,4 @@
-/** What every sandboxed node gets from its surroundings: randomness, a clock, and somewhere to print. */
+/** The environment of every sandboxed node: randomness, a clock, and output streams. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeFailure, NodeOutput } from '../../../protocols/maelstrom/node.ts';
@@ -19,14 +19,14 @@ export function randomBlock(seed: number, index: number): Uint8Array {
 }
 
 /**
- * What to add to a node's time for its wall clock (ns). Real processes never start in the same nanosecond, and many
- * seed their random numbers with that time. So each wall clock is ahead by another fraction of a millisecond.
+ * The offset from a node's time to its wall clock (ns). Real processes never start in the same nanosecond, and many
+ * seed their random numbers with that time. So each wall clock is ahead by a different fraction of a millisecond.
  */
 export function wallClockOffset(seed: number): bigint {
   return EPOCH + BigInt(new DataView(randomBlock(seed, -1).buffer).getUint32(0) % MILLISECOND);
 }
 
-/** Cuts what a program writes into lines. */
+/** Splits a program's output into lines. */
 class LineBuffer {
   lines: string[] = [];
   /** Characters since the lines were last taken. */

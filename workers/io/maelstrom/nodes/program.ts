@@ -3,7 +3,7 @@ import type { NodeProgram } from '../../../protocols/maelstrom/node.ts';
 
 /**
  * @param code JavaScript or TypeScript, a bundle of such files, or a Go module as a `data:` address
- * @param file what errors call code that does not say its name
+ * @param file the name in error messages for code without a file name
  * @throws InputError
  */
 export async function programOf(code: string, file: string): Promise<NodeProgram> {

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { registry } from '../../../protocols/registry.ts';
 import { Framer } from '../framer.ts';
 
-/** Packets whose bytes are more or fewer than the run says. The events need their states. */
+/** Packets whose encoded size differs from their simulated size. The events need their states. */
 export function wrongPacketSizes(scenario: Scenario, events: readonly TapeEvent[]): readonly string[] {
   const framer = new Framer(scenario, registry);
   const wrong = new Set<string>();

@@ -1,9 +1,9 @@
-/** What we use of Wiregasm, as its `types.d.ts` has it; the part that Node can load comes without types. */
+/** The subset of Wiregasm that we use, from its `types.d.ts`; the part that Node can load has no types. */
 declare module '@goodtools/wiregasm/dist/wiregasm.js' {
   type Vector<Item> = { size(): number; get(index: number): Item };
   /**
-   * A line of what Wireshark says of a packet: `filter` begins with the name of a field, which stands in the data
-   * source with this number.
+   * A line of Wireshark's packet details: `filter` begins with the name of a field, whose bytes are in the data source
+   * with this number.
    */
   export type TreeItem = {
     readonly label: string;

@@ -8,7 +8,7 @@ const FILE = '/uploads/capture.pcapng';
 export interface Opened {
   /** Numbers of the packets that match a display filter. */
   readonly matching: (filter: string) => readonly number[];
-  /** What stands in the bytes of a packet, with the groups that it is in. */
+  /** The fields of a packet, with their groups. */
   readonly lines: (packet: number) => readonly TreeItem[];
 }
 
@@ -20,7 +20,7 @@ function* within(tree: ReturnType<TreeItem['tree']['get']>['tree']): Iterable<Tr
   }
 }
 
-/** @returns a function that opens a capture and lets somebody look at it */
+/** @returns a function that opens a capture and passes it to a callback */
 export async function wireshark(): Promise<<Result>(file: Uint8Array, look: (opened: Opened) => Result) => Result> {
   const folder = path.dirname(new URL(import.meta.resolve('@goodtools/wiregasm/dist/wiregasm.js')).pathname);
   const program = await load({ locateFile: (name) => path.join(folder, name), print: silent, printErr: silent });

@@ -1,4 +1,4 @@
-/** What the page needs to edit a scenario as a sheet of parts or as text. */
+/** The data that the page needs to edit a scenario as a sheet of parts or as text. */
 import type { KindOfPart, ShortForm } from '../../../core/contract/types.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';

@@ -1,4 +1,4 @@
-/** Tells the short form of a scenario from the other files that are opened. */
+/** Distinguishes the short form of a scenario from other opened files. */
 import { SHORT_KEYS } from './expand.ts';
 
 /** Node-link JSON has `nodes` and `links` too, and the full form has `version` and `topology`. */

@@ -80,7 +80,7 @@ export function readEndpoints(reader: Reader, part: JsonObject, path: Path, read
   }));
 }
 
-/** Shares may miss 100% by so much, as three times 33% do. */
+/** Shares may miss 100% by this much, as three times 33% do. */
 const ROUNDING = 0.011;
 
 /** `{ shop/browse: 80%, shop/buy: 20% }`: each request makes one of these calls. */

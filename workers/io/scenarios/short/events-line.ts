@@ -6,7 +6,7 @@ import { writeOnOneLine } from './yaml.ts';
 
 /** The key `events` of a scenario file, on one line. */
 export function writeEventsLine(interventions: readonly AddressedIntervention[], registry: Registry): string {
-  // The place of a cut is the middle of its link unless the event says otherwise.
+  // A cut is at the middle of its link unless the event gives a position.
   const events = eventsOf(interventions, (action) =>
     omitted(actionOf(action, registry), action.kind === 'cut' && action.position === 0.5 ? ['position'] : []),
   );

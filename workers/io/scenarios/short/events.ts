@@ -1,4 +1,4 @@
-/** The keys `events` and `workload`: what happens to a run, and when. */
+/** The keys `events` and `workload`: a run's timed interventions and requests. */
 import { readRollingRestart, readRollingUpdate, ROLLING_RESTART, ROLLING_UPDATE } from './rolling-restart.ts';
 import { instancesOf } from '../../../protocols/systems/parts/part.ts';
 import { DRIFT_MAX, DRIFT_MIN } from '../../../core/model/clock.ts';
@@ -19,7 +19,7 @@ import { isList, itemsOf, omitted, picked, type Path, type Reader } from './read
 import { readNumber, readSettings, readValue } from './values.ts';
 import type { PartChanges } from './part-changes.ts';
 
-/** What events may refer to. An event that adds a node or a link adds to `names` and `links`. */
+/** The names that events may refer to. An event that adds a node or a link adds to `names` and `links`. */
 export type Context = {
   readonly reader: Reader;
   readonly names: Names;
@@ -153,7 +153,7 @@ export const clockSettings = {
   drift: { type: 'integer', default: 0, minimum: DRIFT_MIN, maximum: DRIFT_MAX },
 } as const satisfies Settings;
 
-/** A kind whose further keys are these settings, or are taken as they stand. */
+/** An event kind whose further keys are these settings, or are passed through unchanged. */
 function kindWith(
   settings: Settings,
   keys: readonly string[],
@@ -249,7 +249,7 @@ const COMMON_KEYS = ['at', 'id', 'done', 'order'];
 const KINDS = [...Object.keys(eventKinds), ROLLING_RESTART, ROLLING_UPDATE, 'do'];
 const isKind = (key: string): key is Intervention['kind'] => Object.hasOwn(eventKinds, key);
 
-/** What an intervention in the full form adds may be named by later events. */
+/** Registers the nodes and links that a full-form intervention adds, so that later events can name them. */
 function remember(action: Intervention, context: Context): void {
   const { names, links } = context;
   if (action.kind === 'redraw') for (const change of action.changes) remember(change, context);
@@ -295,7 +295,7 @@ function readTime(reader: Reader, given: JsonObject, path: Path): number {
   return readNumber(reader, { type: 'duration' }, given['at'], [...path, 'at']) ?? 0;
 }
 
-/** The id of an event that names none. */
+/** The default id of an event. */
 export const eventId = (index: number): string => `e${index + 1}`;
 
 /** An event on several nodes or links becomes one intervention for each. Those of one instant keep their order. */
@@ -319,7 +319,7 @@ export function readEvents(
       suffix: `-${at + 1}`,
     }));
   });
-  // In the order of time, because an event may rely on what earlier ones have added or set.
+  // Sorted by time, because an event may rely on nodes, links or settings from earlier events.
   const read = timed
     .toSorted((a, b) => a.time - b.time)
     .flatMap(({ write, path, index, time, suffix }) => {

@@ -46,7 +46,7 @@ export const plainKeys = {
   id: { type: 'text', default: '' },
   family: { type: 'text', default: '' },
   $schema: { type: 'text', default: '' },
-  /** The system from whose configuration file the scenario was made, and what the scenario lacks of that file. */
+  /** The system whose configuration file was imported, and the settings of that file that were left out. */
   imported: {
     type: 'object',
     fields: {
@@ -162,7 +162,7 @@ function readNames(reader: Reader, document: JsonObject, names: Names, registry:
   return undefined;
 }
 
-/** What runs: the protocols of `run`, and above them those of the parts. */
+/** The processes: the protocols of `run`, and above them those of the parts. */
 function readProcesses(
   reader: Reader,
   document: JsonObject,
@@ -250,7 +250,7 @@ function warningsOf(
 const usualRun = (registry: Registry): Json =>
   [...runnablesOf(registry)].find(([, { placement }]) => placement?.usual)?.[0] ?? [];
 
-/** What the full form would refuse without a place in the document. */
+/** Checks here the values that the full form would reject without a position in the document. */
 function checkFormats(reader: Reader, { id, speed }: JsonObject): void {
   if (id !== undefined) reader.attempt(['id'], (name) => validated(scenarioSchema.entries.id, id, name));
   if (speed !== undefined) reader.attempt(['opening', 'speed'], (name) => validated(speedSchema, speed, name));
@@ -400,7 +400,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
 /** Deeper than any key of the short form; an alias of YAML can make a document endless. */
 const PATH_LENGTH_MAX = 10;
 
-/** The place of the first value that is no JSON, such as `.inf`. */
+/** The path of the first value that is not JSON, such as `.inf`. */
 function pathToNonJson(value: Json, path: Path = []): Path {
   const entries = isList(value) ? [...value.entries()] : isObject(value) ? Object.entries(value) : [];
   const wrong = path.length < PATH_LENGTH_MAX && entries.find(([key, item]) => !v.is(json, { [key]: item }));

@@ -1,4 +1,4 @@
-/** Where the nodes of parts and regions stand in the picture. */
+/** The layout of the nodes of parts and regions. */
 import type { DrawingPosition, NodeId, NodeSpec } from '../../../core/model/topology.ts';
 import type { Names } from './nodes.ts';
 import type { System } from './parts.ts';
@@ -6,7 +6,7 @@ import type { System } from './parts.ts';
 const COLUMN = 220;
 const ROW = 90;
 
-/** Columns along the way of requests. */
+/** Columns in the order that requests flow. */
 function inColumns({ nodes }: System): readonly (readonly [NodeId, DrawingPosition])[] {
   return [...new Set(nodes.map(({ column }) => column))].flatMap((column) => {
     const members = nodes.filter((node) => node.column === column);
@@ -25,7 +25,7 @@ function inColumns({ nodes }: System): readonly (readonly [NodeId, DrawingPositi
 /** The most regions in one row; more take two rows. */
 const ABREAST_MAX = 4;
 
-/** Each region is a ring. Whole numbers, so that every JavaScript engine gives the same. */
+/** Each region is a ring. Whole numbers, so that every JavaScript engine gives the same positions. */
 function inRings({ nodes, regions }: Names): readonly (readonly [NodeId, DrawingPosition])[] {
   const names = [...new Set(nodes.map(({ id }) => regions.get(id)))];
   const abreast = names.length > ABREAST_MAX ? Math.ceil(names.length / 2) : names.length;
@@ -47,7 +47,7 @@ function inRings({ nodes, regions }: Names): readonly (readonly [NodeId, Drawing
   });
 }
 
-/** The nodes with their places, and with their regions, also in their long names. A node's own values stay. */
+/** Adds positions and regions to the nodes, and regions to their long names. A node's own values are kept. */
 export function laidOut(names: Names, system: System | undefined): readonly NodeSpec[] {
   // Routers and the servers of a Raft cluster are meshes, which no column can show.
   const flows =

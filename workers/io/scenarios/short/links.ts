@@ -89,7 +89,7 @@ export class Links {
   readonly #reversed = new Map<string, number>();
   readonly #usual: (ends: Pair) => JsonObject;
 
-  /** @param usual the values of a link that has none of its own */
+  /** @param usual the default values of a link */
   constructor(usual: (ends: Pair) => JsonObject) {
     this.#usual = usual;
   }

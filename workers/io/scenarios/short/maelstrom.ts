@@ -24,7 +24,7 @@ import { itemsOf, Reader } from './reader.ts';
 import { entriesOfRun } from './run.ts';
 import { readSettings } from './values.ts';
 
-/** Services that nobody uses would only crowd the picture. Of a name made of parts nothing is known. */
+/** Unused services would only crowd the picture. A name that the code concatenates could be any service. */
 function servicesOf({ services }: Config, code: string): readonly NodeId[] {
   const mayUseAny = /[}'"`]-(kv|tso)\b/.test(code);
   return SERVICES.filter((name) => mayUseAny || services.includes(name) || code.includes(name));
@@ -88,7 +88,7 @@ export function withDefaultsOfTest(reader: Reader, document: JsonObject): JsonOb
   return {
     title: { en: `Maelstrom: ${workload}`, zh: `Maelstrom：${workload}` },
     until: writeDuration(horizonOf(config)),
-    // A message is under way for half a second.
+    // At this speed a message takes half a second on screen.
     opening: { speed: latency < 10 * MILLISECOND ? 'even' : (2 * latency) / SECOND },
     ...document,
     nodes: placed(nodes, services, config.clients),

@@ -1,4 +1,4 @@
-/** The keys `nodes` and `regions`, and the names that stand for several nodes. */
+/** The keys `nodes` and `regions`, and the names of groups of nodes. */
 import type { NodeId, NodeSpec } from '../../../core/model/topology.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { numbered } from '../../../protocols/shared/scenarios/topology.ts';

@@ -14,7 +14,7 @@ import { hasSteps, STEP_SETTINGS, withPartSetting } from './step-settings.ts';
 /** Objects that hold several settings. Percentiles, a histogram and a mix of calls are one value each. */
 const NESTED = ['count', 'endpoints'];
 
-/** Settings over earlier ones. What a nested setting does not name stays. */
+/** Merges settings over earlier ones. Keys that a nested setting omits are kept. */
 function merged(before: JsonObject, set: JsonObject): JsonObject {
   const nested = NESTED.flatMap((key) =>
     isObject(set[key]) ? [[key, { ...objectOf(before[key]), ...set[key] }]] : [],
@@ -39,7 +39,7 @@ function withSettings(part: Json | undefined, set: JsonObject): JsonObject {
 export class PartChanges {
   #parts: readonly Part[];
   readonly #written: Map<string, Json>;
-  /** What has been set for single instances. */
+  /** The settings of individual instances. */
   readonly #own = new Map<NodeId, JsonObject>();
   readonly #draining = new Set<NodeId>();
   readonly #warnings = new Map<string, ProtocolWarning>();
@@ -57,7 +57,7 @@ export class PartChanges {
     return this.#parts.map(({ name }) => name);
   }
 
-  /** Of the settings that events have given, those that change nothing. */
+  /** Warnings about settings in events that have no effect. */
   get warnings(): readonly ProtocolWarning[] {
     return [...this.#warnings.values()];
   }
@@ -88,7 +88,7 @@ export class PartChanges {
     const set = reader.object(written, path);
     const before = this.#written.get(part.name);
     const errors = reader.findings.length;
-    // A value is judged before it is spread over the steps.
+    // A value is validated before it is spread over the steps.
     if (hasSteps(objectOf(before))) readPart(reader, name, { is: part.is, ...picked(set, STEP_SETTINGS) }, [], path);
     if (reader.findings.length > errors || !reader.attempt(path, () => withSettings(before, set))) return [];
     const between = (from: JsonObject, to: JsonObject) =>
@@ -110,7 +110,7 @@ export class PartChanges {
     if (!whole) return [];
     this.#parts = whole.parts;
     this.#written.set(name, after);
-    // A setting for the whole part takes the place of an instance's own.
+    // A setting for the whole part replaces an instance's own.
     const exceptions = [...this.#own].filter(([node]) => instancesOf(part).includes(node));
     return [
       ...whole.changes,
@@ -118,7 +118,7 @@ export class PartChanges {
     ];
   }
 
-  /** What a change of a part makes of the processes; undefined after an error. */
+  /** The changes to the processes that follow from a change of a part; undefined after an error. */
   #between(reader: Reader, part: Part, forms: readonly JsonObject[], keys: readonly string[], path: Path) {
     const errors = reader.findings.length;
     const read = forms.map((form) => ({ ...part, ...readPart(reader, part.name, form, this.names, path) }));
@@ -142,7 +142,7 @@ export class PartChanges {
     }
   }
 
-  /** @returns null where the processes differ in what cannot change during a run */
+  /** @returns null if the processes differ in a way that cannot change during a run */
   #compare(earlier: readonly ProcessSpec[], processes: readonly ProcessSpec[]): readonly JsonObject[] | null {
     const placesOf = (specs: readonly ProcessSpec[]): Json => specs.map(({ protocol, nodes }) => [protocol, nodes]);
     if (!isSameJson(placesOf(processes), placesOf(earlier))) return null;

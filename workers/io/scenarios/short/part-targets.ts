@@ -1,4 +1,4 @@
-/** What can be set of a part by name: its settings, and the values inside its time of work, its count and its steps. */
+/** A part's settable names: its settings, and the values inside its work time, its count and its steps. */
 import { defaultsOf, type Setting, type Settings } from '../../../core/model/setting.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { autoscalingSettings, callOptions, kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
@@ -6,7 +6,7 @@ import { rateRange, shareOfPercentile, workRange } from './part-values.ts';
 import { isList, objectOf } from './reader.ts';
 import { hasSteps, meanWorkOfSteps } from './step-settings.ts';
 
-/** A value inside a part as it is written. `path` leads to it, and `name` is what follows the part's name. */
+/** A nested value of a part as written. `path` leads to it, and `name` is the suffix after the part's name. */
 export type PartValue = { readonly name: string; readonly path: readonly (string | number)[]; readonly shape: Setting };
 
 const inside = (name: string, path: PartValue['path'], values: readonly PartValue[]): readonly PartValue[] =>

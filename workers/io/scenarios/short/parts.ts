@@ -26,7 +26,7 @@ export type System = Composition & {
   readonly transport: Transport;
 };
 
-/** The settings whose values are more than a number, each as what it stands for. */
+/** Expands each setting whose value is more than a number into the plain settings that it defines. */
 function readStructured(
   reader: Reader,
   is: KindName,

@@ -51,7 +51,7 @@ export class ShortFormError extends ShortError {
 
 /** Reading stops after this many errors, since each costs a search for its position and for a suggestion. */
 export const ERRORS_MAX = 100;
-/** How many nodes and links all names of a document may stand for together: `all` is a short word for thousands. */
+/** The most nodes and links that all names of a document may expand to: `all` alone can mean thousands. */
 export const NAMED_MAX = 2_000_000;
 
 export class Reader {

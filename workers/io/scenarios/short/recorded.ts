@@ -9,7 +9,7 @@ import {
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { itemsOf, objectOf } from './reader.ts';
 
-/** What a recording does not show. Each has the sentence `warning.guessed-NAME`. */
+/** Properties that a recording does not show, and that are guessed. Each has the sentence `warning.guessed-NAME`. */
 export const GUESSES = [
   'workers',
   'work',
@@ -43,7 +43,7 @@ const summary = {
   },
 } as const;
 
-/** `misses`: by more than 20%. */
+/** `misses`: the model is off by more than 20%. */
 const endpoint = {
   name: { type: 'text' },
   recorded: summary,
@@ -52,9 +52,9 @@ const endpoint = {
 } as const;
 
 /**
- * A limit has a `value` where queueing shows it. Otherwise `atLeast` so many were in use at once, and earlier releases
- * assumed a `value`. `held`: for how long one is in use for each request to the system, and `error`: by what share
- * chance may have changed that (two standard errors). `given`: it was confirmed. `overloaded`: nearly all recorded requests waited.
+ * A limit has a `value` where queueing shows it. Otherwise `atLeast` is the peak use, and earlier releases assumed a
+ * `value`. `held`: the time that one is held per request to the system, and `error`: its relative sampling error (two
+ * standard errors). `given`: it was confirmed. `overloaded`: nearly all recorded requests waited.
  */
 const workers = {
   name: { type: 'text' },
@@ -66,14 +66,14 @@ const workers = {
   overloaded: { type: 'boolean', optional: true },
 } as const;
 
-/** So many `of` the calls to a part have failed without a sign of it. */
+/** `count` of the `of` calls to a part went unanswered, without any error being recorded. */
 const unanswered = { name: { type: 'text' }, count: { type: 'integer' }, of: { type: 'integer' } } as const;
 
 export const recordedKey = {
   type: 'object',
   fields: {
     requestsPerS: { type: 'number', minimum: 0, optional: true },
-    /** The traces say that they are one of so many. */
+    /** The traces state that they are sampled at one in this many. */
     sampled: { type: 'number', minimum: 1, optional: true },
     endpoints: { type: 'object', list: true, fields: endpoint, optional: true },
     workers: { type: 'object', list: true, fields: workers, optional: true },

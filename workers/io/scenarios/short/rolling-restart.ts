@@ -25,7 +25,7 @@ export const rollingRestartSettings = {
 
 type Context = { readonly reader: Reader; readonly names: Names; readonly parts: PartChanges | undefined };
 
-/** @returns the plain events that it stands for, each with its time from the beginning. They are to be written in the order of time */
+/** @returns the equivalent plain events, each with its time from the start. They must be written in time order */
 export function readRollingRestart(
   given: JsonObject,
   path: Path,

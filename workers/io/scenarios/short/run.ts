@@ -26,7 +26,7 @@ export function runnablesOf(registry: Registry): ReadonlyMap<string, Runnable> {
 
 type Entry = readonly [name: string, given: Json, path: Path];
 
-/** What `run` says, as names with their settings: `raft`, `[raft, kv]`, `{ raft: { … } }`, or a list of such objects. */
+/** Parses `run` into names with their settings: `raft`, `[raft, kv]`, `{ raft: { … } }`, or a list of such objects. */
 export function entriesOfRun(value: Json | undefined): readonly Entry[] {
   return itemsOf(value, ['run']).flatMap(([item, path]): readonly Entry[] =>
     isObject(item)
@@ -66,7 +66,7 @@ function readWanted(reader: Reader, value: Json | undefined, names: Names, regis
   });
 }
 
-/** What the protocol's placement adds: roles, a workload, a horizon. */
+/** The additions of the protocol's placement: roles, a workload, a horizon. */
 function placedOf(reader: Reader, wanted: Wanted, network: Topology, isAlone: boolean): Placed | undefined {
   const { placement, entry, on = 'all', config, path } = wanted;
   // Under another protocol, routing serves all nodes, and is no lesson with one source or destination.
@@ -91,7 +91,7 @@ const ownSpec = (placed: Placed | undefined, { protocol }: ProtocolEntry): Proce
 const idsOf = (nodes: ProcessSpec['nodes'], network: Topology): readonly NodeId[] =>
   nodes === 'all' ? network.nodes.map(({ id }) => id) : nodes;
 
-/** Two needs for the same lower layer as one process: lists, such as what TCP carries, are joined. */
+/** Merges two needs for the same lower layer into one process; lists, such as TCP's carried protocols, are joined. */
 function joined(a: ProcessSpec, b: ProcessSpec): ProcessSpec {
   const both = Object.entries(b.config).map(([key, value]) => {
     const other = a.config[key];
@@ -101,7 +101,7 @@ function joined(a: ProcessSpec, b: ProcessSpec): ProcessSpec {
   return { ...a, nodes, config: { ...a.config, ...Object.fromEntries(both) } };
 }
 
-/** The processes with their lower layers before them. What `run` says about a lower layer overrides its defaults. */
+/** The processes, preceded by their lower layers. Settings in `run` override a lower layer's defaults. */
 function withLowerLayers(
   specs: readonly ProcessSpec[],
   wanted: readonly Wanted[],

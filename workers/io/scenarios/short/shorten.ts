@@ -136,7 +136,7 @@ function expandsTo(document: JsonObject, scenario: Scenario, key: keyof Scenario
   }
 }
 
-/** `until` would keep a run going that otherwise ends at rest. */
+/** `until` would keep a run going that otherwise ends at quiescence. */
 function writtenEnd({ horizon, source }: Scenario): JsonObject {
   return { [source?.document['until'] === undefined ? 'horizon' : 'until']: duration(horizon) };
 }
@@ -210,7 +210,7 @@ export function shortened(scenario: Scenario, registry: Registry): Source {
     ...(interventions && { events: eventsOf(interventions, (action) => ({ do: action })) }),
     ...((horizon !== undefined || interventions) && writtenEnd(scenario)),
   };
-  // A request among the events takes the place of a default workload, so that one has to be written out.
+  // A request among the events replaces the default workload, so that workload has to be written out.
   const keepsWorkload = !interventions || expandsTo(document, scenario, 'workload', registry);
   const workload = keepsWorkload ? {} : { workload: writtenWorkload(scenario, registry) };
   return { ...expanded.source, document: { ...document, ...workload } };

@@ -203,7 +203,7 @@ function targetsOf(scenario: Scenario, document: JsonObject, registry: Registry)
 }
 
 /**
- * What a scenario's source expands to. Null without a source, and where the scenario's network or processes are no
+ * The expansion of a scenario's source. Null without a source, and where the scenario's network or processes are no
  * longer those of the source: after an edit of the full form, or where another version of Netsplit has expanded it.
  */
 export function expansionOf(scenario: Scenario, registry: Registry): Expanded | null {
@@ -229,8 +229,8 @@ export function sourceWarnings(scenario: Scenario, registry: Registry): readonly
 }
 
 /**
- * Another source for a scenario that is being edited. A system with errors is kept as an empty scenario: on the way to
- * a balancer with servers lies a balancer without.
+ * Replaces the source of a scenario that is being edited. A system with errors is kept as an empty scenario: a
+ * half-built one, such as a balancer without servers, is normal.
  * @throws InputError for errors in a source without parts
  */
 export function withSource(before: Scenario, source: Source, registry: Registry): Scenario {
@@ -243,7 +243,7 @@ export function withSource(before: Scenario, source: Source, registry: Registry)
   }
 }
 
-/** Earlier releases wrote no `region` into a node, and drew the nodes of regions at other places. */
+/** Earlier releases wrote no `region` into a node, and drew the nodes of regions at other positions. */
 function withRegions(saved: Topology, { nodes: expanded }: Topology): Topology {
   if (saved.nodes.some(({ region }) => region) || !expanded.some(({ region }) => region)) return saved;
   const nodes = saved.nodes.map((node, at) => {
@@ -273,8 +273,8 @@ function targetOf(name: string, targets: ReadonlyMap<string, Target>): Target {
 }
 
 /**
- * The scenario with a parameter for each of these names, by which a typed value is read. A source has far more settings
- * than its scenario declares.
+ * The scenario with a parameter for each of these names, so that typed values can be parsed. A source has far more
+ * settings than its scenario declares.
  * @throws InputError for a name that the source does not have
  */
 export function declaring(scenario: Scenario, names: readonly string[], registry: Registry): Scenario {
@@ -292,7 +292,7 @@ export function declaring(scenario: Scenario, names: readonly string[], registry
   return { ...scenario, parameters: [...scenario.parameters, ...more] };
 }
 
-/** Where a setting changes the source's interventions, as a nemesis does, those that were added stay beside the new ones. */
+/** If a setting changes the source's interventions, as a nemesis does, the added ones are kept beside the new ones. */
 function mergedInterventions(scenario: Scenario, before: Scenario, after: Scenario): Scenario['interventions'] {
   if (isSameJson(before.interventions, after.interventions)) return scenario.interventions;
   const ofSource = new Set([...before.interventions, ...after.interventions].map(({ id }) => id));
@@ -300,7 +300,7 @@ function mergedInterventions(scenario: Scenario, before: Scenario, after: Scenar
   return [...after.interventions, ...added].sort((a, b) => compareAddresses(a.at, b.at));
 }
 
-/** What a setting of the source is now; null where there is no single value. */
+/** The current value of a setting of the source; null if there is no single value. */
 export function presentValue(scenario: Scenario, name: string, registry: Registry): Json {
   return (scenario.source && targetsOf(scenario, scenario.source.document, registry).get(name)?.present) ?? null;
 }

@@ -40,7 +40,7 @@ export function meanWorkOfSteps(part: JsonObject): number {
 /** A mean, percentiles or a histogram, with each time multiplied. */
 function scaledWork(work: Json, factor: number): Json {
   const scaled = (time: Json): string => {
-    // Only the last bound of a histogram is no time.
+    // Only the last bound of a histogram is not a time.
     const read = readNumber(new Reader(), workRange, time, []);
     return read === undefined ? '+Inf' : writeDuration(Math.round(factor * read));
   };
@@ -52,7 +52,7 @@ function scaledWork(work: Json, factor: number): Json {
   );
 }
 
-/** The steps work for this time together. A mean keeps their proportions and the shape of measured times. */
+/** Sets the steps' total work time. A mean keeps their proportions and the shape of measured times. */
 function withWork(steps: Steps, work: Json): Steps {
   const before = sumWork(steps);
   const factor = isObject(work) || before === 0 ? 0 : meanOf(work) / before;
@@ -104,7 +104,7 @@ function withShares(part: JsonObject, written: Json): JsonObject {
 
 /** A part as it is written, with one of its settings changed. */
 export function withPartSetting(part: JsonObject, key: string, value: Json): JsonObject {
-  // A rate takes the place of a log.
+  // A rate replaces a request log.
   if (key === 'rate') return { ...omitted(part, ['trace']), rate: value };
   if (!hasSteps(part)) return { ...part, [key]: value };
   switch (key) {

@@ -41,7 +41,7 @@ function readEntry(key: string, value: Json, draft: Scenario, context: Context):
   return LISTS.includes(key) ? itemsOf(value, []).map(([item]) => item) : value;
 }
 
-/** What is wrong with a suggestion is a warning: who takes a node out of a scenario can still run it. */
+/** Errors in a suggestion are only warnings, so that a scenario still runs after one of its nodes is removed. */
 export function readSuggestion(
   value: Json | undefined,
   draft: Scenario,

@@ -1,4 +1,4 @@
-/** Values as a person writes them, read by the declarations of settings: with units, and with one item for a list. */
+/** Parses handwritten values by the settings' declarations: with units, and with a single item for a list. */
 import {
   defaultsOf,
   validateValue,
@@ -61,7 +61,7 @@ function mapFields(shape: Shape, value: Json, convert: (field: Shape, item: Json
   );
 }
 
-/** A value as the full form has it. Whether the value fits is judged afterwards. */
+/** Converts a value to the full form. It is validated afterwards. */
 function plain(reader: Reader, shape: Shape, value: Json, path: Path, names: Names | null): Json {
   if (shape.type === 'json' || shape.type === 'trace' || value === null) return value;
   const one = (item: Json, at: Path): Json =>
@@ -138,7 +138,7 @@ export function readSettings(
   return Object.fromEntries(entries);
 }
 
-/** Reports the settings that do not go with the others. */
+/** Reports the settings that conflict with others. */
 export function checkBounds(reader: Reader, settings: Settings, config: JsonObject, path: Path): void {
   const whole = { ...defaultsOf(settings, config), ...config };
   for (const [key, setting] of Object.entries(settings)) {
@@ -149,7 +149,7 @@ export function checkBounds(reader: Reader, settings: Settings, config: JsonObje
   }
 }
 
-/** A value of the full form as a person writes it. */
+/** Converts a value of the full form to its handwritten form. */
 export function writtenValue(shape: Shape, value: Json, key: string): Json {
   if (shape.type === 'json' || shape.type === 'trace') return value;
   if (isList(value)) return value.map((item) => writtenValue(shape, item, key));

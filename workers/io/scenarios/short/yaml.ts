@@ -38,7 +38,7 @@ const LINE_LENGTH = 120;
 
 type Located = { readonly error: InputError; readonly from: number; readonly to: number };
 
-/** The errors of a text, in the order of their places. */
+/** The errors of a text, sorted by position. */
 class TextError extends ShortError {
   readonly #placed: readonly PlacedProblem[];
 
@@ -97,7 +97,7 @@ function repeatedKeys(document: Document): readonly Range[] {
   return repeated;
 }
 
-/** Aliases that stand inside the value that they name: such a value has no end. */
+/** Aliases inside the value that they refer to, which would make that value infinite. */
 function circularAliases(document: Document): readonly Range[] {
   const anchored = new Map<string, Node>();
   const circular: Range[] = [];
@@ -154,7 +154,7 @@ function readDocument(document: Document, text: string, repeated = repeatedKeys(
   }
 }
 
-/** What is copied from a web page has no-break spaces in its indentation and after its colons. */
+/** Text copied from a web page has no-break spaces in its indentation and after its colons. */
 function withPlainSpaces(text: string): string {
   return text.replace(/\r\n?/g, '\n').replace(/(^|:)[ \u00a0]+/gm, (spaces) => spaces.replaceAll('\u00a0', ' '));
 }
@@ -218,7 +218,7 @@ export function partRanges(text: string): ShortForm['ranges'] {
 const keyOf = (ancestors: readonly unknown[]): unknown =>
   ancestors.filter(isPair).map(({ key }) => isScalar(key) && key.value)[0];
 
-/** A node for a value. What fits on a line is written on one, but each part and each event has its own line. */
+/** A YAML node for a value. It takes one line if it fits, but each part and each event has its own line. */
 function nodeOf(document: Document, value: Json, path: Path): Node {
   const node = document.createNode(value, { aliasDuplicateObjects: false });
   visit(node, {
@@ -272,12 +272,12 @@ function patched(text: string, after: Json): string | null {
     // Through an alias, one change may reach other values.
     return isSameJson(parseYaml(written).value, after) ? written : null;
   } catch {
-    // The text is a scenario's memory of its layout, and may come from any link.
+    // The text only preserves the layout, and may come from an untrusted link.
     return null;
   }
 }
 
-/** The text of a source: the text in which it was written, with what has changed since. */
+/** The text of a source: its original text, patched with the changes since. */
 export function writeShort({ document: value, text }: Source): string {
   const kept = text === undefined || text.trimStart().startsWith('{') ? null : patched(text, value);
   if (kept !== null) return kept;

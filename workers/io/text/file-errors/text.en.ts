@@ -1,7 +1,7 @@
-/** What is wrong with a file, a sweep or an attempt at a task. Only their readers load this. */
+/** Error messages for files, sweeps and attempts at tasks. Only their readers load this. */
 import { atPlaces } from '../placed.ts';
 
-/** These happen at a place in a file: each is made into two sentences, one with line and column and one with a path. */
+/** Errors with a position in a file: each becomes two sentences, one with line and column and one with a path. */
 const placed = {
   'file.syntax': 'found {found}; the form {expected} is expected',
   'graph.duplicate-node': 'the id {id} belongs to two nodes; every node needs its own',
@@ -233,6 +233,6 @@ export type PlacedKey = keyof typeof placed;
 
 export const texts = { ...atPlaces(placed, 'Line {line}, column {column}: ', '{path}: ', '.'), ...plain };
 
-/** What a translation has to hold. */
+/** The keys that a translation must have. */
 export type Plain = { readonly [key in keyof typeof plain]: string };
 export type Placed = { readonly [key in PlacedKey]: string };

@@ -1,4 +1,4 @@
-/** What is wrong with a scenario in the short form. Only its reader loads this. */
+/** Error messages for the short form. Only its reader loads this. */
 
 export const texts = {
   'parts.name': 'The name {part} has one of / # + *, which topics and arrows use; choose another.',

@@ -7,15 +7,15 @@ import { bytesOf } from '../../../code/data-address.ts';
 import { fileError } from '../../../text/file-error.ts';
 import { InputError } from '../../../text/input-error.ts';
 
-/** Bytes of a module. Go's have 3 to 10 million. */
+/** The largest module in bytes. Go's have 3 to 10 million. */
 const MODULE_MAX = 32_000_000;
 const tooLarge = (): InputError => fileError('node.module-size', { maximum: MODULE_MAX / 1_000_000 });
 
 export const isWebAssembly = (bytes: Uint8Array): boolean => String.fromCharCode(...bytes.subarray(0, 4)) === '\0asm';
 
 /**
- * A test has the services that its code names, and the names in a module are packed away. Go's linker keeps only the
- * strings that a program uses. A name that is put together from parts may be any.
+ * A test gets the services that its code names, but a module's names are compressed. Go's linker keeps only the strings
+ * that a program uses. A name that is concatenated from parts could be any service.
  */
 function servicesIn(module: Uint8Array): readonly string[] {
   const text = new TextDecoder('latin1').decode(module);
@@ -37,7 +37,7 @@ export function moduleAt(address: string): { readonly module: Uint8Array<ArrayBu
   try {
     const args = decodeURIComponent(/^[^,]*;args=([^;,]*)/.exec(address)?.[1] ?? '[]');
     const packed = bytesOf(address);
-    // gzip ends in the size of what it holds.
+    // gzip ends with the uncompressed size.
     const size = new DataView(packed.buffer).getUint32(packed.length - 4, true);
     if (size > MODULE_MAX) throw tooLarge();
     const module = new Uint8Array(size);

@@ -14,7 +14,7 @@ import { moduleAt } from './address.ts';
 import { GO_MEMORY_MAX, instrument } from './instrument.ts';
 import { LEAVE, Wasi, type Poll } from './wasi.ts';
 
-/** Calls and rounds of loops after one input: about a second. */
+/** The budget of calls and loop iterations per input: about a second. */
 const FUEL = 200_000_000;
 const WASI = 'wasi_snapshot_preview1';
 
@@ -26,12 +26,12 @@ type Exports = {
   readonly stackPointer: WebAssembly.Global;
 };
 
-/** @param report what Go has printed from `panic:` or `fatal error:` on */
+/** @param report Go's output, starting at `panic:` or `fatal error:` */
 function failureOf(status: number, report: readonly string[]): NodeFailure {
   const [what] = report;
   if (status !== 2 || what === undefined) return { kind: 'exit', what: String(status) };
   if (what.includes('out of memory')) return { kind: 'memory', what: `${GO_MEMORY_MAX / 1024 / 1024} MiB` };
-  // A trace has two lines for each call: the function, and its place.
+  // A stack trace has two lines per call: the function, and its location.
   const call = report.findIndex((line) => line.startsWith('main.'));
   const place = call < 0 ? undefined : /([^/\s]+\.go:\d+)/.exec(report[call + 1] ?? '')?.[1];
   return { kind: 'exception', what: what.slice(0, 300), ...(place && { place }) };

@@ -3,7 +3,7 @@ import { Output, randomBlock, wallClockOffset } from '../environment.ts';
 import { WATCHDOG_CLOCK, type Watchdog } from '../../../code/watchdog.ts';
 
 const [SUCCESS, EAGAIN, EBADF, ENOENT, ENOSYS] = [0, 6, 8, 44, 52];
-/** Descriptors: the root folder, and the first file. Many nodes log into a file, so what is written there goes to the log. */
+/** Descriptors of the root folder and the first file. Many nodes log to a file, so file writes go to the log. */
 const [ROOT, FIRST_FILE] = [3, 4];
 const O_CREAT = 1;
 const [SUBSCRIPTION_SIZE, EVENT_SIZE] = [48, 32];
@@ -13,10 +13,10 @@ const NONBLOCK = 4;
 /** Go takes a monotonic time of zero for a broken clock (ns). */
 const UPTIME = 1_000_000_000_000n;
 
-/** Thrown through the module, to leave it. */
+/** Thrown to unwind the module's stack. */
 export const LEAVE = Symbol('leave');
 
-/** The arguments of a `poll_oneoff`, and when its time is over. */
+/** The arguments of a `poll_oneoff`, and its deadline. */
 export type Poll = {
   readonly subscriptions: number;
   readonly events: number;
@@ -52,7 +52,7 @@ export class Wasi {
   }
 
   get view(): DataView<ArrayBuffer> {
-    // Growing the memory empties its old buffer.
+    // Growing the memory detaches its old buffer.
     if (this.cached.buffer.byteLength === 0) this.cached = new DataView(this.memory!.buffer);
     return this.cached;
   }

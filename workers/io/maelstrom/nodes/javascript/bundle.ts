@@ -1,6 +1,6 @@
 /**
- * A program of several files as one text. The main file comes first, and a comment after each file says its name and
- * where its imports lead. So the main file's lines keep their numbers, and a text without such a comment is one file.
+ * A program of several files as one text. The main file comes first, and a comment after each file gives its name and
+ * its resolved imports. So the main file's lines keep their numbers, and a text without such a comment is one file.
  */
 import * as v from 'valibot';
 import { fileError } from '../../../text/file-error.ts';
@@ -37,7 +37,7 @@ export function unbundle(code: string, name: string): readonly (BundledFile & { 
   if (ends.length === 0) return [{ name, text: code, offset: 0 }];
   return ends.map((end, index) => {
     const offset = (ends[index - 1] ?? -1) + 1;
-    // What somebody has typed below the last comment belongs to the last file.
+    // Text typed below the last comment belongs to the last file.
     const below = index === ends.length - 1 ? ['', ...lines.slice(end + 1)] : [];
     const text = [...lines.slice(offset, end), ...below].join('\n');
     return { ...trailerOf(lines[end]!.slice(MARK.length), name, end + 1), text, offset };

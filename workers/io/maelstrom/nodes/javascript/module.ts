@@ -1,4 +1,4 @@
-/** From a file of JavaScript, TypeScript or JSON to a CommonJS module. Every line stays where it is. */
+/** Compiles a JavaScript, TypeScript or JSON file to a CommonJS module, keeping its line numbers. */
 import { parse, type AnyNode, type Pattern, type Program } from 'acorn';
 import { ancestor } from 'acorn-walk';
 import { transform } from 'sucrase';
@@ -7,7 +7,7 @@ import { syntaxError } from '../../../code/compile.ts';
 export type Import = {
   readonly specifier: string;
   readonly line: number;
-  /** Whether the import is done at the start whatever happens: not in a function, a condition or a `try`. */
+  /** Whether the import runs unconditionally at startup: not in a function, a condition or a `try`. */
   readonly isCertain: boolean;
 };
 
@@ -31,7 +31,7 @@ const treeOf = (code: string): Program =>
 
 const hasImportOrExport = (tree: Program): boolean => tree.body.some(({ type }) => /^(Import|Export)/.test(type));
 
-/** Only what needs Sucrase goes through it: Sucrase makes a file strict, and many CommonJS nodes are not. */
+/** Sucrase is used only where needed: it makes a file strict, and many CommonJS nodes are not. */
 function asCommonJs(text: string, name: string): { code: string; tree: Program; isEsModule: boolean } {
   let isTypeScript = /\.[cm]?ts$/.test(name);
   if (!isTypeScript) {
@@ -39,7 +39,7 @@ function asCommonJs(text: string, name: string): { code: string; tree: Program; 
       const tree = treeOf(text);
       if (!hasImportOrExport(tree) && !/\bimport\s*\(/.test(text)) return { code: text, tree, isEsModule: false };
     } catch (error) {
-      // Code that was typed into the page has no ending, and may be either.
+      // Code typed into the page has no file extension, and may be JavaScript or TypeScript.
       if (/\.[cm]?js$/.test(name)) throw error;
       isTypeScript = true;
     }

@@ -21,7 +21,7 @@ import { HOST_FUNCTIONS, runtimeText } from './runtime.ts';
 import { CodeStopped } from '../../../../core/model/fault.ts';
 import { Watchdog } from '../../../code/watchdog.ts';
 
-/** Characters of a program with its packages. */
+/** The longest program with its packages, in characters. */
 export const PROGRAM_LENGTH_MAX = 8_000_000;
 
 /** The functions of guest/main.ts. */
@@ -44,7 +44,7 @@ function hashOf(request: string): string | undefined {
   return hash && bytesToHex(hash(hexToBytes(hex)));
 }
 
-/** The innermost line of a stack that the author has written. */
+/** The innermost stack frame in the author's own files. */
 function placeIn(stack: string, files: readonly string[]): string | undefined {
   const frames = [...stack.matchAll(/(?:\(|at )([^(\n]+):(\d+):\d+\)?$/gm)];
   const [, file, line] = frames.find(([, name]) => files.includes(name!) && !name!.includes('node_modules/')) ?? [];
@@ -113,7 +113,7 @@ class JavaScriptNode implements NodeInstance {
       return { ...JSON.parse(engine.takeString(engine.call(this.template.entries.variables))) };
     } catch (error) {
       if (error instanceof CodeStopped) throw error;
-      // The program has used up its memory, or replaced what the runtime needs.
+      // The program has run out of memory, or replaced a global that the runtime needs.
       return {};
     }
   }
@@ -137,7 +137,7 @@ class JavaScriptNode implements NodeInstance {
     return timer < 0 ? this.settle(engine) : timer;
   }
 
-  /** Node's event loop, until nothing is due. @returns when the next timer is */
+  /** Runs Node's event loop until nothing is due. @returns the time of the next timer */
   private settle(engine: Engine): number {
     const { next, rejected } = this.template.entries;
     while (!this.output.failure) {

@@ -1,4 +1,4 @@
-/** The text of what runs in the sandbox before a program: as much of Node as Maelstrom nodes use. */
+/** The source that runs in the sandbox before a program: the subset of Node that Maelstrom nodes use. */
 /* oxlint-disable import/default, import/no-named-as-default -- Vite gives the files' texts */
 import base64 from 'base64-js/index.js?raw';
 import buffer from 'buffer/index.js?raw';
