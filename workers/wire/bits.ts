@@ -5,7 +5,7 @@ import type { Bits } from './wire.ts';
 /** A whole number as `0x…`, two digits a byte. */
 export const hexText = (value: number, size: number): string => `0x${value.toString(16).padStart(2 * size, '0')}`;
 
-/** Takes the bytes apart that hold a value. Each part has their place, and its mask. */
+/** Splits the bytes of a value into bit fields. Each field has the position of these bytes, and its own mask. */
 export function readBits<Result>(
   value: number,
   offset: number,

@@ -1,4 +1,4 @@
-/** The ids of the codecs, for whoever names them without loading them. */
+/** The codec ids, for modules that name a codec without loading it. */
 export const codecNames = [
   'amqp-0-9-1',
   'bgp',

@@ -5,17 +5,17 @@ import type { Field } from './field.ts';
 import type { Sender, Wire } from './wire.ts';
 import { WireError } from './wire-error.ts';
 
-/** The messages of a protocol, described once for both ways. */
+/** A protocol's message format: one description for both encoding and decoding. */
 export interface Codec<Conversation = Json> {
-  /** What a conversation begins with. */
+  /** The initial conversation state. */
   readonly begin: Conversation;
   /** Names the fields of the next message. */
   message(wire: Wire<Conversation>): void;
-  /** What can still be relied on when messages of a sender were missed. Default: all. */
+  /** The conversation state that stays valid after missed messages from a sender. Default: all of it. */
   afterGap?(conversation: Conversation, sender: Sender): Conversation;
 }
 
-/** What was said, and what the conversation has become by it. */
+/** A decoded message, and the conversation state after it. */
 export interface Decoded<Conversation> {
   readonly fields: readonly Field[];
   readonly conversation: Conversation;
@@ -26,7 +26,7 @@ export interface Encoded<Conversation> {
   readonly conversation: Conversation;
 }
 
-/** The fields of one whole message. @throws WireError that names the place where the bytes stop being one */
+/** Decodes one complete message. @throws WireError with the position of the first invalid byte */
 export function decode<Conversation>(
   codec: Codec<Conversation>,
   bytes: Uint8Array,
@@ -66,9 +66,9 @@ export function decodeBeginning<Conversation>(
 export type First<Conversation> = Decoded<Conversation> & { readonly length: number };
 
 /**
- * The first message of a stream; where it is not whole, how many bytes are missing at least. What comes in packets is a
- * message each: for that there is `decode`.
- * @throws WireError that names the place where the bytes stop being one
+ * Decodes the first message of a stream; if it is incomplete, returns the minimum number of missing bytes. For
+ * datagrams, which hold one message each, use `decode`.
+ * @throws WireError with the position of the first invalid byte
  */
 export function decodeNext<Conversation>(
   codec: Codec<Conversation>,
@@ -88,7 +88,7 @@ export function decodeNext<Conversation>(
   return { fields: wire.fields, conversation: wire.conversation, length: wire.position };
 }
 
-/** The same, or null where it is not whole. */
+/** Like `decodeNext`, but returns null for an incomplete message. */
 export function decodeFirst<Conversation>(
   codec: Codec<Conversation>,
   stream: Uint8Array,
@@ -100,9 +100,8 @@ export function decodeFirst<Conversation>(
 }
 
 /**
- * The bytes of one message. Lengths, counts, checksums and names of numbers need not be given: they follow from the
- * rest.
- * @throws WireError that names a field that is missing or impossible
+ * Encodes one message. Lengths, counts, checksums and the names of numbers may be omitted: they are derived.
+ * @throws WireError that names a missing or invalid field
  */
 export function encode<Conversation>(
   codec: Codec<Conversation>,

@@ -13,7 +13,7 @@ const DEPTH_MAX = 64;
 
 type Found = { -readonly [Key in keyof Field]: Field[Key] };
 
-/** Made once: the end of a message that is known to be cut off is no surprise, and needs no place. */
+/** A shared instance: reaching the end of a truncated message is expected, so the error needs no position. */
 const CUT = new WireError('wire.short', { offset: 0, field: '', missing: 1 });
 
 /** A wire that reads: it finds the fields in the bytes. */
@@ -21,23 +21,23 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
   readonly writing = false;
   readonly sender: Sender;
   conversation: Conversation;
-  /** What was found so far in the group that is being read. */
+  /** The fields found so far in the current group. */
   fields: Found[] = [];
   position = 0;
   #bytes: Uint8Array;
   #end: number;
-  /** Where that stood which was unpacked, while it is read. */
+  /** While decompressed data is read, the offset of its compressed form. */
   #packedAt: number | null = null;
-  /** Where the value begins that is being read. */
+  /** The start of the value that is being read. */
   #begun = 0;
-  /** Bytes that only end the value which is being read. */
+  /** The number of terminator bytes after the value that is being read. */
   #skipped = 0;
-  /** The names of the groups around, and of the field that is being read. */
+  /** The names of the enclosing groups, and of the field that is being read. */
   #path: string[] = [];
 
   /** The groups that are being read, the outermost first, each with the fields around it. */
   #groups: { readonly name: string; readonly offset: number; readonly around: Found[] }[] = [];
-  /** The bytes that are only the beginning of a message; null where the message is whole. */
+  /** The bytes of a truncated message; null if the message is complete. */
   readonly #cut: Uint8Array | null;
 
   constructor(bytes: Uint8Array, sender: Sender, conversation: Conversation, isCut = false) {
@@ -48,7 +48,7 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     this.conversation = conversation;
   }
 
-  /** Where the reader stands in the message, also while it reads what was unpacked. */
+  /** The reader's offset in the original message, even while it reads decompressed data. */
   get #place(): number {
     return this.#packedAt ?? this.position;
   }
@@ -65,12 +65,12 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     return at < this.left ? this.#bytes[this.position + at] : undefined;
   }
 
-  /** Whether what is being read ends where the message was cut off. */
+  /** Whether the current range ends where the message was truncated. */
   get #isAtCut(): boolean {
     return this.#bytes === this.#cut && this.#end === this.#bytes.length;
   }
 
-  /** What was found before the reading failed. */
+  /** The fields that were found before decoding failed. */
   get fieldsSoFar(): readonly Field[] {
     return this.#groups.reduceRight(
       (fields, { name, offset, around }) =>
@@ -123,7 +123,7 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     });
   }
 
-  /** What is read from here on belongs to this name, until it is taken off the path. @returns where it begins */
+  /** Pushes a name on the path of the current field. @returns the field's offset */
   #enter(name: string): number {
     if (this.#path.length >= DEPTH_MAX) {
       throw new WireError('wire.deep', { offset: this.#place, field: this.#path[0] ?? name, maximum: DEPTH_MAX });
@@ -170,7 +170,7 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     return 0;
   }
 
-  /** What the body finds begins with its key. */
+  /** Extends the body's first field backwards to include its key. */
   #withKey(offset: number, body: () => void): void {
     const before = this.fields.length;
     body();
@@ -268,7 +268,7 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
 
   counted(name: string | null, kind: Kind<number>, first: string, body: () => void): void {
     const count = name === null ? kind.read(this) : this.field(name, kind);
-    // Everything that is counted has at least a byte, so a count from random bytes ends here.
+    // Every element takes at least one byte, so a count from random bytes is rejected here.
     if (count > this.left && !this.#isAtCut) {
       throw new WireError('wire.short', {
         offset: this.#place,
@@ -327,7 +327,7 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     body();
     this.finish();
     [this.#bytes, this.position, this.#end, this.#packedAt] = [bytes, end, end, packedAt];
-    // What was unpacked stands nowhere itself: its place is that of what it was packed in.
+    // Decompressed fields have no offsets in the message, so they take the range of the compressed data.
     const placed = (field: Found): Found => ({
       ...field,
       offset: position,

@@ -7,16 +7,13 @@ import type { Bits, Packing, Sender, Wire } from './wire.ts';
 import { WireError } from './wire-error.ts';
 
 const NOTHING = new Uint8Array();
-/** V8 keeps up to 64 bytes among its objects, and asks the operating system's allocator for more. */
+/** V8 keeps typed arrays of up to 64 bytes on its heap, and uses the system allocator for larger ones. */
 const FIRST_ROOM = 64;
 
 const partsOf = (given: Json | undefined): number =>
   typeof given === 'string' && /^0x[\da-f]{1,8}$/i.test(given) ? Number(given) : 0;
 
-/**
- * A wire that writes: it makes bytes of the fields that are given. What follows from others, such as a length, need not
- * be given.
- */
+/** A wire that writes: it encodes the given fields. Derived fields, such as a length, may be omitted. */
 export class Encoder<Conversation> implements Wire<Conversation>, Output {
   readonly writing = true;
   readonly ahead = NOTHING;
@@ -182,7 +179,7 @@ export class Encoder<Conversation> implements Wire<Conversation>, Output {
     const result = body();
     const end = this.position;
     const length = bytesBy(kind, this.#accepted(name ?? '', kind, end - start + besides));
-    // A length that takes more bytes than 0 did moves the body.
+    // If the real length takes more bytes than the placeholder 0, the body must move.
     const moved = before + length.length === start ? null : this.since(start);
     this.position = before;
     this.put(length);
@@ -208,7 +205,7 @@ export class Encoder<Conversation> implements Wire<Conversation>, Output {
   }
 
   again(_start: number, _body: () => void): void {
-    // The whole was written already.
+    // These bytes were already written by the enclosing field.
   }
 
   attempt(body: () => void): boolean {

@@ -1,18 +1,18 @@
 import type { Json, JsonObject } from '../core/util/json.ts';
 
-/** A field of a message, and the bytes in which it stands. */
+/** A field of a message, and its byte range. */
 export interface Field {
   readonly name: string;
   /** The field's value. A group of fields has none. */
   readonly value?: Json;
-  /** What a number stands for, such as "Publish Message" for 3. */
+  /** The name of a numeric value, such as "Publish Message" for 3. */
   readonly meaning?: string;
   /** Bytes from the start of the message. */
   readonly offset: number;
   readonly length: number;
   /** Which bits of these bytes it takes, where it shares them with others. */
   readonly mask?: number;
-  /** What the bytes would have to hold to be right, where they do not: a wrong checksum. */
+  /** The correct value, if the bytes hold a wrong one, such as a bad checksum. */
   readonly expected?: Json;
   readonly fields?: readonly Field[];
   /** Its fields are the elements of a list, whatever their names. */
@@ -24,7 +24,7 @@ export function fieldOf(name: string, value: Json, meaning: string | undefined, 
   return meaning === undefined ? { name, value, offset, length } : { name, value, meaning, offset, length };
 }
 
-/** The key that says what the number in the field `name` stands for. */
+/** The key that holds the name of the numeric value in the field `name`. */
 const meaningOf = (name: string): string => `${name} (name)`;
 
 function valueOf(field: Field): Json {
@@ -35,8 +35,8 @@ function valueOf(field: Field): Json {
 }
 
 /**
- * The fields as JSON, in the form in which network analysers export them: groups are objects, and what occurs several
- * times in a group is an array. An encoder takes the same form.
+ * The fields as JSON, in the form in which network analysers export them: groups are objects, and a field that repeats
+ * in a group is an array. An encoder takes the same form.
  */
 export function valuesOf(fields: readonly Field[]): JsonObject {
   const values: { [name: string]: Json } = {};
@@ -47,7 +47,7 @@ export function valuesOf(fields: readonly Field[]): JsonObject {
       if (!repeated.has(name)) repeated.set(name, (values[name] = [values[name]!]));
       repeated.get(name)!.push(value);
     } else if (name === '__proto__') {
-      // A name from a packet is never the prototype.
+      // A name from a packet, such as `__proto__`, must not set the prototype.
       Object.defineProperty(values, name, { value, enumerable: true, writable: true, configurable: true });
     } else values[name] = value;
   };
@@ -58,7 +58,7 @@ export function valuesOf(fields: readonly Field[]): JsonObject {
   return values;
 }
 
-/** Where a value of `valuesOf` stands in the bytes: `path` leads to it, key by key. */
+/** The byte range of a value of `valuesOf`; `path` leads to the value, key by key. */
 export interface FieldPosition {
   readonly path: readonly (string | number)[];
   readonly offset: number;
@@ -66,7 +66,7 @@ export interface FieldPosition {
   readonly mask?: number;
 }
 
-/** The places of all fields, each group before what is in it. */
+/** The positions of all fields, each group before its children. */
 export function placesOf(
   fields: readonly Field[],
   list = false,

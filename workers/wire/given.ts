@@ -1,10 +1,10 @@
 import { isObject, type Json } from '../core/util/json.ts';
 
-/** Fields that were given, of which each is taken once: what occurs several times is an array, taken one by one. */
+/** The fields given to an encoder, each consumed once. A repeated field is an array, consumed element by element. */
 export class Given {
   readonly #values: Json;
   readonly #taken = new Map<string, number>();
-  /** In a table of free names each occurs once, and an array is a value. */
+  /** In a table with arbitrary keys no key repeats, so an array is one value. */
   whole = false;
 
   constructor(values: Json) {

@@ -23,7 +23,7 @@ const spellings: ReadonlyMap<string, string> = new Map([
   ['zookeeper-quorum', 'ZooKeeper quorum'],
 ]);
 
-/** How people write what a display filter calls by this name. */
+/** The display spelling of a protocol's name in display filters. */
 export function spellingOf(name: string): string {
   return spellings.get(name) ?? name.toUpperCase();
 }

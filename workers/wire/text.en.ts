@@ -1,6 +1,5 @@
 /**
- * What is wrong with the bytes or the fields of a message. `{name}` is a slot; the Chinese sentences are in
- * `text.zh.ts`.
+ * English error texts for the bytes or fields of a message. `{name}` is a slot; the Chinese ones are in `text.zh.ts`.
  */
 export const texts = {
   'wire.short': 'byte {offset}, {field}: the message ends here; bytes missing: {missing}',

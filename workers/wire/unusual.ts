@@ -2,12 +2,12 @@ import type { Json } from '../core/util/json.ts';
 import { hexOf } from './kinds/hex.ts';
 
 /**
- * How a value was written, where others would write it in another way: then its fields must say so, or other bytes
- * would come out. Of a list it is a list, because there is no room beside its elements.
+ * Records a non-default encoding of a value, so that re-encoding reproduces the bytes. For a list it is a parallel
+ * list, since the elements have no room for it.
  */
 export type Unusual = null | string | readonly Unusual[];
 
-/** Goes through the elements of a list, with what was said of each. @returns null where all are written as usual */
+/** Visits a list's elements, each with its recorded encoding. @returns null if all have the default encoding */
 export function unusualOf(
   said: Json | undefined,
   element: (said: Json | undefined) => Unusual,

@@ -1,8 +1,8 @@
 import { texts as english } from './text.en.ts';
 
 /**
- * Bytes that are no message, or fields that make none: one sentence that names the place. `key` names it in
- * `text.en.ts` and `text.zh.ts`; `message` is the English one.
+ * An error in decoding or encoding, as one sentence with the position. `key` names the sentence in `text.en.ts` and
+ * `text.zh.ts`; `message` is the English one.
  */
 export class WireError extends Error {
   readonly key: keyof typeof english;

@@ -1,2 +1,2 @@
-/** What the scenarios of other families need to run a replicated database. */
+/** Exports for other families' scenarios that run a replicated database. */
 export { replicationSettings } from './replication/settings.ts';

@@ -9,7 +9,7 @@ import type { Workload } from './workload.ts';
 
 type Args = ProtocolWarning['args'];
 
-/** The settings of TCP that the warnings read; a `receiveBuffer` of 0 stands for one that is not set. */
+/** The settings of TCP that the warnings read; a `receiveBuffer` of 0 means that it is not set. */
 export const tcpSettings = {
   carries: { type: 'text', list: true, default: [] },
   receiveBuffer: { type: 'integer', default: 0 },
@@ -25,7 +25,7 @@ export function distinct(warnings: readonly ProtocolWarning[]): readonly Protoco
   return [...new Map(warnings.map((warning) => [JSON.stringify(warning), warning])).values()];
 }
 
-/** What the scenario asks of a protocol's processes, in its workload and its interventions. */
+/** The scenario's requests to a protocol's processes, from its workload and its interventions. */
 export function requestsTo(
   { workload, interventions }: Scenario,
   protocol: string,

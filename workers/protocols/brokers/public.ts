@@ -1,4 +1,4 @@
-/** What the scenarios of other families need to run a broker. */
+/** Exports for other families' scenarios that run a broker. */
 import type { ProcessSpec } from '../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';

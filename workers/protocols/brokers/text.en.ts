@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../core/model/presentation/texts.ts';
 
-/** What is said of messages, whatever broker carries them. */
+/** English texts about messages, shared by all brokers. */
 export const texts = {
   'broker.publish.sentence': '<n>{node}</n> sends message <b>{number}</b> to <n>{to}</n>.',
   'broker.publish.why': '<v>body</v>= <b>{bytes}</b> bytes',

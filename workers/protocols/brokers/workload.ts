@@ -11,7 +11,7 @@ const HOUR = 3600 * SECOND;
 const workload = { group: 'workload' } as const;
 
 /**
- * Settings of every broker's protocol: `{ ...workloadSettings, … }`. Their names on the page stand in this family's
+ * Settings of every broker's protocol: `{ ...workloadSettings, … }`. Their names on the page are in this family's
  * texts.
  */
 export const workloadSettings = {
@@ -29,11 +29,11 @@ export const workloadSettings = {
     live: { at: 'producers', step: 'tenth' },
   },
   spacing: { type: 'text', choices: ['even', 'poisson'], default: 'even', ...workload },
-  /** Bytes of what a message says, without any header. */
+  /** A message's payload in bytes, without headers. */
   messageBytes: { type: 'integer', default: 200, minimum: 0, maximum: 100_000_000, ...workload },
   /** The key of each message, in turn: a routing key, a key that chooses the partition, a topic. */
   messageKeys: { type: 'text', list: true, default: [], ...workload },
-  /** How long each consumer needs for a message, in their order; the last value also holds for all after it. */
+  /** Each consumer's handling time per message, in order; the last value applies to the remaining consumers. */
   handling: {
     type: 'duration',
     list: true,
@@ -55,7 +55,7 @@ export const applicationSettings = {
 
 export type Workload = ConfigOf<typeof workloadSettings>;
 
-/** What is needed of a process: `self` of any broker's protocol fits. */
+/** The part of a process that the workload needs; `self` of any broker's protocol fits. */
 type Worker = {
   readonly id: NodeId;
   readonly config: Workload & { readonly application?: string };

@@ -1,4 +1,4 @@
-/** The challenges of Gossip Glomers: their options as the short form writes them, and what their figures must stay below. */
+/** The challenges of Gossip Glomers: their options in the scenario short form, and the limits on their metrics. */
 import type { JsonObject } from '../../core/util/json.ts';
 
 export type Figure = 'messagesPerOperation' | 'stableLatencyMedianMs' | 'stableLatencyMaxMs';

@@ -1,6 +1,6 @@
 /** Integers of 64 bits in messages, which `JSON.parse` would round. */
 
-/** Begins a text that stands for an integer beyond 2^53, such as an id of 64 bits. A noncharacter of Unicode. */
+/** The prefix of a string that encodes an integer beyond 2^53, such as a 64-bit id. A Unicode noncharacter. */
 export const LONG = '\uFFFF';
 
 export function withLongsAsTexts(line: string): string {

@@ -36,7 +36,7 @@ export type NodeOutput = {
   readonly failure?: NodeFailure;
 };
 
-/** One life of one node. The same seed and inputs give the same outputs. No method throws. */
+/** One incarnation of a node. The same seed and inputs give the same outputs. No method throws. */
 export type NodeInstance = {
   /** The first input starts the program, and needs no line. A line that comes with it is read after the start. */
   step(input: NodeInput): NodeOutput;
@@ -48,6 +48,6 @@ export type NodeInstance = {
 
 /** Loading a program is asynchronous. Making an instance is not, so a branch or a restart can do it within an event. */
 export type NodeProgram = {
-  /** @param seed 32 bits behind all of the instance's randomness: another for each run, node and life */
+  /** @param seed the 32-bit seed of the instance's randomness; it differs by run, node and incarnation */
   create(seed: number): NodeInstance;
 };

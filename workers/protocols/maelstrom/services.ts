@@ -12,7 +12,7 @@ export interface Service<State extends Json = Json> {
 
 type Handled<State> = { readonly state: State; readonly answer: JsonObject };
 
-/** What a key holds. A stored null differs from a missing key. */
+/** A key's value. A stored null differs from a missing key. */
 type Cell = { readonly value: Json } | null;
 
 /** A request on one key. The cell is the same object if nothing has changed. */
@@ -48,7 +48,7 @@ const VERSIONS_KEPT = 32;
 type Versions = {
   readonly cells: Table<Cell>;
   readonly newest: number;
-  /** What the latest writes replaced, oldest first: enough to read any version that is kept. */
+  /** The cells that the latest writes replaced, oldest first: enough to read any retained version. */
   readonly replaced: readonly { readonly key: string; readonly cell: Cell }[];
   /** By caller, the last version that it saw. */
   readonly seen: Table<number>;

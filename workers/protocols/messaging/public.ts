@@ -1,2 +1,2 @@
-/** What the scenarios of other families need to run over TCP. */
+/** Exports for other families' scenarios that run over TCP. */
 export { tcpSettings } from './tcp/settings.ts';

@@ -3,12 +3,12 @@ import { AT_ONCE } from './utf8.ts';
 const [ZERO, LETTERS] = [0x30, 0x57];
 /** The codes of the digits, from `0` to `f`. */
 const codes = Uint8Array.from({ length: 16 }, (_, value) => value + (value < 10 ? ZERO : LETTERS));
-/** What each character stands for, by its code; 16 and more for one that is no digit. */
+/** The value of each hex digit, by character code; 16 or more for other characters. */
 const values = Uint8Array.from({ length: 128 }, (_, code) =>
   code <= 0x39 ? code - ZERO : code <= 0x40 || code === 0x60 ? 16 : (code | 0x20) - LETTERS,
 );
 
-/** Up to so many bytes, joining texts is faster than making a buffer. */
+/** Up to this many bytes, concatenating strings is faster than allocating a buffer. */
 const FEW = 32;
 const pairs = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
@@ -30,7 +30,7 @@ export function hexOf(bytes: Uint8Array): string {
 /** Whether a text is hexadecimal digits, two a byte. */
 export const isHex = (text: string): boolean => text.length % 2 === 0 && !/[^\da-f]/i.test(text);
 
-/** The bytes that hexadecimal digits stand for, or null where they stand for none. */
+/** Parses hexadecimal digits into bytes; null if the text is invalid. */
 export function bytesOfHex(text: string): Uint8Array | null {
   if (text.length % 2 !== 0) return null;
   const bytes = new Uint8Array(text.length / 2);

@@ -4,21 +4,21 @@ import type { Json } from '../../core/util/json.ts';
 /** Names of numbers, such as `{ 3: 'Publish Message' }`. */
 export type ValueNames = { readonly [value: number | string]: string };
 
-/** Where a kind reads from. Both methods refuse, with the place, what the message does not hold. */
+/** The source from which a kind reads. Reading past the end throws an error with the position. */
 export interface Input {
-  /** The next so many bytes. */
+  /** The next `count` bytes. */
   take(count: number): Uint8Array;
-  /** The value begins here: what was read before it, such as its length, is not part of its place. */
+  /** Marks the start of the value: earlier bytes, such as its length, are not part of its byte range. */
   begin(): void;
-  /** Passes bytes that only end a value, such as the end of a line: they are not part of its place. */
+  /** Skips terminator bytes, such as a line end, which are not part of the value's byte range. */
   skip(count: number): void;
-  /** The whole number in the next bytes, up to 6, highest byte first. */
+  /** Reads a big-endian unsigned integer of up to 6 bytes. */
   unsigned(size: number): number;
-  /** All bytes up to the end of what is being read, which stay where they are. */
+  /** All remaining bytes of the current range, without consuming them. */
   readonly ahead: Uint8Array;
-  /** One of those bytes, counted from 0: much cheaper than all of them. */
+  /** One byte of `ahead`, counted from 0; much cheaper than `ahead` itself. */
   peek(at?: number): number | undefined;
-  /** Ends the decoding: these bytes cannot be that. */
+  /** Aborts decoding with an error that names the found and the expected value. */
   refuse(found: Json, expected: string): never;
 }
 
@@ -28,20 +28,20 @@ export interface Output {
 }
 
 export interface Kind<Value extends Json> {
-  /** How many bytes a kind looks at that it leaves to the next one. */
+  /** The number of bytes that a kind looks ahead without consuming them. */
   readonly looksAt?: number;
   /** The allowed values, in a notation that fits into a sentence of any language. */
   readonly expected: string;
   read(input: Input): Value;
-  /** A value that somebody gave, in the form of this kind; undefined where it is none. */
+  /** Converts a given JSON value to this kind's form; undefined if it is invalid. */
   accept(given: Json): Value | undefined;
   write(output: Output, value: Value): void;
 }
 
-/** Made once: an error that knows where it was made costs more than all the rest. */
+/** A shared instance: capturing an error's stack trace costs more than all the rest. */
 const NOTHING = new Error('these bytes are none');
 
-/** Bytes that are looked at before they are read. */
+/** An input for lookahead. */
 class Ahead implements Input {
   readonly #bytes: Uint8Array;
   #position = 0;
@@ -75,7 +75,7 @@ class Ahead implements Input {
   }
 
   begin(): void {
-    // A place is nobody's concern here.
+    // Lookahead does not track positions.
   }
 
   refuse(): never {
@@ -83,7 +83,7 @@ class Ahead implements Input {
   }
 }
 
-/** What a kind finds at the start of some bytes, or undefined: to know what comes before it is read. */
+/** Decodes a value at the start of some bytes, for lookahead; undefined if they are invalid. */
 export function readFrom<Value extends Json>(kind: Kind<Value>, bytes: Uint8Array): Value | undefined {
   try {
     return kind.read(new Ahead(bytes));

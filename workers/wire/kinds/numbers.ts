@@ -1,4 +1,4 @@
-/** Numbers of every width, highest byte first unless they say otherwise. */
+/** Numbers of every width, big-endian unless noted. */
 import type { Json } from '../../core/util/json.ts';
 import { hexOf } from './hex.ts';
 import { readFrom, type Kind, type ValueNames } from './kind.ts';
@@ -6,7 +6,7 @@ import { readFrom, type Kind, type ValueNames } from './kind.ts';
 /** 2 to the power of 8 × bytes. */
 const span = (size: number): number => Number(1n << BigInt(8 * size));
 
-/** A whole number of up to 6 bytes, highest byte first. */
+/** A big-endian integer of up to 6 bytes. */
 function integer(size: number, signed: boolean): Kind<number> {
   const whole = span(size);
   const [least, most] = signed ? [-whole / 2, whole / 2 - 1] : [0, whole - 1];
@@ -36,7 +36,7 @@ export const i8 = integer(1, true);
 export const i16 = integer(2, true);
 export const i32 = integer(4, true);
 
-/** A whole number that may be too large for a JSON number: then it is a text with its digits. */
+/** An integer that may be too large for a JSON number, in which case it is a string of digits. */
 export type Long = number | string;
 
 /** A smaller number where a long one is expected. */
@@ -50,7 +50,7 @@ export function longOf(value: bigint): Long {
   return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
 }
 
-/** The whole number that a value stands for, or undefined. */
+/** Parses a value as an integer; undefined if it is not one. */
 export function bigOf(given: Json): bigint | undefined {
   if (typeof given === 'number') return Number.isSafeInteger(given) ? BigInt(given) : undefined;
   return typeof given === 'string' && /^-?\d{1,20}$/.test(given) ? BigInt(given) : undefined;
@@ -110,10 +110,7 @@ export function varint(bytesMax: number): Kind<number> {
   };
 }
 
-/**
- * A number of up to 64 bits in groups of 7. Negative ones are written as their two's complement, or folded to the
- * positive ones.
- */
+/** A varint of up to 64 bits. Negative numbers use two's complement or, if `folded`, zigzag encoding. */
 export function varlong(least: bigint, most: bigint, folded = false): Kind<Long> {
   const signed = least < 0n;
   return {
@@ -143,7 +140,7 @@ export function varlong(least: bigint, most: bigint, folded = false): Kind<Long>
   };
 }
 
-/** Binary fractions (IEEE 754). JSON has no word for what is no number or has no end: then it is a text. */
+/** Floats (IEEE 754). JSON has no NaN or infinity, so those are strings. */
 function real(size: 4 | 8): Kind<Long> {
   return {
     expected: '1.5',
@@ -167,7 +164,7 @@ function real(size: 4 | 8): Kind<Long> {
 export const float = real(4);
 export const double = real(8);
 
-/** A value of a fixed size whose lowest byte comes first. */
+/** A little-endian value of a fixed size. */
 export function lowestFirst<Value extends Json>(size: number, kind: Kind<Value>): Kind<Value> {
   return {
     expected: kind.expected,
@@ -188,7 +185,7 @@ export const boolean: Kind<boolean> = {
   write: (output, value) => output.put([value ? 1 : 0]),
 };
 
-/** A number that is told by its name alone. One without a name stays as it is. */
+/** A number that is shown by its name, or as a number if it has no name. */
 export function named(kind: Kind<number>, names: ValueNames): Kind<string | number> {
   const numbers = new Map(
     Object.keys(names)

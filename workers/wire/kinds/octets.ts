@@ -4,10 +4,10 @@ import { bytesOfHex, hexOf, isHex } from './hex.ts';
 import type { Kind } from './kind.ts';
 import { encodeUtf8, decodeUtf8 } from './utf8.ts';
 
-/** Bytes are a text where they are one, and hexadecimal digits otherwise. */
+/** Bytes in JSON: a string if they are readable text, and hexadecimal digits otherwise. */
 export type Octets = string | { readonly hex: string };
 
-/** A control character other than tabs and line ends: where one stands, nobody wrote a text. */
+/** A control character other than tabs and line ends, which marks bytes as binary. */
 const control = /[^\P{Cc}\t\n\r]/u;
 
 export const isReadable = (text: string): boolean => !control.test(text);
@@ -25,13 +25,13 @@ export function asOctets(given: Json | undefined): Octets | undefined {
   return typeof spelled === 'string' && isHex(spelled) ? { hex: spelled } : undefined;
 }
 
-/** The bytes that a value stands for, or undefined. */
+/** The bytes of an `Octets` value; undefined for any other value. */
 export function bytesOfOctets(given: Json | undefined): Uint8Array | undefined {
   const value = asOctets(given);
   return typeof value === 'string' ? encodeUtf8(value) : value && (bytesOfHex(value.hex) ?? undefined);
 }
 
-/** Whether a value is a table of others, and no bytes. */
+/** Whether a value is a JSON object other than the `{ hex }` form of bytes. */
 export const isTable = (value: Json | undefined): value is JsonObject =>
   isObject(value) && asOctets(value) === undefined;
 
@@ -47,7 +47,7 @@ function octetsKind(size: number | null, readable?: (text: string) => boolean): 
   };
 }
 
-/** All bytes up to the end of what is being read, as text where a person could read it. */
+/** All remaining bytes of the current range, as text if they are readable. */
 export const octets = octetsKind(null);
 /** A fixed number of bytes. */
 export const octetsOfSize = (size: number): Kind<Octets> => octetsKind(size);
@@ -58,10 +58,10 @@ export const rawOfSize = (size: number): Kind<Octets> => octetsKind(size, () => 
 /** All bytes up to the end, never as text. */
 export const raw = octetsKind(null, () => false);
 
-/** The text that bytes are; the empty one where they are none. */
+/** The bytes as a string; empty if they are binary. */
 export const plain = (value: Octets): string => (typeof value === 'string' ? value : '');
 
-/** Bytes behind their length, which has no name of its own. `apart`: nor is it part of the value's place. */
+/** Bytes after an unnamed length prefix. With `apart`, the prefix is not part of the value's byte range. */
 export function prefixed(length: Kind<number>, content: Kind<Octets> = text, apart = false): Kind<Octets> {
   return {
     expected: content.expected,
@@ -130,7 +130,7 @@ export function digits(size: number): Kind<string> {
   };
 }
 
-/** A text in so many bytes, of which the last are zero. */
+/** A string of a fixed size, padded with zero bytes. */
 export function padded(size: number): Kind<Octets> {
   return {
     expected: `"…" (${size} bytes)`,

@@ -15,7 +15,7 @@ const LAST = 253_402_300_799n;
 
 const two = (value: bigint): string => String(value).padStart(2, '0');
 
-/** Years begin in March here, so that the odd day is the last one. */
+/** Years begin in March here, so that the leap day is the last one. */
 export function dateText(seconds: bigint, nanoseconds = 0n): string {
   const days = seconds / DAY + EPOCH;
   const [era, ofEra] = [days / ERA, days % ERA];

@@ -1,6 +1,6 @@
 /** UTF-8 (RFC 3629) for the core, which knows no `TextDecoder`. */
 
-/** Smallest code point that needs a sequence of 2, 3 or 4 bytes: a shorter one in as many bytes is no UTF-8. */
+/** The smallest code point that needs 2, 3 or 4 bytes. Overlong encodings are invalid. */
 const smallest = [0, 0, 0x80, 0x800, 0x10000];
 
 function sequenceLength(first: number): number {

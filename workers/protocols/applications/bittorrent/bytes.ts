@@ -16,7 +16,7 @@ const kinds = [
   'Cancel',
 ] as const satisfies readonly Message['kind'][];
 
-/** The first piece stands in the highest bit. */
+/** The first piece is the most significant bit. */
 function bitsOf(pieces: string): string {
   const bytes = Array.from({ length: Math.ceil(pieces.length / 8) }, (_byte, at) =>
     parseInt(pieces.slice(8 * at, 8 * at + 8).padEnd(8, '0'), 2),

@@ -1,4 +1,4 @@
-/** How many intact pieces each peer has, and when they had all. */
+/** Charts: the intact pieces of each peer over time, and the download times. */
 import type { Fold } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
@@ -38,7 +38,7 @@ export const progress: Fold<Progress> = {
   },
 };
 
-/** When each download ended whose file is intact now. */
+/** The completion time of each download whose file is still intact. */
 export function intactDownloads({ downloads }: Progress): readonly Nanoseconds[] {
   return Object.keys(downloads)
     .sort()

@@ -1,4 +1,4 @@
-/** What must hold of a shared file, and when a part of it is gone. */
+/** BitTorrent's invariants, and the detection of lost pieces. */
 import type { NoteKey, Notes } from '../../../core/model/note.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
@@ -19,7 +19,7 @@ function peersIn(worldView: WorldView): readonly { readonly node: NodeId; readon
   });
 }
 
-/** A statement about each note of a kind. */
+/** An invariant that tests every note with a given key. */
 function ofNotes<Key extends NoteKey>(
   name: string,
   source: string,

@@ -1,4 +1,4 @@
-/** Choking: the peers that upload most are unchoked, and one more in turn as a trial (BEP 3, "tit-for-tat-ish"). */
+/** Choking: the best uploaders are unchoked, plus one optimistic unchoke (BEP 3, "tit-for-tat-ish"). */
 import type { Link, Process, State } from './state.ts';
 import { countOf, say } from './swarm.ts';
 

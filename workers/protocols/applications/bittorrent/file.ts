@@ -4,7 +4,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import type { Config } from './state.ts';
 
-/** Every byte of a piece is its number. On a damaged disk the first one has another last bit. */
+/** A piece is filled with its index. Damage flips the lowest bit of its first byte. */
 export function pieceOf(piece: number, length: number, isDamaged: boolean): Uint8Array {
   const bytes = new Uint8Array(length).fill(piece % 256);
   if (isDamaged) bytes[0] = bytes[0]! ^ 1;

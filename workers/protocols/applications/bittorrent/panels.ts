@@ -5,10 +5,10 @@ import type { Message, State } from './state.ts';
 import { countOf, has } from './swarm.ts';
 import { bittorrentAppearance } from './view.ts';
 
-/** Pieces that the stage shows of each peer. */
+/** The maximum number of pieces drawn per peer. */
 const CELLS = 32;
 
-/** A piece that a peer has is dark, one that it has asked for dashed; a damaged one is light, with a cross. */
+/** Owned pieces are dark, requested ones dashed, and damaged ones light with a cross. */
 function cellsOf({ pieces, damaged, links }: State): readonly QueueCell[] {
   const isAsked = (piece: number): boolean => links.some(({ asked }) => asked.includes(piece));
   return Array.from(pieces.slice(0, CELLS), (_digit, piece) => ({

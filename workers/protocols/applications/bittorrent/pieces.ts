@@ -5,7 +5,7 @@ import { sizeOf } from './size.ts';
 import { countOf, has, linkAt, say, tellTcp, updateInterest, withLink, withPiece } from './swarm.ts';
 import type { Link, Process, State } from './state.ts';
 
-/** How many others have a piece, as far as they have said so. */
+/** The number of connected peers that have announced this piece. */
 const copiesOf = ({ links }: State, piece: number): number => links.filter(({ theirs }) => has(theirs, piece)).length;
 
 /** The next piece to request from this peer: one not requested yet, or else one requested from others (endgame). */
@@ -31,7 +31,7 @@ function choose(
   return { piece: rarest[self.random(rarest.length)]!, isEndgame };
 }
 
-/** Keeps several requests under way, so that the peer never waits for the next one. */
+/** Pipelines several requests, so that the peer never idles between them. */
 export function ask(self: Process, before: State, peer: NodeId, connection: number): State {
   let state = before;
   for (;;) {
@@ -66,7 +66,7 @@ export function serve(self: Process, state: State, link: Link): State {
   self.note('bittorrent.give', { node: self.id, to: peer, piece, choked: link.isChoked, waiting: wanted.length });
   const given = { kind: 'Piece', piece, length: pieceLength, damaged: state.damaged.includes(piece) } as const;
   say(self, link, given);
-  // Two pieces are under way at most: what else was asked for can still be cancelled or choked.
+  // At most two pieces are in flight, so the other requests can still be cancelled or choked.
   tellTcp(self, { kind: 'room', peer, connection, below: sizeOf({ ...given, connection }) + 1 });
   return withLink(state, { ...link, wanted, isBusy: true, sent: link.sent + pieceLength });
 }

@@ -18,7 +18,7 @@ import { sizeOf } from './size.ts';
 import type { Config, Disk, Link, Message, Process, Request, State, Timer } from './state.ts';
 import { connect, ended, greet, has, linkAt, tellTcp, updateInterest, withLink, withPiece } from './swarm.ts';
 
-/** A file that peers give each other in pieces, over simulated TCP. */
+/** File sharing between peers, over simulated TCP. */
 export const bittorrent: Protocol<Config, State, Message, Timer, Request> = {
   name: 'bittorrent',
   behaviour: 1,

@@ -2,27 +2,27 @@ import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 export const bittorrentSettings = {
-  /** Who shares the file, as a tracker would tell; nodes that are not named only pass on packets. */
+  /** The swarm's members, as a tracker would list them. Other nodes only forward packets. */
   peers: { type: 'node', list: true, default: [], fixed: true },
-  /** Those of them that have the whole file from the start. */
+  /** The peers that have the whole file from the start. */
   seeds: { type: 'node', list: true, default: [], fixed: true },
-  /** When each peer begins, in their order; all that follow begin with the last of these. */
+  /** The start time of each peer, in order; the last value applies to the remaining peers. */
   joins: { type: 'duration', list: true, filled: true, default: [0], maximum: DAY, fixed: true },
-  /** Pieces of the file, and the bytes of each: as much as one request may ask for. */
+  /** The number of pieces, and the bytes per piece. One request fetches a whole piece. */
   pieces: { type: 'integer', default: 12, minimum: 1, maximum: 1024, fixed: true },
   pieceLength: { type: 'integer', default: 16_384, minimum: 1, maximum: 16_384, fixed: true },
   /** Whether all peers upload; otherwise only seeds do, as servers. */
   sharing: { type: 'boolean', default: true, fixed: true },
-  /** Which of the pieces that a peer has is asked for first. */
+  /** The piece selection strategy. */
   selection: { type: 'text', choices: ['rarest-first', 'in-order'], default: 'rarest-first' },
   /** How many peers are unchoked at once, and the interval of the choking rounds. */
   uploadSlots: { type: 'integer', default: 4, minimum: 1, maximum: 100 },
   unchokeInterval: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /** The choking rounds between two optimistic unchokes, which try a new peer whatever its upload rate. */
   optimisticRounds: { type: 'integer', default: 3, minimum: 1, maximum: 1000 },
-  /** Requests to one peer that may be unanswered. */
+  /** The maximum number of outstanding requests per peer. */
   requestQueue: { type: 'integer', default: 2, minimum: 1, maximum: 500 },
-  /** Time from one attempt to reach a peer to the next. */
+  /** The interval between attempts to connect to a peer. */
   reconnect: { type: 'duration', default: 2 * SECOND, minimum: MILLISECOND, maximum: DAY },
 } as const satisfies Settings;
 

@@ -1,6 +1,6 @@
 import type { Message } from './state.ts';
 
-/** Bytes of a message: a handshake has 68; all others begin with their length (4) and their kind (1). */
+/** A message's size in bytes: 68 for a handshake; all others begin with a length (4) and a type (1). */
 export function sizeOf(message: Message): number {
   switch (message.kind) {
     case 'Handshake':

@@ -1,4 +1,4 @@
-/** A file that peers give each other in pieces, after BitTorrent (BEP 3). */
+/** BitTorrent's messages and state (BEP 3). */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -13,7 +13,7 @@ type Said =
   | { readonly kind: 'Bitfield'; readonly pieces: string }
   | { readonly kind: 'Choke' | 'Unchoke' | 'Interested' | 'NotInterested' }
   | { readonly kind: 'Have' | 'Request' | 'Cancel'; readonly piece: number; readonly length: number }
-  /** With `damaged`, a bit of it is wrong. */
+  /** `damaged`: one bit of the piece is flipped. */
   | { readonly kind: 'Piece'; readonly piece: number; readonly length: number; readonly damaged: boolean };
 
 type On<Each> = Each extends Said ? Each & { readonly connection: number } : never;
@@ -33,7 +33,7 @@ export type Link = {
   /** Pieces requested from the peer, and pieces that the peer has requested. */
   readonly asked: readonly number[];
   readonly wanted: readonly number[];
-  /** The last piece is still on its way out. */
+  /** The previous piece is still in TCP's send buffer. */
   readonly isBusy: boolean;
   /** Bytes since the last choking round. */
   readonly received: number;

@@ -1,10 +1,10 @@
-/** Connections to other peers, and what each of them has. */
+/** Connections to other peers, and their bitfields. */
 import { extended } from '../../../core/util/json.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { ConnectionEnded, SocketWritable, SocketCall } from '../../shared/layers/socket.ts';
 import type { Link, Process, State, Unsent } from './state.ts';
 
-/** The largest number by which a connection is named. */
+/** The upper bound of connection ids. */
 const CONNECTIONS = 2_000_000_000;
 
 export function tellTcp(self: Process, call: SocketCall): void {

@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of a file that peers share. */
+/** English texts for BitTorrent. */
 export const texts = {
   'bittorrent.message.other': 'Peer agreement',
   'bittorrent.message.Bitfield': 'What I have',

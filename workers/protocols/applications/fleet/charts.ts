@@ -1,4 +1,4 @@
-/** How long alarms took, beside their deadline. */
+/** Charts the alarms' latency against their deadline. */
 import { isNote } from '../../../core/model/note.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';

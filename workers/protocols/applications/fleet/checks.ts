@@ -1,4 +1,4 @@
-/** What must hold between gateways and their log, and which alarms came late. */
+/** Invariants between the gateways and the log, and the detection of late alarms. */
 import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import type { NoteKey, Notes } from '../../../core/model/note.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';

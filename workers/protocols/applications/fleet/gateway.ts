@@ -2,9 +2,9 @@
 import { MILLISECOND, millisecondsOf } from '../../../core/model/time.ts';
 import type { Alarm, Batch, GatewayState, Process } from './state.ts';
 
-/** Devices report in so many rounds, one after the other. */
+/** The number of rounds over which the devices' reports are spread. */
 const ROUNDS = 100;
-/** Rounds that are remembered: a tenth of all devices. */
+/** The number of rounds remembered, which covers a tenth of all devices. */
 const REMEMBERED = 10;
 /** A device repeats an unacknowledged alarm after this time. */
 const AGAIN = 200 * MILLISECOND;
@@ -33,7 +33,7 @@ export function startGateway(self: Process, disk: { readonly number: number } | 
 
 const isHeard = (self: Process): boolean => self.random(PARTS) >= self.config.radioLoss * PARTS;
 
-/** The next devices report, each once. */
+/** Runs one round: the next devices each send one reading. */
 export function report(self: Process, state: GatewayState): GatewayState {
   const { devices, reporting } = self.config;
   self.setTimer('report', Math.floor(reporting / ROUNDS), true);
@@ -54,7 +54,7 @@ function collect(self: Process, state: GatewayState, heard: number): GatewayStat
   return next.waiting >= batchSize ? sendBatch(self, next) : next;
 }
 
-/** One batch at a time: the next one when the log has answered. */
+/** One batch is in flight at a time; the next waits for the log's acknowledgement. */
 export function sendBatch(self: Process, state: GatewayState): GatewayState {
   const readings = Math.min(state.waiting, self.config.batchSize);
   if (readings === 0) return state;

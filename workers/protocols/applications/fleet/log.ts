@@ -4,7 +4,7 @@ import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { LogState, Message, Process } from './state.ts';
 
-/** Numbers of batches that are remembered of each gateway, and batches that are shown. */
+/** How many batch numbers are remembered per gateway, and how many batches are shown. */
 const [REMEMBERED, SHOWN] = [32, 16];
 
 export function startLog(disk: LogState | undefined): LogState {

@@ -4,7 +4,7 @@ import type { Queue, QueueCell, View } from '../../../core/model/presentation/vi
 import type { GatewayState, LogState, Message, State } from './state.ts';
 import { fleetAppearance } from './view.ts';
 
-/** Dots for all devices of a gateway, and readings for which one dot of its buffer stands. */
+/** The number of dots for a gateway's devices, and the readings per dot of its buffer. */
 const DEVICES = 20;
 const READINGS = 50;
 const CELLS = 24;
@@ -24,7 +24,7 @@ function devicesOf({ rounds, devices }: GatewayState): Queue {
   };
 }
 
-/** The alarms among the readings are dark: they wait with all others. */
+/** Alarms are drawn dark among the buffered readings. */
 function cellsOf(readings: number, alarms: number, state: QueueCell['state']): readonly QueueCell[] {
   const urgent = Array.from({ length: alarms }, (): QueueCell => ({ text: '!', state: 'works' }));
   return [...dots(Math.max(0, Math.ceil(readings / READINGS) - alarms), state), ...urgent];

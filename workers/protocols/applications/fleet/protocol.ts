@@ -1,5 +1,5 @@
 /**
- * Thousands of devices behind gateways, which send what they hear to a log in batches.
+ * Thousands of devices behind gateways, which send their readings to a log in batches.
  *
  * Reading order: `state.ts`, `gateway.ts`, `log.ts`.
  */

@@ -11,12 +11,12 @@ export const fleetSettings = {
   reporting: { type: 'duration', default: 10 * SECOND, minimum: SECOND, maximum: DAY },
   /** The share of radio messages that are lost. A reading is sent once, an alarm until it is received. */
   radioLoss: { type: 'number', default: 0.1, minimum: 0, maximum: 0.99 },
-  /** A batch is sent with so many readings, or so long after its first one. */
+  /** A batch is sent when it has this many readings, or when its first reading has waited long enough. */
   batchSize: { type: 'integer', default: 500, minimum: 1, maximum: 100_000 },
   linger: { type: 'duration', default: 2 * SECOND, maximum: DAY },
-  /** Readings that a gateway keeps while the log does not answer: then the oldest go. */
+  /** The readings that a gateway can buffer while the log does not answer. Overflow drops the oldest. */
   buffer: { type: 'integer', default: 1000, minimum: 1, maximum: 10_000_000 },
-  /** An unanswered batch is sent again after so long. */
+  /** An unacknowledged batch is resent after this time. */
   requestTimeout: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY },
   /** The interval between the alarms of a gateway's devices, and the deadline of an alarm. */
   alarms: { type: 'duration', default: 4 * SECOND, minimum: MILLISECOND, maximum: DAY },

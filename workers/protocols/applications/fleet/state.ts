@@ -21,9 +21,9 @@ export type Message = ({ readonly kind: 'Batch' } & Batch) | { readonly kind: 'S
 export type GatewayState = {
   readonly role: 'gateway';
   readonly devices: number;
-  /** For the newest rounds of reports: how many were sent, and how many were heard. */
+  /** For the latest rounds: the number of reports sent, and received. */
   readonly rounds: readonly { readonly sent: number; readonly heard: number }[];
-  /** Turns of the devices so far: they report one after the other. */
+  /** The number of reporting rounds so far. */
   readonly turn: number;
   /** Readings in the buffer, and the alarms among them. */
   readonly waiting: number;
@@ -41,7 +41,7 @@ export type GatewayState = {
 
 export type LogState = {
   readonly role: 'log';
-  /** For each gateway: readings that are written down, and the numbers of its newest batches. */
+  /** By gateway: the number of stored readings, and the numbers of its newest batches. */
   readonly from: { readonly [gateway: NodeId]: { readonly readings: number; readonly numbers: readonly number[] } };
   readonly newest: readonly { readonly gateway: NodeId; readonly readings: number; readonly alarms: number }[];
 };

@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of sensors, their gateways and the log. */
+/** English texts for sensors, their gateways and the log. */
 export const texts = {
   'fleet.message.Stored': 'Receipt',
   'fleet.message.Alarm': 'Alarm',

@@ -2,7 +2,7 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
 
-/** A gateway stands for its devices: it shows how many it hears, and what waits in its buffer. */
+/** Devices are not drawn as nodes: a gateway shows how many it receives from, and its buffered readings. */
 export const fleetAppearance: ProtocolAppearance<Message> = {
   workload: true,
   title: { en: 'Sensor fleet', zh: '传感器群' },

@@ -1,4 +1,4 @@
-/** How far the databases have moved apart. */
+/** Charts how far the databases have diverged. */
 import { notesOf } from '../../shared/folds/notes.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';

@@ -1,4 +1,4 @@
-/** What must hold of a cart that several databases change, what each resolution loses, and what is measured. */
+/** Invariants and metrics of the replicated cart, and the changes that each conflict resolution loses. */
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
@@ -12,7 +12,7 @@ import { covers, itemsOf, knows } from './versions.ts';
 /** How many changes are remembered; older ones have long reached all databases. */
 const REMEMBERED = 256;
 
-/** A change of a client; `event`: where a database wrote it, as its own change `dot`. */
+/** A client's change. `event`: the event in which a database wrote it; `dot`: its id at that database. */
 type Change = {
   readonly client: NodeId;
   readonly number: number;
@@ -63,13 +63,13 @@ function writerOf({ cart: { versions } }: ServerState, item: string): NodeId | u
 }
 
 type Rule = Pick<Invariant, 'name' | 'source'> & {
-  /** The conflict resolutions that promise the rule. */
+  /** The conflict resolutions that guarantee this rule. */
   readonly promised: readonly Resolution[];
   /** Whether a cart with these `items` contradicts a change that its database knows of. */
   readonly isBroken: (change: Change, items: readonly string[], all: readonly Change[]) => boolean;
 };
 
-/** A statement about each change that was confirmed, at every database that knows of it. */
+/** An invariant that tests each confirmed change at every database that has seen it. */
 function ofChanges({ name, source, promised, isBroken }: Rule): Invariant<readonly Change[]> {
   return {
     name,

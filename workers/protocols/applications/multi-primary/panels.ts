@@ -7,10 +7,10 @@ import type { Clock, Message, ServerState, State } from './state.ts';
 import { itemsOf } from './versions.ts';
 import { multiPrimaryAppearance } from './view.ts';
 
-/** Versions and items that the stage shows. */
+/** The maximum numbers of versions and items drawn. */
 const [ROWS, CELLS] = [3, 32];
 
-/** As a clock shows it: in seconds, to the millisecond. */
+/** A time in seconds, truncated to milliseconds. */
 const secondsOf = (time: Nanoseconds): number => Math.floor(time / MILLISECOND) / 1000;
 const clockText = (clock: Clock): string => clock.map(({ node, count }) => `${node} ${count}`).join(', ');
 

@@ -1,5 +1,5 @@
 /**
- * A database with several primaries: each takes writes, and versions that know nothing of each other are reconciled.
+ * A database with several primaries: each accepts writes, and concurrent versions are reconciled.
  *
  * Reading order: `state.ts`, `versions.ts`, `server.ts`, `client.ts`.
  */

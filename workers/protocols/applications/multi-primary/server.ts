@@ -7,7 +7,7 @@ import { ahead, countOf, covers, itemsOf, joined, knows, merged, noCart, resolve
 
 export function startServer(self: Process, disk: ServerDisk | undefined): ServerState {
   const { cart, done } = disk ?? { cart: noCart, done: {} };
-  // After a restart nothing counts as replicated until the others have said so.
+  // After a restart nothing counts as replicated until the other servers report their clocks.
   const others = othersOf(self).map((node) => ({ node, clock: [], items: [] }));
   const state: ServerState = { role: 'server', resolution: self.config.resolution, cart, done, others, gone: [] };
   return compare(self, state);

@@ -2,7 +2,7 @@ import type { Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 export const multiPrimarySettings = {
-  /** The databases: each of them takes writes, and tells all others. */
+  /** The databases: each accepts writes, and replicates them to all others. */
   servers: { type: 'node', list: true, default: [], fixed: true },
   /** Programs that change the cart; the first is nearest to the first database, the second to the second. */
   clients: { type: 'node', list: true, default: [], fixed: true },
@@ -13,11 +13,11 @@ export const multiPrimarySettings = {
     default: 'last-write-wins',
     fixed: true,
   },
-  /** With so many items of its own in the cart, a client removes its oldest one instead of adding another. */
+  /** With this many items of its own in the cart, a client removes its oldest one instead of adding another. */
   items: { type: 'integer', default: 3, minimum: 1, maximum: 100 },
-  /** How often databases compare what they have. */
+  /** The interval between anti-entropy exchanges. */
   antiEntropy: { type: 'duration', default: 500 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
-  /** Time from one change of a client to its next, and how long it waits for an answer. */
+  /** The interval between a client's changes, and its request timeout. */
   writing: { type: 'duration', default: 300 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
   patience: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY },
 } as const satisfies Settings;

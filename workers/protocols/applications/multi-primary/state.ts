@@ -10,22 +10,19 @@ export type Resolution = Config['resolution'];
 /** The `count`-th change that a server has made. */
 export type Dot = { readonly node: NodeId; readonly count: number };
 
-/** A vector clock: of each server, how many of its changes are known. In the order of the servers' ids. */
+/** A vector clock: the number of changes seen from each server, sorted by server id. */
 export type Clock = readonly Dot[];
 
-/**
- * What one change has written; `time`: what its server's clock showed. With the resolution `set` it holds one item,
- * otherwise a whole cart.
- */
+/** The result of one change, with its server's clock `time`: one item under the resolution `set`, else a whole cart. */
 export type Version = Dot & { readonly time: Nanoseconds; readonly items: readonly string[] };
 
-/** A cart: what is known of it, and the versions that nothing has replaced. */
+/** A cart: its vector clock, and the versions that are not superseded. */
 export type Cart = { readonly clock: Clock; readonly versions: readonly Version[] };
 
 export type Message =
   | { readonly kind: 'Get'; readonly number: number }
   | { readonly kind: 'Found'; readonly number: number; readonly clock: Clock; readonly versions: readonly Version[] }
-  /** Replaces what the client has read: `context` is the clock that came with it. */
+  /** Overwrites the versions that the client has read; `context` is the vector clock of that read. */
   | { readonly kind: 'Put'; readonly number: number; readonly context: Clock; readonly items: readonly string[] }
   | { readonly kind: 'Add'; readonly number: number; readonly item: string }
   | { readonly kind: 'Remove'; readonly number: number; readonly context: Clock; readonly item: string }
@@ -39,9 +36,9 @@ export type ServerState = {
   readonly role: 'server';
   readonly resolution: Resolution;
   readonly cart: Cart;
-  /** The last change of each client: a packet that comes twice changes nothing. */
+  /** The number of each client's last change, to ignore duplicates. */
   readonly done: { readonly [client: NodeId]: number };
-  /** What each other server is known to have. */
+  /** The last known clock and items of each other server. */
   readonly others: readonly { readonly node: NodeId; readonly clock: Clock; readonly items: readonly string[] }[];
   /** The items that a newer cart last overwrote before they were replicated. */
   readonly gone: readonly string[];
@@ -57,7 +54,7 @@ export type ClientState = {
 };
 
 export type State = ServerState | ClientState;
-/** What survives a crash. */
+/** The durable part of a server's state. */
 export type ServerDisk = Pick<ServerState, 'cart' | 'done'>;
 export type ClientDisk = Pick<ClientState, 'number'>;
 export type Timer = 'write' | 'patience' | 'compare';

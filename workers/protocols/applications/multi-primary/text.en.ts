@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of a database with several primaries. */
+/** English texts for the multi-primary database. */
 export const texts = {
   'multi-primary.message.Compare': 'Comparison',
   'multi-primary.message.Remove': 'Removal',

@@ -17,7 +17,7 @@ export function covers(clock: Clock, other: Clock): boolean {
   return other.every((dot) => knows(clock, dot));
 }
 
-/** How many changes only the first clock knows. */
+/** The number of changes that `clock` includes and `other` lacks. */
 export function ahead(clock: Clock, other: Clock): number {
   return clock.reduce((sum, { node, count }) => sum + Math.max(0, count - countOf(other, node)), 0);
 }

@@ -2,7 +2,7 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
 
-/** Databases show the cart as each of them has it, one below the other. */
+/** The databases are stacked, each showing its own copy of the cart. */
 export const multiPrimaryAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Multi-primary replication', zh: '多主复制' },
   nodes: {

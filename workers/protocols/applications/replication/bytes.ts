@@ -5,7 +5,7 @@ import type { Message } from './state.ts';
 const answers: readonly Message['kind'][] = ['Written', 'Row', 'ReadOnly', 'Log', 'Diverged', 'Alive', 'Stopped'];
 
 export const replicationBytes: MessageBytes<Message> = {
-  // Beside PostgreSQL's own port, where analysers expect its protocol.
+  // Next to PostgreSQL's port 5432, on which analysers would expect PostgreSQL's protocol.
   below: { tcp: 5433 },
   format: 'json',
   isAnswer: ({ kind }) => answers.includes(kind),

@@ -1,6 +1,6 @@
 /**
- * How long reads and writes take, how long the logs are, and all logs side by side: what a former primary had to delete
- * stays struck where it stood.
+ * Charts: read and write latency, log lengths, and all logs side by side, with the entries that a former primary
+ * discarded struck through in place.
  */
 import type { Note, Notes } from '../../../core/model/note.ts';
 import type { ChartFold, LogCell, LogRow } from '../../../core/model/presentation/chart.ts';
@@ -121,7 +121,7 @@ function lengthAfter({ key, args }: Note<(typeof lengthNotes)[number]>): number 
 
 type Lengths = { readonly curves: readonly Curve[]; readonly discarded: number };
 
-/** A primary that is cut off runs ahead of its replicas, and falls back when it discards what they lack. */
+/** An isolated primary's log grows past its replicas' logs, and shrinks when it discards the unreplicated entries. */
 const lengthChart: ChartFold<Lengths> = {
   name: 'replication.lengths',
   on: lengthNotes,

@@ -1,4 +1,4 @@
-/** What must hold of replicated databases, what they lose where nothing is promised, and what is measured. */
+/** Invariants and metrics of replication, and the writes that are lost in modes without a guarantee. */
 import type { Note, Notes } from '../../../core/model/note.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
@@ -15,8 +15,8 @@ import type { Entry, ServerState } from './state.ts';
 const REMEMBERED = 512;
 
 /**
- * A write as its primary has it; `event`: where it was written. `copies`: replicas that had it when it was confirmed,
- * null before that.
+ * A write in its primary's log. `event`: the event that wrote it. `copies`: the number of replicas that had it when it
+ * was confirmed; null until then.
  */
 type Write = Entry & { readonly index: number; readonly event: number; readonly copies: number | null };
 type Failover = { readonly node: NodeId; readonly timeline: number; readonly heard: number; readonly servers: number };

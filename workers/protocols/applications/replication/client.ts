@@ -1,4 +1,4 @@
-/** A client: it writes its row again and again, and may read what it has just written. */
+/** A client: it updates its own row repeatedly, and may read each write back. */
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { ClientState, Message, Process } from './state.ts';
@@ -14,7 +14,7 @@ function rest(self: Process, state: ClientState): ClientState {
   return { ...state, asked: null };
 }
 
-/** Writes the next number, or again the one that was not confirmed. */
+/** Writes the next number, or retries the unconfirmed write. */
 export function writeNext(self: Process, state: ClientState): ClientState {
   const number = state.confirmed + 1;
   self.note('replication.ask', { node: self.id, to: state.server, number });
@@ -60,7 +60,7 @@ export function row(
   if (state.asked?.kind !== 'read' || number !== state.confirmed) return state;
   const took = millisecondsOf(self.monotonic - state.asked.at);
   const isStale = value < number;
-  // After a failover another log may have grown as long.
+  // A stale read is still possible after a failover: a different log may have grown to the same length.
   self.note(isStale ? 'replication.stale' : 'replication.fresh', {
     node: self.id,
     from,

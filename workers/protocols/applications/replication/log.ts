@@ -10,7 +10,7 @@ export function entryAt({ entries }: Log, index: number): Entry | undefined {
   return tableGet(entries, numberKey(index));
 }
 
-/** Timeline of the entry at this place; 0 before the first. */
+/** The timeline of the entry at this index; 0 before the first entry. */
 function timelineAt(log: Log, index: number): number {
   return entryAt(log, index)?.timeline ?? 0;
 }
@@ -59,8 +59,8 @@ export function compare(a: Place, b: Place): number {
 }
 
 /**
- * A timeline belongs to one server: of three, the first has 1, 4, 7, the second 2, 5, 8.
- * @returns its next one, not below `least`
+ * Each timeline number belongs to one server: of three, the first has 1, 4, 7, the second 2, 5, 8.
+ * @returns the server's first timeline that is at least `least`
  */
 export function timelineOf(servers: readonly NodeId[], server: NodeId, least: number): number {
   const away = (servers.indexOf(server) + 1 - least) % servers.length;

@@ -5,7 +5,7 @@ import { slice } from './log.ts';
 import type { ClientState, Message, ServerState, State } from './state.ts';
 import { replicationAppearance } from './view.ts';
 
-/** Entries that the stage shows of a log, and the inspector. */
+/** The number of log entries shown on the stage, and in the inspector. */
 const [SHOWN, LISTED] = [8, 40];
 
 function project(state: State): View {

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { append, commonWith, holds, placeOf, slice } from './log.ts';
 import type { Message, Process, ServerState } from './state.ts';
 
-/** Entries that one message carries at most. */
+/** The maximum number of entries per message. */
 const BATCH = 64;
 
 export function write(self: Process, state: ServerState, client: NodeId, number: number): ServerState {

@@ -4,7 +4,7 @@
  *
  * Reading order:
  * 1. `state.ts`, `log.ts`: state, messages and the log.
- * 2. `client.ts`, `primary.ts`, `replica.ts`: the way of a write.
+ * 2. `client.ts`, `primary.ts`, `replica.ts`: the write path.
  * 3. `monitor.ts`: failover.
  */
 import type { Protocol } from '../../../core/model/protocol.ts';

@@ -7,7 +7,7 @@ import type { Log, Message, Process, Reading, ServerState } from './state.ts';
 
 type Received<Kind extends Message['kind']> = Extract<Message, { kind: Kind }>;
 
-/** Deleted entries that a note names. */
+/** The maximum number of deleted entries listed in a note. */
 const NAMED = 18;
 
 function write(self: Process, { role, log, timeline }: ServerState): void {
@@ -18,7 +18,7 @@ function ask(self: Process, to: NodeId, log: Log): void {
   self.send(to, { kind: 'Follow', place: placeOf(log) });
 }
 
-/** What the rows hold after so many entries. */
+/** The rows' values after the first `applied` entries. */
 export function rowsAfter(log: Log, applied: number): ServerState['rows'] {
   return Object.fromEntries(slice(log, 0, applied).map(({ client, number }) => [client, number]));
 }
@@ -139,7 +139,7 @@ export function apply(self: Process, before: ServerState): ServerState {
   return ready.length === 0 ? state : { ...state, readings: state.readings.filter(({ after }) => after > applied) };
 }
 
-/** The most reads that are kept waiting. Their clients time out in the end. */
+/** The maximum number of waiting reads. Their clients eventually time out. */
 const READINGS_MAX = 64;
 
 export function read(
@@ -195,7 +195,7 @@ function turnAway(self: Process, state: ServerState, timeline: number): ServerSt
 
 /**
  * Makes the server the primary.
- * @param heard servers whose logs were compared; null: it was promoted by hand
+ * @param heard the number of servers whose logs were compared; null for a manual promotion
  */
 export function promote(self: Process, state: ServerState, timeline: number, heard: number | null): ServerState {
   const { log } = state;

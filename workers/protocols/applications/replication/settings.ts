@@ -11,7 +11,7 @@ export const replicationSettings = {
   /** What the primary waits for before it confirms a write: nothing, one replica, or all of them. */
   mode: { type: 'text', choices: ['asynchronous', 'semi-synchronous', 'synchronous'], default: 'asynchronous' },
   /**
-   * After so long without an answer the primary goes on as if it were asynchronous (MySQL's
+   * After this time without an acknowledgement the primary falls back to asynchronous replication (MySQL's
    * `rpl_semi_sync_source_timeout`); 0: it waits for ever.
    */
   fallback: { type: 'duration', default: 10 * SECOND, maximum: DAY },
@@ -22,18 +22,18 @@ export const replicationSettings = {
   /** The interval of the monitor's health checks, and how many missed checks cause a failover. */
   checking: { type: 'duration', default: 300 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
   misses: { type: 'integer', default: 3, minimum: 1, maximum: 1000 },
-  /** A former primary deletes what only it has, as `pg_rewind` does; otherwise it cannot follow the new one. */
+  /** A former primary discards its unreplicated entries, like `pg_rewind`; otherwise it cannot follow the new one. */
   rewind: { type: 'boolean', default: true },
-  /** Time from one write of a client to its next, and how long it waits for an answer. */
+  /** The interval between a client's writes, and its request timeout. */
   writing: { type: 'duration', default: 200 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
   patience: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY },
   /** How long clients and servers wait before they first send, so that the layers below can start. */
   warmUp: { type: 'duration', default: 0, maximum: DAY },
-  /** A write that takes longer is late; 0: none is. */
+  /** A write that takes longer counts as late; 0: no deadline. */
   deadline: { type: 'duration', default: 0, maximum: DAY },
-  /** Where a client reads what it has just written. */
+  /** The server from which a client reads its write back. */
   readFrom: { type: 'text', choices: ['none', 'primary', 'replica'], default: 'none' },
-  /** A replica answers only when it has applied what the client wrote last. */
+  /** Read-your-writes: a replica answers only after it has applied the client's last write. */
   ownWrites: { type: 'boolean', default: false },
 } as const satisfies Settings;
 

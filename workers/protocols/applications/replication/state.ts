@@ -1,4 +1,4 @@
-/** A database and its replicas: one writes, the others follow its log. */
+/** Messages and state of primary-replica replication. */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';
@@ -18,7 +18,7 @@ export type Entry = { readonly timeline: number; readonly client: NodeId; readon
 /** A log position: the number of entries, and the timeline of the last one. */
 export type Place = { readonly timeline: number; readonly length: number };
 
-/** What a server has written down; entries are counted from 1. */
+/** A server's log; entries are numbered from 1. */
 export type Log = { readonly entries: Table<Entry>; readonly length: number };
 
 export type Message =
@@ -28,7 +28,7 @@ export type Message =
   | { readonly kind: 'Row'; readonly number: number; readonly value: number; readonly timeline: number }
   /** A replica refuses a write, and names its primary. */
   | { readonly kind: 'ReadOnly'; readonly number: number; readonly primary: NodeId | null }
-  /** A replica asks for what comes after its own log. */
+  /** A replica requests the entries after its log position. */
   | { readonly kind: 'Follow'; readonly place: Place }
   /** The primary's log after `after`; without entries, a keepalive. `length`: the length of the whole log. */
   | {
@@ -50,7 +50,7 @@ export type Message =
 
 /** A write that is not confirmed yet. */
 export type Pending = { readonly index: number; readonly client: NodeId; readonly number: number };
-/** A read that waits until the replica has applied so much. */
+/** A read that waits until the replica has applied `after` entries. */
 export type Reading = { readonly client: NodeId; readonly number: number; readonly after: number };
 
 export type ServerState = {
@@ -62,9 +62,9 @@ export type ServerState = {
   /** This server's log is a prefix of its source's. */
   readonly joined: boolean;
   readonly applied: number;
-  /** What the rows of the clients hold, as far as the log is applied. */
+  /** The value of each client's row, from the applied entries. */
   readonly rows: { readonly [client: NodeId]: number };
-  /** For a primary: how far each replica has its log. */
+  /** On a primary: the log length that each replica has acknowledged. */
   readonly received: readonly { readonly node: NodeId; readonly length: number }[];
   readonly pending: readonly Pending[];
   readonly readings: readonly Reading[];
@@ -76,15 +76,15 @@ export type ServerState = {
 
 export type ClientState = {
   readonly role: 'client';
-  /** Its writes so far, and the last that was confirmed, with its place. */
+  /** The number of writes so far, the last confirmed write, and that write's log position. */
   readonly written: number;
   readonly confirmed: number;
   readonly place: Place;
-  /** When the newest write was first sent: its repetitions add to its time. */
+  /** When the newest write was first sent, so that its latency includes retries. */
   readonly writtenAt: Nanoseconds;
   readonly server: NodeId;
   readonly asked: { readonly kind: 'write' | 'read'; readonly at: Nanoseconds; readonly of: NodeId } | null;
-  /** How often it read an older value than it had written. */
+  /** The number of reads that returned a value older than the client's own write. */
   readonly stale: number;
 };
 
@@ -93,14 +93,14 @@ export type MonitorState = {
   readonly primary: NodeId;
   /** The newest timeline that the monitor has assigned, or begun a failover for. */
   readonly timeline: number;
-  /** Checks in a row that nobody answered. */
+  /** The number of consecutive unanswered health checks. */
   readonly missed: number;
   /** During a failover: the servers that have left the old primary, with their log positions. Otherwise null. */
   readonly stopped: readonly { readonly node: NodeId; readonly place: Place }[] | null;
 };
 
 export type State = ServerState | ClientState | MonitorState;
-/** What survives a crash. */
+/** The durable part of a process's state. */
 export type Disk = Pick<ServerState, 'role' | 'log' | 'timeline'> | MonitorState;
 export type Timer = 'keepalive' | 'apply' | 'fallback' | 'write' | 'patience' | 'check';
 export type Process = Self<Config, Message, Timer>;

@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of replicated databases. */
+/** English texts for primary-replica replication. */
 export const texts = {
   'replication.message.other': 'Failover',
   'replication.message.ReadOnly': 'Refusal',

@@ -2,7 +2,7 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Message, Request } from './state.ts';
 import { notes } from './notes.ts';
 
-/** Databases are large and show their logs: shade and number of a cell are the timeline in which it was written. */
+/** Databases are drawn large, with their logs. A cell's shade and number show the entry's timeline. */
 export const replicationAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Database replication', zh: '数据库复制' },
   nodes: {

@@ -1,4 +1,4 @@
-/** Peers with lines of their own to the network share a file, over TCP. */
+/** Peers, each with its own access link, share a file over TCP. */
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';

@@ -1,4 +1,4 @@
-/** Three gateways with a thousand sensors each, on lines of mobile operators, and the log that they write to. */
+/** Three gateways with a thousand sensors each, on mobile links, and the log that they write to. */
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { mqttSettings } from '../../brokers/public.ts';

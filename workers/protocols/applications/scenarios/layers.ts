@@ -20,7 +20,7 @@ const machines: readonly NodeId[] = hosts.map(([{ id }]) => id);
 const inHouse = (machine: NodeId, router: NodeId): LinkSpec =>
   link(machine, router, { latency: 200_000, bandwidth: 1_000_000_000 });
 
-/** A database above a broker above TCP above Link-State routing: a fibre is cut, and the application feels it. */
+/** A database over a broker, TCP and Link-State routing: a fibre cut shows up in the application. */
 export const layers = scenarioOf(
   {
     id: 'application-layers',

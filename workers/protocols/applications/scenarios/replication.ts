@@ -9,7 +9,7 @@ import { replicationSettings } from '../replication/settings.ts';
 
 const servers: readonly NodeId[] = ['db1', 'db2', 'db3'];
 
-/** `shop` is close to the first database; all others stand on the other side of the cut. */
+/** `shop` is close to the first database; all other nodes are on the other side of the cut. */
 const across = ['db1-db2', 'db1-db3', 'db1-monitor', 'db1-till', 'shop-db2', 'shop-db3'];
 const places: readonly (readonly [id: NodeId, x: number, y: number])[] = [
   ['shop', 0, 150],

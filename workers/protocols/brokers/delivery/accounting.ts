@@ -62,7 +62,7 @@ function readOnce(holdings: Holdings): (ledger: Ledger, worldView: WorldView) =>
 /** The maximum number of groups named in a warning. */
 const NAMED_MAX = 3;
 
-/** The first warning includes the second, since each is short and gives only part of the answer. */
+/** The first warning also carries the second: each is short, and incomplete alone. */
 function warningsOf(accounts: Accounts, { again, repeaters }: Ledger): readonly ChartWarning[] {
   const { lost, lostMessages } = accounts;
   const copiesLost = { key: 'broker.warning.copies-lost', args: { count: lost, messages: lostMessages } };

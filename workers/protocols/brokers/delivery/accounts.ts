@@ -2,7 +2,7 @@
  * Where every message is: published = refused + under way + stored + handled + superseded + lost. A message for
  * several groups counts once for each.
  *
- * The programs say what they publish and handle. All else is looked up in states, disks and connections: a copy that
+ * Notes report the published and handled messages. The rest is looked up in states, disks and connections: a copy that
  * is in none of them is lost, whether or not the protocol has said so. The check `broker.accounted` fails where it has
  * not, and nothing has happened that explains the loss.
  *
@@ -33,13 +33,13 @@ export type Holding = CopyName & { readonly isStored?: boolean; readonly isSkipp
  */
 export interface Holdings<State = Json, Disk = Json, Message = Json> {
   readonly protocol: string;
-  /** What a running process holds. */
+  /** The messages that a running process holds. */
   inState(state: State, node: NodeId, worldView: WorldView): readonly Holding[];
-  /** What a process that is down will have after a restart. */
+  /** The messages that a crashed process will recover on restart. */
   onDisk(disk: Disk, node: NodeId, worldView: WorldView): readonly Holding[];
   /** The messages inside a protocol message that TCP is carrying. */
   inMessage(message: Message): readonly Holding[];
-  /** What a node that is down holds outside this protocol's disk, such as in its Raft log. */
+  /** The messages that a crashed node holds outside this protocol's disk, such as in its Raft log. */
   elsewhere?(node: NodeId, worldView: WorldView): readonly Holding[];
   /**
    * Notes of events that may remove messages without naming them, as a crash does: a log's retention, for one. 'drop'
@@ -86,7 +86,7 @@ export type Accounts = { readonly [end in Refusal]: number } & {
 const places = ['stored', 'underWay', 'lost', 'offline'] as const;
 type Found = { readonly group: string; readonly place: (typeof places)[number]; readonly isSent: boolean };
 
-/** @returns the places of each message, and how many holdings were looked at */
+/** @returns the locations of each message, and the number of holdings examined */
 function search(holdings: Holdings, worldView: WorldView): { found: Map<string, Found[]>; size: number } {
   const found = new Map<string, Found[]>();
   let size = 0;

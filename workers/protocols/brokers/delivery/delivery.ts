@@ -1,12 +1,12 @@
 /**
- * Delivery told truthfully: for each message how often it was handled, by whom, or where it was lost.
+ * Delivery tracking: for each message how often it was handled, by whom, or where it was lost.
  *
- * A broker's protocol writes the notes of `notes.ts` and says in its `definition.ts`:
+ * A broker's protocol writes the notes of `notes.ts` and declares in its `definition.ts`:
  *
  *     metrics, chart and check from `accounting(holdings)`
  *     invariants: [handledOnce({ source: 'MQTT 5.0, 4.3.3', promised: … }), nothingLost({ source: …, keeps: … }), …]
  *
- * and in its `view.ts`: `notes: { ...deliveryNotes, … }`. The texts stand in this family's `text.*.ts`.
+ * and in its `view.ts`: `notes: { ...deliveryNotes, … }`. The texts are in this family's `text.*.ts`.
  */
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Fold, Invariant, Trigger, WorldView } from '../../../core/model/invariant.ts';

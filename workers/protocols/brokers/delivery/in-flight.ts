@@ -1,4 +1,4 @@
-/** Messages in flight that no sender would repeat, and that are therefore lost with their connection. */
+/** Messages in flight that no sender would retransmit, and that are therefore lost with their connection. */
 import { isNote } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { PacketId } from '../../../core/model/packet.ts';
@@ -6,7 +6,7 @@ import { isObject } from '../../../core/util/json.ts';
 import { tableValues, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 
-/** Which copy of which message; without a group it is on its way to the broker. */
+/** Identifies one copy of a message. A copy without a group is on its way to the broker. */
 export type CopyName = { readonly origin: NodeId; readonly number: number; readonly group: string };
 export type Flown = CopyName & { readonly packet: PacketId; readonly sender: NodeId };
 export type Flying = Table<Flown>;

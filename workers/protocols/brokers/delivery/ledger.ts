@@ -68,14 +68,11 @@ export type Copy = CopyName & {
 export type Ledger = {
   readonly published: number;
   readonly confirms: number;
-  /**
-   * Copies that were handled, those of them that were handled more than once, every further time counted, and copies
-   * that were lost.
-   */
+  /** The numbers of handled copies, of duplicate handlings (each repeat counts), and of lost copies. */
   readonly handled: number;
   readonly again: number;
   readonly lost: number;
-  /** The groups that have handled something more than once. */
+  /** The groups that have handled a message more than once. */
   readonly repeaters: readonly string[];
   /** By origin, and by origin and group: which messages were confirmed, and which handled. */
   readonly confirmed: Table<SeenNumbers>;
@@ -319,7 +316,7 @@ function tried(copy: Copy, node: NodeId, at: Nanoseconds): Copy {
     : withTry(copy, node, at);
 }
 
-/** Changes the last try of a consumer, unless that has ended. */
+/** Updates a consumer's last attempt, unless it has ended. */
 function withAttempt(copy: Copy, node: NodeId, change: Partial<Attempt>): Copy {
   const at = copy.attempts.findLastIndex((attempt) => attempt.node === node && attempt.end === null);
   return at < 0 ? copy : copyWith(copy, { attempts: copy.attempts.with(at, attemptWith(copy.attempts[at]!, change)) });

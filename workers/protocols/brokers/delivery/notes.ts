@@ -3,7 +3,7 @@ import type { NoteKinds, NotesOf } from '../../../core/model/note.ts';
 const about = ['origin', 'number'] as const;
 const copy = ['node', ...about, 'group'] as const;
 
-/** Why a message will never be handled: what `form` of `broker.lose` may be. */
+/** The reasons why a message will never be handled: the values of `form` in `broker.lose`. */
 const reasons = {
   crash: [],
   full: [],
@@ -32,9 +32,9 @@ const reasons = {
 } as const;
 
 /**
- * What every broker says of its messages; a protocol's `notes` begin with these. A message is the `number`-th of the
- * program `origin`. A `group` are those who share messages out among them (a queue, a consumer group, a subscriber):
- * each group gets a copy.
+ * The notes that every broker writes about its messages; a protocol's `notes` begin with these. A message is the
+ * `number`-th of the program `origin`. A `group` is a set of consumers that share the messages (a queue, a consumer
+ * group, a subscriber): each group gets a copy.
  *
  * - `publish`: a program sends it; `sure`: again, until it is confirmed. `confirm`: that program knows that the broker
  *   has it. With the form `waiting`, the program keeps it until there is a connection; `paced`: until the broker has
@@ -45,12 +45,12 @@ const reasons = {
  * - `deliver`: a consumer has it, for the `attempt`-th time; `work`: and begins with it; `handle`: and is done.
  * - `reject`: it cannot handle it; `forget`: it cannot answer for it any more. In both cases others may.
  * - `from` names a consumer that had it and gave it up.
- * - `settle`: the broker lets go of it, because it was acknowledged or because nobody has to acknowledge; `dead`:
+ * - `settle`: the broker discards it, because it was acknowledged or because nobody has to acknowledge; `dead`:
  *   because it is dead-lettered.
  * - Where messages are read from a log, `form` is `log`: nobody counts deliveries, and `keeper` is the broker that
- *   gives the message again. `skip`: a group reads on behind so many `messages` that were deleted before it read them.
+ *   gives the message again. `skip`: a group skips this number of `messages` that were deleted before it read them.
  * - `supersede`: a log deletes the messages with these `numbers`, because it has newer ones of their keys.
- * - `return`: it waits again. `lose`: nobody will get it any more; `form` says why.
+ * - `return`: it is requeued. `lose`: it will never be delivered; `form` is the reason.
  */
 export const deliveryNotes = {
   'broker.publish': {

@@ -1,7 +1,4 @@
-/**
- * The copies of messages that nobody has handled yet, with what the notes say of each. Where a copy really is,
- * `accounts.ts` finds out.
- */
+/** The unhandled copies of messages, as the notes report them. `accounts.ts` finds their actual locations. */
 import type { Notes } from '../../../core/model/note.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -19,7 +16,7 @@ export type Awaited = { readonly group: string; readonly end: Refusal | 'superse
 export type UnhandledMessage = {
   readonly origin: NodeId;
   readonly number: number;
-  /** How many groups the copy without a group stands for. */
+  /** The number of groups that the copy without a group represents. */
   readonly readers: number;
   /** Null for a message that a further group gets after all others had handled it. */
   readonly publishedAt: Nanoseconds | null;
@@ -61,7 +58,7 @@ export function isAwaited(unhandled: Unhandled, name: CopyName): boolean {
   return copiesOf(unhandled, name).some(({ group }) => group === name.group);
 }
 
-/** A message is published: for `groups` if its note names them, or else for so many `readers`. */
+/** Records a publication: for `groups` if its note names them, or else for `readers` unnamed groups. */
 export function withPublished(
   unhandled: Unhandled,
   name: CopyName,
@@ -81,7 +78,7 @@ export function withCopy(unhandled: Unhandled, name: CopyName, end: Awaited['end
   return withCopies(unhandled, name, [...others, { group: name.group, end }]);
 }
 
-/** The message has ended, on its way to the broker or in a log, and so have all its copies. */
+/** Ends a message and all its copies, on its way to the broker or in a log. */
 export function withAllEnded(unhandled: Unhandled, name: CopyName, end: Awaited['end']): Unhandled {
   const copies = copiesOf(unhandled, name).map(({ group, end: known }) => ({ group, end: known ?? end }));
   const message = tableGet(unhandled, messageKey(name));

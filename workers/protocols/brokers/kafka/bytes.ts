@@ -16,7 +16,7 @@ import type { Config, State } from './state.ts';
 type Api = RequestBody['kind'];
 type Of<Kind extends Message['kind']> = Extract<RequestBody | ResponseBody, { kind: Kind }>;
 
-/** The number of each API, and the version that is spoken. */
+/** The key of each API, and the version in use. */
 const apis: { readonly [kind in Api]: readonly [key: number, version: number] } = {
   Produce: [0, 7],
   Fetch: [1, 11],
@@ -155,7 +155,7 @@ function requestFields(message: RequestBody, config: Config, bytes: number): Jso
           },
         ],
       };
-    // What brokers tell their controller, and the consumer protocol, is not described byte by byte.
+    // Messages to the controller, and those of the consumer protocol, have no byte-level description.
     default:
       return { data: { hex: hexOf(0, bytes) } };
   }

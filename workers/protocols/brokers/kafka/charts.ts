@@ -44,7 +44,7 @@ function offsetsOf(worldView: WorldView): Chart {
   };
 }
 
-/** The topics' partitions, by the newest metadata of the brokers that run. */
+/** The topics' partitions, from the newest metadata among the running brokers. */
 function partitionsOf(worldView: WorldView): readonly Partition[] {
   const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
   const names = brokers[0] ? tableKeys(brokers[0].metadata.partitions).filter((name) => !isInternal(name)) : [];
@@ -79,14 +79,14 @@ export const underReplicated = warningOf(
   ({ isr, replicas }) => isr.length < replicas.length,
 );
 
-/** `until`: since when the lag has been unknown. `gaps`: when it was unknown before. */
+/** `until`: the time at which the lag became unknown. `gaps`: earlier periods of unknown lag. */
 type Lags = {
   readonly curves: readonly Curve[];
   readonly until: Nanoseconds | null;
   readonly gaps: NonNullable<ChartLine['gaps']>;
 };
 
-/** With the present lags. A line bears its group's name only where several groups read the partition. */
+/** Adds the current lags. A line is named after its group only if several groups read the partition. */
 function withLags(before: Lags, worldView: WorldView, time: Nanoseconds): Lags {
   const lags = lagsIn(worldView);
   if (!lags) return { ...before, until: before.until ?? time };
@@ -109,7 +109,7 @@ const LAG_NOTES = [
   'kafka.retention',
 ] as const;
 
-/** A follower's fetch may move a high watermark, of which no note tells. */
+/** A follower's fetch may advance a high watermark without writing a note. */
 function mayChangeLags({ input, effects }: TapeEvent): boolean {
   if (input.kind !== 'receive' || effects.some((effect) => isNote(effect, LAG_NOTES))) {
     return true;
@@ -125,7 +125,7 @@ export const kafkaLag: ChartFold<Lags> = {
   step: (lags, event, worldView) => (mayChangeLags(event) ? withLags(lags, worldView, event.time) : lags),
   read(lags, time, worldView) {
     const { curves, until, gaps } = withLags(lags, worldView, time);
-    // Hues go by order, and the charts of rates are in the order of names.
+    // Colours are assigned by position, so sort by name to match the rate charts.
     const lines = curves
       .toSorted((a, b) => (a.name < b.name ? -1 : 1))
       .map((curve) => ({ ...curve, gaps, ...(until !== null && { until }) }));

@@ -35,7 +35,7 @@ function logAt(worldView: WorldView, node: NodeId, partition: string): Log | und
   return broker && tableGet(broker.replicas, partition)?.log;
 }
 
-/** The batch in which an offset stands; undefined where it is deleted or not there yet. */
+/** The batch that contains an offset; undefined if the offset is deleted or not written yet. */
 function batchAt(log: Log, offset: number): Batch | undefined {
   const [batch] = read(log, offset, log.end, 0);
   return batch && batch.base <= offset ? batch : undefined;
@@ -70,7 +70,7 @@ function isVoid({ input }: TapeEvent): boolean {
   );
 }
 
-/** A new leader must have the newest batch that a client was told of. */
+/** A new leader must have the newest batch that was reported to a client. */
 function missingAt(marks: Table<Mark>, { node, effects }: TapeEvent, worldView: WorldView): NoteArgs | null {
   for (const effect of effects) {
     if (!isNote(effect, 'kafka.lead') || node === null) continue;
@@ -144,7 +144,7 @@ const readStays = staysWritten(
 /** How many offsets are searched backwards for the previous batch of the same producer. */
 const BEFORE = 64;
 
-/** A producer's messages stand in a partition in the order in which it sent them, each once. */
+/** A partition holds a producer's messages in the order of sending, each once. */
 const inOrder: Invariant = {
   name: 'kafka.order',
   source:
@@ -245,7 +245,7 @@ export const kafkaInvariants: readonly Invariant[] = [
 
 // ── Metrics ──
 
-/** What a group has committed, by its coordinator; while it has none, by what any broker remembers. */
+/** A group's committed offset: from its coordinator or, while it has none, from any broker. */
 export function committedOffset(brokers: readonly BrokerState[], group: string, partition: string): number | null {
   const coordinators = brokers.filter(({ groups }) => tableGet(groups, group));
   const known = (coordinators.length > 0 ? coordinators : brokers).flatMap(
@@ -324,7 +324,7 @@ function lagOf(brokers: readonly BrokerState[], group: string, partition: string
   const committed = committedOffset(brokers, group, partition) ?? 0;
   const replicasOf = (some: readonly BrokerState[]) =>
     some.flatMap((broker) => tableGet(broker.replicas, partition) ?? []);
-  // Followers learn the high watermark late. While the leader is down, the ISR's common records stand in for it.
+  // Followers learn the high watermark late. While the leader is down, the records common to the ISR are used instead.
   const inSync = leading
     ? []
     : replicasOf(brokers.filter(({ id, metadata }) => tableGet(metadata.partitions, partition)?.isr.includes(id)));

@@ -47,7 +47,7 @@ export const hexOf = (value: number, bytes: number): string => value.toString(16
 
 const markers = { abort: 0, commit: 1 } as const;
 
-/** The number of the message, with blanks up to its length. What Kafka itself writes down is its content as text. */
+/** A record's value: the message number padded with spaces, or for Kafka's internal records their data as JSON. */
 function valueOf({ number, data }: Entry, length: number): Json {
   const text = number === undefined ? JSON.stringify(data ?? '') : String(number);
   return padded(utf8Length(text) > length ? text.replace(/[^ -~]/g, '?').slice(0, length) : text, length);
@@ -55,7 +55,7 @@ function valueOf({ number, data }: Entry, length: number): Json {
 
 function recordOf(entry: Entry, { base, at, control }: Batch): JsonObject {
   const head = { record_attributes: 0, message_timestamp: Math.floor(at / MILLISECOND), offset: base + entry.delta };
-  // A marker says in its key how the transaction ended, and in its value the epoch of the coordinator.
+  // A marker's key holds the transaction's outcome, and its value the coordinator's epoch.
   if (control) {
     return { ...head, message_key: { hex: hexOf(markers[control], 4) }, message_value: { hex: hexOf(0, 6) } };
   }

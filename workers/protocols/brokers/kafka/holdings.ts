@@ -20,7 +20,7 @@ function isAborted({ aborted }: Replica, { producer, base, transactional }: Batc
   return transactional && aborted.some((each) => each.producer === producer && each.first <= base && base < each.last);
 }
 
-/** What the members of a group have taken of a partition. */
+/** The positions of a group's members in a partition. */
 function positionsIn({ group }: Reader, partition: string, worldView: WorldView): readonly Reading[] {
   return worldView.nodes.flatMap((node) => {
     const state = stateOf(kafka, worldView, node);
@@ -30,8 +30,8 @@ function positionsIn({ group }: Reader, partition: string, worldView: WorldView)
 }
 
 /**
- * The lowest offset that a group may still read: where its members are, and what it has committed. Without a commit,
- * only `latest` keeps it from the beginning of the log.
+ * The lowest offset that a group may still read: the least of its members' positions and its committed offset. Without
+ * a commit it is the log's start, except with `latest`.
  */
 function resumesAt(
   { group, reset }: Reader,
@@ -113,7 +113,7 @@ export const kafkaHoldings: Holdings<State, BrokerDisk | number, Message> = {
     message.kind === 'Produce' && message.acks === '0'
       ? message.batches.flatMap(({ batch }) => held(batch.entries, ''))
       : [],
-  // With `acks=0`, TCP's send buffer may have the last copy of what a leader has appended and then lost.
+  // With `acks=0`, TCP's send buffer may have the last copy of a record that a leader has appended and then lost.
   removals: ['drop', 'kafka.retention', 'kafka.compact', 'kafka.truncate', 'kafka.revoke', 'kafka.seek'],
   compacts: true,
 };

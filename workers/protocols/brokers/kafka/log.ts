@@ -16,7 +16,7 @@ export type Entry = {
   readonly number?: number;
   /** For a record in `output`: the input message that it was produced for, and the group that handled that message. */
   readonly cause?: { readonly origin: NodeId; readonly number: number; readonly group: string };
-  /** What Kafka itself writes into its own topics. */
+  /** The content of a record in one of Kafka's internal topics. */
   readonly data?: Json;
   /** A record without a value, which deletes its key in a compacted topic. */
   readonly tombstone?: true;
@@ -51,8 +51,8 @@ export type Log = {
   readonly bytes: number;
   readonly chunks: readonly (readonly Batch[])[];
   /**
-   * Files of the log, oldest first. Retention deletes whole ones, and only closed ones are compacted; the last is the
-   * active one.
+   * The log's segment files, oldest first. Retention deletes whole segments, and only closed ones are compacted; the
+   * last is the active one.
    */
   readonly segments: readonly Segment[];
   /** Where each leader's batches begin (the leader epoch checkpoint, KIP-101). */
@@ -141,7 +141,7 @@ function chunked(batches: readonly Batch[]): readonly (readonly Batch[])[] {
   return chunks;
 }
 
-/** What is left when everything from this offset on is deleted. */
+/** The log without the records from offset `end` on. */
 export function truncate(log: Log, end: number): Log {
   if (end >= log.end) return log;
   const batches = allBatches(log);
@@ -177,7 +177,7 @@ function segmentsOf(batches: readonly Batch[], segments: readonly Segment[]): re
   });
 }
 
-/** What is left when the oldest segments are deleted; the active one stays. */
+/** The log without its `count` oldest segments; the active one stays. */
 export function dropSegments(log: Log, count: number): Log {
   const segments = log.segments.slice(Math.min(count, log.segments.length - 1));
   const start = segments[0]!.base;
@@ -203,13 +203,13 @@ export function dropSegments(log: Log, count: number): Log {
   };
 }
 
-/** The offsets from `from` up to `end` that are no messages, but say how a transaction ended. */
+/** The offsets of the transaction markers from `from` up to `end`. */
 export function markersIn(log: Log, from: number, end: number): readonly number[] {
   const kept = read(log, from, end, Infinity).flatMap(({ control, base }) => (control ? [base] : []));
   return [...(log.deletedMarkers ?? []).filter((offset) => offset >= from && offset < end), ...kept];
 }
 
-/** The log with other batches up to `cleaned`, at the same offsets. */
+/** Replaces the batches before `cleaned` with their compacted versions, which keep their offsets. */
 export function replaceCleaned(log: Log, batches: readonly Batch[], cleaned: number): Log {
   const all = [...batches, ...allBatches(log).filter(({ base }) => base >= cleaned)];
   return { ...log, bytes: bytesIn(all), chunks: chunked(all), segments: segmentsOf(all, log.segments), cleaned };

@@ -58,7 +58,7 @@ export type Fetched = {
   /** Where the reader's log diverges from the leader's (KIP-595, KIP-320). */
   readonly diverging: { readonly epoch: number; readonly end: number } | null;
   readonly batches: readonly Batch[];
-  /** Transactions that were aborted, so that the reader leaves them out: whose, and from which offset on. */
+  /** Aborted transactions, which the reader must skip: the producer id and the first offset of each. */
   readonly aborted: readonly { readonly producer: number; readonly first: number }[];
   /**
    * Not on the wire: where the wanted offset was deleted, how many transaction markers lie before each offset to which

@@ -1,6 +1,5 @@
 /**
- * The cluster's metadata: what follows from the records of its log, which all brokers read in the same order (KIP-500,
- * KIP-631).
+ * The cluster's metadata, derived from the metadata log, which all brokers replay in the same order (KIP-500, KIP-631).
  */
 import { emptyTable, tableForEach, tableGet, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -16,7 +15,7 @@ export function topicRecord(config: Config, topic: string, brokers: readonly Nod
   return { kind: 'topic', topic, replicas };
 }
 
-/** What a cluster begins with: the declared topics are there, and each partition's first replica leads it. */
+/** The initial metadata: the declared topics exist, and each partition's first replica leads it. */
 export function firstMetadata(config: Config): Metadata {
   const { brokers } = config;
   const topics = [...declaredTopics(config), OFFSETS, ...(config['transactional.id'] === '' ? [] : [TRANSACTIONS])];
@@ -47,7 +46,7 @@ export function liveBrokers({ brokers }: Metadata): readonly NodeId[] {
   return brokers.filter(({ fenced }) => !fenced).map(({ node }) => node);
 }
 
-/** A broker that has started again does nothing until the metadata log knows of it. */
+/** A restarted broker does nothing until its registration is in the metadata log. */
 export function isRegistered(broker: {
   readonly metadata: Metadata;
   readonly id: NodeId;

@@ -1,4 +1,4 @@
-/** What is shown of a process: beside its node, and in the inspector. */
+/** A Kafka process's display, beside its node and in the inspector. */
 import { tableForEach, tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
@@ -10,10 +10,10 @@ import type { Message } from './messages.ts';
 import type { BrokerState, ClientState, ConsumerState, Partition, Replica, State, Taken } from './state.ts';
 import { kafkaAppearance } from './view.ts';
 
-/** Cells of a row, and rows of a table. */
+/** The maximum numbers of cells per row, and of rows per table. */
 const CELLS_MAX = 8;
 const ROWS_MAX = 64;
-/** Cells for records that are not done yet: the row stays where the consumer is. */
+/** The maximum number of cells for unhandled records, so that the row stays at the consumer's position. */
 const OPEN_MAX = 3;
 
 /** `orders-2` is shown as `P2`. */
@@ -36,14 +36,14 @@ function standing(id: string, { leader, isr }: Partition): 'leads' | 'in-sync' |
 
 const looks = { leads: 'solid', 'in-sync': 'open', out: 'hatched' } as const;
 
-/** Records in a row, and letters of a key. */
+/** The maximum numbers of records per row, and of characters per key. */
 const RECORDS_MAX = 14;
 const KEY_MAX = 8;
 
 /** The end of a transaction takes an offset, like a record. */
 const markers = { commit: '✓', abort: '✗' } as const;
 
-/** One more than a row has, if there are so many. A record is `held` until all in-sync replicas have it. */
+/** The newest records, up to one more than a row shows. A record is `held` until all in-sync replicas have it. */
 function newestRecords({ log, highWatermark }: Replica): readonly QueueCell[] {
   const from = -RECORDS_MAX - 1;
   const batches = log.chunks
@@ -90,7 +90,7 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
     : rows.map((row) => ({ ...row, name: shortName(row.name) }));
 }
 
-/** What the groups that this broker coordinates have committed. */
+/** The committed offsets of the groups that this broker coordinates. */
 function committedAt(broker: BrokerState): NonNullable<View['committed']> {
   const { groups, metadata } = broker;
   const partitions = tableKeys(metadata.partitions);
@@ -103,7 +103,7 @@ function committedAt(broker: BrokerState): NonNullable<View['committed']> {
   );
 }
 
-/** Who has each partition, and how far this broker's copy goes: two tables, as one would be too wide. */
+/** Each partition's replicas, and this broker's offsets in it: two tables, as one would be too wide. */
 function brokerPanels(state: BrokerState): readonly Panel[] {
   const own = tableKeys(state.replicas)
     .filter((name) => !isInternal(name))
@@ -258,7 +258,7 @@ function projectClient(state: ClientState): View {
     waiting: consumes.fetched.length,
     left: consumes.phase === 'left' ? 1 : 0,
   };
-  // In a cooperative rebalance it keeps its partitions.
+  // In a cooperative rebalance the consumer keeps its partitions.
   if (consumes.phase !== 'stable' && consumes.reading.length === 0) {
     return { glyph: 'consumer', numbers, says: { key: `kafka.says.${consumes.phase}` } };
   }

@@ -1,4 +1,4 @@
-/** Records and batches as they are made, with their true lengths (kafka.apache.org/documentation, "Message Format"). */
+/** Builds records and batches with their exact sizes (kafka.apache.org/documentation, "Message Format"). */
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -6,11 +6,11 @@ import { utf8Length } from '../../../wire/kinds/utf8.ts';
 import type { Batch, Entry } from './log.ts';
 import type { Committed, Process } from './state.ts';
 
-/** The head of a batch, its offset and length included. */
+/** The size of a batch header, including its offset and length. */
 export const BATCH_HEAD = 61;
 const NOBODY = -1;
 
-/** Bytes of a number of variable length, whose sign stands in its last bit. */
+/** The size of a zigzag varint, which has its sign in the lowest bit. */
 function varintBytes(number: number): number {
   let folded = number < 0 ? -2 * number - 1 : 2 * number;
   let bytes = 1;
@@ -18,10 +18,7 @@ function varintBytes(number: number): number {
   return bytes;
 }
 
-/**
- * Bytes of a record: attributes, time and place in its batch, key, value, and the number of its headers. Nothing is
- * there where there is no key.
- */
+/** A record's size: attributes, timestamp delta, offset delta, key, value and header count. A missing key is null. */
 export function recordBytes(delta: number, later: Nanoseconds, keyBytes: number, valueBytes: number): number {
   const key = keyBytes === 0 ? varintBytes(NOBODY) : varintBytes(keyBytes) + keyBytes;
   const body =
@@ -35,7 +32,7 @@ export function recordBytes(delta: number, later: Nanoseconds, keyBytes: number,
   return varintBytes(body) + body;
 }
 
-/** The most that a record's length, attributes, time and place take (`DefaultRecord.MAX_RECORD_OVERHEAD`). */
+/** The maximum size of a record's length, attributes and two deltas (`DefaultRecord.MAX_RECORD_OVERHEAD`). */
 const RECORD_OVERHEAD_MAX = 21;
 
 /** The size that a producer compares with `max.request.size` (`AbstractRecords.estimateSizeInBytesUpperBound`). */
@@ -75,7 +72,7 @@ export function batchOf(at: Nanoseconds, entries: readonly Entry[], more: Partia
 }
 
 /**
- * An offset as it is committed: two versions, the offset, the epoch, no metadata, the time (OffsetCommitValue 3), and a
+ * The size of an offset commit: two versions, the offset, the epoch, no metadata, the time (OffsetCommitValue 3), and a
  * key of group, topic and partition.
  */
 const OFFSET_VALUE = 24;

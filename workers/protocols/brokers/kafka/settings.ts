@@ -1,9 +1,9 @@
 import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { applicationSettings, workloadSettings } from '../workload.ts';
 
-/** The longest time that an `int` of milliseconds holds, which is what most of these settings are. */
+/** Java's largest `int`: most of these settings are an `int` of milliseconds. */
 const INT_MAX = 2_147_483_647;
-/** Whole milliseconds of which a run can still tell the end: 100 days. */
+/** 100 days in milliseconds: the longest age that fits into a run's time range. */
 const AGE_MAX = 8_640_000_000;
 
 const time = { type: 'integer', minimum: 0, maximum: INT_MAX } as const;
@@ -17,7 +17,7 @@ const keeping = { group: 'broker' } as const;
 const count = { type: 'integer', minimum: 1, maximum: 64 } as const;
 const optional = { optional: true } as const;
 
-/** A topic as `kafka-topics.sh --create` makes it. What it leaves out is the broker's default (`topics.ts`). */
+/** A topic as `kafka-topics.sh --create` makes it. Omitted settings take the broker's defaults (`topics.ts`). */
 const topicFields = {
   name: { type: 'text' },
   partitions: { ...count, ...optional },
@@ -34,8 +34,8 @@ const topicFields = {
 } as const;
 
 /**
- * Names, units and defaults of Kafka 4.0 (kafka.apache.org/40/documentation, "Configuration"): what ends in `.ms` is a
- * number of milliseconds. `${HOSTNAME}` in `group.instance.id` and `transactional.id` stands for the node's id.
+ * Names, units and defaults of Kafka 4.0 (kafka.apache.org/40/documentation, "Configuration"): settings that end in
+ * `.ms` are in milliseconds. `${HOSTNAME}` in `group.instance.id` and `transactional.id` stands for the node's id.
  */
 export const kafkaSettings = {
   ...workloadSettings,
@@ -103,7 +103,7 @@ export const kafkaSettings = {
   'log.retention.bytes': { type: 'integer', default: -1, minimum: -1, maximum: Number.MAX_SAFE_INTEGER, ...keeping },
   'log.retention.ms': { type: 'integer', default: 604_800_000, minimum: -1, maximum: AGE_MAX, ...keeping },
   'log.retention.check.interval.ms': { ...interval, default: 300_000, ...keeping },
-  /** How often the cleaner looks for something to compact. */
+  /** The interval between the log cleaner's runs. */
   'log.cleaner.backoff.ms': { ...interval, default: 15_000, ...keeping },
   /** How long a tombstone stays after it was first compacted. */
   'log.cleaner.delete.retention.ms': { type: 'integer', default: 86_400_000, minimum: 0, maximum: AGE_MAX, ...keeping },

@@ -1,7 +1,6 @@
 /**
  * Exact lengths of the messages, field by field (kafka.apache.org/protocol), in the newest versions that are not
- * flexible: what clients such as kafkajs speak. A test holds them against what `workers/wire` makes of the same
- * messages.
+ * flexible: those that clients such as kafkajs use. A test compares them with the encodings of `workers/wire`.
  */
 import { utf8Length } from '../../../wire/kinds/utf8.ts';
 import type { Batch } from './log.ts';
@@ -10,7 +9,7 @@ import type { Message } from './messages.ts';
 
 export const CLIENT = 'shop';
 
-/** What a broker is called on its network, by its number. All names have one length. */
+/** A broker's host name, from its number. All names have the same length. */
 export function hostOf(broker: number): string {
   return `b${(broker % 36).toString(36)}.shop.test`;
 }
@@ -23,7 +22,7 @@ function text(value: string): number {
   return 2 + utf8Length(value);
 }
 
-/** A list of topics, each with a list of its partitions, which take so many bytes each. */
+/** The size of a list of topics with their partitions, at `each` bytes per partition. */
 function topics(partitions: readonly string[], each: number): number {
   const names = new Set(partitions.map(topicOf));
   return [...names].reduce((bytes, name) => bytes + text(name) + 4, 4 + partitions.length * each);
@@ -44,7 +43,7 @@ function batches(carried: readonly Batch[]): number {
   return carried.reduce((bytes, batch) => bytes + batch.bytes, 0);
 }
 
-/** What a member says of itself (ConsumerProtocol, version 1): its topics, and what it owns. */
+/** The size of a member's subscription (ConsumerProtocol, version 1): its topics and its owned partitions. */
 function subscription(names: readonly string[], owned: readonly string[]): number {
   return 4 + 2 + names.reduce((bytes, name) => bytes + text(name), 4) + 4 + topics(owned, 4);
 }
@@ -65,8 +64,7 @@ function bodyOf(message: Message): number {
     case 'Metadata':
       return message.topics.reduce((bytes, topic) => bytes + text(topic), 4) + 1;
     case 'MetadataResponse': {
-      // Brokers with host and port, the cluster's id, the controller, and for each partition its leader and who has a
-      // copy.
+      // Brokers with host and port, the cluster id, the controller, and each partition's leader and replicas.
       const copies = message.leaders.reduce((bytes, { replicas, inSync }) => bytes + 4 * (replicas + inSync), 0);
       return (
         4 +
@@ -149,7 +147,7 @@ function bodyOf(message: Message): number {
       return THROTTLE_AND_ERROR + assignment(message.partitions);
     case 'Heartbeat':
       return text(message.group) + 4 + text(message.member) + text(message.instance ?? '');
-    // These two exist in flexible versions only, where a length takes one byte and a topic is its id of 16.
+    // These two exist only in flexible versions, where a length takes one byte and a topic id 16.
     case 'ConsumerGroupHeartbeat': {
       const texts = [message.group, message.member, message.instance ?? '', '', message.assignor, ...message.topics];
       return texts.reduce((bytes, each) => bytes + 1 + utf8Length(each), 1 + 4 + 4 + 1 + 1) + topicIds(message.owned);

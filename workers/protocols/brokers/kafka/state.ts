@@ -26,7 +26,7 @@ export type Partition = {
   readonly version: number;
 };
 
-/** What the metadata log says of a broker. A fenced one leads nothing. */
+/** A broker's registration in the metadata log. A fenced broker leads no partition. */
 export type Registration = { readonly node: NodeId; readonly incarnation: number; readonly fenced: boolean };
 
 export type Metadata = {
@@ -52,15 +52,15 @@ export type MetadataRecord =
 
 // ── Brokers ──
 
-/** What the leader remembers of a producer's last batches, so that none is appended twice (KIP-98). */
+/** A producer's last batches, which the leader remembers to reject duplicates (KIP-98). */
 export type Written = {
   readonly epoch: number;
   readonly batches: readonly { readonly sequence: number; readonly last: number; readonly base: number }[];
-  /** Where its open transaction begins; null without one. */
+  /** The first offset of the producer's open transaction; null without one. */
   readonly first: number | null;
 };
 
-/** What the leader knows of a follower: its log end by its last request, and when it last had everything. */
+/** The leader's record of a follower: its log end offset at its last fetch, and when it was last caught up. */
 export type Follower = {
   readonly node: NodeId;
   readonly end: number;
@@ -80,7 +80,7 @@ export type Replica = {
   /** Only a leader tracks its followers. */
   readonly followers: readonly Follower[];
   readonly epochStart: number;
-  /** In-sync replicas for which the controller was asked, and since when. */
+  /** The ISR that was proposed to the controller, and the time of the proposal. */
   readonly asked: { readonly isr: readonly NodeId[]; readonly at: Nanoseconds } | null;
 };
 
@@ -123,11 +123,11 @@ export type Joined = {
   readonly session: Nanoseconds;
   readonly patience: Nanoseconds;
   readonly until: Nanoseconds;
-  /** Correlation ids of the requests that wait; null where none does. */
+  /** The correlation ids of the member's pending requests; null if none is pending. */
   readonly joining: number | null;
   readonly syncing: number | null;
   readonly partitions: readonly string[];
-  /** In the consumer protocol: the member's epoch, what it shall have, and what it has yet to give up. */
+  /** In the consumer protocol: the member's epoch, its target assignment, and the partitions still to be revoked. */
   readonly epoch: number;
   readonly target: readonly string[];
   readonly revoking: readonly string[];
@@ -145,7 +145,7 @@ export type Group = {
   readonly expected: readonly string[];
   /** The group was empty, so the coordinator waits the whole initial delay for further members. */
   readonly gathers: boolean;
-  /** When it stops waiting for members that have not joined again. */
+  /** The deadline for members to rejoin. */
   readonly until: Nanoseconds;
 };
 
@@ -184,7 +184,7 @@ export type BrokerState = {
   readonly groups: Table<Group>;
   /** Committed offsets of the groups that it coordinates, by `GROUP PARTITION`. */
   readonly offsets: Table<Committed>;
-  /** Ids that it has given to producers. */
+  /** The number of producer ids that this broker has issued. */
   readonly producers: number;
   readonly transactions: Table<Transaction>;
   /** On the active controller: each broker's last heartbeat. Empty on all other nodes. */
@@ -192,7 +192,7 @@ export type BrokerState = {
   readonly activeSince: Nanoseconds;
   /** After SIGTERM it gives up its partitions, and then the lead of the controllers' quorum. */
   readonly stopping: 'no' | 'partitions' | 'quorum';
-  /** Metadata records that it has proposed and not yet seen. */
+  /** The number of metadata records that this broker has proposed and not yet applied. */
   readonly proposed: number;
 };
 
@@ -209,7 +209,7 @@ export type Pending = {
   readonly request: RequestBody;
 };
 
-/** A batch that its producer still has. */
+/** A batch in a producer's queue. */
 export type Queued = {
   readonly partition: string;
   readonly entries: readonly Entry[];
@@ -223,10 +223,10 @@ export type Queued = {
 };
 
 export type ProducerState = {
-  /** Null until a broker has given one. */
+  /** The producer id; null until a broker has assigned one. */
   readonly producer: number | null;
   readonly epoch: number;
-  /** Messages so far. */
+  /** The number of messages sent so far. */
   readonly sent: number;
   readonly sequences: Table<number>;
   readonly queue: readonly Queued[];
@@ -234,7 +234,7 @@ export type ProducerState = {
   readonly sticky: { readonly partition: string; readonly bytes: number } | null;
   /** An idempotent batch has failed: later batches get new sequence numbers once none is in flight (KIP-360). */
   readonly renumbers: boolean;
-  /** Who coordinates its transactions, and the partitions that belong to the open one. */
+  /** The transaction coordinator, and the partitions of the open transaction. */
   readonly coordinator: NodeId | null;
   readonly partitions: readonly string[];
   /** The step that is ending the open transaction; `no` while the transaction is still writing. */
@@ -243,22 +243,22 @@ export type ProducerState = {
   readonly waitsUntil: Nanoseconds;
 };
 
-/** A partition of which a consumer reads. */
+/** A consumer's progress in one partition. */
 export type Reading = {
   readonly partition: string;
-  /** The next offset to ask for; null until it is known where to begin. */
+  /** The next offset to fetch; null until the starting offset is known. */
   readonly next: number | null;
   /** The leader epoch of the record before `next`; −1: unknown. */
   readonly epoch: number;
   /** There is no committed offset to begin at, so `auto.offset.reset` decides. */
   readonly resets: boolean;
-  /** The next offset after what the program has taken, with its epoch; −1: nothing yet. */
+  /** The offset after the last record that `poll` returned, with its epoch; −1: none yet. */
   readonly position: number;
   readonly positionEpoch: number;
   /** The position of the last commit that was sent, and of the last one that was confirmed. */
   readonly offered: number;
   readonly committed: number;
-  /** The high watermark by the last answer. */
+  /** The high watermark in the last fetch response. */
   readonly end: number;
 };
 
@@ -286,10 +286,10 @@ export type ConsumerState = {
   readonly committedAt: Nanoseconds;
   /** The consumer has learnt of a rebalance, and rejoins at its next `poll`. */
   readonly rejoins: boolean;
-  /** The partitions that it was last given, and whether the next `poll` has yet to take them on. */
+  /** The latest assignment, and whether the next `poll` has yet to apply it. */
   readonly assigned: readonly string[];
   readonly reconciles: boolean;
-  /** Between two heartbeats of the consumer protocol, as the coordinator has said. */
+  /** The heartbeat interval of the consumer protocol, as set by the coordinator. */
   readonly interval: Nanoseconds;
   /** The end of the backoff before the next request to the coordinator. */
   readonly retryAt: Nanoseconds;

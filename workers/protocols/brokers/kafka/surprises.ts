@@ -91,7 +91,7 @@ const duplicates = counting<Duplicates>(
   },
 );
 
-// ── Partitions in which a new group began behind records that it has never read ──
+// ── Partitions in which a new group skipped the existing records ──
 
 const skipped = counting<{ readonly partitions: Table<true>; readonly count: number }>(
   { partitions: emptyTable(), count: 0 },

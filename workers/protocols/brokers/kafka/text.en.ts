@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of Kafka: brokers, partitions, and the programs that write and read them. */
+/** English texts for Kafka's brokers, partitions and clients. */
 export const texts = {
   'kafka.message.other': 'Coordination',
   'kafka.message.Produce': 'Write',

@@ -1,4 +1,4 @@
-/** Topics, their partitions, and their settings: what a topic does not set itself is the broker's default. */
+/** Topics, their partitions, and their settings, which default to the broker's. */
 import { partitionOfGroup } from './clients/murmur2.ts';
 import type { Config } from './state.ts';
 
@@ -18,7 +18,7 @@ export function isOf(topic: string, partition: string): boolean {
   return partition.lastIndexOf('-') === topic.length && partition.startsWith(topic);
 }
 
-/** Whether Kafka's own records are in the partition, which are compacted whatever the topics' policy is. */
+/** Whether the partition belongs to an internal topic. Those are always compacted. */
 export function isInternal(partition: string): boolean {
   return isOf(OFFSETS, partition) || isOf(TRANSACTIONS, partition);
 }

@@ -9,7 +9,6 @@ function isMember({ glyph, numbers }: View): boolean {
   return glyph === 'consumer' && numbers['left'] !== 1;
 }
 
-/** How messages look. */
 export const kafkaAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Kafka', zh: 'Kafka 分区日志' },
   nodes: {

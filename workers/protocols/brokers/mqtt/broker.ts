@@ -1,6 +1,4 @@
-/**
- * The broker: what it does with each packet of a client (MQTT 3), as mosquitto does it where the standard leaves room.
- */
+/** The broker's handling of each client packet (MQTT 3). It follows mosquitto where the standard leaves a choice. */
 import { joinNames } from '../../../core/util/names.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
 import { SECOND } from '../../../core/model/time.ts';
@@ -159,7 +157,7 @@ function unsubscribe(
   return { ...withSession(state, { ...session, subscriptions, hasUnsubscribed: true }), turns };
 }
 
-/** TCP says that a connection has ended. */
+/** Handles TCP's notification that a connection has ended. */
 export function hear(self: Process, state: BrokerState, { peer, connection }: ConnectionEnded): BrokerState {
   const session = sessionAt(state, peer, connection);
   return session ? endConnection(self, state, session.client, 'lost') : state;

@@ -22,7 +22,7 @@ const heads = {
 } as const;
 const PUBLISH = 3;
 
-/** Nothing, where a version before 5 is spoken. */
+/** A packet's properties, which exist only from MQTT 5 on. */
 function propertiesOf(properties: readonly (readonly [name: string, value: number])[]): JsonObject {
   return { property: properties.map(([ID, value]) => ({ ID, value })) };
 }

@@ -19,7 +19,7 @@ export const mqttDeliveries: ChartFold = {
   },
 };
 
-/** By topic, since when its message is retained; and the newest that have reached a new subscriber. */
+/** `since`: by topic, when its message was retained. `rows`: the latest deliveries to new subscribers. */
 type Retained = { readonly since: Table<Nanoseconds>; readonly rows: readonly ActivityRow[] };
 
 const RETAINED_ROWS_MAX = 2;

@@ -20,10 +20,7 @@ function brokerOf(worldView: WorldView, broker: NodeId): BrokerState | null {
   return state?.role === 'broker' ? state : null;
 }
 
-/**
- * Whether sessions go on after a disconnection, at both ends, and messages have at least this quality of service all
- * the way.
- */
+/** Whether both ends keep their sessions across a disconnection, and the QoS is at least `least` on both hops. */
 function isSetSafe(config: Config, least: 1 | 2): boolean {
   const lasts = config.protocolVersion === '5' ? config.sessionExpiryInterval > 0 : !config.clean;
   return lasts && config.acknowledges === 'handled' && Math.min(config.qos, config.subscriptionQos) >= least;
@@ -109,7 +106,7 @@ const ofQuality: readonly Invariant[] = [
     source:
       'MQTT 3.1.1, section 4.4, [MQTT-4.4.0-1]: what is not acknowledged is sent again on the next connection of the session',
     promised(worldView, { group, lost }) {
-      // What is dropped because a queue is full, or with a session, is lost by the rules.
+      // The rules allow a message to be dropped by a full queue, or with its session.
       if (lost !== null && lost.reason !== 'crash') return false;
       const config = configOf(mqtt, worldView, group);
       return (

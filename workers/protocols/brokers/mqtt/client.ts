@@ -11,10 +11,10 @@ import { entryOf, filterOf } from './readers.ts';
 import { finish, isSame, takeMessage, takeRelease } from './receiving.ts';
 import type { ClientState, Config, Message, Process, Will } from './state.ts';
 
-/** The largest number by which a connection is named. */
+/** The upper bound of connection ids. */
 const CONNECTIONS = 2_000_000_000;
 
-/** What survives a crash of a client: how many messages it has made, and, where its store is a disk, its session. */
+/** A client's durable state: its message counters and, if its `store` is a disk, its session. */
 export type Disk = Pick<ClientState, 'published' | 'made'> &
   Partial<Pick<ClientState, 'sending' | 'receiving' | 'waiting'>>;
 
@@ -47,7 +47,7 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
   return state;
 }
 
-/** Writes what is to survive a crash. */
+/** Persists the client's durable state. */
 export function remember(self: Process, before: ClientState, after: ClientState): ClientState {
   const { published, made, sending, receiving, waiting } = after;
   const hasPublished = published !== before.published;
@@ -63,7 +63,7 @@ function tellTcp(self: Process, kind: 'open' | 'close' | 'abort', connection: nu
   self.tell('tcp', call);
 }
 
-/** What the broker is to publish for this client when its connection is lost. */
+/** The client's last will, which the broker publishes when the connection is lost. */
 function willOf({ id, config }: Process): Will | null {
   const { willTopic, willPayload, willQos, willRetain, willDelayInterval, producers } = config;
   if (willTopic === '' || !producers.includes(id)) return null;
@@ -194,7 +194,7 @@ export function leave(self: Process, state: ClientState): ClientState {
   return { ...state, phase: 'away' };
 }
 
-/** Subscribes, or takes a subscription back where no quality of service is given. */
+/** Subscribes to a filter, or unsubscribes if no QoS is given. */
 export function subscribe(self: Process, state: ClientState, filter: string, qos: number | null): ClientState {
   const wanted = subscriptionOf(filter, qos ?? 0);
   const others = state.subscriptions.filter((other) => other.filter !== wanted?.filter || other.group !== wanted.group);

@@ -3,7 +3,7 @@ import type { Subscription } from './state.ts';
 
 const SHARE = '$share/';
 
-/** A filter as it is subscribed to; null where it is none: then the connection is closed. */
+/** Parses a filter into a subscription; null if it is invalid, which closes the connection. */
 export function subscriptionOf(text: string, qos: number): Subscription | null {
   if (!text.startsWith(SHARE)) return isFilter(text) ? { filter: text, group: '', qos } : null;
   const slash = text.indexOf('/', SHARE.length);
@@ -24,7 +24,7 @@ export function isTopic(topic: string): boolean {
   return topic !== '' && !/[+#]/.test(topic);
 }
 
-/** Topics that begin with `$` are the broker's own: no wildcard at the first level stands for them. */
+/** Topics that begin with `$` are the broker's own: a wildcard at the first level does not match them. */
 export function isMatch(filter: string, topic: string): boolean {
   if (topic.startsWith('$') && !filter.startsWith('$')) return false;
   let [at, place] = [0, 0];
@@ -32,7 +32,7 @@ export function isMatch(filter: string, topic: string): boolean {
     const end = ending(filter, at);
     const level = filter.slice(at, end);
     if (level === '#') return true;
-    // `a/#` stands for `a` itself, too.
+    // `a/#` also matches `a`.
     if (place > topic.length) return false;
     const stop = ending(topic, place);
     if (level !== '+' && level !== topic.slice(place, stop)) return false;
@@ -41,13 +41,13 @@ export function isMatch(filter: string, topic: string): boolean {
   }
 }
 
-/** Where the level that begins at `from` ends. */
+/** The end index of the topic level that begins at `from`. */
 function ending(text: string, from: number): number {
   const slash = text.indexOf('/', from);
   return slash < 0 ? text.length : slash;
 }
 
-/** `%c` stands for the client's name, as in mosquitto's access lists. */
+/** Replaces `%c` with the client's name, as in mosquitto's access lists. */
 export function topicFor(pattern: string, client: string): string {
   return pattern.split('%c').join(client);
 }

@@ -4,7 +4,7 @@ import type { Holding, Holdings } from '../delivery/accounts.ts';
 import type { Disk } from './client.ts';
 import type { BrokerState, Copy, Message, Publish, Sending, Session, State } from './state.ts';
 
-/** A will has no number, and what a topic retained is no further copy for its subscriber. */
+/** A will has no number, and a retained message does not count as another copy for its subscriber. */
 function held(
   { origin, number, group, retain }: Pick<Publish, 'origin' | 'number' | 'group' | 'retain'>,
   isStored = false,

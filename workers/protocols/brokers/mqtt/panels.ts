@@ -1,4 +1,4 @@
-/** What is shown of a client, and of the broker. */
+/** The display of an MQTT client, and of the broker. */
 import { tableFirstValues, tableValues, type Table } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
@@ -6,12 +6,12 @@ import type { Queue, QueueCell, View } from '../../../core/model/presentation/vi
 import type { BrokerState, ClientState, Content, Copy, Message, Sending, Session, State, Request } from './state.ts';
 import { mqttAppearance } from './view.ts';
 
-/** Rows of a list that a person can take in. */
+/** The maximum number of rows in a list. */
 const ROWS_MAX = 40;
 const CELLS_MAX = 32;
 const QUEUES_MAX = 8;
 const RETAINED_MAX = 3;
-/** Letters of a retained message on the stage. */
+/** The maximum number of characters drawn of a retained message. */
 const LETTERS_MAX = 8;
 
 /** A last will has no number, and a cell has no room for its text. */

@@ -1,4 +1,4 @@
-/** mosquitto's database: what `persistence` writes to the disk, and what a broker that starts makes of it. */
+/** mosquitto's database: saving it to disk with `persistence`, and restoring it at a start. */
 import { emptyTable, tableForEach, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
 import { aboutOf, isCounted } from './copies.ts';
 import { withMember } from './routing.ts';

@@ -6,7 +6,7 @@
  * 1. `state.ts`: packets, sessions and state.
  * 2. `flow.ts`: the exchanges of QoS 1 and 2, which both sides use.
  * 3. `client.ts`, `publishing.ts`, `receiving.ts`: a client's connection and its two roles.
- * 4. `broker.ts`, `sessions.ts`, `persistence.ts`: what the broker does with each packet, and what it remembers.
+ * 4. `broker.ts`, `sessions.ts`, `persistence.ts`: the broker's packet handling, its sessions, and their storage.
  * 5. `filters.ts`, `routing.ts`, `copies.ts`: who gets a message, and its delivery to each subscriber.
  * 6. `stopping.ts`: the graceful stop of both sides.
  */

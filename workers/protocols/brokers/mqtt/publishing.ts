@@ -16,7 +16,7 @@ export function wayOf({ config }: Process, { connection }: Pick<ClientState, 'co
   return { peer: config.broker, connection, version: config.protocolVersion === '5' ? 5 : 4 };
 }
 
-/** The program makes its next message. */
+/** Publishes the workload's next message. */
 export function publishNext(self: Process, state: ClientState): ClientState {
   const { config } = self;
   const made = state.made + 1;
@@ -67,7 +67,7 @@ export function publishCarried(self: Process, state: ClientState, parcel: Carrie
 }
 
 /**
- * Sends what waits, in its order, as far as the broker has room for it (MQTT 5, 4.9).
+ * Sends the waiting messages in order, up to the broker's in-flight limit (MQTT 5, 4.9).
  * @param fresh the number of a message that is published in this event
  */
 export function sendWaiting(self: Process, way: Way, state: ClientState, fresh = 0): ClientState {

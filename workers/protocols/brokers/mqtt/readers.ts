@@ -3,12 +3,12 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { isMatch, subscriptionOf, topicFor } from './filters.ts';
 import type { Config, Process } from './state.ts';
 
-/** A consumer's entry in a setting that has one for each; the last one also holds for all after it. */
+/** A consumer's entry in a per-consumer list; the last entry applies to the remaining consumers. */
 export function entryOf<Value>(values: readonly Value[], { consumers }: Config, node: NodeId): Value | undefined {
   return values[Math.min(consumers.indexOf(node), values.length - 1)];
 }
 
-/** What a consumer subscribes to from the start. */
+/** A consumer's initial topic filter. */
 export function filterOf({ id, config }: Pick<Process, 'id' | 'config'>): string | null {
   const pattern = entryOf(config.subscriptions, config, id);
   return pattern === undefined ? null : topicFor(pattern, id);

@@ -1,4 +1,4 @@
-/** What a consumer does with messages: it works on one after the other, and acknowledges. */
+/** A consumer handles messages one at a time, and acknowledges them. */
 import { extended } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { Consumed } from '../../shared/layers/application.ts';
@@ -16,7 +16,7 @@ function aboutOf({ id }: Process, { origin, number, group, attempt }: Publish) {
   return { node: id, origin, number, group, attempt };
 }
 
-/** Whether it is the same delivery: an identifier is used again, but not on the same connection before it is free. */
+/** Whether two packets are the same delivery. On one connection, an identifier is reused only once it is free. */
 export function isSame(a: Publish, b: Publish): boolean {
   return a.id === b.id && a.connection === b.connection && a.qos === b.qos;
 }

@@ -1,4 +1,4 @@
-/** Who gets a message that was published (MQTT 3.3.1.3, 3.3.4, 4.8.2). */
+/** Routes a published message to its subscribers (MQTT 3.3.1.3, 3.3.4, 4.8.2). */
 import { joinNames, splitNames } from '../../../core/util/names.ts';
 import { tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
 import { offer } from './copies.ts';
@@ -10,7 +10,7 @@ function contentOf({ topic, origin, number, bytes, text, parcel }: Content): Con
   return { topic, origin, number, bytes, ...(text !== undefined && { text }), ...(parcel && { parcel }) };
 }
 
-/** A subscription that gets a copy, and whose it is. */
+/** A matching subscription, with its session. */
 type Match = Subscription & { readonly session: Session };
 
 /** mosquitto searches level by level: the name, `+`, `#`, the filter that ends there; shared subscriptions last. */
@@ -119,7 +119,7 @@ function retain(self: Process, state: BrokerState, content: Content, qos: number
   };
 }
 
-/** What was retained for the topics of a new subscription. A shared one gets none of it (MQTT 5, 4.8.2). */
+/** The retained messages that match a new subscription. A shared subscription gets none (MQTT 5, 4.8.2). */
 export function retainedFor(
   self: Process,
   { retained }: BrokerState,

@@ -1,4 +1,4 @@
-/** Sessions (MQTT 4.1): what the broker remembers of a client, how long, and what waits for it. */
+/** The broker's sessions (MQTT 4.1): their state, their expiry, and their queued messages. */
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -11,13 +11,13 @@ import type { BrokerState, Message, Process, Session } from './state.ts';
 /** Why a connection ended: DISCONNECT, a network failure, a keep-alive timeout, a protocol error, or a takeover. */
 export type Ending = 'left' | 'lost' | 'silent' | 'refused' | 'replaced';
 
-/** How long a session outlives its connection; null: for good. */
+/** How long a session outlives its connection; null: for ever. */
 function expiryOf({ version, clean, expiry }: Extract<Message, { kind: 'CONNECT' }>): Nanoseconds | null {
   if (version === 5) return expiry;
   return clean ? 0 : null;
 }
 
-/** How many messages may be in flight to a client: what the client asks for replaces the broker's limit. */
+/** The limit of messages in flight to a client. The client's Receive Maximum replaces the broker's limit. */
 function roomFor({ config }: Process, { version, receiveMaximum }: Extract<Message, { kind: 'CONNECT' }>): number {
   return version === 5 && receiveMaximum < 65_535 ? receiveMaximum : config.max_inflight_messages || 65_535;
 }
@@ -135,7 +135,7 @@ export function publishWill(self: Process, state: BrokerState, client: string, e
   );
 }
 
-/** A session ends, and with it its subscriptions and whatever waited. A last will that is still due comes first. */
+/** Ends a session, with its subscriptions and queued messages. A pending last will is published first. */
 export function endSession(self: Process, before: BrokerState, client: string): BrokerState {
   const state = publishWill(self, before, client);
   const session = tableGet(state.sessions, client)!;
@@ -146,7 +146,7 @@ export function endSession(self: Process, before: BrokerState, client: string): 
   return withoutSession(state, client);
 }
 
-/** The client is no member of any shared subscription afterwards. */
+/** Also removes the client from all shared subscriptions. */
 function withoutSession(state: BrokerState, client: string): BrokerState {
   let { turns } = state;
   tableForEach(state.turns, (turn, key) => {

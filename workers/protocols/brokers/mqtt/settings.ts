@@ -7,8 +7,8 @@ const SHORT = 65_535 * SECOND;
 const LONG = 4 * DAY;
 
 /**
- * What can be set of MQTT and of the programs that use it. Options of clients have the names and defaults of MQTT.js,
- * those of the broker the names and defaults of `mosquitto.conf`. `%c` in a topic or a filter is the client's own name.
+ * The settings of MQTT and its programs. Options of clients have the names and defaults of MQTT.js, those of the broker
+ * the names and defaults of `mosquitto.conf`. `%c` in a topic or a filter is the client's own name.
  */
 export const mqttSettings = {
   ...workloadSettings,
@@ -30,27 +30,27 @@ export const mqttSettings = {
   },
   /** The broker keeps the last message of each topic for those who subscribe later. */
   retain: { type: 'boolean', default: false, group: 'mqtt', live: { at: 'producers' } },
-  /** What each consumer subscribes to, in their order; the last one also holds for all after it. */
+  /** Each consumer's topic filter, in order; the last entry applies to the remaining consumers. */
   subscriptions: { type: 'text', list: true, filled: true, default: ['#'], fixed: true, group: 'mqtt' },
   /**
-   * The topic on which each consumer publishes a result for every message that it has handled, in the same way; empty:
-   * none. `%o` is the name of the program that published the handled message, so `replies/%o` answers a request.
+   * The topic on which each consumer publishes a result per handled message, listed like `subscriptions`; empty: none.
+   * `%o` is the name of the program that published the handled message, so `replies/%o` answers a request.
    */
   resultTopics: { type: 'text', list: true, filled: true, default: [''], fixed: true },
-  /** When each consumer connects for the first time, in the same way. */
+  /** When each consumer first connects, listed like `subscriptions`. */
   connectFrom: { type: 'duration', list: true, filled: true, default: [0], maximum: DAY, fixed: true },
   /** How long after its start a producer disconnects properly; 0: never. */
   disconnectAfter: { type: 'duration', default: 0, maximum: DAY, fixed: true, group: 'mqtt' },
 
   /** The client identifier; empty: the node's name. */
   clientId: { type: 'text', default: '', fixed: true },
-  /** The session ends with the connection (3.1.1), and nothing is left of an older one. */
+  /** Clean Session: the session ends with the connection (3.1.1), and any earlier session is discarded. */
   clean: { type: 'boolean', default: true, fixed: true, group: 'mqtt' },
-  /** How long the broker keeps a session after its connection has ended (5). */
+  /** How long the broker keeps a session after its connection has ended (MQTT 5). */
   sessionExpiryInterval: { type: 'duration', default: 0, maximum: LONG, fixed: true, group: 'mqtt' },
   /** A client sends PINGREQ after this time without any packet; 0: never. */
   keepalive: { type: 'duration', default: 60 * SECOND, maximum: SHORT, fixed: true, group: 'mqtt' },
-  /** Messages with QoS 1 and 2 that a client takes before it has acknowledged the first of them (5). */
+  /** The maximum number of unacknowledged QoS 1 and 2 messages that a client accepts (MQTT 5). */
   receiveMaximum: { type: 'integer', default: 65_535, minimum: 1, maximum: 65_535, fixed: true, group: 'mqtt' },
   reconnectPeriod: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY },
   connectTimeout: { type: 'duration', default: 30 * SECOND, minimum: MILLISECOND, maximum: DAY },
@@ -58,10 +58,10 @@ export const mqttSettings = {
   queueQoSZero: { type: 'boolean', default: true },
   /** Where a client stores its session state. A crash loses the state in memory. */
   store: { type: 'text', choices: ['memory', 'disk'], default: 'memory', fixed: true, group: 'mqtt' },
-  /** When a consumer acknowledges a message: once it is done with it, or as soon as it has it. */
+  /** When a consumer acknowledges a message: after handling it, or on receipt. */
   acknowledges: { type: 'text', choices: ['handled', 'received'], default: 'handled', group: 'mqtt' },
 
-  /** What the broker publishes for a producer whose connection is lost; without a topic, nothing. */
+  /** The last will, which the broker publishes when a producer's connection is lost. An empty topic means no will. */
   willTopic: { type: 'text', default: '', fixed: true },
   willPayload: { type: 'text', default: 'offline', fixed: true },
   willQos: { type: 'integer', default: 0, minimum: 0, maximum: 2, fixed: true },
@@ -99,7 +99,7 @@ export const mqttSettings = {
 const topic = { type: 'text' } as const;
 const quality = { type: 'integer', minimum: 0, maximum: 2, optional: true } as const;
 
-/** What a person, or a scenario, may ask of a client. */
+/** The requests that a user or a scenario can make of a client. */
 export const mqttRequests = {
   publish: { topic, text: { type: 'text' }, qos: quality, retain: { type: 'boolean', optional: true } },
   subscribe: { filter: topic, qos: quality },

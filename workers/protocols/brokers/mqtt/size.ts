@@ -1,11 +1,11 @@
-/** Exact lengths of packets: what `workers/wire` makes of them, counted without it for those that are many. */
+/** Exact packet sizes as `workers/wire` encodes them. Frequent packets are measured without encoding. */
 import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import { encode } from '../../../wire/codec.ts';
 import { mqtt311, mqtt5 } from '../../../wire/codecs/brokers/mqtt.ts';
 import { fieldsOf } from './bytes.ts';
 import type { Message } from './state.ts';
 
-/** Bytes of a number that is written in as few as possible, seven bits each (2.2.3). */
+/** The size of a variable byte integer, which has seven bits per byte (2.2.3). */
 function lengthOfLength(length: number): number {
   return length < 128 ? 1 : length < 16_384 ? 2 : length < 2_097_152 ? 3 : 4;
 }

@@ -18,7 +18,7 @@ export type Content = {
   /** The payload's length in bytes, and its `text` if the content matters to the simulation. */
   readonly bytes: number;
   readonly text?: string;
-  /** What a program above MQTT has sent. */
+  /** The message of a protocol that MQTT carries. */
   readonly parcel?: CarriedMessage;
 };
 
@@ -27,7 +27,7 @@ export type PublishFlags = { readonly qos: number; readonly retain: boolean };
 
 export type Will = { readonly content: Content; readonly delay: Nanoseconds } & PublishFlags;
 
-/** Over which connection to its peer a packet travels, and in which version it is written. */
+/** The connection that carries a packet, and the packet's MQTT version. */
 export type MqttConnection = { readonly connection: number; readonly version: number };
 
 /** Packets as the standard names them (2.2.1). `id` is the packet identifier. */
@@ -60,10 +60,7 @@ export type Packet =
 export type Message = Packet & MqttConnection;
 export type Publish = Extract<Message, { kind: 'PUBLISH' }>;
 
-/**
- * A message for one receiver. `group`: for whom it is (a subscriber, or those who share a subscription); empty on its
- * way to the broker.
- */
+/** A message for one receiver. `group`: a subscriber or a shared subscription; empty on the way to the broker. */
 export type Copy = { readonly content: Content; readonly group: string } & PublishFlags;
 
 /** An unfinished exchange of QoS 1 or 2: PUBLISH has been sent, or (QoS 2) PUBREL. */
@@ -76,15 +73,15 @@ export type Sent = {
 /** The sender's state: `last` counts its packet identifiers, and `flight` holds the unfinished exchanges by number. */
 export type Sending = { readonly last: number; readonly flight: Table<Sent> };
 
-/** Messages with QoS 2 that have come and are not handed on yet, by their packet identifiers. */
+/** QoS 2 messages that are received but not yet released, by packet identifier. */
 export type Receiving = Table<Publish>;
 
 export type ClientState = {
   readonly role: 'producer' | 'consumer';
   readonly phase: 'away' | 'connecting' | 'connected';
-  /** The connection that it has or had last. */
+  /** The current or most recent connection. */
   readonly connection: number;
-  /** Messages published so far; of those that it makes by itself, how many. */
+  /** The number of messages published so far, and how many of them came from the workload. */
   readonly published: number;
   readonly made: number;
   readonly sending: Sending;
@@ -104,14 +101,14 @@ export type ClientState = {
   readonly line: readonly Publish[];
   readonly sentAt: Nanoseconds;
   readonly clean: boolean;
-  /** It was asked to stop: it finishes the message at hand (`working`), and then only waits for acknowledgements. */
+  /** Set during a graceful stop: the client finishes its current message (`working`), then awaits acknowledgements. */
   readonly stopping?: 'working' | 'flushing';
 };
 
-/** `group`: of those who share the subscription (4.8.2); empty where nobody does. */
+/** `group`: the share name of a shared subscription (4.8.2); otherwise empty. */
 export type Subscription = { readonly filter: string; readonly group: string; readonly qos: number };
 
-/** What the broker knows of a client (4.1). */
+/** The broker's session state for a client (4.1). */
 export type Session = {
   /** Its client identifier, and the node on which the client runs. */
   readonly client: string;
@@ -121,7 +118,7 @@ export type Session = {
   /** Null while it has no connection. */
   readonly connection: number | null;
   readonly version: number;
-  /** How long it outlives its connection; null: for good. */
+  /** How long the session outlives its connection; null: for ever. */
   readonly expiry: Nanoseconds | null;
   /** When the last connection ended, by the wall clock, which goes on while the broker is down. */
   readonly endedAt: Nanoseconds;

@@ -24,7 +24,7 @@ export function stopClient(self: Process, state: ClientState): ClientState {
   return goOnStopping(self, { ...state, stopping: state.line.length > 0 ? 'working' : 'flushing' });
 }
 
-/** Like `end()` of MQTT.js, a connected client waits until what it has published is acknowledged. */
+/** Like `end()` of MQTT.js, a connected client waits until its publications are acknowledged. */
 export function goOnStopping(self: Process, state: ClientState): ClientState {
   const { stopping, phase, sending, waiting } = state;
   if (stopping !== 'flushing' || (phase === 'connected' && sending.flight.size + waiting.size > 0)) return state;

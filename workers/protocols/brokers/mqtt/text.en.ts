@@ -1,6 +1,6 @@
 import type { Captions } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of MQTT. */
+/** English texts for MQTT. */
 export const texts = {
   'mqtt.message.other': 'Connection',
   'mqtt.message.PINGRESP': 'Heartbeat',

@@ -3,7 +3,6 @@ import { deliveryNotes } from '../delivery/notes.ts';
 import type { Message, Request } from './state.ts';
 import { notes } from './notes.ts';
 
-/** How packets look. */
 export const mqttAppearance: ProtocolAppearance<Message, Request> = {
   spelling: 'MQTT',
   title: { en: 'MQTT', zh: 'MQTT 协议' },

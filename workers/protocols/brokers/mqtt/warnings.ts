@@ -1,4 +1,4 @@
-/** What a scenario asks of MQTT that mosquitto would refuse, that has no effect, or that leads nowhere. */
+/** Warnings about MQTT settings that mosquitto would refuse, that have no effect, or that deliver to nobody. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
@@ -20,13 +20,13 @@ import type { Config, Subscription } from './state.ts';
 
 type Warnings = readonly ProtocolWarning[];
 
-/** A client, with what it subscribes to and publishes on: by its settings, and by the scenario's requests. */
+/** A client with its subscriptions and topics, from its settings and from the scenario's requests. */
 type Client = {
   readonly node: NodeId;
   readonly config: Config;
   readonly filters: readonly string[];
   readonly subscriptions: readonly Subscription[];
-  /** The topics of its workload; and the others, without its will. */
+  /** The topics of the client's workload, and its other topics except the will's. */
   readonly topics: readonly string[];
   readonly otherTopics: readonly string[];
   readonly resultTopic: string;
@@ -120,7 +120,7 @@ function identifierWarnings(clients: readonly Client[]): Warnings {
   return [...nodesById].flatMap(([id, nodes]) => warnIf(nodes.length > 1, 'mqtt-same-client-id', { id, nodes }));
 }
 
-/** Where the run follows the standard, and mosquitto would not. */
+/** Warnings for cases in which the run follows the standard and mosquitto does not. */
 function departureWarnings({ interventions }: Scenario, clients: readonly Client[], broker: Config): Warnings {
   if (broker.mosquittoQuirks) return [];
   const isSilenced = interventions.some(

@@ -1,6 +1,4 @@
-/**
- * Frames of AMQP 0-9-1 (section 4.2): a method, and behind it the header and the body of the message that it carries.
- */
+/** Frames of AMQP 0-9-1 (section 4.2): a method, followed by the header and body of its message. */
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { SECOND } from '../../../core/model/time.ts';
@@ -9,12 +7,12 @@ import { handshake, isClusterFrame, method } from './handshake.ts';
 import { hasHeaders, headersOf } from './headers.ts';
 import type { ClusterFrame, Content, Delivery, Frame, Message, Sent } from './state.ts';
 
-/** Octets around the payload of a frame (4.2.3), and the most that a frame carries. */
+/** A frame's overhead in octets (4.2.3), and its maximum payload. */
 export const FRAME = 8;
 export const PAYLOAD_MAX = 131_072 - FRAME;
 
 const [CONNECTION, CHANNEL, QUEUE, BASIC] = [10, 20, 50, 60] as const;
-/** As long as those that RabbitMQ makes up. */
+/** The same length as the tags that RabbitMQ generates. */
 const CONSUMER_TAG = 'amq.ctag-0123456789012345678901';
 
 const basic = (number: number, fields: JsonObject): JsonObject => method(1, BASIC, number, fields);
@@ -79,7 +77,7 @@ export function bodyBytesOf(frame: ClusterFrame): number {
   return command?.kind === 'enqueue' ? command.content.bytes : 0;
 }
 
-/** The frames of a message, without the body of what it carries. */
+/** A message's frames, without the body. */
 export function headsOf(message: Sent<Frame>): readonly JsonObject[] {
   switch (message.kind) {
     case 'Handshake':
@@ -164,7 +162,7 @@ function isAnswer(message: Message): boolean {
   return ['Deliver', 'Return', 'GetEmpty', 'DeclareOk', 'Close', 'Blocked', 'Unblocked'].includes(message.kind);
 }
 
-/** Both agree on the heartbeat that is set, in whole seconds (0: none). */
+/** Both ends agree on the configured heartbeat, in whole seconds (0: none). */
 function tuned(frame: JsonObject, heartbeat: Json | undefined): JsonObject {
   return withArgument(frame, 'heartbeat', Math.min(0xffff, Math.ceil(Number(heartbeat) / SECOND)));
 }
@@ -172,7 +170,7 @@ function tuned(frame: JsonObject, heartbeat: Json | undefined): JsonObject {
 export const rabbitmqBytes: MessageBytes<Message> = {
   below: { tcp: 5672 },
   format: 'amqp-0-9-1',
-  // Between brokers JSON stands for Erlang's distribution protocol.
+  // Between brokers, JSON replaces Erlang's distribution protocol.
   formatOf: (message) => (isClusterFrame(message) ? 'json' : 'amqp-0-9-1'),
   isAnswer,
   fields(message, { config }) {

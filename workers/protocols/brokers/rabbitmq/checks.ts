@@ -1,4 +1,4 @@
-/** What must hold in every run, and which rules can be turned off to see it fail. */
+/** RabbitMQ's invariants, and the bug switches that violate them. */
 import { isNote, type Notes } from '../../../core/model/note.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
@@ -124,7 +124,7 @@ const oneCopy: Invariant = {
   },
 };
 
-/** Its value: whether a broker has delivered while a consumer had a prefetch. */
+/** The fold's value: whether a broker has delivered while a consumer had a prefetch. */
 const prefetchKept: Invariant<boolean> = {
   name: 'rabbitmq.prefetch',
   source: 'AMQP 0-9-1, basic.qos',

@@ -22,11 +22,11 @@ export function startHeartbeats(self: Process): void {
 
 type Step = {
   readonly name: string;
-  /** What is sent: the fields of its frames. */
+  /** The fields of the step's frames. */
   readonly frames: readonly JsonObject[];
 };
 
-/** The frame of a method, by the numbers of its class and its own. */
+/** A method frame, from its class id and method id. */
 export function method(channel: number, group: number, number: number, fields: JsonObject): JsonObject {
   return { type: 1, channel, class: group, method: number, arguments: fields };
 }

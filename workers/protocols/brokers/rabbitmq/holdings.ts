@@ -127,7 +127,7 @@ export const rabbitmqHoldings: Holdings<State, BrokerDisk | ClientDisk, Message>
     const config = configOf(rabbitmq, worldView, origin);
     return config !== undefined && config.consumers.includes(origin) && acknowledgesAfterConfirm(config);
   },
-  // What was under way without a confirm ends with its connection, or with an entry that was never committed.
-  // A consumer that gives a message up may have had the last copy, after a power failure of the broker.
+  // An unconfirmed message in flight is lost with its connection, or with a log entry that was never committed. A
+  // consumer that gives a message up may have had the last copy, after a power failure of the broker.
   removals: ['tcp.reset', 'tcp.give-up', 'raft.truncate', 'rabbitmq.node-down', 'broker.forget', 'broker.reject'],
 };

@@ -1,4 +1,4 @@
-/** What is shown of a broker with its queues, and of the programs that use it. */
+/** The display of a RabbitMQ broker with its queues, and of its clients. */
 import { tableChunks, tableForEach, tableGet, tableValues } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
@@ -6,7 +6,7 @@ import type { Queue as Row, QueueCell } from '../../../core/model/presentation/v
 import type { BrokerState, ClientState, Item, Message, Queue, State } from './state.ts';
 import { rabbitmqAppearance } from './view.ts';
 
-/** Cells of a queue that are drawn, and messages that are listed. */
+/** The maximum numbers of cells drawn per queue, and of messages listed. */
 const CELLS_MAX = 32;
 const ROWS_MAX = 40;
 
@@ -107,7 +107,7 @@ function queuePanel(queue: Queue): Panel {
   };
 }
 
-/** Why the dead letters in a queue are there; nothing where it has none. */
+/** The reasons for a queue's dead letters; no panel if it has none. */
 function deathPanels(queue: Queue): readonly Panel[] {
   const rows = firstOf(queue, ROWS_MAX).flatMap(({ item: { number, deaths = [] } }) =>
     deaths.map(({ queue: from, reason, count }) => ({
@@ -120,7 +120,7 @@ function deathPanels(queue: Queue): readonly Panel[] {
   return [{ kind: 'table', id: `deaths-${queue.name}`, title, columns, rows }];
 }
 
-/** Which exchange sends what to where; nothing where all goes through the default exchange. */
+/** The exchanges' bindings; no panel if only the default exchange is used. */
 function bindingPanels({ definitions: { exchanges, bindings } }: BrokerState): readonly Panel[] {
   const rows = bindings.slice(0, ROWS_MAX).map(({ source, key, destination }) => ({
     cells: [

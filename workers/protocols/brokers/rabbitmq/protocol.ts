@@ -5,8 +5,8 @@
  * Reading order:
  * 1. `state.ts`, `definitions/`: frames and state; vhosts, exchanges, queues, bindings and policies.
  * 2. `clients/`: the programs.
- * 3. `broker/methods.ts`, `routing.ts`: what a channel does with a frame, and where a message goes.
- * 4. `broker/queue.ts`, `broker/queueing.ts`, `broker/dead-letters.ts`: what a queue does with a command.
+ * 3. `broker/methods.ts`, `routing.ts`: a channel's frame handling, and routing.
+ * 4. `broker/queue.ts`, `broker/queueing.ts`, `broker/dead-letters.ts`: a queue's command handling.
  * 5. `broker/dispatch.ts`, `broker/replies.ts`, `broker/broker.ts`: between channels and queues; start and stop.
  * 6. The rest of `broker/`, in any order: clusters, quorum queues, timeouts, the memory alarm.
  */

@@ -8,7 +8,7 @@ import { matches } from '../../shared/streams/topics.ts';
 import type { Binding, Definitions, Exchange } from './definitions/definitions.ts';
 import { qualified } from './definitions/names.ts';
 
-/** What of a message decides its way. `moreKeys` are those of `CC` and `BCC`. */
+/** The parts of a message that determine its routing. `moreKeys` come from `CC` and `BCC`. */
 export type Addressed = {
   readonly exchange: string;
   readonly key: string;
@@ -22,7 +22,7 @@ export type Addressed = {
  */
 export function route(definitions: Definitions, vhost: string, message: Addressed): readonly string[] | null {
   const { exchange, key, moreKeys = [] } = message;
-  // The default exchange knows each queue by its name.
+  // The default exchange routes by queue name.
   const found = new Set(exchange === '' ? [key, ...moreKeys].map((name) => qualified(vhost, name)) : []);
   if (exchange !== '' && !follow(definitions, qualified(vhost, exchange), message, found, new Set())) return null;
   return definitions.queues.filter((queue) => queue.vhost === vhost && found.has(queue.name)).map(({ name }) => name);
@@ -62,8 +62,8 @@ function fits({ type }: Exchange, binding: Binding, { key, moreKeys = [], header
 }
 
 /**
- * `x-match` says whether all or any of the others have to be there; headers that begin with `x-` count only with
- * `-with-x`.
+ * `x-match` chooses whether all or any of the binding's other arguments must match. Headers that begin with `x-` count
+ * only with `-with-x`.
  */
 function headersFit(wanted: JsonObject, headers: JsonObject): boolean {
   const match = typeof wanted['x-match'] === 'string' ? wanted['x-match'] : 'all';

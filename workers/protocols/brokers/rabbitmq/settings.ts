@@ -8,7 +8,7 @@ const NO_LIMIT = 1_000_000_000;
 const policy = { group: 'policy' } as const;
 const client = { group: 'client' } as const;
 
-/** What can be set of RabbitMQ and of the programs that use it, under the names that it has there. */
+/** The settings of RabbitMQ and its programs, under RabbitMQ's own names. */
 export const rabbitmqSettings = {
   ...workloadSettings,
   ...applicationSettings,
@@ -20,7 +20,7 @@ export const rabbitmqSettings = {
   /** The type of durable queues without `x-queue-type`, in vhosts without a default of their own. */
   default_queue_type: { type: 'text', choices: queueTypes, default: 'classic', fixed: true, ...policy },
 
-  /** A policy for all queues, where their own arguments say nothing else. 0: none. */
+  /** A policy for all queues, unless their own arguments override it. 0: none. */
   'message-ttl': { type: 'duration', default: 0, maximum: 365 * DAY, ...policy, live: { at: 'brokers' } },
   'max-length': {
     type: 'integer',
@@ -31,7 +31,7 @@ export const rabbitmqSettings = {
     live: { at: 'brokers', step: 'one' },
   },
   overflow: { type: 'text', choices: overflows, default: 'drop-head', ...policy, live: { at: 'brokers' } },
-  /** For quorum queues: how often a message may come back. 0: the version's default; −1: no limit. */
+  /** For quorum queues: how often a message may be requeued. 0: the version's default; −1: no limit. */
   'delivery-limit': {
     type: 'integer',
     default: 0,
@@ -49,7 +49,7 @@ export const rabbitmqSettings = {
     fixed: true,
     ...policy,
   },
-  /** How long the broker's disk needs to flush what was written. */
+  /** How long a flush of the broker's disk takes. */
   fsync: { type: 'duration', default: 8 * MILLISECOND, maximum: SECOND, ...policy },
   /** Bytes. 0: the version's default. */
   max_message_size: { type: 'integer', default: 0, minimum: 0, maximum: 536_870_912, ...policy },
@@ -62,7 +62,7 @@ export const rabbitmqSettings = {
     ...policy,
     live: { at: 'brokers', step: 'double' },
   },
-  /** A broker that has been silent for so long counts as down. */
+  /** A broker that has been silent for this time counts as down. */
   net_ticktime: { type: 'duration', default: 60 * SECOND, minimum: SECOND, maximum: DAY, fixed: true, ...policy },
 
   /** The brokers that a program tries, in turn. Empty: all, from the first on. */
@@ -74,12 +74,12 @@ export const rabbitmqSettings = {
   /** How long a client waits before it connects again. */
   networkRecoveryInterval: { type: 'duration', default: 5 * SECOND, minimum: MILLISECOND, maximum: DAY, ...client },
 
-  /** Where producers publish; empty: the default exchange, which knows each queue by its name. */
+  /** The exchange to publish to; empty: the default exchange, which routes by queue name. */
   exchange: { type: 'text', default: '' },
   /** Publisher confirms. A producer resends the messages that are not confirmed. */
   confirms: { type: 'boolean', default: true, ...client },
   mandatory: { type: 'boolean', default: false, ...client },
-  /** Delivery mode 2. In turn, where there are several. */
+  /** Whether messages have delivery mode 2. Several values are used in turn. */
   persistent: { type: 'boolean', list: true, default: [true] },
   /** The priority of each message, in turn; −1: none. */
   priority: { type: 'integer', list: true, default: [], minimum: -1, maximum: 255 },
@@ -90,9 +90,9 @@ export const rabbitmqSettings = {
   /** The queue to which consumers send an answer to each of a producer's messages; empty: none. */
   replyTo: { type: 'text', default: '' },
 
-  /** From which queue each consumer takes its messages, in their order; the last one also holds for all after it. */
+  /** Each consumer's queue, in order; the last entry applies to the remaining consumers. */
   consume: { type: 'text', list: true, filled: true, default: ['work'] },
-  /** Messages that a consumer may have without having acknowledged them; 0: no limit. */
+  /** The maximum number of unacknowledged messages per consumer; 0: no limit. */
   prefetch: {
     type: 'integer',
     default: 0,
@@ -105,7 +105,7 @@ export const rabbitmqSettings = {
   concurrency: { type: 'integer', default: 1, minimum: 1, maximum: 100_000, fixed: true },
   /** Consumers acknowledge nothing: a message is done when it was sent to one. */
   'no-ack': { type: 'boolean', default: false, ...client },
-  /** Numbers of messages that no consumer can handle, and whether these put them back into the queue. */
+  /** The numbers of the messages that no consumer can handle, and whether consumers requeue them. */
   poison: { type: 'integer', list: true, default: [], minimum: 1 },
   requeue: { type: 'boolean', default: true, ...client, live: { at: 'consumers' } },
   /** The routing key of the message that each consumer publishes for one that it has handled; empty: none. */
@@ -115,7 +115,7 @@ export const rabbitmqSettings = {
   acknowledge: { type: 'text', choices: ['after-publish', 'after-confirm'], default: 'after-publish', ...client },
 } as const satisfies Settings;
 
-/** What a program can be asked to do by hand, on its channel. */
+/** The requests that a user can make on a program's channel. */
 export const rabbitmqRequests = {
   publish: {
     exchange: { type: 'text', optional: true },

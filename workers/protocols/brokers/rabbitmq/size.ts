@@ -1,4 +1,4 @@
-/** Exact lengths: what `workers/wire` makes of a message, counted without it for those that are many. */
+/** Exact sizes as `workers/wire` encodes them. Frequent messages are measured without encoding. */
 import { encode } from '../../../wire/codec.ts';
 import { amqp } from '../../../wire/codecs/brokers/amqp.ts';
 import { jsonSize } from '../../shared/packets/json-size.ts';
@@ -22,7 +22,7 @@ const nothing: Content & { readonly connection: number } = {
   persistent: true,
 };
 
-/** Lengths of texts alone are added to what the rest of a message has: most differ in nothing else. */
+/** Most messages differ only in their strings, so the strings' lengths are added to a fixed base size. */
 const plain = {
   Publish: headsLength({ kind: 'Publish', mandatory: false, confirms: false, ...nothing }),
   Deliver: headsLength({ kind: 'Deliver', tag: 1, queue: '', redelivered: false, attempt: 1, ...nothing }),

@@ -23,7 +23,7 @@ export type Death = DeathPlace & {
   readonly expiration?: number;
 };
 
-/** A message: what its producer wrote, and what brokers have added. */
+/** A message, with the fields set by its producer and those added by brokers. */
 export type Content = {
   readonly origin: NodeId;
   readonly number: number;
@@ -42,13 +42,13 @@ export type Content = {
   readonly deaths?: readonly Death[];
   readonly firstDeath?: DeathPlace;
   readonly lastDeath?: DeathPlace;
-  /** The deliveries from quorum queues that have failed. */
+  /** The number of failed deliveries from quorum queues. */
   readonly failures?: number;
-  /** In a delivery from a quorum queue: how often the message has come back. */
+  /** In a delivery from a quorum queue: how often the message was requeued. */
   readonly deliveryCount?: number;
 };
 
-/** What goes over a connection between a program and a broker. */
+/** A frame between a program and a broker. */
 export type Frame =
   /** A step of the handshake (`handshake.ts`). */
   | { readonly kind: 'Handshake'; readonly step: number; readonly vhost?: string }
@@ -74,10 +74,7 @@ export type Frame =
       /** In answer to Get: how many messages are still ready. */
       readonly left?: number;
     } & Content)
-  /**
-   * From a program: these deliveries are done. From the broker: it has these messages (or, with Nack, will not take
-   * them).
-   */
+  /** From a program: acknowledges deliveries. From the broker: confirms publications (or, with Nack, refuses them). */
   | { readonly kind: 'Ack'; readonly tag: number; readonly multiple: boolean }
   | { readonly kind: 'Nack'; readonly tag: number; readonly multiple: boolean; readonly requeue: boolean }
   /** The end of a subscription: the program wants no more, or the queue has gone. */
@@ -88,9 +85,9 @@ export type Frame =
   | { readonly kind: 'Blocked' | 'Unblocked' }
   | { readonly kind: 'Heartbeat' };
 
-/** What one broker says to another. */
+/** A frame between brokers. */
 export type ClusterFrame =
-  /** Opens a connection, keeps it alive, and follows every change: the classic queues that live on the sender. */
+  /** Lists the sender's classic queues. Sent to open a connection, as a keepalive, and after every change. */
   | { readonly kind: 'Tick'; readonly queues: readonly QueueRules[]; readonly alarm: boolean }
   /** For a classic queue that lives on the receiver. */
   | { readonly kind: 'Command'; readonly command: Command }
@@ -106,7 +103,7 @@ export type Delivery = Extract<Frame, { kind: 'Deliver' }>;
 /** A channel: its node, and its key there. */
 export type ChannelId = { readonly node: NodeId; readonly channel: string };
 
-/** What is asked of a queue. */
+/** A command for a queue. */
 export type Command = { readonly queue: string } & (
   | {
       readonly kind: 'enqueue';
@@ -121,7 +118,7 @@ export type Command = { readonly queue: string } & (
   /** With `rules`, a queue that does not exist is made. */
   | { readonly kind: 'declare'; readonly from: ChannelId; readonly rules: QueueRules | null }
   | { readonly kind: 'ack' | 'reject' | 'requeue'; readonly from: ChannelId; readonly places: readonly string[] }
-  /** `cancel`: the channel wants no more messages. `close`: and gives back those that it has. */
+  /** `cancel`: the channel stops consuming. `close`: its unacknowledged deliveries are requeued too. */
   | { readonly kind: 'cancel' | 'close'; readonly from: ChannelId }
   /** All channels of a node count as closed. */
   | { readonly kind: 'node-down'; readonly node: NodeId }
@@ -129,7 +126,7 @@ export type Command = { readonly queue: string } & (
   | { readonly kind: 'trim' }
 );
 
-/** What a queue tells a channel. */
+/** A queue's reply to a channel. */
 export type Reply = { readonly queue: string } & (
   | { readonly kind: 'delivery'; readonly place: string; readonly item: Item; readonly left?: number }
   | { readonly kind: 'empty' }
@@ -144,8 +141,8 @@ export type Reply = { readonly queue: string } & (
 export type CommonPolicy = Pick<Config, 'message-ttl' | 'max-length' | 'overflow' | 'delivery-limit'>;
 
 /**
- * An entry of the log that all replicas of the quorum queues follow. Time and policy stand in it, so that all come to
- * the same result. A node numbers its entries from each start (`epoch`) on.
+ * An entry of the quorum queues' replicated log. It includes the time and the policy, so that all replicas reach the
+ * same result. A node numbers its entries anew after each start (`epoch`).
  */
 export type Entry = {
   readonly node: NodeId;
@@ -178,17 +175,17 @@ export type Consumer = ChannelId & {
 
 export type Queue = {
   readonly name: string;
-  /** Counts up, for places and for deliveries. */
+  /** A counter that numbers places and deliveries. */
   readonly serial: number;
   /** By place (`broker/queue.ts`). */
   readonly ready: Table<Item>;
   readonly held: Table<Held>;
-  /** The bodies of the ready messages, and of all. */
+  /** The body bytes of the ready messages, and of all messages. */
   readonly readyBytes: number;
   readonly bytes: number;
   /** For a quorum queue: the messages taken since normal priority last had its turn. */
   readonly streak: number;
-  /** For a classic queue whose head has overtaken others: until then its expiry goes unnoticed. Otherwise null. */
+  /** For a classic queue whose head has overtaken others: its expiry goes unnoticed until this time. Otherwise null. */
   readonly dormantUntil: Nanoseconds | null;
   /** In round-robin order. */
   readonly consumers: readonly Consumer[];
@@ -203,12 +200,12 @@ export type Channel = {
   readonly peer: NodeId;
   readonly connection: number;
   readonly vhost: string;
-  /** Messages that it has published, and deliveries that it has had. */
+  /** The numbers of publications and of deliveries on this channel. */
   readonly published: number;
   readonly delivered: number;
   /** By tag: the queues that have yet to store a publication. */
   readonly unconfirmed: Table<{ readonly origin: NodeId; readonly number: number; readonly queues: readonly string[] }>;
-  /** By delivery tag: where the item lies, and when it was delivered. */
+  /** By delivery tag: the item's queue and place, and the time of delivery. */
   readonly unacknowledged: Table<{ readonly queue: string; readonly place: string; readonly at: Nanoseconds }>;
   readonly subscriptions: readonly Subscription[];
   /** The queues that must be told when the channel closes. */
@@ -230,7 +227,7 @@ export type Peer = {
   readonly alarm: boolean;
 };
 
-/** A broker's replica of the quorum queues has followed the log this far. */
+/** How far a broker's replica of the quorum queues has applied the log. */
 export type Progress = {
   readonly applied: number;
   /** By node: the entry that is due next. */
@@ -293,12 +290,12 @@ export type ClientState = {
   readonly role: 'client';
   readonly part: 'producer' | 'consumer' | 'program';
   readonly link: Link;
-  /** Its messages are numbered from 1. `produced` of them are its own work; the others answer deliveries. */
+  /** The last message number, from 1. `produced` counts the workload's messages; the others answer deliveries. */
   readonly number: number;
   readonly produced: number;
-  /** Publications on this channel: confirms count them. */
+  /** The number of publications on this channel, which confirms refer to. */
   readonly published: number;
-  /** By their tags: sent and not confirmed; and those that still have to be sent. */
+  /** The publications that are sent but unconfirmed, by tag; and those still to be sent. */
   readonly unconfirmed: Table<Publication>;
   readonly unsent: readonly Publication[];
   /**

@@ -1,6 +1,6 @@
 import type { Captions } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of RabbitMQ. */
+/** English texts for RabbitMQ. */
 export const texts = {
   'rabbitmq.message.other': 'Set-up',
   'rabbitmq.message.Forward': 'Between brokers',

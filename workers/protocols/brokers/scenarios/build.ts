@@ -1,4 +1,4 @@
-/** What the scenarios of brokers share: programs around a broker, their connections over TCP. */
+/** The shared builder of broker scenarios: programs around a broker, connected over TCP. */
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { ParameterDraft } from '../../../core/model/parameter.ts';
 import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
@@ -10,7 +10,7 @@ import { parametersFor, scenarioOf, type ScenarioBasics } from '../../shared/sce
 import { linksBetween, meshOf, nodesOf } from '../../shared/scenarios/topology.ts';
 
 type Draft = ScenarioBasics & {
-  /** What the protocol is called. */
+  /** The protocol's display name. */
   readonly system: string;
   readonly protocol: string;
   readonly settings: Settings;
@@ -19,14 +19,14 @@ type Draft = ScenarioBasics & {
   readonly consumers: readonly NodeId[];
   readonly config: JsonObject;
   /**
-   * What a scenario is about: a setting by its name, or more than that. All other settings that belong to a group can
-   * be chosen as well.
+   * The scenario's main parameters, each a setting's name or a full draft. All other settings that belong to a group
+   * can be chosen as well.
    */
   readonly parameters: readonly (string | ParameterDraft)[];
   /** Settings that cannot be chosen, because nodes differ in them. */
   readonly withheld?: readonly string[];
   readonly direction?: Partial<LinkDirection>;
-  /** What is set of TCP. */
+  /** TCP's settings. */
   readonly tcp?: JsonObject;
 };
 
@@ -37,7 +37,7 @@ export function groupedIn(settings: Settings): readonly string[] {
     .filter((name) => settings[name]!.group !== undefined);
 }
 
-/** The picture does not say which broker it shows, so the text begins with that. */
+/** The stage does not name the broker, so the text begins with the system's name. */
 function named(text: ScenarioText, system: string, colon: string): ScenarioText {
   return text.title.includes(system) ? text : { ...text, watch: `${system}${colon}${text.watch}` };
 }

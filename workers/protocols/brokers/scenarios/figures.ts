@@ -1,4 +1,4 @@
-/** Figures that stand beneath the answers of several scenarios. */
+/** Figures shown beneath the answers of several scenarios. */
 import type { AnswerFigure } from '../../../core/model/presentation/answer.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 

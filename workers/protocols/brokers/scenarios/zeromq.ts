@@ -191,7 +191,7 @@ const unstuck = zeromqScenario({
 
 const workers = ['w1', 'w2'];
 
-/** The workers stand where brokers would, but are not linked to each other. */
+/** The workers take the brokers' place in the topology, but are not linked to each other. */
 const meshed = brokerScenario({
   id: 'broker-zeromq-pipeline',
   text: {

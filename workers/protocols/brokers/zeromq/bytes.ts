@@ -4,7 +4,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import type { Carried, Message } from './state.ts';
 
-/** What a frame with a length of one byte can hold. */
+/** The largest frame body with a one-byte length. */
 export const SHORT_MAX = 255;
 
 /** Bytes of the frame with which REQ_CORRELATE numbers a request. */

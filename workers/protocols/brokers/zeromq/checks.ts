@@ -10,7 +10,7 @@ import { zeromq } from './protocol.ts';
 
 export const zeromqAccounting = accounting(zeromqHoldings);
 
-/** Answers that a REQ took for those of later requests. */
+/** Counts the replies that a REQ mistook for replies to later requests. */
 const answersMismatched: Metric<number> = {
   name: 'answersMismatched',
   on: ['zeromq.mismatched'],
@@ -67,7 +67,7 @@ const pushWaits: Invariant = {
   },
 };
 
-/** A subscriber gets what it has subscribed to. */
+/** A subscriber gets only messages that match its subscriptions. */
 const filtered: Invariant = {
   name: 'zeromq.filter',
   source:

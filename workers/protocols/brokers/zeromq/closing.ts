@@ -23,7 +23,7 @@ function close(self: Process, state: State): State {
   return closePipes(self, closed, ({ queue }) => queue.size === 0);
 }
 
-/** Takes a program that stops as far as the event from `before` to `state` allows. */
+/** Advances a graceful stop as far as the change from `before` to `state` allows. */
 export function goOnStopping(self: Process, before: State, state: State): State {
   if (before.phase === 'lingering') return closePipes(self, state, ({ queue }) => queue.size === 0);
   const isDone = state.phase === 'lingering' || (state.phase === 'stopping' && state.blocked.length > 0);
@@ -34,7 +34,7 @@ export function endLinger(self: Process, state: State): State {
   return closePipes(self, state, () => true);
 }
 
-/** The process ends with its last pipe. What TCP has taken is still sent. */
+/** The process exits with its last pipe. Data that TCP has accepted is still sent. */
 function closePipes(self: Process, before: State, isClosed: (pipe: Pipe) => boolean): State {
   let state = before;
   for (const pipe of before.pipes.filter(isClosed)) {

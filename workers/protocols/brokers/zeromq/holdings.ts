@@ -13,7 +13,7 @@ export const zeromqHoldings: Holdings<State, Json, Message> = {
   inState: ({ pipes, line }) => [...pipes.flatMap(({ queue }) => tableValues(queue)), ...line].flatMap(held),
   onDisk: () => [],
   inMessage: (message) => (message.kind === 'Message' ? held(message) : []),
-  // A connection that is reset takes along what the receiver's TCP has not passed on.
+  // A connection reset discards the data that the receiver's TCP has not delivered.
   removals: ['zeromq.lost'],
   backlog: { grows: 'zeromq.backlog', dropped: 'zeromq.close' },
 };

@@ -53,7 +53,7 @@ export function readsFrom(config: Config, node: NodeId, sender: NodeId): boolean
   return config.consumers.includes(node) && (workers.length > 0 ? workers : config.producers).includes(sender);
 }
 
-/** A consumer's entry in a setting that has one for each; the last one also holds for all after it. */
+/** A consumer's entry in a per-consumer list; the last entry applies to the remaining consumers. */
 export function entryOf<Value>(values: readonly Value[], { consumers }: Config, node: NodeId): Value {
   return values[Math.min(Math.max(0, consumers.indexOf(node)), values.length - 1)]!;
 }

@@ -1,4 +1,4 @@
-/** What is shown of a socket: its queue for each peer, and what its program has not read. */
+/** The display of a socket: its queue for each peer, and its unread messages. */
 import { tableFirstValues } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';

@@ -1,4 +1,4 @@
-/** What a socket keeps for one peer: a queue with a high-water mark, before TCP's own buffers. */
+/** A pipe is a socket's queue for one peer. It has a high-water mark, and feeds TCP's own buffers. */
 import { emptyTable, tableFirst, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { numberKey } from '../../shared/streams/message-id.ts';
@@ -14,7 +14,7 @@ const BUFFER_MAX = 4_194_304;
 const BUFFER_FIRST = 87_040;
 const BUFFER_PER_WINDOW = 6;
 
-/** A full queue has room again when so many messages have left it. */
+/** A full queue has room again when this many messages have left it. */
 export function lowWaterOf(mark: number): number {
   return Math.ceil(mark / 2);
 }

@@ -29,7 +29,7 @@ export function send(self: Process, before: State, key: string): State {
   return state;
 }
 
-/** @param pipe as it was before the message; none: a PUB sends to whoever has subscribed */
+/** @param pipe the pipe before the message was queued; absent for a PUB, which sends to all subscribers */
 function note(self: Process, { number, bytes }: Content, pipe?: Pipe): void {
   const args = { node: self.id, number, to: pipe?.peer ?? self.id, bytes, sure: false };
   const leaves = pipe?.isOpen && pipe.credit > 0;
@@ -71,7 +71,7 @@ export function arrive(self: Process, state: State, from: NodeId, message: Carri
     return state;
   }
   if (message.kind === 'Answer') return answered(self, readFrom(self, state, pipe.id), pipe, number);
-  // What was sent before the publisher heard of an unsubscription, SUB filters out itself.
+  // A SUB itself filters out messages that were sent before its unsubscription reached the publisher.
   if (state.socket === 'SUB' && !isWanted(self, state.subscriptions, message.key)) {
     self.note('broker.lose', { node: self.id, origin, number, group, form: 'unroutable' });
     return readFrom(self, state, pipe.id);
@@ -124,7 +124,7 @@ export function finish(self: Process, state: State): State {
   return state.role === 'worker' ? send(self, state, state.line[0]!.key) : complete(self, state);
 }
 
-/** The program answers where it was asked, and reads the next message unless it is to stop. */
+/** Sends the reply to a request, and reads the next message unless the program is stopping. */
 function complete(self: Process, state: State): State {
   const done = state.line[0]!;
   const line = state.line.slice(1);

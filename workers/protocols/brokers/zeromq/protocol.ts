@@ -2,7 +2,7 @@
  * ZeroMQ: sockets that talk to each other without a broker, in four patterns. Nothing is acknowledged, and nothing is
  * sent twice.
  *
- * Reading order: `state.ts`, `layout.ts` (who connects to whom), `pipe.ts` (what a socket keeps for one peer),
+ * Reading order: `state.ts`, `layout.ts` (who connects to whom), `pipe.ts` (a socket's queue for one peer),
  * `rotation.ts` and `socket.ts` (whom it sends to), `programs.ts`, `closing.ts`.
  */
 import type { Protocol } from '../../../core/model/protocol.ts';

@@ -4,10 +4,7 @@ import { workloadSettings } from '../workload.ts';
 
 const socket = { group: 'zeromq' } as const;
 
-/**
- * What can be set of ZeroMQ's sockets, under the names that the options have there (`zmq_setsockopt`), and of the
- * programs that use them.
- */
+/** The options of ZeroMQ's sockets, under their names in `zmq_setsockopt`, and the settings of the programs. */
 export const zeromqSettings = {
   ...workloadSettings,
   /** The sockets of producers, and those of consumers. */
@@ -19,7 +16,7 @@ export const zeromqSettings = {
     ...socket,
   },
   /**
-   * Consumers that stand between the producers and the other consumers, and send a result on for each message that they
+   * Consumers that sit between the producers and the other consumers, and send a result on for each message that they
    * have handled (PUSH/PULL and PUB/SUB).
    */
   workers: { type: 'node', list: true, default: [], fixed: true },
@@ -28,18 +25,18 @@ export const zeromqSettings = {
    * connect.
    */
   binds: { type: 'text', choices: ['producers', 'consumers', 'ends'], default: 'producers', fixed: true, ...socket },
-  /** With which characters a message must begin, for each SUB in turn; the last one also holds for all after it. */
+  /** Each SUB's subscription prefix, in order; the last entry applies to the remaining SUBs. */
   SUBSCRIBE: { type: 'text', list: true, filled: true, default: [''], fixed: true, ...socket },
-  /** When each consumer opens its socket, in the same way. */
+  /** When each consumer opens its socket, listed like `SUBSCRIBE`. */
   connectFrom: { type: 'duration', list: true, filled: true, default: [0], maximum: DAY, fixed: true },
-  /** Messages that a socket keeps for each peer, on their way out and in; 0: no limit. */
+  /** The high-water marks: the messages queued per peer, outbound and inbound; 0: no limit. */
   SNDHWM: { type: 'integer', default: 1000, minimum: 0, maximum: 1_000_000_000, fixed: true, ...socket },
   RCVHWM: { type: 'integer', default: 1000, minimum: 0, maximum: 1_000_000_000, fixed: true, ...socket },
   /** The send buffer of each connection in bytes, which Linux doubles; −1: Linux sizes it as the connection needs. */
   SNDBUF: { type: 'integer', default: -1, minimum: -1, maximum: 1_000_000_000, fixed: true, ...socket },
   /** Milliseconds for which a program that stops waits for its queued messages to leave; −1: without end. */
   LINGER: { type: 'integer', default: -1, minimum: -1, maximum: DAY / MILLISECOND, ...socket },
-  /** A socket connects again after between one and two times as long. */
+  /** A socket reconnects after one to two times this interval. */
   RECONNECT_IVL: { type: 'duration', default: 100 * MILLISECOND, minimum: MILLISECOND, maximum: DAY, fixed: true },
   /** Messages wait only for peers that are connected. */
   IMMEDIATE: { type: 'boolean', default: false, fixed: true, ...socket },
@@ -51,7 +48,7 @@ export const zeromqSettings = {
   REQ_CORRELATE: { type: 'boolean', default: false, fixed: true, ...socket },
 } as const satisfies Settings;
 
-/** What a person may ask of a producer, and of a SUB. */
+/** The requests that a user can make of a producer, and of a SUB. */
 export const zeromqRequests = {
   send: { key: { type: 'text' } },
   subscribe: { prefix: { type: 'text' } },

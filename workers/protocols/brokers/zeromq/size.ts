@@ -3,7 +3,7 @@ import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import { bodyLength, REQUEST_ID, SHORT_MAX } from './bytes.ts';
 import type { Message } from './state.ts';
 
-/** A frame: a byte of flags, its length in one byte or in eight, and what it says. */
+/** A frame: a byte of flags, a length of one or eight bytes, and the body. */
 function frame(bytes: number): number {
   return bytes + (bytes <= SHORT_MAX ? 2 : 9);
 }

@@ -1,4 +1,4 @@
-/** A socket: its connections (ZMTP 3.1), and to whom it sends (ZeroMQ RFC 28 to 31). */
+/** A socket: its connections (ZMTP 3.1), and its choice of receivers (ZeroMQ RFC 28 to 31). */
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { tableForEach } from '../../../core/util/table.ts';
@@ -19,7 +19,7 @@ import {
 import { joined, left, nextIn } from './rotation.ts';
 import type { Carried, Content, Message, Pipe, Process, Request, State, Task } from './state.ts';
 
-/** The largest number by which a connection is named. */
+/** The upper bound of connection ids. */
 const CONNECTIONS = 2_000_000_000;
 
 export function pipeAt({ pipes }: State, peer: NodeId, connection: number): Pipe | undefined {
@@ -49,8 +49,8 @@ export function withoutPipe(self: Process, state: State, pipe: Pipe): State {
 }
 
 /**
- * Drops what the program has not read of a pipe whose connection has ended. A pipe that is full learns of the end only
- * when the program has made room in it.
+ * Drops the unread messages of a pipe whose connection has ended. A full pipe learns of the end only when the program
+ * has made room in it.
  */
 function withoutUnread(self: Process, state: State, { id, taken }: Pipe): State {
   const { RCVHWM } = self.config;
@@ -174,8 +174,8 @@ export function hear(self: Process, state: State, news: ConnectionEnded | Socket
 }
 
 /**
- * The pipe of a peer that has connected goes with its connection. The side that connects keeps its pipe, with what
- * waits in it and, at a PUB, the peer's subscriptions; with IMMEDIATE it drops even the messages that it has not read.
+ * An accepted peer's pipe ends with its connection. The connecting side keeps its pipe, with the queued messages and,
+ * at a PUB, the peer's subscriptions; with IMMEDIATE it drops even the messages that it has not read.
  */
 function disconnected(self: Process, state: State, pipe: Pipe): State {
   const { IMMEDIATE, RECONNECT_IVL } = self.config;

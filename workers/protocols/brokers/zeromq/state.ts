@@ -8,9 +8,7 @@ import type { zeromqRequests, zeromqSettings } from './settings.ts';
 export type Config = ConfigOf<typeof zeromqSettings>;
 export type Request = RequestOf<typeof zeromqRequests>;
 
-/**
- * The `number`-th message of the program `origin`; `key` is how it begins. An answer names the request that it answers.
- */
+/** The `number`-th message of the program `origin`; `key` is its prefix. A reply names its request. */
 export type Content = {
   readonly origin: NodeId;
   readonly number: number;
@@ -22,8 +20,8 @@ export type SocketType = 'PUB' | 'SUB' | 'PUSH' | 'PULL' | 'REQ' | 'REP' | 'DEAL
 
 type Line = { readonly connection: number };
 /**
- * ZMTP 3.1. Before a message of REQ, REP, DEALER and ROUTER stands an empty frame (`envelope`), and before that, with
- * REQ_CORRELATE, the number of the request.
+ * ZMTP 3.1. A message of REQ, REP, DEALER or ROUTER is preceded by an empty frame (`envelope`), and with REQ_CORRELATE
+ * by the request's number before that.
  */
 export type Message =
   | ({ readonly kind: 'Greeting' } & Line)
@@ -36,7 +34,7 @@ export type Outgoing = ({ readonly kind: 'Message' } | { readonly kind: 'Answer'
   Content & { readonly group: string };
 export type Carried = Outgoing & Line & { readonly envelope: boolean; readonly correlated?: true };
 
-/** What a socket has of one peer. */
+/** A socket's state for one peer. */
 export type Pipe = {
   /** The connection with which the pipe began. */
   readonly id: number;
@@ -49,7 +47,7 @@ export type Pipe = {
   readonly isOpen: boolean;
   /** The id by which a ROUTER's program addresses this peer, in hexadecimal. */
   readonly routingId?: string;
-  /** What a SUB has subscribed to. */
+  /** The prefixes that the peer, a SUB, has subscribed to. */
   readonly filters: readonly string[];
   /** Whether the peer has unsubscribed, so that a missed message is no loss. */
   readonly hasUnsubscribed?: true;
@@ -62,10 +60,10 @@ export type Pipe = {
   readonly read: number;
   /** The size of TCP's send buffer. */
   readonly buffer: number;
-  /** Bytes that TCP still takes; whether it was asked to tell when it takes more. */
+  /** The bytes that TCP still accepts, and whether a notification of more room was requested. */
   readonly credit: number;
   readonly asked: boolean;
-  /** Messages that came and were read by the program since TCP was told to pass on more. */
+  /** The number of messages that the program has read since TCP was last granted credit. */
   readonly taken: number;
 };
 
@@ -91,15 +89,15 @@ export type State = {
   readonly phase: 'starting' | 'open' | 'stopping' | 'lingering';
   /** In the order of their creation. */
   readonly pipes: readonly Pipe[];
-  /** What this SUB has subscribed to. */
+  /** This SUB's subscription prefixes. */
   readonly subscriptions: readonly string[];
   /** The pipes that are thought to have room, and those that are thought to have a message. */
   readonly sending: Rotation;
   readonly reading: Rotation;
-  /** How many routing ids a ROUTER has made up. */
+  /** The number of routing ids that a ROUTER has generated. */
   readonly routed?: number;
   readonly made: number;
-  /** Messages that the program wants to send and cannot yet, the first one first. */
+  /** The program's blocked sends, oldest first. */
   readonly blocked: readonly Content[];
   /** The request for whose answer a REQ waits. */
   readonly awaits: {

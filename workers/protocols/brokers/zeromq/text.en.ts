@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of ZeroMQ. */
+/** English texts for ZeroMQ. */
 export const texts = {
   'zeromq.message.other': 'Handshake',
   'zeromq.message.CANCEL': 'Subscription',

@@ -4,7 +4,6 @@ import { requestText } from '../requests.ts';
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
 
-/** How messages look. */
 export const zeromqAppearance: ProtocolAppearance<Message> = {
   spelling: 'ZeroMQ',
   title: { en: 'ZeroMQ', zh: 'ZeroMQ 套接字' },

@@ -1,4 +1,4 @@
-/** What a scenario asks of ZeroMQ that libzmq or Linux would refuse or clamp, that has no effect, or that leads nowhere. */
+/** Warnings about settings that libzmq or Linux would refuse or clamp, that have no effect, or that reach nobody. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';

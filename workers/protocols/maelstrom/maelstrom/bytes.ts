@@ -1,4 +1,4 @@
-/** Maelstrom's network is pipes. In packets, its messages stand as JSON over TCP, so that filters and breakpoints work. */
+/** Maelstrom's network is pipes. Here its messages are shown as JSON over TCP, so that filters and breakpoints work. */
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { Message } from './message.ts';
 

@@ -64,8 +64,8 @@ export const nodesRun: Invariant<number> = {
 };
 
 /**
- * "Why?" follows what an operation added to the node that lacks it. Any other finding leads to the answer of its last
- * operation, and names no node, so that no lost message is blamed.
+ * "Why?" traces an operation's added element to the node that lacks it. Any other finding leads to the answer of its
+ * last operation, and names no node, so that no lost message is blamed.
  */
 function circumstancesOf({ missing, operations }: Finding, history: History): Circumstances {
   if (missing) return { missing: { node: missing.node, from: arrivalOf(history, missing.added), relayed: true } };
@@ -73,7 +73,7 @@ function circumstancesOf({ missing, operations }: Finding, history: History): Ci
   return last ? { missing: { node: '', from: departureOf(history, last) } } : {};
 }
 
-/** An invariant is not shown as unknown, so the stricter one breaks where there is no verdict. */
+/** An invariant has no "unknown" state, so the stricter one fails when there is no verdict. */
 function breakingFinding({ findings, strictlyValid }: Verdict, isStricter: boolean): Finding | undefined {
   if (isStricter && strictlyValid === 'unknown') return findings[0];
   return findings.find((finding) => finding.valid === false && (finding.isStricter ?? false) === isStricter);

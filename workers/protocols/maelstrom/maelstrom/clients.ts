@@ -60,7 +60,7 @@ export function startClients(self: Me, isRestart: boolean): ClientsState {
   return nodes.reduce((before, node, client) => invoke(self, before, client, 'setup', init(node)), state);
 }
 
-/** Operations begin at distances that are uniform in [0, 2 / rate). */
+/** The gaps between operations are uniform in [0, 2 / rate). */
 function awaitOperation(self: Me): void {
   const { rate } = self.config;
   if (rate > 0) self.setTimer('operation', self.random(Math.ceil((2 * SECOND) / rate)));
@@ -97,7 +97,7 @@ function beginRecovery(self: Me, state: ClientsState): ClientsState {
   return { ...state, phase: 'recovery' };
 }
 
-/** In Maelstrom the read that begins last decides what is lost, and chance decides whose read that is. */
+/** In Maelstrom the read that begins last decides which elements are lost, and its client is random. */
 function beginFinals(self: Me, state: ClientsState): ClientsState {
   for (const client of workersOf(state)) self.setTimer(`final:${client}`, self.draw(['final', client], MILLISECOND));
   return { ...state, phase: 'final', finalsUntil: self.monotonic + RECOVERY_TIME };
@@ -127,7 +127,7 @@ function invokeFinal(self: Me, state: ClientsState, client: number, isFirst: boo
   return next ? invokeNext(self, state, client, 'final', next) : afterFinal(self, state, client);
 }
 
-/** What follows when a client has become free. */
+/** Chooses the next step for a client that has become free. */
 function proceed(self: Me, state: ClientsState, client: number): ClientsState {
   if (state.phase === 'main') return state.isDue ? beginOperation(self, state) : state;
   if (state.phase === 'final') return afterFinal(self, state, client);

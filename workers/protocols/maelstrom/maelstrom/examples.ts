@@ -1,4 +1,4 @@
-/** The nodes of the built-in scenarios: two solutions of the broadcast workload, behind the contract of any program. */
+/** The nodes of the built-in scenarios: two solutions of the broadcast workload, with the interface of any program. */
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { lookUp } from '../../../core/util/names.ts';

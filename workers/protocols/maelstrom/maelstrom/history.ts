@@ -23,7 +23,7 @@ export type History = {
   readonly arrivals: Table<number>;
   /** By the event in which a client got an answer, the event in which the node sent it. */
   readonly departures: Table<number>;
-  /** The node of the clients, once the test has ended. */
+  /** The node of the clients, set once the test has ended. */
   readonly endedAt: string | null;
   readonly endTime: Nanoseconds | null;
 };
@@ -42,7 +42,7 @@ function withNotes(history: History, { event, time, cause, node, input, effects 
   for (const [at, effect] of effects.entries()) {
     if (!isNote(effect)) continue;
     const { key, args } = effect;
-    // The note of an invocation stands just before its message.
+    // An invocation's note directly precedes its message among the effects.
     const sent = effects[at + 1];
     if (key === 'maelstrom.invoke' && sent?.kind === 'send') {
       const { msg_id: _id, ...fields } = bodyOf(sent.message);

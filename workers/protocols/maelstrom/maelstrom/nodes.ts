@@ -1,4 +1,4 @@
-/** A node that runs the program: messages and its timer go in, and what it prints is sent. */
+/** A node that runs the user's program: it feeds in messages and timers, and sends the printed lines as messages. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { appended } from '../../../core/util/list.ts';
 import { none, withNewest } from '../../../core/util/newest.ts';
@@ -83,7 +83,7 @@ function step(self: Me, state: NodeState, programs: Programs, cause: string, mes
   return withOutput(self, state, done?.position ?? null, output);
 }
 
-/** @param setup after a crash, what the node was told at the start. Nothing else outlasts a crash. */
+/** @param setup after a crash, the node's setup messages. Nothing else survives a crash. */
 export function startNode(self: Me, programs: Programs, setup: readonly Message[]): NodeState {
   const { example } = self.config;
   const position = programs(example)?.begin(self.id, self.random(0x1_0000_0000), setup.length > 0) ?? null;

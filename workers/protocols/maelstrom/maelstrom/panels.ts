@@ -1,4 +1,4 @@
-/** What the stage and the inspector show of a node, a service and the clients. */
+/** The display of a node, a service and the clients, on the stage and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { View } from '../../../core/model/presentation/view.ts';

@@ -15,8 +15,8 @@ import { serviceNamed, type Me, type ServiceState, type State, type Timer } from
 export type MaelstromProtocol = Protocol<Config, State, Message, Timer, NodeRequest>;
 
 /**
- * What Maelstrom calls no latency is the time through two pipes. With none at all, no two operations would overlap,
- * and no race would show.
+ * Maelstrom's zero latency is really the time through two pipes. With none at all, no two operations would overlap, and
+ * no race would show.
  */
 export const LATENCY_MIN = 100 * MICROSECOND;
 
@@ -66,7 +66,7 @@ export function protocolOf(programs: Programs): MaelstromProtocol {
       return state.role === 'clients' ? expireAtClients(self, state, timer) : state;
     },
     request: (self, state, request) => (state.role === 'node' ? requestAtNode(self, state, programs, request) : state),
-    // The disk holds only what the test told the node at the start.
+    // The disk holds only the node's setup messages.
     afterDiskLoss: (disk) => disk,
   };
 }

@@ -1,4 +1,4 @@
-/** The options of `maelstrom test`, with Maelstrom's defaults, and what follows from them. */
+/** The options of `maelstrom test`, with Maelstrom's defaults, and the values derived from them. */
 import type { Scenario } from '../../../core/model/scenario.ts';
 import {
   defaultsOf,
@@ -54,7 +54,7 @@ export const maelstromSettings = {
   maxWritesPerKey: { type: 'integer', default: 16, minimum: 1, maximum: 1_000_000_000, fixed },
   /** The services in the network, besides those that the code names. */
   services: { type: 'text', list: true, choices: SERVICES, default: [], fixed },
-  /** The built-in program that runs where a scenario has no code. With `none` a node only says what `write` tells it. */
+  /** The built-in program for a scenario without code. With `none` a node only sends the lines of `write` requests. */
   example: { type: 'text', choices: ['none', 'flood', 'retry'], default: 'none', fixed },
   /** The node that holds all clients. */
   clients: { type: 'node', default: 'clients', fixed },
@@ -64,7 +64,7 @@ export const maelstromRequests = {
   /** As SIGSTOP and SIGCONT: messages and timers wait. */
   pause: {},
   resume: {},
-  /** What a real process has printed. */
+  /** The output of a real process. */
   write: {
     lines: { type: 'text', list: true },
     log: { type: 'text', list: true },

@@ -8,7 +8,7 @@ import type { NodeFailure, NodeInstance, NodeOutput, NodeProgram } from '../node
 import { Budget, TRANSCRIPT_BUDGET } from './budget.ts';
 import { lineOf, messageIn, type Message } from './message.ts';
 
-/** One life of one node. The object's identity finds the transcript, which is freed with the last state that has it. */
+/** One incarnation of a node. Its identity keys the transcript, which is freed with the last state that has it. */
 export type Life = { readonly seed: number };
 
 /** `hash` is chained over all inputs so far. */
@@ -59,9 +59,9 @@ export function outputOf({ lines, log, timer, failure }: NodeOutput): Output {
 const feed = (instance: NodeInstance, { now, message, id }: Input): NodeOutput =>
   instance.step(message ? { now, line: lineOf(message, id) } : { now });
 
-/** Two runs may stand side by side, and each has an instance of every node. */
+/** Two runs may be shown side by side, and each has an instance of every node. */
 const RUNNING_MAX = 2;
-/** After so many branches a new run begins a new transcript, so that shrinking does not fill the memory. */
+/** After this many branches a new run begins a new transcript, so that shrinking does not fill the memory. */
 const REBUILDS_MAX = 4;
 
 type Transcript = { readonly steps: Map<number, Step>; readonly budget: Budget; rebuilds: number };
@@ -121,7 +121,7 @@ export class Transcripts {
     return { position, output };
   }
 
-  /** Variables are not kept, so an instance of its own follows the node that is inspected. */
+  /** Variables are not recorded, so a separate instance replays the inspected node. */
   variables({ life, hash }: Position): { readonly [name: string]: Json } {
     const step = this.#of(life).steps.get(hash);
     if (!step) return {};
@@ -144,7 +144,7 @@ export class Transcripts {
     return { life, instance: this.#program.create(life.seed), at: null };
   }
 
-  /** The instance that stands at this step, or else a new one. */
+  /** The instance that is at this step, or else a new one. */
   #runningAt(node: string, life: Life, step: Step | null): Running {
     const all = this.#running.get(node) ?? [];
     const found = all.find((running) => running.life === life && running.at === step);
@@ -170,7 +170,7 @@ export class Transcripts {
   }
 }
 
-/** The steps after one, up to another; null if the first does not lead there. */
+/** The steps after `from`, up to `until`; null if `from` is not an ancestor of `until`. */
 function stepsBetween(from: Step | null, until: Step | null): readonly Step[] | null {
   const steps: Step[] = [];
   for (let step = until; step !== from; step = step.before) {

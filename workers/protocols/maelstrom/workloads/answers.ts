@@ -1,4 +1,4 @@
-/** What an answer means for its operation. Answers are checked as strictly as Maelstrom checks them. */
+/** Maps an answer to its operation's outcome. Answers are checked as strictly as in Maelstrom. */
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { shown } from '../../../core/util/shown.ts';
 import { withLongs } from '../longs.ts';
@@ -11,7 +11,7 @@ const COMMON_FIELDS = ['type', 'in_reply_to', 'msg_id'];
 export const isAny = (): boolean => true;
 export const isInteger = (value: Json): boolean => Number.isInteger(value);
 
-/** With the digits of integers beyond 2^53, which a message holds as texts. */
+/** Shows the digits of integers beyond 2^53, which a message holds as strings. */
 export const shownValue = (value: Json | undefined): string => withLongs(shown(value));
 export const isAnyInteger = (value: Json): boolean => isInteger(value) || /^-?\d+$/.test(shownValue(value));
 

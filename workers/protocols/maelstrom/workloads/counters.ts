@@ -5,7 +5,7 @@ import type { Checked, Finding, Judged, Request, Workload } from './workload.ts'
 const read: Request = { type: 'read' };
 const deltaOf = ({ request }: Judged): number => Number(request['delta']);
 
-/** The sums of all subsets, as bits: bit i stands for `lowest + i`. */
+/** The sums of all subsets, as a bit set: bit i means the sum `lowest + i`. */
 function subsetSums(deltas: readonly number[]): { readonly lowest: number; readonly bits: bigint } {
   let [lowest, bits] = [0, 1n];
   for (const delta of deltas) {

@@ -1,4 +1,4 @@
-/** The verdict on a history: the workload's check, and what Maelstrom asks of every test. */
+/** The verdict on a history: the workload's check, and Maelstrom's general checks. */
 import { flawOf, outcomeOf, shownValue } from './answers.ts';
 import type { Checked, Finding, Judged, Operation, Outcome, Validity, Workload, WorkloadOptions } from './workload.ts';
 

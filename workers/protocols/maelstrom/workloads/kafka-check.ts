@@ -1,4 +1,4 @@
-/** Each key's log is put together from the offsets of sends and polls. Then every send and poll is held against it. */
+/** Each key's log is rebuilt from the offsets of sends and polls. Then every send and poll is checked against it. */
 import { partitionPoint } from '../../../core/util/binary-search.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { shown } from '../../../core/util/shown.ts';
@@ -126,7 +126,7 @@ function fallingSends(log: Log): readonly Finding[] {
   return [];
 }
 
-/** The records that one client has polled of a key, each poll asking for the offset after the last one's last. */
+/** The runs of records that one client polled of a key, in which each poll starts where the previous one ended. */
 function runsOf(log: Log): readonly (readonly Sighting[])[] {
   const runs: Sighting[][] = [];
   const open = new Map<number, Sighting[]>();

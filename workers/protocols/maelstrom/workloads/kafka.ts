@@ -17,7 +17,7 @@ type State = {
 };
 
 const ASSIGN_EVERY = 64;
-/** So often an assignment is that of a new client, which has no positions and so begins at offset 0. */
+/** One in this many assignments is that of a new client, which has no positions and begins at offset 0. */
 const REPLACE_EVERY = 8;
 
 function placed(state: State, client: number, positions: Positions): State {

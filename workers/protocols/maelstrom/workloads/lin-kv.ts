@@ -6,7 +6,7 @@ import { isAny } from './answers.ts';
 import type { Checked, Finding, Judged, Random, Request, Workload } from './workload.ts';
 
 const VALUES = 5;
-/** Then a group of clients goes on to a new key, which keeps each search short. */
+/** After this many operations a group of clients moves to a new key, which keeps each search short. */
 const OPERATIONS_PER_KEY = 256;
 
 function updateOf(key: number, random: Random): Request {

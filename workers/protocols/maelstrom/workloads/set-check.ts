@@ -1,6 +1,6 @@
 /**
  * Jepsen's check of a set by all its reads. There the read that began last decides whether an element is lost; the
- * stricter findings also look at every final read, and at what reads hold besides the elements that were added.
+ * stricter findings also look at every final read, and at values in reads that were never added.
  */
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { Json } from '../../../core/util/json.ts';
@@ -39,7 +39,7 @@ export function checkSet(history: readonly Judged[], fields: SetFields): Checked
   return { findings: [...findings, nothing] };
 }
 
-/** Notes what a read has and lacks. @returns the first thing in it that should not be there, if any */
+/** Records which elements a read has and lacks. @returns the first value that should not be there, if any */
 function takeRead(elements: ReadonlyMap<Json, Element>, read: Judged, items: readonly Json[]): readonly Finding[] {
   const returned = read.returned!;
   let strange: Finding | undefined;

@@ -1,4 +1,4 @@
-/** What the checks of Maelstrom's workloads find. */
+/** English texts for the findings of Maelstrom's workloads. */
 export const texts = {
   'maelstrom.finding.never-succeeded': 'No {type} request succeeded, of {count} that were sent.',
   'maelstrom.finding.unavailable':

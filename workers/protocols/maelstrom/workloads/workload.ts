@@ -1,4 +1,4 @@
-/** What one of Maelstrom's workloads consists of: the requests of its clients, the form of answers, and a check. */
+/** The interface of a Maelstrom workload: its clients' requests, the form of the answers, and a check. */
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
@@ -25,7 +25,7 @@ export type WorkloadOptions = {
 /** A random integer in [0, below). */
 export type Random = (below: number) => number;
 
-/** One request of a client, and what became of it. A history lists operations in the order of their invocation. */
+/** A client's request and its result. A history lists operations in the order of their invocation. */
 export type Operation = {
   readonly client: number;
   readonly node: string;
@@ -41,7 +41,7 @@ export type Operation = {
   readonly returned: Moment | null;
 };
 
-/** A place on the tape. `event` orders what happens at the same time. */
+/** A position on the tape. `event` breaks ties in time. */
 export type Moment = { readonly event: number; readonly time: Nanoseconds };
 
 /** `fail`: certainly had no effect. `info`: may have had an effect. */
@@ -67,7 +67,7 @@ export type Finding = {
   readonly valid: false | 'unknown';
   /** Maelstrom does not count it. */
   readonly isStricter?: true;
-  /** For "Why?": the node that lacks what an operation added. */
+  /** For "Why?": the node that lacks the element that an operation added. */
   readonly missing?: { readonly node: string; readonly added: Operation };
 };
 
@@ -96,11 +96,11 @@ export type Next<State> = { readonly state: State; readonly request: Request };
 export interface Workload<State extends Json = Json> {
   /** By the type of the request. */
   readonly answers: { readonly [type: string]: Fields };
-  /** How errors count, where that differs from what their code says. */
+  /** Overrides the outcome that an error's code implies. */
   outcomeOfError?(request: Request): Outcome | undefined;
   /** The types of requests of which Maelstrom needs no success. */
   readonly optional?: readonly string[];
-  /** What each client sends before the test begins. */
+  /** The request that each client sends before the test begins. */
   setup?(options: WorkloadOptions): Request;
   start(options: WorkloadOptions): State;
   /** The request of a client whose turn has come. */
@@ -110,7 +110,7 @@ export interface Workload<State extends Json = Json> {
     state: State,
     operation: Pick<Operation, 'client' | 'phase' | 'request'> & { readonly answer: JsonObject },
   ): { readonly state: State; readonly request?: Request };
-  /** What each client sends after the network has healed and 10 s have passed. Without it, the test ends at once. */
+  /** Each client's request after the network has healed and 10 s have passed. Without it, the test ends at once. */
   final?(state: State, client: number): Next<State>;
   /** Asked 100 ms after each `final` request has ended, however it ended, for at most 10 s. Null: the client is done. */
   finalAgain?(state: State, client: number): Next<State> | null;

@@ -1,6 +1,6 @@
 /**
- * Calls in frames of HTTP/2 (grpc.io, "PROTOCOL-HTTP2"). Headers are written as on a new connection, whatever was
- * learned on it before.
+ * Calls as HTTP/2 frames (grpc.io, "PROTOCOL-HTTP2"). Headers are encoded as on a new connection, with an empty HPACK
+ * table.
  */
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
@@ -31,7 +31,7 @@ const senderOf = ({ kind }: Message): 'client' | 'server' =>
   kind === 'Reply' || kind === 'Refuse' ? 'server' : 'client';
 /** Clients open streams with odd numbers (5.1.1). */
 const streamOf = ({ call }: Message): number => 2 * call + 1;
-/** Orders from 1 to 127: a byte for each. */
+/** Order numbers are 1 to 127, so each takes one byte. */
 const numberOf = ({ call }: Message): number => 1 + (call % 127);
 
 function headers(
@@ -47,7 +47,7 @@ function headers(
   };
 }
 
-/** Before a message stand one byte for compression and four for its length. */
+/** A message's prefix: one byte for compression and four for its length. */
 function data(message: Message, isLast: boolean, type: Type, content: JsonObject): JsonObject {
   const { bytes } = encode(protobufOf(type), content, 'client');
   return {

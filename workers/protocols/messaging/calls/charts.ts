@@ -10,7 +10,7 @@ type Rows = readonly { readonly node: NodeId; readonly spans: readonly Span[] }[
 
 const KEPT = 200;
 
-/** What begins with a note, and what ends with it. */
+/** The notes that begin a span, with its kind, and the notes that end one. */
 const begins: { readonly [key: string]: Span['kind'] } = {
   'calls.call': 'waits',
   'calls.begin': 'works',

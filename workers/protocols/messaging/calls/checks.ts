@@ -1,4 +1,4 @@
-/** What must hold of calls, and what is measured. */
+/** Invariants and metrics of calls. */
 import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import type { Invariant, Metric, Fold } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';

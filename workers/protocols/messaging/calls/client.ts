@@ -1,4 +1,4 @@
-/** The client: it waits as long as its deadline says, and tells the service when it gives up. */
+/** The client: it waits until its deadline, and notifies the service when it gives up. */
 import type { Form } from '../../../core/model/note.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import { nextOf, patient, type ClientState, type Process, type Status } from './state.ts';
@@ -24,7 +24,7 @@ export function call(self: Process, state: ClientState): ClientState {
 }
 
 /**
- * A call has its status, and whatever comes after that is ignored.
+ * Ends a call with its status; later messages for it are ignored.
  * @param gaveUp whether the client itself has ended it
  */
 export function end(self: Process, state: ClientState, number: number, status: Status, gaveUp = false): ClientState {

@@ -66,7 +66,7 @@ export const calls: Protocol<Config, State, Message, Timer, never> = {
   },
 };
 
-/** The call of which a timer is. */
+/** The number of the call that a timer belongs to. */
 function numberOf(timer: Timer): number {
   return Number(timer.slice(timer.indexOf(':') + 1));
 }

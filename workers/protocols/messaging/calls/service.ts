@@ -1,4 +1,4 @@
-/** A service: it works, calls the next one with what is left of the deadline, and answers. */
+/** A service: it works, calls the next service with the remaining deadline, and answers. */
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import {

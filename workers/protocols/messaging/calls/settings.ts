@@ -1,7 +1,7 @@
 import type { Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 
-/** Who calls whom, how long each works, and how long the client waits. */
+/** The call chain, the services' handling times, and the client's deadline. */
 export const callsSettings = {
   /** The client, and the services in the order in which each calls the next. */
   chain: { type: 'node', list: true, default: [], fixed: true },
@@ -9,13 +9,13 @@ export const callsSettings = {
   /** Calls of the client, and the time from one to the next. */
   calls: { type: 'integer', default: 1, minimum: 1, maximum: 1_000_000 },
   interval: { type: 'duration', default: 200 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
-  /** How long each service works before it calls the next, or answers; the last value also holds for all after it. */
+  /** Each service's working time before it calls on or answers; the last value applies to the remaining services. */
   handling: { type: 'duration', list: true, default: [20 * MILLISECOND], maximum: DAY },
   /** How long the client waits; 0: for ever. */
   deadline: { type: 'duration', default: 0, maximum: DAY },
   /** The client cancels each call after this time; 0: never. */
   cancelAfter: { type: 'duration', default: 0, maximum: DAY },
-  /** Whether a service calls the next with what is left of its own deadline, or without one. */
+  /** Whether a service passes its remaining deadline on to the next one. */
   propagates: { type: 'boolean', default: true },
   /** Whether a handler stops when its call was cancelled: the library cannot stop it. */
   heeds: { type: 'boolean', default: true },

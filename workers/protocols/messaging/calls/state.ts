@@ -9,7 +9,7 @@ export type Config = ConfigOf<typeof callsSettings>;
 /** Status codes of gRPC (grpc.io, guide "Status Codes"). */
 export type Status = 'OK' | 'CANCELLED' | 'DEADLINE_EXCEEDED' | 'UNAVAILABLE';
 
-/** `timeout` is what the header `grpc-timeout` says, null where there is none. */
+/** `timeout` is the value of the header `grpc-timeout`; null without the header. */
 export type Message =
   | { readonly kind: 'Call'; readonly call: number; readonly timeout: Nanoseconds | null }
   | { readonly kind: 'Reply'; readonly call: number; readonly status: Status }
@@ -47,7 +47,7 @@ export type State = ClientState | ServiceState;
 export type Timer = 'next' | 'close' | `deadline:${number}` | `cancel:${number}` | `work:${number}` | `below:${number}`;
 export type Process = Self<Config, Message, Timer>;
 
-/** What is said of a call without a deadline. */
+/** The note's arguments for a call without a deadline. */
 export const patient = { form: 'patient' } as const;
 
 /** The service after this node; null at the end of the chain. */

@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of remote procedure calls. */
+/** English texts for remote procedure calls. */
 export const texts = {
   'calls.message.Refuse': 'Refusal',
   'calls.message.Cancel': 'Cancellation',

@@ -2,7 +2,7 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
 
-/** Client and services stand in a line, in the order in which they call. */
+/** The client and the services are drawn in a line, in call order. */
 export const callsAppearance: ProtocolAppearance<Message> = {
   nodes: { disc: { name: 'calls.node.program', outline: 'disc' } },
   roles: { handling: { look: 'solid', hue: 'blue' }, wasting: { look: 'dashed', hue: 'orange' } },

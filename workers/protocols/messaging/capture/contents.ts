@@ -49,7 +49,7 @@ function indexOf({ attachment }: Partial<Config>): IndexedCapture | null {
 export const contentsOf = <Own extends Partial<Config>>(config: Own): Contents | Own =>
   indexOf(config)?.contents ?? config;
 
-/** What was captured of a packet; null for what a log tells. */
+/** A packet's captured bytes; null for an entry that comes from a log. */
 export function bytesOfPacket(config: Config, number: number): Uint8Array | null {
   const digits = config.packets[number - 1]?.bytes;
   if (digits !== undefined) return bytesOfHex(digits) ?? new Uint8Array();
@@ -64,7 +64,7 @@ function bySender(packets: readonly Sighting[]): ReadonlyMap<NodeId, readonly nu
   return numbers;
 }
 
-/** The number of a node's first packet behind the one with this number; null after its last. */
+/** The number of a node's first packet after packet `number`; null after its last. */
 export function nextFrom(packets: readonly Sighting[], node: NodeId, number: number): number | null {
   if (!numbersBySender.has(packets)) numbersBySender.set(packets, bySender(packets));
   const numbers = numbersBySender.get(packets)!.get(node) ?? [];

@@ -4,7 +4,7 @@ import type { Queue as Row, QueueCell } from '../../../core/model/presentation/v
 import type { Queue, Recorded, State } from './state.ts';
 import { captureAppearance } from './view.ts';
 
-/** Cells of a queue that are drawn. */
+/** The maximum number of cells drawn per queue. */
 const CELLS_MAX = 32;
 
 /** The head of a queue is at the right. */

@@ -12,7 +12,7 @@ const more = ({ packets, bytes }: Count, length: number): Count => ({ packets: p
 const milliseconds = (time: Nanoseconds): number => Math.round((time / MILLISECOND) * 1000) / 1000;
 const packetAt = (config: Config, number: number): Sighting | undefined => contentsOf(config).packets[number - 1];
 
-/** Looks for the node's next packet behind this one, and waits until it is time for it. */
+/** Finds the node's next packet after this one, and sets the timer for its recorded time. */
 function waitBehind(self: Node, number: number): number | null {
   const { packets } = contentsOf(self.config);
   const next = nextFrom(packets, self.id, number);

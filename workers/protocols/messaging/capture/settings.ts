@@ -1,14 +1,14 @@
 import type { Settings } from '../../../core/model/setting.ts';
 import { TIME_MAX } from '../../../core/model/time.ts';
 
-/** What a capture has of a packet. */
+/** The recorded fields of a packet. */
 const sighting = {
   /** When it left its sender. */
   time: { type: 'duration', maximum: TIME_MAX },
   from: { type: 'node' },
   /** More than one where it went to a group. */
   to: { type: 'node', list: true },
-  /** As analysers call it: `amqp`. */
+  /** The protocol's name in network analysers, such as `amqp`. */
   protocol: { type: 'text' },
   /** The message's name, such as `basic.deliver`. */
   name: { type: 'text' },
@@ -17,7 +17,7 @@ const sighting = {
   length: { type: 'integer', minimum: 0 },
   /** The number of the packet that it retransmits; its own if the original was not captured. */
   repeats: { type: 'integer', minimum: 1, optional: true },
-  /** For a trace: what it is, and the number of the request that it begins or ends. */
+  /** For a trace: the kind of step, and the number of the request that it begins or ends. */
   step: { type: 'text', choices: ['call', 'message', 'answer', 'failure'], optional: true },
   request: { type: 'integer', minimum: 0, optional: true },
   /** The packet did not arrive. */
@@ -36,7 +36,7 @@ const sighting = {
       does: { type: 'text', choices: ['put', 'hand', 'take', 'done'] },
     },
   },
-  /** What is needed to read its messages again, and no packet says (`Hints`). */
+  /** The context needed to decode the packet's messages again, which no packet contains (`Hints`). */
   hints: {
     type: 'object',
     optional: true,
@@ -46,7 +46,7 @@ const sighting = {
       format: { type: 'text', optional: true },
     },
   },
-  /** How its bytes begin (tcpdump.org/linktypes.html), and what was captured of them, in hexadecimal digits. */
+  /** The link type (tcpdump.org/linktypes.html), and the captured bytes in hexadecimal. */
   link: { type: 'integer', minimum: 0, optional: true },
   bytes: { type: 'text', optional: true },
 } as const;
@@ -63,7 +63,7 @@ const request = {
   start: { type: 'duration', maximum: TIME_MAX },
   /** Queued, DNS, TCP, TLS, sending and waiting, receiving. */
   phases: { type: 'duration', list: true, maximum: TIME_MAX },
-  /** Of an archive or a trace, whose packets have no connections: who asked whom, or gave or got a message. */
+  /** For an archive or a trace, whose packets have no connections: the two ends of a call or a message. */
   call: {
     type: 'object',
     optional: true,
@@ -87,7 +87,7 @@ const request = {
           instance: { type: 'integer', minimum: 0, optional: true },
           start: { type: 'duration', optional: true },
           duration: { type: 'duration', optional: true },
-          /** The caller asked its pool for a connection so long before the call, and got it after `checkout`. */
+          /** How long before the call the caller asked its pool for a connection; it got one after `checkout`. */
           waited: { type: 'duration', optional: true },
           checkout: { type: 'duration', optional: true },
           /** Whether the caller kept the connection after this query, where the spans say so. */
@@ -95,7 +95,7 @@ const request = {
           async: { type: 'boolean', optional: true },
           /** Whether the callee's runtime keeps a thread for each request, where it is known. */
           blocks: { type: 'boolean', optional: true },
-          /** One of so many traces was recorded. */
+          /** One in this many traces was recorded. */
           sampled: { type: 'number', minimum: 1, optional: true },
           batch: { type: 'integer', minimum: 2, optional: true },
           partition: { type: 'integer', minimum: 0, optional: true },
@@ -105,7 +105,7 @@ const request = {
   },
 } as const;
 
-/** A sentence of `workers/io/text/`, and what fills its slots. */
+/** The key of a sentence in `workers/io/text/`, and its arguments. */
 const warning = { key: { type: 'text' }, args: { type: 'json' } } as const;
 
 /** An `Attachment`: the file of a large capture, and how it is read. */
@@ -124,9 +124,9 @@ const attachment = {
   picked: { type: 'json', optional: true },
 } as const;
 
-/** Packets in the order in which they were sent; each is called by its place, counted from 1. */
+/** The packets in the order of sending. A packet's number is its position, counted from 1. */
 export const captureSettings = {
-  /** Hosts whose queues the packets show; around them, who publishes, and all others. */
+  /** The brokers, whose queues the packets reveal; then the publishers, and all other hosts. */
   brokers: { type: 'node', list: true, default: [], fixed: true },
   publishers: { type: 'node', list: true, default: [], fixed: true },
   consumers: { type: 'node', list: true, default: [], fixed: true },

@@ -6,17 +6,14 @@ import type { captureSettings } from './settings.ts';
 export type Config = ConfigOf<typeof captureSettings>;
 export type Sighting = Config['packets'][number];
 
-/**
- * A packet on its way again. `kind` is what it says, as its protocol's people call it; `number` its place in the
- * capture.
- */
+/** A replayed packet. `kind` is its message name in its own protocol, and `number` its position in the capture. */
 export type Recorded = {
   readonly kind: string;
   readonly about: string;
   readonly protocol: string;
   readonly length: number;
   readonly number: number;
-  /** The packet that it sends again. */
+  /** The number of the packet that this one retransmits. */
   readonly repeats?: number;
 };
 

@@ -1,6 +1,6 @@
 import type { Captions } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of captured packets. */
+/** English texts for captured packets. */
 export const texts = {
   'capture.send.sentence': '<n>{node}</n> sends a packet to <n>{peer}</n>: <b>{name}</b>.',
   'capture.send.sentence_about': '<n>{node}</n> sends a packet to <n>{peer}</n>: <b>{name}</b>, {about}.',

@@ -37,7 +37,7 @@ function callsIn(config: Partial<Config>): Calls {
   return known.get(requests)!;
 }
 
-/** A call, after its wait for a connection where that would be seen beside it. */
+/** A call's span, preceded by its wait for a connection if that is long enough to see. */
 function spansOf(row: Row, depth: number): readonly WaterfallSpan[] {
   const { from, arrow = 'calls', to, span } = row.call!;
   const { endpoint, waited = 0 } = span!;

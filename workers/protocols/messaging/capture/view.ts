@@ -9,7 +9,6 @@ const data: MessageGlyph = { shape: 'square', hue: 'blue' };
 const segment: MessageGlyph = { shape: 'dot', hue: 'slate', line: 'dotted' };
 const again: MessageGlyph = { shape: 'square', hue: 'orange', line: 'dashed' };
 
-/** How captured packets look. */
 export const captureAppearance: ProtocolAppearance<Recorded> = {
   title: { en: 'A capture', zh: '抓包记录' },
   recorded: true,

@@ -9,8 +9,8 @@ type Process = Self<Config, Message, Timer>;
 type Asking = NonNullable<State['asking']>;
 
 /**
- * The header, and a question without the letters of its name; a record whose name points to the question (RFC 1035,
- * section 4.1).
+ * The sizes of the header plus a question without its name's characters, and of a record whose name points to the
+ * question (RFC 1035, section 4.1).
  */
 const [QUERY_BYTES, RECORD_BYTES] = [12 + 2 + 4, 16];
 const IDS = 0x1_0000;

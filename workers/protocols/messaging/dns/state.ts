@@ -15,7 +15,7 @@ export type Response = {
 };
 export type Message = Query | Response;
 
-/** What a program tells `dns` on its node, and what it is told back: null where the name was not found. */
+/** A program's request to `dns` on its node, and the result: null if the name was not found. */
 export type Lookup = { readonly name: string };
 export type Found = Lookup & { readonly node: NodeId | null };
 
@@ -27,7 +27,7 @@ export type State = {
     readonly since: Nanoseconds;
     readonly attempt: number;
   } | null;
-  /** For the resolver: names that it knows, and queries for one that it is still asking for. */
+  /** For the resolver: the cached names, and the queries that wait for a recursive lookup. */
   readonly cache: readonly string[];
   readonly waiting: readonly { readonly from: NodeId; readonly query: Query }[];
 };

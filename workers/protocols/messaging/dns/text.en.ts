@@ -1,6 +1,6 @@
 import type { Captions } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of looking up a name. */
+/** English texts for DNS. */
 export const texts = {
   'dns.message.Response': 'DNS answer',
   'dns.message.Query': 'DNS query',

@@ -2,7 +2,6 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
 
-/** How queries and responses look. */
 export const dnsAppearance: ProtocolAppearance<Message> = {
   spelling: 'DNS',
   nodes: { disc: { name: 'dns.node.host', outline: 'disc' } },

@@ -14,7 +14,7 @@ import { USUAL_WINDOW } from './settings.ts';
 import type { Data, Message, Status } from './state.ts';
 
 const STREAM = 1;
-/** The head of a frame (RFC 9113, section 4.1); before a message, one byte for compression and four for its length. */
+/** The size of a frame header (RFC 9113, section 4.1), and of a message's prefix: a compression flag and a length. */
 const [FRAME, PREFIX] = [9, 5];
 const codes: { readonly [Name in Status]: string } = {
   OK: '0',
@@ -23,7 +23,7 @@ const codes: { readonly [Name in Status]: string } = {
   UNAVAILABLE: '14',
 };
 
-/** An order by its number, with so many bytes of content. */
+/** Encodes the order `number` with `content` bytes of payload. */
 function orderBytes(number: number, content: number): Uint8Array {
   return encode(
     protobufOf(order),
@@ -34,14 +34,14 @@ function orderBytes(number: number, content: number): Uint8Array {
 
 const varintLength = (value: number): number => 1 + (value >= 128 ? varintLength(Math.floor(value / 128)) : 0);
 
-/** How long a message is with its prefix, without its being encoded. */
+/** A message's size with its prefix, computed without encoding it. */
 export function lengthOf(number: number, content: number): number {
   return PREFIX + 1 + varintLength(number) + (content > 0 ? 1 + varintLength(content) + content : 0);
 }
 
 const settings = (window: number): readonly JsonObject[] => [
   { type: 4, flags: {}, streamid: 0, settings: { id: 4, initial_window_size: window } },
-  // The window of the connection begins with its usual size, and is only ever made larger (RFC 9113, section 6.9.2).
+  // The connection's window starts at the default size, and can only grow (RFC 9113, section 6.9.2).
   ...(window > USUAL_WINDOW ? [{ type: 8, flags: {}, streamid: 0, window_size_increment: window - USUAL_WINDOW }] : []),
 ];
 const acknowledged: JsonObject = { type: 4, flags: { settings: true }, streamid: 0 };

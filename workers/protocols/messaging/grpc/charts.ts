@@ -1,4 +1,4 @@
-/** Who handles messages and who has to wait, on one clock, and how many lie unhandled at their receiver. */
+/** Charts: when each side handles messages or waits, and the backlog at the receiver. */
 import { isNote, type Note } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -18,7 +18,7 @@ type Row = {
 
 const KEPT = 200;
 
-/** What a node does from a note on; null: nothing more. */
+/** The activity that a note starts at its node; null: idle. */
 function doingAfter({ key, args }: Note): Span['kind'] | null | undefined {
   switch (key) {
     case 'grpc.blocked':

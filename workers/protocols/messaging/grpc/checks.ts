@@ -9,7 +9,7 @@ import { grpc } from './protocol.ts';
 import { USUAL_WINDOW } from './settings.ts';
 import { countOf } from './state.ts';
 
-/** Bytes that each node may still be sent. */
+/** The remaining flow-control window of each node, in bytes. */
 type Left = { readonly [node: string]: number };
 
 const inWindow: Invariant<Left> = {
@@ -21,7 +21,7 @@ const inWindow: Invariant<Left> = {
   step(value, event, worldView, broken) {
     const node = event.node ?? '';
     const { window, client } = configOf(grpc, worldView, node)!;
-    // A client may use the usual window until it knows the server's (section 6.9.2).
+    // A client may use the default window until it knows the server's (section 6.9.2).
     const allowed = node === client ? 0 : Math.min(0, window - USUAL_WINDOW);
     let left = lookUp(value, node) ?? window;
     for (const { key, args } of notesIn(event)) {

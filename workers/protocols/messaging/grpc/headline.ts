@@ -11,7 +11,7 @@ function endOpenMessages(work: AccountDraft, isCancelled: boolean): void {
   }
 }
 
-/** The messages of a stream, from their making to the end of their handling, with the wait for the window. */
+/** The messages of a stream, from their creation to the end of their handling, including the wait for the window. */
 export const grpcHeadline = timedByNotes({
   unit: 'messages',
   needs: roundTripWith('grpc', grpcSettings, 'handling'),

@@ -1,6 +1,4 @@
-/**
- * The receiving side: it reads and handles one message after the other, and sends window updates for what it has read.
- */
+/** The receiving side: it reads and handles messages one at a time, and sends window updates for the bytes read. */
 import { millisecondsOf } from '../../../core/model/time.ts';
 import { lengthOf } from './bytes.ts';
 import { cancel, finish } from './ending.ts';
@@ -45,7 +43,7 @@ export function take(self: Process, state: State, { number, from, to, of, last }
   return isIdle ? read(self, after, after.incoming.unread) : after;
 }
 
-/** A message was handled, and the next one is read, or what is there of it. */
+/** Finishes a message, and reads the next one as far as it has arrived. */
 export function handle(self: Process, state: State): State {
   const { config } = self;
   const {
@@ -74,7 +72,7 @@ export function handle(self: Process, state: State): State {
     : finish(self, after);
 }
 
-/** A server answers each message of two streams, and a single one when it has handled all. */
+/** A server answers each message of a bidirectional stream, and a client stream once, after its last message. */
 function answer(self: Process, state: State): State {
   const { handled, got, ended } = state.incoming;
   return self.config.streams !== 'client' || (ended && handled === got) ? make(self, state) : state;

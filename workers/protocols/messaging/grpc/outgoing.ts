@@ -1,7 +1,4 @@
-/**
- * What either side sends: messages as they are made, in frames, as far as the other side has room (RFC 9113, section
- * 5.2).
- */
+/** The sending side: it splits messages into frames, within the peer's flow-control window (RFC 9113, section 5.2). */
 import { lengthOf } from './bytes.ts';
 import { finish } from './ending.ts';
 import { countOf, type Data, type Outgoing, type Process, type State } from './state.ts';

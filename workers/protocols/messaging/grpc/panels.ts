@@ -7,7 +7,7 @@ export const grpcView: ProtocolView<State, Message> = {
   project({ role: side, phase, status, incoming: { got, handled }, outgoing: { made, sent, stopped } }) {
     const numbers = { sent, received: got, waiting: got - handled };
     if (phase === 'idle') return { glyph: 'disc', numbers };
-    // The stage writes what a node says only below its role.
+    // The stage shows a node's status only below its role.
     const role = side === 'client' ? 'caller' : 'callee';
     if (stopped && phase === 'open') {
       return { glyph: 'disc', role, numbers, says: { key: 'grpc.says.stopped', args: { unsent: made - sent } } };

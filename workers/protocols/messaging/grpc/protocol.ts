@@ -1,5 +1,5 @@
 /**
- * A call of gRPC in which messages follow each other: frames of HTTP/2 on one stream, which travel over TCP.
+ * A streaming gRPC call: HTTP/2 frames on one stream, over TCP.
  *
  * Reading order: `state.ts`, this file, `outgoing.ts`, `incoming.ts`, `ending.ts`.
  */
@@ -53,7 +53,7 @@ function begin(self: Process, { path, timeout, window }: Extract<Message, { kind
   return { ...state, phase: 'open', outgoing: { ...state.outgoing, window } };
 }
 
-/** A client that calls a server, and messages that follow each other in either direction, or both. */
+/** One gRPC call with client, server or bidirectional streaming. */
 export const grpc: Protocol<Config, State, Message, Timer, never> = {
   name: 'grpc',
   behaviour: 1,

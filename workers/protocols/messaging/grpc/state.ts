@@ -12,7 +12,7 @@ export type Role = 'client' | 'server';
 
 type Said = { readonly by: Role };
 export type Message =
-  /** Headers of the request: `timeout` is what `grpc-timeout` says, `window` what the client has room for. */
+  /** The request's headers: `timeout` is the value of `grpc-timeout`, and `window` the client's receive window. */
   | (Said & {
       readonly kind: 'HEADERS';
       readonly path: string;
@@ -21,8 +21,8 @@ export type Message =
     })
   | (Said & { readonly kind: 'SETTINGS'; readonly window: number })
   /**
-   * Bytes `from` to `to` of a message that has `of`. `first`: the server's headers come before it; `last`: its sender
-   * says nothing more.
+   * Bytes `from` to `to` of a message of `of` bytes. `first`: the server's headers precede it; `last`: it ends its
+   * sender's stream.
    */
   | (Said & {
       readonly kind: 'DATA';
@@ -42,7 +42,7 @@ export type Message =
 export type Data = Extract<Message, { kind: 'DATA' }>;
 
 /**
- * What is sent: messages that were made, those that have left whole, and how much of the next one. `window`: bytes that
+ * The sending side: messages created, messages sent completely, and bytes sent of the next one. `window`: bytes that
  * may still be sent.
  */
 export type Outgoing = {

@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of a call with a stream of messages. */
+/** English texts for streaming gRPC calls. */
 export const texts = {
   'grpc.message.other': 'Set-up',
   'grpc.message.RST_STREAM': 'Cancellation',

@@ -2,7 +2,6 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
 
-/** How a call with streams looks. */
 export const grpcAppearance: ProtocolAppearance<Message> = {
   spelling: 'gRPC',
   nodes: { disc: { name: 'grpc.node.program', outline: 'disc' } },

@@ -48,7 +48,7 @@ function giveUp(self: Process, state: BrowserState, path: string): BrowserState 
   return { ...state, failed: state.failed + 1 };
 }
 
-/** @param before what was had of it over a connection that broke */
+/** @param before the file's state from an earlier attempt, whose connection broke */
 function get(self: Process, state: BrowserState, path: string, connection: number, before?: File): BrowserState {
   const { version, spare } = self.config;
   if (state.leaves && !hasSpare(self)) return giveUp(self, state, path);
@@ -202,7 +202,7 @@ export function find(self: Process, state: BrowserState): BrowserState {
   return get(self, { ...state, waiting }, path, version === '2' ? 0 : (state.files.length - 1) % connections);
 }
 
-/** The program begins to read a file, with what was kept for it. */
+/** The program begins to read a file, starting with its buffered bytes. */
 export function take(self: Process, state: BrowserState, path: string): BrowserState {
   const at = state.files.findIndex((file) => file.path === path);
   const file = state.files[at];

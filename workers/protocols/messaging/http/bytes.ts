@@ -1,4 +1,4 @@
-/** Messages in the words of `workers/wire`. Nobody reads the files, so they are filled with zeros. */
+/** HTTP messages as fields for `workers/wire`. The files' content does not matter, so it is zeros. */
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { unlimitedWindows } from '../../../wire/codecs/encodings/http2-windows.ts';
@@ -7,23 +7,20 @@ import { bodyLength, phraseOf } from './post.ts';
 import { USUAL_WINDOW } from './settings.ts';
 import type { Control, Data, Message, Outcome, Request, Windows } from './state.ts';
 
-/**
- * Both sides begin a connection of HTTP/2 with their settings, the client behind a fixed text (RFC 9113, section 3.4).
- */
+/** Both sides begin an HTTP/2 connection with SETTINGS, the client after the preface (RFC 9113, section 3.4). */
 const SETTINGS: JsonObject = { type: 4, flags: {}, streamid: 0 };
 const PREFACE: JsonObject = { magic: 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n' };
 const FIRST_STREAM = 1;
 /** No header is indexed, so every message is as long as the first. */
 const FORGOTTEN = 'Literal Header Field without Indexing - Indexed Name';
-/** The length of an answer in chunks is not known; how long it took comes in its trailer (w3.org/TR/server-timing). */
+/** A chunked response has no length; its trailer reports the server's time (w3.org/TR/server-timing). */
 const IN_CHUNKS = [
   ['Transfer-Encoding', 'chunked'],
   ['Trailer', 'Server-Timing'],
 ];
 
 /**
- * What an answer to a POST says beside its length: where the new thing is, and that the body is JSON (of an error: RFC
- * 9457).
+ * The headers of a POST's response besides its length: the location, and the JSON content type (RFC 9457 for an error).
  */
 function outcomeHeaders({ location }: Outcome): readonly (readonly [name: string, value: string])[] {
   return location === undefined
@@ -66,8 +63,8 @@ function firstHead(message: Request | Data): readonly JsonObject[] {
 }
 
 /**
- * Windows of streams are a setting; that of the connection begins with its usual size, and is only ever made larger
- * (RFC 9113, section 6.9.2).
+ * Stream windows are a setting. The connection's window starts at the default size, and can only grow (RFC 9113,
+ * section 6.9.2).
  */
 function windowFrames(windows?: Windows): readonly JsonObject[] {
   if (!windows) return unlimitedWindows;
@@ -142,10 +139,7 @@ export function headOf(message: Message): readonly JsonObject[] {
   return message.version === '2' ? secondHead(message) : firstHead(message);
 }
 
-/**
- * What stands before and behind the bytes of a chunk: their number in hexadecimal digits, and ends of lines (RFC 9112,
- * section 7.1).
- */
+/** The framing before and after a chunk: its size in hexadecimal, and line ends (RFC 9112, section 7.1). */
 export function aroundChunk({ from, to, chunk, worked }: Data): readonly [before: string, after: string] {
   if (!chunk) return ['', ''];
   return chunk === 'last'

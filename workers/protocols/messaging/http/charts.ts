@@ -1,4 +1,4 @@
-/** How much of each file the browser can read: lines that stand still together wait for the same gap. */
+/** Charts the readable bytes of each file. Lines that stall together wait for the same missing segment. */
 import { isNote } from '../../../core/model/note.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';

@@ -13,7 +13,7 @@ import { windowsOf } from './windows.ts';
 
 type Read = { readonly [path: string]: number };
 
-/** The piece of an answer that an event is about; null where it is about something else. */
+/** The response data that an event concerns; null for other events. */
 function dataOf(event: TapeEvent): { readonly data: Data; readonly from: string } | null {
   if (!isEventOf(http, event) || event.input.kind !== 'receive') return null;
   const { message, from } = event.input;
@@ -25,7 +25,7 @@ function forgets({ input, node, process }: TapeEvent, worldView: WorldView): boo
   return input.kind === 'start' && process === 'http' && configOf(http, worldView, node!)!.browser === node;
 }
 
-/** What a browser has just asked for. */
+/** The paths that the browser requests in this event. */
 function asked({ effects }: TapeEvent): readonly string[] {
   return effects.flatMap((effect) => (isNote(effect, 'http.get') ? [effect.args.path] : []));
 }
@@ -38,7 +38,7 @@ const inOrder: Invariant<Read> = {
   on: ['http.read', 'http.done', 'http.get'],
   initial: {},
   step(value, event, _worldView, broken) {
-    // Whatever is asked for begins anew, also after its connection broke.
+    // Every request starts from byte 0, even a retry after a broken connection.
     const begun = asked(event).reduce((read, path) => ({ ...read, [path]: 0 }), value);
     const got = dataOf(event);
     if (!got) return begun;
@@ -83,7 +83,7 @@ const isWhole: Invariant = {
   },
 };
 
-/** What is left of the windows that the browser has given, by server and stream; stream 0 stands for the connection. */
+/** The remainder of each window that the browser has granted, by server and stream; stream 0 is the connection. */
 type Left = { readonly [window: string]: number };
 
 const inWindow: Invariant<Left> = {
@@ -125,7 +125,7 @@ function isFromBefore({ input, time }: TapeEvent, since: Nanoseconds): boolean {
   return input.kind === 'receive' && time - input.queueing - input.transmission - input.propagation < since;
 }
 
-/** Who has begun to answer a request for each file. */
+/** By path, the server that has begun to respond. */
 type Answered = Since & { readonly by: { readonly [path: string]: string } };
 
 const once: Invariant<Answered> = {

@@ -1,6 +1,6 @@
 import type { NoteKinds, NotesOf } from '../../../core/model/note.ts';
 
-/** What becomes of a POST. */
+/** The outcomes of a POST. */
 const outcomes = { created: ['location'], refused: ['status', 'phrase'] } as const;
 
 export const notes = {

@@ -3,7 +3,7 @@ import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Message, ServerState, State } from './state.ts';
 import { httpAppearance } from './view.ts';
 
-/** What is still to be answered, and how much more either window allows. */
+/** The pending responses, and the remainder of both flow-control windows. */
 function serverPanels({ answers, window }: ServerState): readonly Panel[] {
   const rows = answers.map(({ request: { path }, written, of, window: left }) => ({
     cells: [

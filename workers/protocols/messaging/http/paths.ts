@@ -1,4 +1,4 @@
-/** What can be asked for: the page, and the files that it names. */
+/** The server's resources: the page, and the files that it references. */
 import type { Config } from './state.ts';
 
 /** The name of the server. */
@@ -12,7 +12,7 @@ export function filesOf({ fileBytes }: Config): readonly string[] {
   return fileBytes.map((_bytes, at) => `/file-${at + 1}`);
 }
 
-/** What a list says of the page or a file: the page comes first, and the last value also holds for all after it. */
+/** A path's entry in a per-resource list. The page comes first, and the last entry applies to the remaining files. */
 export function entryOf(list: readonly number[], path: string): number {
   return list[path === PAGE ? 0 : Number(path.slice('/file-'.length))] ?? list.at(-1) ?? 0;
 }

@@ -1,10 +1,10 @@
-/** An order that a browser posts as JSON, and what becomes of it (RFC 9110, sections 9.3.3 and 15). */
+/** An order that a browser posts as JSON, and the server's response (RFC 9110, sections 9.3.3 and 15). */
 import type { Notes } from '../../../core/model/note.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { utf8Length } from '../../../wire/kinds/utf8.ts';
 import type { Outcome, Post, Status } from './state.ts';
 
-// A person can change a status to any other on its way. The phrase may be empty (RFC 9112, section 4).
+// A user can edit a status in flight to any value. The reason phrase may be empty (RFC 9112, section 4).
 const phrases: { readonly [status in Status]?: string } = {
   201: 'Created',
   400: 'Bad Request',
@@ -24,7 +24,7 @@ function parsed(body: string): Json | undefined {
   }
 }
 
-/** An article, and how many of it. */
+/** An order has an article and a quantity. */
 function isOrder(value: Json): boolean {
   return (
     isObject(value) &&
@@ -42,14 +42,14 @@ function judge({ type, body }: Post): Status {
   return isOrder(order) ? 201 : 422;
 }
 
-/** What a server answers that has accepted `orders` so far. An answer that refuses says why as RFC 9457 has it. */
+/** The response of a server that has accepted `orders` so far. A refusal gives its reason as in RFC 9457. */
 export function outcomeOf(request: Post, orders: number): Outcome {
   const status = judge(request);
   if (status !== 201) return { status, text: JSON.stringify({ title: phraseOf(status), status }) };
   return { status, location: `/orders/${orders + 1}`, text: JSON.stringify({ id: orders + 1 }) };
 }
 
-/** What a note says of the answer to a POST. */
+/** The note's arguments for the response to a POST. */
 export function told({
   status,
   location,
@@ -57,7 +57,7 @@ export function told({
   return location === undefined ? { form: 'refused', status, phrase: phraseOf(status) } : { form: 'created', location };
 }
 
-/** Bytes of a body, as `Content-Length` says them. */
+/** The body's `Content-Length`. */
 export function bodyLength({ body }: Post): number {
   return utf8Length(body);
 }

@@ -1,4 +1,4 @@
-/** The server: it writes a piece of each answer in turn, so that no file waits until another one is through. */
+/** The server: it writes a piece of each response in turn, so that no file waits for another to finish. */
 import type { Json } from '../../../core/util/json.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
@@ -92,14 +92,14 @@ export function dropAnswers(self: Process, state: ServerState, { peer, connectio
   return { ...left, newest: 0, windows: null, window: null, greeted: false, last };
 }
 
-/** An answer whose length has to be told first is kept until its last piece is there. */
+/** A response that needs a `Content-Length` is buffered until its last piece is ready. */
 function buffering({ config }: Process, { version }: Request, of: number): number {
   return version === '1.1' && config.body === 'buffered'
     ? (Math.ceil(of / config.pieceBytes) - 1) * config.pieceInterval
     : 0;
 }
 
-/** The first bytes of an answer are there. */
+/** The first bytes of a response are ready. */
 export function make(self: Process, state: ServerState, path: string): ServerState {
   const at = state.answers.findIndex(({ request }) => request.path === path);
   const answer = state.answers[at];
@@ -128,7 +128,7 @@ function isWritable(self: Process, state: ServerState, answer: Answer): boolean 
   return answer.made && roomFor(self, state, answer) > 0 && (self.bug('answers-as-ready') || !inFront(state, answer));
 }
 
-/** Goes on writing after a pause, where there is something that can be written. */
+/** Resumes writing after a pause, if any response can be written. */
 function goOn(self: Process, state: ServerState, pause: number): ServerState {
   if (state.writing || !state.answers.some((answer) => isWritable(self, state, answer))) return state;
   self.setTimer('write', pause);
@@ -153,7 +153,7 @@ export function write(self: Process, before: ServerState): ServerState {
   const after: ServerState = {
     ...state,
     window: state.window === null ? null : state.window - length,
-    // The first answer of HTTP/2 brings the settings along.
+    // The first HTTP/2 response carries the server's SETTINGS.
     greeted: state.greeted || (data.version === '2' && data.stream === 1),
     answers: isThrough ? others : [...others, written],
   };

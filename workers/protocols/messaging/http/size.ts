@@ -1,11 +1,11 @@
-/** Exact lengths: what `workers/wire` makes of a message, and the bytes of the file. */
+/** Exact sizes: a message as `workers/wire` encodes it, plus the file's bytes. */
 import { encode } from '../../../wire/codec.ts';
 import { http1 } from '../../../wire/codecs/web/http1.ts';
 import { http2 } from '../../../wire/codecs/web/http2.ts';
 import { aroundChunk, headOf } from './bytes.ts';
 import type { Message } from './state.ts';
 
-/** The head of a frame (RFC 9113, section 4.1). */
+/** The size of a frame header (RFC 9113, section 4.1). */
 const FRAME = 9;
 
 export function sizeOf(message: Message): number {

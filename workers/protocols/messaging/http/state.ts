@@ -1,7 +1,6 @@
 /**
  * Loading a page over HTTP/1.1 (RFC 9112) and HTTP/2 (RFC 9113): the page first, then all the files that it names. Its
- * messages are made to travel over TCP, where one lost segment holds up whatever stands behind it on the same
- * connection.
+ * messages are made to travel over TCP, where one lost segment holds up all later data on the same connection.
  */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf } from '../../../core/model/setting.ts';
@@ -12,11 +11,11 @@ import type { httpSettings } from './settings.ts';
 export type Config = ConfigOf<typeof httpSettings>;
 export type Version = Config['version'];
 
-/** `connection`: on which of the connections between the two; `stream`: which of the answers on it. */
+/** `connection`: which connection between the two nodes. `stream`: which of the responses on that connection. */
 type Place = { readonly version: Version; readonly path: string; readonly connection: number; readonly stream: number };
 /**
- * Windows that the browser keeps for streams and for the connection. Its settings tell them when a connection begins; a
- * request names them, for a server that has started again.
+ * The browser's flow-control windows, per stream and per connection. SETTINGS announces them when a connection opens; a
+ * request repeats them for a restarted server.
  */
 export type Windows = { readonly stream: number; readonly connection: number };
 export type Get = Place & { readonly kind: 'GET'; readonly windows?: Windows };
@@ -28,14 +27,14 @@ export type Post = Place & {
   readonly windows?: Windows;
 };
 export type Request = Get | Post;
-/** With which a server answers a POST. */
+/** The status codes of a response to a POST. */
 export type Status = 201 | 400 | 415 | 422;
 
-/** What became of a POST, and the body that says so. */
+/** The result of a POST, with the response's body. */
 export type Outcome = { readonly status: Status; readonly location?: string; readonly text: string };
 /**
- * A piece of an answer. Of one that comes in chunks nobody knows the length (`of` is 0): its last chunk is empty, and
- * tells how long the server has worked on it (ms).
+ * A piece of a response. A chunked response has no known length (`of` is 0); its last chunk is empty, and reports the
+ * server's working time (ms).
  */
 export type Data = Place & {
   readonly kind: 'Data';
@@ -48,10 +47,7 @@ export type Data = Place & {
   readonly greeted?: true;
   readonly outcome?: Outcome;
 };
-/**
- * Frames of HTTP/2 that are about a connection, or (of a window) about one of its streams. Their names are those of RFC
- * 9113.
- */
+/** HTTP/2 control frames, named as in RFC 9113. They concern the connection or, for a window update, one stream. */
 export type Control =
   /** Acknowledged settings; the server's own come first. */
   | { readonly kind: 'SETTINGS'; readonly version: '2'; readonly connection: number; readonly by: 'browser' | 'server' }
@@ -90,7 +86,7 @@ export type BrowserState = {
   readonly waiting: readonly string[];
   /** Files that were given up. */
   readonly failed: number;
-  /** Requests of HTTP/2 on the connection to each server. */
+  /** The number of HTTP/2 requests on the connection to each server. */
   readonly streams: { readonly [server: NodeId]: number };
   /** For each connection, the bytes that were read but not yet returned to its flow-control window. */
   readonly owed: { readonly [server: NodeId]: number };
@@ -100,8 +96,8 @@ export type BrowserState = {
   readonly lookedUpAt?: Nanoseconds;
 };
 /**
- * An answer that is being made or written. `number`: which of the requests it answers; `window`: bytes that may still
- * be sent, null without a limit.
+ * A response that is being prepared or written. `number`: the number of its request; `window`: bytes that may still be
+ * sent, null without a limit.
  */
 export type Answer = {
   readonly request: Request;
@@ -119,14 +115,14 @@ export type ServerState = {
   readonly answers: readonly Answer[];
   /** Orders that were accepted: they are on the disk. */
   readonly orders: number;
-  /** Requests so far, and the highest number of their streams. */
+  /** The number of requests so far, and their highest stream id. */
   readonly requests: number;
   readonly newest: number;
   readonly writing: boolean;
   readonly windows: Windows | null;
-  /** What is left of the connection's window. */
+  /** The remainder of the connection's flow-control window. */
   readonly window: number | null;
-  /** The last stream that it answers; null while it does not go away. */
+  /** The last stream id of the server's GOAWAY; null before a GOAWAY. */
   readonly last: number | null;
   /** The setting `goAwayAt` as last seen, to notice a change. */
   readonly goAwayAt: Nanoseconds;

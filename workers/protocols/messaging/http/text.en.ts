@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of a page that loads. */
+/** English texts for HTTP page loads. */
 export const texts = {
   'http.message.SETTINGS': 'Set-up',
   'http.message.GOAWAY': 'Closing notice',

@@ -2,7 +2,6 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
 
-/** How HTTP looks. */
 export const httpAppearance: ProtocolAppearance<Message> = {
   spelling: 'HTTP',
   nodes: { disc: { name: 'http.node.program', outline: 'disc' } },

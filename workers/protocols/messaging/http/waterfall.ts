@@ -21,8 +21,8 @@ import { filesOf, ORDERS, PAGE, queuedAfter } from './paths.ts';
 import { http } from './protocol.ts';
 
 /**
- * `since`: when the browser came to want the file. `stops`: after so many bytes its server had to stop. `at`: when
- * something could be read last.
+ * `since`: when the browser first needed the file. `stops`: the byte offsets at which its server was blocked. `at`:
+ * when bytes last became readable.
  */
 type Row = {
   readonly path: string;
@@ -40,7 +40,7 @@ type Row = {
   /** When a packet with bytes of the file was lost. */
   readonly losses?: readonly Nanoseconds[];
 };
-/** A connection that is being made, by its port, and whether keys have to be agreed on after that. */
+/** A connection that is being opened, by its port. `secure`: a TLS handshake follows. */
 type Opening = { readonly port: number; readonly connection: number; readonly secure: boolean };
 /** `flying`: the newest packets with bytes of files, since the event of a loss names only the packet. */
 type Value = {
@@ -58,7 +58,7 @@ const FLYING_MAX = 512;
 function turned(row: Row, kind: Span['kind'], time: Nanoseconds, text = ''): Row {
   const last = row.spans.at(-1);
   if (last?.until === null && last.kind === kind && last.text === text) return row;
-  // Between the last bytes that could be read and what comes now, nothing came.
+  // Nothing arrived between the last readable bytes and these.
   const pause: readonly Span[] =
     last?.until === null && last.kind === 'works' && row.at < time
       ? [{ kind: 'pauses', from: row.at, until: time, text: '' }]
@@ -103,7 +103,7 @@ function onConnection(value: Value, server: string, connection: number, change: 
   };
 }
 
-/** The path of the file that a message is a piece of, or nothing. The simulation can see through TLS. */
+/** The path of the file whose data a message carries, if any. The simulation can see through TLS. */
 function pathIn(carried: CarriedMessage): readonly string[] {
   if (isMessageOf(tls, carried)) return carried.message.kind === 'Record' ? pathIn(carried.message.parcel) : [];
   return isMessageOf(http, carried) && carried.message.kind === 'Data' ? [carried.message.path] : [];
@@ -151,7 +151,7 @@ function connecting(value: Value, event: TapeEvent, key: string, { connection = 
   return onConnection({ ...value, opening }, syn.to, connection, (row) => turned(row, 'waits', time, 'TCP'));
 }
 
-/** Takes in a note of TCP, TLS or QUIC at the browser. */
+/** Applies a note of TCP, TLS or QUIC at the browser. */
 function below(value: Value, event: TapeEvent, key: string, time: Nanoseconds): Value {
   if (event.input.kind === 'told') return connecting(value, event, key, event.input.data as CarriedMessage);
   if (event.input.kind !== 'receive') return value;
@@ -211,7 +211,7 @@ function after(row: Row, { key, args }: Note<(typeof own)[number]>, time: Nanose
   }
 }
 
-/** How long bytes of a file were there, and could not be read. */
+/** How long received bytes of a file were unreadable (head-of-line blocking). */
 function heldUp({ spans }: Row, now: Nanoseconds): Nanoseconds {
   return spans.reduce((sum, { kind, from, until }) => sum + (kind === 'held' ? (until ?? now) - from : 0), 0);
 }
@@ -229,7 +229,7 @@ function saysOf(row: Row, now: Nanoseconds): readonly TextRef[] {
   return held > 0 ? [progressOf(row), { key: 'http.activity.stalled', args: { held } }] : [progressOf(row)];
 }
 
-/** All that the browser will ask for has its row from the start, so that no row moves. */
+/** Every resource has its row from the start, so that no row moves. */
 function pathsOf(worldView: WorldView): readonly string[] {
   const config = worldView.nodes.map((node) => configOf(http, worldView, node)).find(Boolean);
   return config ? [PAGE, ...filesOf(config), ...(config.posts === '' ? [] : [ORDERS])].slice(0, ROWS_MAX) : [];

@@ -3,7 +3,7 @@ import { lookUp } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Answer, BrowserState, Config, Control, Process, ServerState, Windows } from './state.ts';
 
-/** The windows that a browser keeps; null where they are larger than everything that it asks for. */
+/** The browser's flow-control windows; null if they are larger than all requested data. */
 export function windowsOf({ version, streamWindow: stream, connectionWindow: connection }: Config): Windows | null {
   return version === '2' && stream > 0 ? { stream, connection } : null;
 }

@@ -56,7 +56,7 @@ function takeIfMine(self: Process, state: State, from: NodeId, data: Data): Stat
   return self.config.manner === 'synchronous' ? seenTo(self, state, from, data, 0) : state;
 }
 
-/** Sends copies to those who come after this node. */
+/** Forwards copies to the next hops. */
 function passOn(self: Process, state: State, from: NodeId, data: Data): State {
   const { pattern, spread, manner } = self.config;
   const parented = pattern === 'broadcast' && spread === 'tree' ? setParent(state, data.origin, from) : state;

@@ -4,10 +4,7 @@ import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import { formats, readingOf } from './encoding.ts';
 import type { Config, Message, State } from './state.ts';
 
-/**
- * Datagrams. Where a sensor is read, they are what its encoding makes of it; otherwise a few words to be read, and
- * zeros up to the size that was set.
- */
+/** Datagrams: a sensor's encoded readings, or else a short readable text padded with zeros to the configured size. */
 export const patternsBytes: MessageBytes<Message, State, Config> = {
   below: { udp: 49_151 },
   format: 'data',

@@ -22,12 +22,12 @@ export function configAt(worldView: WorldView, { node }: TapeEvent): Config | un
   return node === null ? undefined : configOf(patterns, worldView, node);
 }
 
-/** The last number of each stream. */
+/** The last sequence number of each stream. */
 type Counts = Table<number>;
 
 const streamOf = ({ origin, topic }: Notes['patterns.handled']): string => streamKey(origin, topic);
 
-/** By receiver: the last that it handled of each stream. */
+/** By receiver: the last sequence number that it handled of each stream. */
 export const fifoOrder: Invariant<Table<Counts>> = {
   name: 'patterns.fifo',
   source: 'Hadzilacos and Toueg 1994, "A Modular Approach to Fault-Tolerant Broadcasts", section 3.2, FIFO order',
@@ -52,17 +52,17 @@ export const fifoOrder: Invariant<Table<Counts>> = {
 };
 
 type Causes = {
-  /** By node: what it has sent or handled of each stream. */
+  /** By node: the last number that it has sent or handled of each stream. */
   readonly known: Table<Counts>;
-  /** By message: what its sender knew then. */
+  /** By message: its sender's `known` at the time of sending. */
   readonly before: Table<Counts>;
-  /** By node: what belonged before something that it has handled. */
+  /** By node: the causal predecessors of the messages that it has handled. */
   readonly passed: Table<Counts>;
 };
 
 const noCauses: Causes = { known: emptyTable(), before: emptyTable(), passed: emptyTable() };
 
-/** Messages whose causes are remembered. */
+/** The number of messages whose causal predecessors are remembered. */
 const BEFORE_MAX = 1024;
 
 function joined(a: Counts, b: Counts): Counts {
@@ -115,16 +115,16 @@ export const causalOrder: Invariant<Causes> = {
 };
 
 type Places = {
-  /** By topic and place: which message it is. */
+  /** The message at each topic and position. */
   readonly messages: Table<string>;
-  /** By node and topic: the last place that it handled. */
+  /** By node and topic: the last position that the node handled. */
   readonly last: Counts;
 };
 
-/** Places whose message is remembered. */
+/** The number of positions whose message is remembered. */
 const PLACES_MAX = 1024;
 
-/** All receivers handle the same message in the same place, and the places in their order. */
+/** All receivers handle the same message at each position, and the positions in order. */
 export const totalOrder: Invariant<Places> = {
   name: 'patterns.total',
   source: 'Hadzilacos and Toueg 1994, "A Modular Approach to Fault-Tolerant Broadcasts", section 3.4, total order',

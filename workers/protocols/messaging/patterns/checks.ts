@@ -1,4 +1,4 @@
-/** What must hold in every run, and which rules can be turned off to see it fail. */
+/** The messaging patterns' invariants, and the bug switches that violate them. */
 import { notesOf } from '../../shared/folds/notes.ts';
 import type { MetricName } from '../../../core/model/presentation/texts.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
@@ -79,7 +79,7 @@ function metric(name: MetricName, read: (value: Tally, time: number) => number |
 
 /**
  * Delay from when a message is sent until a receiver has it; throughput = data ÷ time; reliability = delivered ÷ sent,
- * without what is on its way.
+ * excluding messages in flight.
  */
 export const patternsMetrics: readonly Metric[] = [
   metric('messagesSent', ({ messages }) => messages),

@@ -11,7 +11,7 @@ import { deliveredAgain, patternsSums } from './charts/sums.ts';
 import { patternsWaiting } from './charts/waiting.ts';
 import { patternsRequests, patternsSettings } from './settings.ts';
 
-/** Up to so many messages of each sender are one finite job. More are traffic, and so is 0, which has no end. */
+/** Up to this many messages per sender count as one finite job. More, or 0 (unlimited), count as steady traffic. */
 const FEW = 20;
 
 function sendsFew({ protocol, config: { messages = 0 } }: ProcessSpec): boolean {

@@ -8,7 +8,7 @@ import type { Config } from './state.ts';
 
 export type Encoding = Exclude<Config['encoding'], 'none'>;
 
-/** The names of their descriptions in `workers/wire/codecs.ts`. */
+/** The codec names in `workers/wire/codecs.ts`. */
 export const formats: { readonly [encoding in Encoding]: string } = {
   json: 'json',
   cbor: 'cbor',

@@ -1,6 +1,6 @@
 /**
- * From when a message is there to be sent to the end of each receiver's work, with the waits at the sender and in the
- * receiver's queue. Each subscriber is a group, so that the quick ones cannot hide a slow one.
+ * From the time a message is due to the end of each receiver's work, with the waits at the sender and in the receiver's
+ * queue. Each subscriber is a group, so that the quick ones cannot hide a slow one.
  */
 import type { Headline } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
@@ -65,7 +65,7 @@ export const patternsHeadline: Headline<Memory> = {
   },
 };
 
-/** Offers what a node sends or has to hold back in this event. */
+/** Counts as offered work the messages that a node sends or holds back in this event. */
 function followSender(
   work: AccountDraft,
   event: ProcessEvent<Message, Request>,
@@ -133,7 +133,7 @@ function loseRest(work: AccountDraft, worldView: WorldView, tally: Tally, key: s
   for (const node of worldView.nodes) if (!open.got.includes(node)) work.lose(keyOf(key, node));
 }
 
-/** Under "at most once", a receiver that goes down forgets what it has not handled. */
+/** Under "at most once", a receiver that goes down loses its unhandled messages. */
 function loseQueue(work: AccountDraft, worldView: WorldView, node: NodeId): void {
   const state = worldView.disk(node, patterns.name) as State | undefined;
   if (!state) return;

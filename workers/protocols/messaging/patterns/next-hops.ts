@@ -1,4 +1,4 @@
-/** To whom a message goes next. */
+/** Chooses a message's next hops. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import type { MessageId } from '../../shared/streams/message-id.ts';
@@ -25,7 +25,7 @@ export function neighboursOf({ links }: Process): readonly NodeId[] {
   return [...new Set(links.filter(({ up }) => up).map(({ neighbour }) => neighbour))];
 }
 
-/** Whether this node itself has to do something with the message, besides passing it on. */
+/** Whether this node is a receiver of the message, rather than only a relay. */
 export function isFor(self: Process, { origin, topic, sequencer, of }: Data): boolean {
   const { pattern, receivers } = self.config;
   if (sequencer !== null) return false;
@@ -39,7 +39,7 @@ export function isFor(self: Process, { origin, topic, sequencer, of }: Data): bo
   );
 }
 
-/** The others to whom this node sends a message that it has from `from`, or that is its own (null). */
+/** The next hops of a message that came from `from`, or that is this node's own (null). */
 export function nextOf(self: Process, state: State, data: Data, from: NodeId | null): readonly NodeId[] {
   const { config, id } = self;
   if (config.pattern === 'broadcast') {
@@ -65,7 +65,7 @@ export function topicAt({ topics }: Config, place: number): string {
   return topics[place % topics.length] ?? '';
 }
 
-/** The nodes that are to have a message of this node's on this topic. */
+/** The intended receivers of this node's messages on this topic. */
 export function receiversOf(
   { id, config, peers }: Pick<Process, 'id' | 'config' | 'peers'>,
   topic: string,
@@ -75,7 +75,6 @@ export function receiversOf(
   return config.order === 'total' ? all : all.filter((node) => node !== id);
 }
 
-/** Whether two names are the same. */
 export function isSame(a: MessageId, b: MessageId): boolean {
   return a.number === b.number && a.origin === b.origin && a.topic === b.topic;
 }

@@ -1,4 +1,4 @@
-/** What is shown of a sender, a receiver and a broker. */
+/** The display of a sender, a receiver and a broker. */
 import { tableKeys, tableValues } from '../../../core/util/table.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
@@ -96,7 +96,7 @@ function underwayPanel({ underway }: State): Panel {
   };
 }
 
-/** How far the order has got: the vector clock of this receiver. */
+/** The receiver's progress in the order: its vector clock. */
 function orderPanel({ delivered }: State): Panel {
   const streams = tableKeys(delivered);
   return {
@@ -133,8 +133,8 @@ function heldOf({ held }: State): Pick<View, 'table'> {
 const STREAMS_MAX = 64;
 
 /**
- * Which broadcasts a node has. With a single stream also the newest number, and the way by which that message came:
- * the trees of several senders would lie on each other.
+ * The broadcasts that a node has. With a single stream also the newest number, and the link on which that message came;
+ * the trees of several senders would overlap.
  */
 function broadcastOf({ newest }: State): Pick<View, 'knows' | 'badge' | 'gossip'> {
   const [streams, latest] = [tableKeys(newest), tableValues(newest)];

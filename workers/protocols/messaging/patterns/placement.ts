@@ -27,7 +27,7 @@ function sending(
   };
 }
 
-/** One node sends, and all others hear it: those that have subscribed, or everybody, from neighbour to neighbour. */
+/** One node sends to all others: to its subscribers, or by broadcast from neighbour to neighbour. */
 export const patternsPlacements: readonly Placement[] = [
   {
     name: 'publish-subscribe',

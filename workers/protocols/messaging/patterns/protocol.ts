@@ -72,7 +72,7 @@ function kept(self: Process, before: State, after: State): State {
   return now;
 }
 
-/** Messages between programs: to one, to those who have subscribed, or to all; waiting for the answer, or going on. */
+/** Messaging between programs: one-to-one, publish-subscribe or broadcast; synchronous or asynchronous. */
 export const patterns: Protocol<Config, State, Message, Timer, Request> = {
   name: 'patterns',
   behaviour: 1,

@@ -15,12 +15,12 @@ import { answer, handledHere } from './retransmission.ts';
 import { changed, type Config, type Data, type Job, type Process, type State } from './state.ts';
 import { isAnswered } from './next-hops.ts';
 
-/** The last number of a stream that has been put into the line. */
+/** The last sequence number of a stream that has entered the queue. */
 function lastOf({ delivered }: State, origin: string, topic: string): number {
   return tableGet(delivered, streamKey(origin, topic)) ?? 0;
 }
 
-/** Which message has to come first; null: its turn has come. */
+/** The missing message that must precede this one; null if this one is in order. */
 function missingBefore(
   { config: { order, senders } }: Process,
   state: State,
@@ -50,7 +50,7 @@ export function isLate(self: Process, state: State, { origin, topic, number }: D
   return self.config.order !== 'none' && !self.bug('order-ignored') && number <= lastOf(state, origin, topic);
 }
 
-/** Takes a message in: into the line, or to those that wait for their turn. */
+/** Accepts a message: into the queue, or into the buffer of out-of-order messages. */
 export function takeIn(self: Process, state: State, job: Job): State {
   const missing = self.bug('order-ignored') ? null : missingBefore(self, state, job.data);
   if (missing === null) return release(self, putInLine(self, passed(state, job.data), job));
@@ -75,7 +75,7 @@ function patience({ timeout, retries, delivery }: Config): Nanoseconds {
   return delivery === 'at-most-once' ? timeout : timeout * (retries + 1);
 }
 
-/** The order has got as far as this message. */
+/** Advances the delivery order to this message. */
 function passed(state: State, { origin, topic, number }: Data): State {
   return number <= lastOf(state, origin, topic)
     ? state
@@ -145,8 +145,8 @@ export function putInLine(self: Process, state: State, job: Job): State {
 }
 
 /**
- * Begins to handle the first one in the line.
- * @param isNew whether it has joined the line in this event
+ * Begins to handle the first message of the queue.
+ * @param isNew whether it has joined the queue in this event
  */
 function startNext(self: Process, state: State, isNew = false): State {
   const first = tableFirst(state.line);
@@ -182,7 +182,7 @@ function timeFor(self: Process, data: Data): Nanoseconds {
 export function resume(self: Process, state: State): State {
   if (state.held.size > 0) watchGap(self, state);
   if (state.working === null) return startNext(self, state);
-  // What was interrupted is done from the beginning.
+  // Interrupted work restarts from the beginning.
   const { job } = state.working;
   return startNext(self, changed(state, { working: null, line: tableSet(state.line, numberKey(0), job) }));
 }

@@ -6,12 +6,12 @@ import { labelOf, messageKey, messageIdOf, type MessageId } from '../../shared/s
 import { changed, type Copy, type Data, type Process, type State, type Task } from './state.ts';
 import { isAnswered } from './next-hops.ts';
 
-/** The length tells where the topic ends and the receiver begins. */
+/** The length prefix separates the topic from the receiver unambiguously. */
 function copyKey(name: MessageId, to: NodeId): string {
   return `${messageKey(name)} ${to} ${to.length}`;
 }
 
-/** Sends a copy to each of these. */
+/** Sends a copy to each node in `to`. */
 export function sendCopies(self: Process, state: State, data: Data, to: readonly NodeId[]): State {
   for (const receiver of to) self.send(receiver, data);
   if (!isAnswered(self.config)) return state;
@@ -110,7 +110,7 @@ function copyEnded(self: Process, state: State, name: MessageId, to: NodeId, spe
   return task ? settle(self, after, name, { ...task, copies: task.copies - 1, spent }) : after;
 }
 
-/** Its own part of a message has been handled. */
+/** Records that this node has handled the message itself. */
 export function handledHere(self: Process, state: State, name: MessageId): State {
   const task = tableGet(state.tasks, messageKey(name));
   return task ? settle(self, state, name, { ...task, handling: false }) : state;
@@ -141,7 +141,7 @@ function finished(self: Process, state: State, { name, startedAt, spent }: Task)
   return changed(state, { open: state.open - 1, waitsSince: null });
 }
 
-/** Tells a sender that its message was handled, or taken in, and how long that took here. */
+/** Acknowledges a handled or accepted message to its sender, with the time that it spent here. */
 export function answer(self: Process, to: NodeId, name: MessageId, attempt: number, spent: Nanoseconds): void {
   self.send(to, { kind: self.config.manner === 'synchronous' ? 'Reply' : 'Ack', ...messageIdOf(name), attempt, spent });
 }

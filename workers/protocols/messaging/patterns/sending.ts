@@ -35,7 +35,7 @@ function nextAt(self: Process, { planned, plannedAt }: State): Nanoseconds {
   return planned === 0 ? start : plannedAt + mean;
 }
 
-/** The next message of its workload is there. */
+/** The workload's next message becomes due. */
 export function comesDue(self: Process, state: State): State {
   const after = changed(state, { due: state.due + 1, planned: state.planned + 1, plannedAt: self.monotonic });
   planNext(self, after);
@@ -45,7 +45,7 @@ export function comesDue(self: Process, state: State): State {
   return after;
 }
 
-/** How many messages a sender has under way at most. */
+/** A sender's limit of messages in flight. */
 function mostOf(self: Process): number {
   const { manner, window } = self.config;
   if (self.bug('window-ignored')) return Infinity;

@@ -2,19 +2,19 @@ import type { Live } from '../../../core/model/presentation/control.ts';
 import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
-/** A choice that names a run, and can be made while it plays. */
+/** A setting whose choice appears in the run's name, and can be changed while the run plays. */
 const naming = (id: string, ...choices: readonly string[]) =>
   ({ at: 'senders', groups: [{ id, choices }] }) as const satisfies Live;
 
 const HOUR = 3600 * SECOND;
 const MANY = 1_000_000;
 
-/** How messages are sent, who gets them, and what is promised about them. */
+/** How messages are sent, who receives them, and their guarantees. */
 export const patternsSettings = {
   senders: { type: 'node', list: true, default: [], fixed: true },
-  /** Whoever takes messages: the partner of each sender in turn, or the subscribers. A broadcast reaches everybody. */
+  /** The receivers: each sender's partner in turn, or the subscribers. A broadcast reaches all nodes. */
   receivers: { type: 'node', list: true, default: [], fixed: true },
-  /** Publishers send to it, and it sends a copy to each subscriber. Without one the publishers do that themselves. */
+  /** The broker copies each publication to the subscribers. Without a broker the publishers do that themselves. */
   broker: { type: 'node', list: true, default: [], fixed: true },
 
   pattern: {
@@ -31,9 +31,8 @@ export const patternsSettings = {
     live: naming('manner', 'synchronous', 'asynchronous'),
   },
   /**
-   * How a broadcast gets to everybody. Blind: each node copies on whatever it gets, like Ethernet switches without a
-   * spanning tree. Flood: only what it has not had before. Tree: a flood that gives up the links over which it brought
-   * nothing new.
+   * How a broadcast spreads. Blind: each node forwards every message, like Ethernet switches without a spanning tree.
+   * Flood: only new messages. Tree: a flood that prunes the links that delivered only duplicates.
    */
   spread: {
     type: 'text',
@@ -41,15 +40,12 @@ export const patternsSettings = {
     default: 'flood',
     live: naming('spread', 'flood', 'tree', 'blind'),
   },
-  /** Copies of copies that a blind broadcast makes before it ends. */
+  /** The hop limit of a blind broadcast. */
   hops: { type: 'integer', default: 16, minimum: 1, maximum: 255 },
 
   /** The topic of a publisher's messages, in turn. */
   topics: { type: 'text', list: true, default: [] },
-  /**
-   * What each receiver has subscribed to, in their order: `*` is one word, `#` any number of them. Without one:
-   * everything.
-   */
+  /** Each receiver's topic filter, in order: `*` matches one word, `#` any number. Without a filter: all topics. */
   filters: { type: 'text', list: true, default: [] },
   /** Messages of each sender; 0: no end. */
   messages: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000 },
@@ -68,19 +64,19 @@ export const patternsSettings = {
   },
   /** Readings in a message. */
   readings: { type: 'integer', default: 100, minimum: 1, maximum: 10_000 },
-  /** How long each receiver is busy with a message, in their order; the last value also holds for all after it. */
+  /** Each receiver's handling time per message, in order; the last value applies to the remaining receivers. */
   handling: { type: 'duration', list: true, default: [10 * MILLISECOND], maximum: HOUR },
   handlingSpread: { type: 'text', choices: ['constant', 'exponential'], default: 'constant' },
-  /** Messages that may wait at a receiver. */
+  /** The capacity of a receiver's queue. */
   room: { type: 'integer', default: 8, minimum: 1, maximum: MANY },
-  /** Those who answer each message with one of their own. */
+  /** The nodes that answer each message with a message of their own. */
   repliers: { type: 'node', list: true, default: [], fixed: true },
 
-  /** Messages that an asynchronous sender has under way at most; 0: no limit. */
+  /** An asynchronous sender's limit of messages in flight; 0: no limit. */
   window: { type: 'integer', default: 0, minimum: 0, maximum: MANY },
   /**
    * At most once: sent once. At least once: sent again until it is acknowledged, and handled as often as it arrives.
-   * Exactly once: the same, but a receiver remembers what it has had.
+   * Exactly once: the same, but a receiver discards duplicates.
    */
   delivery: {
     type: 'text',
@@ -93,8 +89,7 @@ export const patternsSettings = {
   /** How many times a message is sent again at most. */
   retries: { type: 'integer', default: 5, minimum: 0, maximum: 1000 },
   /**
-   * In which order receivers handle messages: as they come; each sender's in its order; a cause before its effect; all
-   * in the same order within each topic.
+   * The order in which receivers handle messages: as they arrive, FIFO per sender, causal, or total within each topic.
    */
   order: {
     type: 'text',
@@ -104,5 +99,5 @@ export const patternsSettings = {
   },
 } as const satisfies Settings;
 
-/** What a person may ask of a sender: one message now. */
+/** A user's request to a sender: send one message now. */
 export const patternsRequests = { send: {} } as const satisfies Requests;

@@ -1,6 +1,6 @@
 /**
- * The tree that a flood leaves behind: links over which it brought nothing new are given up (Leitão, Pereira, Rodrigues
- * 2007, "Epidemic Broadcast Trees", section 3).
+ * The spanning tree of a flood: links that delivered only duplicates are pruned (Leitão, Pereira, Rodrigues 2007,
+ * "Epidemic Broadcast Trees", section 3).
  */
 import { tableForEach, tableGet, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -26,7 +26,7 @@ export function newestAfter({ role, newest }: State, id: MessageId, from: NodeId
   return isNewer ? tableSet(newest, stream, { number: id.number, from }) : newest;
 }
 
-/** The first copy of a broadcast came from there. */
+/** Sets the parent for an origin: the neighbour that delivered the first copy. */
 export function setParent(state: State, origin: NodeId, parent: NodeId): State {
   const { parent: before, pruned } = branchOf(state, origin);
   return before === parent
@@ -34,7 +34,7 @@ export function setParent(state: State, origin: NodeId, parent: NodeId): State {
     : withBranch(state, origin, { parent, pruned: pruned.filter((node) => node !== parent) });
 }
 
-/** Broadcasts of this origin need not go there from here. */
+/** Stops forwarding this origin's broadcasts to this neighbour. */
 export function prune(state: State, origin: NodeId, neighbour: NodeId): State {
   const { parent, pruned } = branchOf(state, origin);
   return pruned.includes(neighbour) ? state : withBranch(state, origin, { parent, pruned: [...pruned, neighbour] });
@@ -55,7 +55,7 @@ function askAll(self: Process, state: State, origin: NodeId, except: NodeId): St
   return withBranch(state, origin, whole);
 }
 
-/** The link to a neighbour is gone: what came from there has to come another way. */
+/** The link to a neighbour is down, so the broadcasts that came over it need another path. */
 export function lose(self: Process, state: State, neighbour: NodeId): State {
   const orphaned: NodeId[] = [];
   tableForEach(state.branches, ({ parent }, origin) => {

@@ -1,4 +1,4 @@
-/** Senders, receivers and those who pass messages on, and what goes between them. */
+/** The state and messages of senders, receivers and relays. */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';
@@ -18,14 +18,11 @@ export type Data = MessageId & {
   readonly attempt: number;
   /** On the link, all headers included. */
   readonly bytes: number;
-  /** How often a blind broadcast may still be copied on. */
+  /** The remaining hops of a blind broadcast. */
   readonly hops: number;
   /** The message that it answers. */
   readonly re: MessageId | null;
-  /**
-   * With causal order: how many messages of each sender on this topic its own sender had got, in the order of the
-   * senders.
-   */
+  /** With causal order: the sender's vector clock for this topic, in the order of the senders. */
   readonly clock: readonly number[] | null;
   /** With total order: the node that must still sequence the message and send it to all. */
   readonly sequencer: NodeId | null;
@@ -35,7 +32,7 @@ export type Data = MessageId & {
 
 export type Message =
   | Data
-  /** It has been handled, or taken in. `spent`: how long the receiver had it. */
+  /** The message was handled, or accepted. `spent`: the time that it spent at the receiver. */
   | (MessageId & { readonly kind: 'Reply' | 'Ack'; readonly attempt: number; readonly spent: Nanoseconds })
   /** The message had already come by another way: broadcasts of this origin need not take this link. */
   | (MessageId & { readonly kind: 'Prune'; readonly attempt: number })
@@ -58,7 +55,7 @@ export type Task = {
   readonly spent: Nanoseconds;
 };
 
-/** A message that has arrived. `arrivedAt` is in the node's own time, `since` in that of its timers. */
+/** A received message. `arrivedAt` is by the node's wall clock, `since` by the clock of its timers. */
 export type Job = {
   readonly data: Data;
   readonly from: NodeId;
@@ -75,29 +72,29 @@ export type State = {
   /** All are alike in a broadcast, and without a broker. */
   readonly role: 'relay' | 'peer' | 'publisher' | 'broker' | 'subscriber';
   // Sending
-  /** Messages that it has had to send, and how many of them it has sent. */
+  /** The number of messages that have become due, and how many of them are sent. */
   readonly due: number;
   readonly begun: number;
-  /** How many of them came by its workload, and when the last one did. */
+  /** How many of the due messages came from the workload, and when the last one did. */
   readonly planned: number;
   readonly plannedAt: Nanoseconds;
-  /** How many it has sent on each topic. */
+  /** The number of messages sent on each topic. */
   readonly numbers: Table<number>;
-  /** Own messages that are not finished. */
+  /** The number of unfinished own messages. */
   readonly open: number;
-  /** Since when it has been waiting for an answer, in its own time; null: it is not. */
+  /** When the wait for an answer began, by the node's clock; null if it is not waiting. */
   readonly waitsSince: Nanoseconds | null;
   readonly underway: Table<Copy>;
-  /** The keys of these copies, the one that was sent the longest ago first. */
+  /** The keys of the unanswered copies, oldest first. */
   readonly turns: Table<string>;
   readonly tasks: Table<Task>;
   // Receiving
   readonly had: Table<SeenNumbers>;
-  /** The last number of each stream that has been put into the line. */
+  /** The last sequence number of each stream that has entered the queue. */
   readonly delivered: Table<number>;
-  /** What waits for messages that belong before it. */
+  /** Out-of-order messages that wait for their predecessors. */
   readonly held: Table<Job>;
-  /** What waits to be handled, the next one first. */
+  /** The queue of messages to handle, next first. */
   readonly line: Table<Job>;
   readonly arrived: number;
   readonly working: Working | null;

@@ -1,4 +1,4 @@
-/** What has become of all messages: a record that metrics and charts fold from the tape. */
+/** The fate of all messages: a record that metrics and charts fold from the tape. */
 import { isNote } from '../../../core/model/note.ts';
 import type { Effect, NoteArgs, TapeEvent, Input } from '../../../core/model/event.ts';
 import type { Fold, WorldView } from '../../../core/model/invariant.ts';
@@ -28,7 +28,7 @@ type Open = {
   readonly receivers: number;
   readonly got: readonly NodeId[];
   readonly packets: number;
-  /** By node that has had it: how long it was transmitted and travelled on its way there, over all hops. */
+  /** By node that has received the message: its transmission and propagation time, summed over all hops. */
   readonly ways: Table<Way>;
 };
 
@@ -37,12 +37,12 @@ const noWay: Way = { transmission: 0, propagation: 0 };
 
 export type Tally = {
   readonly messages: number;
-  /** Packets that carried them, over one link each or as far as a table sends them. */
+  /** The number of packets that carried the messages, each over one link or along one routed path. */
   readonly copies: number;
-  /** How many receivers they were for, and how many have them. */
+  /** The number of intended deliveries, and of completed ones. */
   readonly wanted: number;
   readonly delivered: number;
-  /** Deliveries of what a receiver had before. */
+  /** The number of duplicate deliveries. */
   readonly again: number;
   readonly bytes: number;
   readonly lastDeliveryAt: Nanoseconds;
@@ -128,7 +128,7 @@ function tally(before: Tally, event: TapeEvent): Tally {
   return after;
 }
 
-/** Packets that are not on their way any more. */
+/** The packets that arrive or are dropped in this event. */
 function endedBy({ input, effects }: TapeEvent): readonly string[] {
   if (input.kind === 'receive' || input.kind === 'drop') return [input.packet];
   return input.kind === 'intervention'
@@ -150,7 +150,7 @@ function withPackets({ origin, sentAt, bytes, receivers, got, ways }: Open, pack
   return { origin, sentAt, bytes, receivers, got, packets, ways };
 }
 
-/** The name by which a message was sent first. */
+/** The id under which a message was first sent. */
 export function originalOf(data: Data): MessageId {
   return data.of ?? data;
 }
@@ -189,7 +189,7 @@ function first({ time, effects }: TapeEvent, { origin, bytes }: Data): Open {
 
 type Received = Extract<Input<Message>, { kind: 'receive' }>;
 
-/** Notes of a receiver that has taken in what arrived. */
+/** The notes with which a receiver accepts a message. */
 const takenIn: ReadonlySet<string> = new Set(['patterns.handle', 'patterns.wait', 'patterns.hold']);
 
 function arrive(draft: Draft, { node, time, effects }: TapeEvent, input: Received): void {
@@ -222,7 +222,7 @@ function arrive(draft: Draft, { node, time, effects }: TapeEvent, input: Receive
   draft.propagationSum += way.propagation;
 }
 
-/** The way by which a message has come, with its last hop. */
+/** A message's path so far, including its last hop. */
 function wayOf(ways: Open['ways'], { from, transmission, propagation }: Received): Way {
   const before = tableGet(ways, from) ?? noWay;
   return { transmission: before.transmission + transmission, propagation: before.propagation + propagation };
@@ -237,7 +237,7 @@ function tidy(draft: Draft, key: string | undefined): void {
   } else if (oldest?.value.packets === 0) draft.open = tableRemove(draft.open, oldest.key);
 }
 
-/** How many receivers may still get what is on its way to them. */
+/** The number of deliveries that packets in flight may still complete. */
 export function onTheWay({ open }: Tally): number {
   return tableValues(open).reduce(
     (sum, { packets, got, receivers }) => sum + (packets > 0 ? receivers - got.length : 0),

@@ -1,6 +1,6 @@
 import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.ts';
 
-/** What is said about messages between programs. */
+/** English texts for the messaging patterns. */
 export const texts = {
   'patterns.message.Graft': 'Send again',
   'patterns.message.Prune': 'Stop sending',

@@ -2,7 +2,6 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
 
-/** How messages look. */
 export const patternsAppearance: ProtocolAppearance<Message> = {
   nodes: {
     publisher: { name: 'patterns.node.publisher', outline: 'circle', column: 0, setting: 'senders' },

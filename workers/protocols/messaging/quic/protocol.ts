@@ -57,7 +57,7 @@ function lose(self: Process, state: State, { id, peer, queue, flight }: Connecti
   return { connections: state.connections.filter((other) => other.id !== id) };
 }
 
-/** A message in pieces that fit into a datagram each. */
+/** Splits a message into frames that each fit into a datagram. */
 function write(connection: Connection, parcel: CarriedMessage): Connection {
   const { stream = 0 } = parcel;
   const from = connection.written.find((each) => each.stream === stream)?.bytes ?? 0;

@@ -24,7 +24,7 @@ export function tell(self: Process, connection: Connection): Connection {
 export function take(self: Process, before: Connection, number: number, frame: Frame): Connection {
   const newest = before.seen[0]?.[1] ?? 0;
   const read = readOn(self, { ...before, seen: withNumber(before.seen, number), owed: before.owed + 1 }, frame);
-  // Every second one is acknowledged, and at once what comes out of order (RFC 9000, sections 13.2.1 and 13.2.2).
+  // Acknowledge every second packet, and an out-of-order one at once (RFC 9000, sections 13.2.1 and 13.2.2).
   if (read.owed >= 2 || number !== newest) return tell(self, read);
   self.setTimer(`acknowledge:${before.id}`, ACKNOWLEDGED_WITHIN, true);
   return read;

@@ -38,14 +38,14 @@ function roomOf(connection: Connection): number {
   const { window, shrinks } = connection;
   const bytes = flying(connection);
   if (!shrinks || bytes <= window) return window;
-  // One packet goes at once: it is the lost one (RFC 9002, section 7.3.2).
+  // The lost packet is retransmitted at once (RFC 9002, section 7.3.2).
   return (
     bytes +
     Math.max(shrinks.sent === 0 ? FRAME_MAX : 0, Math.ceil((shrinks.arrived * window) / shrinks.before) - shrinks.sent)
   );
 }
 
-/** Sends what the window allows. */
+/** Sends as many packets as the congestion window allows. */
 export function pump(self: Process, before: Connection): Connection {
   if (!before.open) return before;
   const { id, peer } = before;
@@ -120,7 +120,7 @@ export function acknowledge(self: Process, before: Connection, ranges: readonly 
   return sent;
 }
 
-/** What counts as lost is sent again, in packets of their own number. */
+/** Detects lost packets. Their frames are retransmitted in new packets, with new numbers. */
 export function findLost(self: Process, connection: Connection): Connection {
   const { id, peer, flight, largest, smoothed } = connection;
   const late = Math.floor((9 * (smoothed ?? FIRST_ROUND_TRIP)) / 8);

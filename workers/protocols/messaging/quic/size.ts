@@ -1,6 +1,6 @@
 import type { Packet } from './state.ts';
 
-/** The first datagrams are filled up to this size (RFC 9000, section 14.1). */
+/** The first datagrams are padded to this size (RFC 9000, section 14.1). */
 const FIRST = 1200;
 /**
  * A short header with a connection's id of 8 bytes and a number of 2, and the tag of AES-GCM; a stream's frame has its
@@ -8,7 +8,7 @@ const FIRST = 1200;
  */
 const AROUND = 1 + 8 + 2 + 16;
 const STREAM_HEAD = 1 + 2 + 4 + 2;
-/** As long as a short packet, so that nobody can tell it from one (section 10.3). */
+/** A stateless reset has the size of a short packet, so that it cannot be told from one (section 10.3). */
 const RESET = 43;
 /** Bytes of a stream in one datagram, so that it fits into an Ethernet frame. */
 export const FRAME_MAX = 1500 - 28 - AROUND - STREAM_HEAD;

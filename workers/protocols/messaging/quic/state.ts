@@ -7,7 +7,7 @@ import type { quicSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof quicSettings>;
 
-/** Numbers of packets; `to` is not among them. */
+/** A range of packet numbers; `to` is exclusive. */
 export type Range = readonly [from: number, to: number];
 /** Bytes of a stream; `parcel` is the message that ends with them. */
 export type Frame = {
@@ -17,14 +17,14 @@ export type Frame = {
   readonly parcel?: CarriedMessage;
 };
 
-/** `id`: of the connection. A reset says that its sender does not know it (RFC 9000, section 10.3). */
+/** `id` is the connection id. A reset means that its sender does not know that id (RFC 9000, section 10.3). */
 export type Packet = { readonly id: number } &
-  /** `number`: of an Initial that is not the first, and in the Handshake that acknowledges that Initial. */
+  /** `number` is set in a retransmitted Initial, and in the Handshake that acknowledges that Initial. */
   (
     | { readonly kind: 'Initial' | 'Handshake'; readonly number?: number }
     | { readonly kind: 'Reset' }
     | { readonly kind: 'Stream'; readonly number: number; readonly frame: Frame }
-    /** The newest packets that have come, the last ones first. */
+    /** The ranges of the newest received packets, newest first. */
     | { readonly kind: 'ACK'; readonly ranges: readonly Range[] }
   );
 
@@ -40,7 +40,7 @@ export type Connection = {
   readonly open: boolean;
   /** When each Initial was sent, by its number. */
   readonly initials: readonly Nanoseconds[];
-  /** What is still to be sent, and what is on its way. */
+  /** The frames still to be sent, and the packets in flight. */
   readonly queue: readonly Frame[];
   readonly flight: readonly Sent[];
   /** The number of the next packet, and the highest that was acknowledged. */
@@ -48,24 +48,22 @@ export type Connection = {
   readonly largest: number;
   /** Bytes written to each stream so far. */
   readonly written: readonly { readonly stream: number; readonly bytes: number }[];
-  /**
-   * Bytes that may be on their way; slow start ends at the threshold. Losses of packets sent before `until` count once.
-   */
+  /** The congestion window in bytes, and the slow start threshold. Losses of packets sent before `until` count once. */
   readonly window: number;
   readonly threshold: number | null;
   readonly until: Nanoseconds;
   /**
-   * After a loss the window shrinks as packets arrive (RFC 6937): bytes that were on their way then, and those that
-   * have arrived and were sent since; null outside.
+   * Proportional rate reduction (RFC 6937): the bytes in flight at the loss, and those delivered and sent since; null
+   * outside recovery.
    */
   readonly shrinks: { readonly before: number; readonly arrived: number; readonly sent: number } | null;
   readonly smoothed: Nanoseconds | null;
   readonly variation: Nanoseconds;
-  /** Probes in a row. */
+  /** The number of consecutive probes. */
   readonly tries: number;
   readonly streams: readonly Stream[];
   readonly seen: readonly Range[];
-  /** Packets that have not been acknowledged. */
+  /** The number of received packets that are not acknowledged yet. */
   readonly owed: number;
 };
 

@@ -1,6 +1,6 @@
 import type { Captions } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of QUIC. */
+/** English texts for QUIC. */
 export const texts = {
   'quic.message.Reset': 'Reset',
   'quic.message.ACK': 'Receipt (ACK)',

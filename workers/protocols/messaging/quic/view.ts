@@ -2,7 +2,6 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Packet } from './state.ts';
 import { notes } from './notes.ts';
 
-/** How datagrams of QUIC look. */
 export const quicAppearance: ProtocolAppearance<Packet> = {
   spelling: 'QUIC',
   nodes: { disc: { name: 'quic.node.host', outline: 'disc' } },

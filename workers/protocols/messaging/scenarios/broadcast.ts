@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { patternsScenario } from './build.ts';
 import { rings } from './networks.ts';
 
-/** Every node passes on what is new to it; or only over the links of a tree. */
+/** Every node forwards each new message: on all links, or only on those of a tree. */
 export const broadcast = patternsScenario({
   id: 'message-broadcast',
   text: {

@@ -11,7 +11,7 @@ type Draft = ScenarioBasics & {
   readonly config: JsonObject;
   /** Settings that can be chosen before a run. */
   readonly parameters: readonly (keyof typeof patternsSettings)[];
-  /** Quantities of all links, which are alike. */
+  /** The link settings that can be chosen; all links share them. */
   readonly quantities?: readonly (keyof typeof linkSettings)[];
 };
 

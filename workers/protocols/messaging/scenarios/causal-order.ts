@@ -2,7 +2,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { link, placed } from '../../shared/scenarios/topology.ts';
 import { patternsScenario } from './build.ts';
 
-/** An answer overtakes its question, because the way of the question is longer. */
+/** A reply overtakes its question, because the question's path is longer. */
 export const causalOrder = patternsScenario({
   id: 'message-causal-order',
   text: {

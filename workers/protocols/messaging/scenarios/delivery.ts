@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { link, placed } from '../../shared/scenarios/topology.ts';
 import { patternsScenario } from './build.ts';
 
-/** A link that loses, doubles and delays, and what a sender and a receiver can promise over it. */
+/** A link that loses, duplicates and delays, and the delivery guarantees that are possible over it. */
 export const delivery = patternsScenario({
   id: 'message-delivery',
   text: {

@@ -2,7 +2,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import type { LinkDirection } from '../../../core/model/topology.ts';
 import { link, placed } from '../../shared/scenarios/topology.ts';
 
-/** Eight nodes in two rings that share a side: there are two ways to everybody. */
+/** Eight nodes in two rings that share a side, so there are two paths to every node. */
 export function rings(direction: Partial<LinkDirection>) {
   return {
     nodes: placed(

@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { patternsScenario } from './build.ts';
 import { rings } from './networks.ts';
 
-/** Switches that copy on whatever they get, in a network with loops. */
+/** Switches that forward every frame, in a network with loops. */
 export const storm = patternsScenario({
   id: 'message-storm',
   text: {

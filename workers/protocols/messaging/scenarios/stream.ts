@@ -6,7 +6,7 @@ import { tcpSettings } from '../tcp/settings.ts';
 
 const set = (config: keyof typeof grpcSettings) => ({ sets: [{ protocol: 'grpc', config }] });
 
-/** A receiver that is slower than its sender: who keeps what it has not handled? */
+/** A receiver is slower than its sender: where does the backlog build up? */
 export const stream = scenarioOf(
   {
     id: 'message-stream',

@@ -2,7 +2,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { link, placed } from '../../shared/scenarios/topology.ts';
 import { patternsScenario } from './build.ts';
 
-/** The same five messages twice: each after the answer to the one before, and all that there is room for. */
+/** The same five messages twice: stop-and-wait, and with a window. */
 export const waitOrSend = patternsScenario({
   id: 'message-wait-or-send',
   text: {

@@ -5,14 +5,14 @@ import { initialOf, SEQUENCES } from './initial.ts';
 import { LISTENING_PORT } from './connection-key.ts';
 import type { Segment } from './state.ts';
 
-/** Windows are told in units of 128 bytes, as Linux does with its usual buffers. */
+/** The window scale: units of 128 bytes, as in Linux with its default buffers. */
 const SHIFT = 7;
 const UNIT = 128;
-/** Bytes of time stamps in every segment: no option counts in what is told in a SYN (RFC 6691). */
+/** The bytes of the timestamp option in every segment. The MSS in a SYN does not account for options (RFC 6691). */
 const TIMES = 12;
 const NO_OPERATION: JsonObject = { kind: 1 };
 
-/** The number that a byte has in the packet. */
+/** The sequence number on the wire of a byte of the stream. */
 function numberOf(place: number, initial: number): number {
   return (initial + place) % SEQUENCES;
 }
@@ -53,13 +53,13 @@ export const tcpBytes: StreamBytes<Segment> = {
     const [own, other] = initialOf(segment);
     const has = (flag: string): boolean => flags.includes(flag);
     return {
-      // A person may have changed a port to more than its 16 bits hold.
+      // A user may have edited a port to a value beyond 16 bits.
       srcport: ports[0] & 0xffff,
       dstport: ports[1] & 0xffff,
       seq: numberOf(seq, own),
       ack: ack === undefined ? 0 : numberOf(ack, other),
       flags: { ack: has('ACK'), push: has('PSH'), reset: has('RST'), syn: has('SYN'), fin: has('FIN') },
-      // A SYN cannot know yet what the other side understands.
+      // A SYN's window is never scaled: the peer's support for scaling is not known yet.
       window_size_value: Math.min(0xffff, has('SYN') ? window : Math.ceil(window / UNIT)),
       urgent_pointer: 0,
       option: optionsOf(segment, stamps),

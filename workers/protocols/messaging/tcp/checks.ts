@@ -1,4 +1,4 @@
-/** What must hold of every connection. */
+/** The invariants of every TCP connection. */
 import { isNote } from '../../../core/model/note.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
@@ -43,7 +43,7 @@ const acknowledgedArrived: Invariant<Arrivals> = {
   },
 };
 
-/** The first byte beyond the room that each end was last told of. */
+/** The right edge of the window that was last advertised to each end. */
 type Edges = Table<number>;
 
 function withEdge(edges: Edges, event: TapeEvent): Edges {
@@ -71,12 +71,12 @@ const windowRespected: Invariant<Edges> = {
   },
 };
 
-/** Messages that were handed over and have not arrived, by who sent them to whom, in their order. */
+/** The messages that were handed to TCP and have not arrived, by sender and receiver, in order. */
 type Messages = Table<readonly CarriedMessage[]>;
 
 type Broken = Parameters<Invariant['step']>[3];
 
-/** A process gets a message that was carried: it was sent, is the same, and none that was sent after it came before. */
+/** Checks the delivery of a carried message: it was sent, is unchanged, and was not overtaken by a later one. */
 function withDelivery(messages: Messages, { input, node, process }: TapeEvent, broken: Broken): Messages {
   if (input.kind !== 'receive' || input.link !== null) return messages;
   const way = joinNames([input.from, node!, process!]);
@@ -98,7 +98,7 @@ function withMessage(messages: Messages, carried: CarriedMessage): Messages {
   return tableSet(messages, way, appended(tableGet(messages, way) ?? [], carried));
 }
 
-/** The text that a program read, beside the one that the other program wrote. */
+/** Whether the text that a program read equals the text that its peer wrote. */
 function isAsWritten({ effects }: TapeEvent, worldView: WorldView): boolean {
   return effects.every((effect) => {
     if (!isNote(effect, 'tcp.read')) return true;

@@ -46,7 +46,7 @@ export function abort(draft: Draft, effects: ConnectionEffects): void {
   draft.phase = 'closed';
 }
 
-/** The program writes no more. What it wrote is still delivered. */
+/** Closes the sending direction. Data that is already written is still delivered. */
 export function close(draft: Draft, effects: ConnectionEffects): void {
   const after: { readonly [phase in Phase]?: Phase } = {
     'syn-received': 'fin-wait-1',
@@ -60,7 +60,7 @@ export function close(draft: Draft, effects: ConnectionEffects): void {
 }
 
 /**
- * Sends what may be sent now.
+ * Sends as much as is allowed now.
  * @param closes whether the program closes next, which releases a small segment
  */
 export function send(draft: Draft, effects: ConnectionEffects, closes = false): void {
@@ -72,7 +72,7 @@ export function send(draft: Draft, effects: ConnectionEffects, closes = false): 
   if (outcome.fresh > 0 || !closes) noteSent(draft, effects, from, outcome);
 }
 
-/** A segment has come. */
+/** Handles an arriving segment. */
 export function arrive(draft: Draft, effects: ConnectionEffects, segment: Segment): void {
   if (draft.phase === 'syn-sent') return answered(draft, effects, segment);
   const { flags } = segment;
@@ -89,7 +89,7 @@ export function arrive(draft: Draft, effects: ConnectionEffects, segment: Segmen
   take(draft, effects, segment);
 }
 
-/** What a segment of this connection acknowledges and brings. */
+/** Processes the acknowledgement and the data of a segment of this connection. */
 function take(draft: Draft, effects: ConnectionEffects, segment: Segment): void {
   const { receiving } = draft;
   const { seq, length, flags } = segment;
@@ -121,7 +121,7 @@ function recover(draft: Draft, effects: ConnectionEffects, segment: Segment): vo
   refuse(effects, segment);
 }
 
-/** After an acknowledgement: sends what is now allowed, and sets the timer. */
+/** After an acknowledgement: sends the data that the windows now allow, and sets the timer. */
 function goOn(draft: Draft, effects: ConnectionEffects, verdict: Verdict | null): ReturnType<typeof transmit> {
   const outcome = transmit(draft, effects);
   if (verdict && (verdict.isForward || verdict.wait > 0)) wait(draft, effects, outcome.held, verdict.wait);
@@ -129,7 +129,7 @@ function goOn(draft: Draft, effects: ConnectionEffects, verdict: Verdict | null)
   return outcome;
 }
 
-/** In SYN-SENT (RFC 9293, 3.10.7.3). */
+/** Handles a segment in SYN-SENT (RFC 9293, 3.10.7.3). */
 function answered(draft: Draft, effects: ConnectionEffects, segment: Segment): void {
   const { flags, ack } = segment;
   if (ack !== undefined && (ack !== 1 || answersEarlier(draft, segment))) return refuse(effects, segment);
@@ -187,8 +187,8 @@ function judgeProbe({ timing, congestion }: Draft, { sack }: Segment, ack: numbe
 }
 
 /**
- * Moves on when the last byte of either direction is there.
- * @returns whether the other side's FIN has just come in order
+ * Advances the closing states once either direction has ended.
+ * @returns whether the peer's FIN has just arrived in order
  */
 function finish(draft: Draft, effects: ConnectionEffects): boolean {
   const before = draft.phase;

@@ -157,7 +157,7 @@ export function draftOf({
   };
 }
 
-/** A node's state with other connections. */
+/** A copy of a node's state with its connections replaced. */
 export function withConnections(
   { initial, speaking, hearing, programs, written, reads, text, isStopping }: State,
   connections: State['connections'],

@@ -14,7 +14,7 @@ import { emit } from './sending.ts';
 import { nothingMeasured } from './timing.ts';
 import type { Config, Congestion, Connection, ConnectionEffects, Draft, Phase, Segment } from './state.ts';
 
-/** A connection of which nothing was sent yet. */
+/** A new connection, before its first segment. */
 function fresh(
   { config, initial }: ConnectionEffects,
   peer: NodeId,

@@ -1,7 +1,7 @@
 /**
- * Initial sequence numbers. All connections of a node count from 0 until it restarts, and from elsewhere then: so a
- * segment that was under way for an earlier connection between the same ports is never taken for one of the new
- * connection (RFC 9293, 3.4 and 3.5.1).
+ * Initial sequence numbers. A node's connections start at 0 until it restarts, and at another number afterwards. So a
+ * delayed segment of an earlier connection between the same ports is never taken for one of the new connection (RFC
+ * 9293, 3.4 and 3.5.1).
  */
 import type { Connection, Draft, Initial, Segment } from './state.ts';
 
@@ -14,12 +14,12 @@ export function initialOf({ initial = UNCHANGED }: Pick<Segment, 'initial'>): In
   return initial;
 }
 
-/** A segment that says from where its numbers are counted. */
+/** The segment, tagged with the initial sequence numbers that its own numbers are relative to. */
 export function countedFrom([own, other]: Initial, segment: Segment): Segment {
   return own === 0 && other === 0 ? segment : Object.assign({}, segment, { initial: [own, other] as const });
 }
 
-/** Whether the other side counts what it sends as on this connection. */
+/** Whether the segment uses the initial sequence number that the peer has on this connection. */
 export function isOfPeer({ initial }: Connection | Draft, segment: Segment): boolean {
   return initialOf(segment)[0] === initial[1];
 }

@@ -1,6 +1,5 @@
 /**
- * What an acknowledgement says of the segments under way: which have arrived, and which count as lost (RFC 5681, 6582,
- * 8985).
+ * Loss detection: the segments in flight that an acknowledgement shows to be delivered or lost (RFC 5681, 6582, 8985).
  */
 import {
   beginRecovery,
@@ -24,8 +23,8 @@ function isSentAfter(a: Pick<Sent, 'number' | 'end'>, b: Pick<Sent, 'number' | '
 }
 
 /**
- * The round trip that an acknowledgement shows. Of a segment that was sent twice, only the echoed timestamp tells which
- * one is answered (RFC 6298, 3).
+ * An acknowledgement's RTT sample. For a retransmitted segment, only the echoed timestamp identifies the acknowledged
+ * transmission (RFC 6298, 3).
  */
 function sampleOf(
   now: Nanoseconds,
@@ -97,7 +96,7 @@ function isWithin({ seq, end }: Sent, ranges: readonly Range[]): boolean {
   return false;
 }
 
-/** Segments count as lost from now on. The list is copied only if there are any: most acknowledgements show none. */
+/** Marks segments as lost. The list is copied only if there are any: most acknowledgements show none. */
 export function lose(sending: Draft['sending'], isLost: (sent: Sent, index: number) => boolean): number {
   const { flight } = sending;
   let count = 0;
@@ -168,7 +167,7 @@ function countDuplicates({ congestion, sending }: Draft, acknowledged: number, i
   return Math.max(acknowledged - known, 1);
 }
 
-/** Whether the missing segment came with a timestamp from before it was sent again (RFC 3522); then it was not lost. */
+/** Whether the loss was spurious: the echoed timestamp predates the retransmission (RFC 3522). */
 function wasOnlyLate({ congestion: { undo } }: Draft, { echo }: Segment): boolean {
   return undo !== null && echo !== undefined && echo < undo.resentAt;
 }
@@ -202,7 +201,7 @@ function creditFor(delivered: number, { config }: ConnectionEffects): number {
   return config.congestionControl === 'tahoe' ? Math.min(delivered, 1) : delivered;
 }
 
-/** Takes the round trip that an acknowledgement shows. Only such a sample ends the back-off (RFC 6298, 5). */
+/** Applies an RTT sample. Only a valid sample ends the back-off (RFC 6298, 5). */
 function takeSample(draft: Draft, sample: Nanoseconds | null, now: Nanoseconds): void {
   if (sample === null) return;
   measure(draft.timing, sample);
@@ -224,9 +223,9 @@ export type Verdict = {
   /** Whether a loss proved spurious, so that the window was restored. */
   readonly undone: boolean;
   readonly wasSlowStart: boolean;
-  /** A missing segment counts as lost if it is not there after this time; 0: none is in question. */
+  /** The time until a missing segment counts as lost; 0: none is missing. */
   readonly wait: Nanoseconds;
-  /** The window before, and the next byte that was to be sent. */
+  /** The congestion window before the acknowledgement, and the next byte that was to be sent. */
   readonly window: number;
   readonly next: number;
 };
@@ -236,7 +235,7 @@ function mayBeDuplicate({ length, flags }: Segment, { flight }: Sending): boolea
   return length === 0 && !flags.includes('FIN') && flight.length > 0;
 }
 
-/** Works out what an acknowledgement says, and what it makes of the congestion window. */
+/** Processes an acknowledgement: detects deliveries and losses, and updates the congestion window. */
 export function judge(
   draft: Draft,
   effects: ConnectionEffects,
@@ -261,7 +260,7 @@ export function judge(
   const undone = isLate && undoRecovery(draft);
   const mended = isMended(draft);
   if (mended) endRecovery(draft);
-  // A partial acknowledgement of what was only late shows no further loss (Linux: `tcp_try_undo_partial`).
+  // After a spurious loss, a partial acknowledgement shows no further loss (Linux: `tcp_try_undo_partial`).
   const showsGap = isForward && !isLate;
   const found = draft.sack ? loseOvertaken(draft, effects.now) : { count: loseFirst(draft, showsGap), wait: 0 };
   const noticed = congestion.phase === 'open' && sending.lost > 0;

@@ -22,7 +22,7 @@ function rateOf({ sending, congestion }: Connection, roundTrip: Nanoseconds): st
 /** Names of states as the RFC writes them; they are the same in every language. */
 const stateName = ({ phase }: Connection): string => phase.toUpperCase();
 
-/** What a sender waits for. The timer of the tail also runs while bytes are unsent, and no ACK is the last then. */
+/** The timer to display. The tail loss probe's timer also runs while data is unsent, when that name would mislead. */
 function waitOf({ waitsFor, written, next, edge, segmentBytes }: Sending): SenderTimer | null {
   if (waitsFor !== 'tail' || next >= written) return waitsFor;
   return edge - next < Math.min(segmentBytes, written - next) ? 'persist' : 'retransmit';

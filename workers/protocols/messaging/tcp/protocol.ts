@@ -42,7 +42,7 @@ import type { Config, Connection, Draft, Piece, Request, Segment, State } from '
 /** The first of the ports from which connections are made (RFC 6335). */
 const DYNAMIC = 49_152;
 
-/** The state after an event on a connection: what its program reads, and what it does then. */
+/** Finishes an event on a connection: its program reads and reacts, and the draft becomes the new state. */
 function settle(self: Process, state: State, draft: Draft, effects: ProcessEffects): State {
   tellRoom(self, state, draft);
   const after = effects.reads ? consume(self, state, draft, effects) : state;
@@ -67,7 +67,7 @@ function bufferedIn({ sending, receiving }: Connection): readonly CarriedMessage
 /** The number of characters kept of the text that a program has read. */
 const TEXT_MAX = 200;
 
-/** The program takes what is there in order; at the end it closes, too. */
+/** The program reads the in-order data, and closes too at the end of the stream. */
 function consume(self: Process, state: State, draft: Draft, effects: ProcessEffects): State {
   const { receiving, peer } = draft;
   const buffer = self.config.receiveBuffer;
@@ -219,7 +219,7 @@ function writeOn(self: Process, state: State): State {
   return say(self, { ...state, written }, to, bytes, content, written === whole);
 }
 
-/** A clock and a keyed function choose it (RFC 9293, 3.4.1). */
+/** The initial sequence number, which a real stack derives from a clock and a keyed hash (RFC 9293, 3.4.1). */
 function initialAfterRestart(self: Process): number {
   return self.bug('sequence-numbers-repeated')
     ? 0

@@ -1,15 +1,15 @@
-/** Putting bytes in order, what room there is for more, and when to acknowledge. */
+/** The receiving side: reassembly, the receive window, and the timing of acknowledgements. */
 import type { Connection, Draft, ConnectionEffects, Piece, Range, Receiving, Segment } from './state.ts';
 
-/** What a receiver offers first: as many full segments as fit into 65,535 bytes. */
+/** The initial receive window: as many full segments as fit into 65,535 bytes. */
 export function firstOffer(segmentBytes: number, buffer: number): number {
   return Math.min(buffer, Math.max(segmentBytes, 65_535 - (65_535 % segmentBytes)));
 }
 
-/** Acknowledged at once, so that the sender's window grows soon (Linux: `TCP_MAX_QUICKACKS`). */
+/** The number of segments acknowledged at once, so that the sender's window grows soon (Linux: `TCP_MAX_QUICKACKS`). */
 const QUICK = 16;
 
-/** Ranges that fit into a segment beside its timestamps (RFC 2018, 3). */
+/** The number of SACK ranges that fit into a segment beside its timestamps (RFC 2018, 3). */
 const RANGES_MAX = 3;
 
 export const emptyReceiving: Receiving = {
@@ -83,10 +83,10 @@ export function acknowledgementIn(
   return { ack, window, sack: [...(again ? [again] : []), ...rangesBeyond(receiving)].slice(0, RANGES_MAX) };
 }
 
-/** The ranges with another one, joined where they touch. */
+/** Adds a range, and merges it with the ranges that it touches. */
 export function joined(ranges: readonly Range[], [from, to]: Range): readonly Range[] {
   const [only] = ranges;
-  // Mostly nothing is missing, and the next bytes come.
+  // Fast path: there is no gap, and the next bytes arrive in order.
   if (ranges.length === 1 && only![1] === from) return [[only![0], to]];
   const before = ranges.filter((range) => range[1] < from);
   const after = ranges.filter((range) => range[0] > to);
@@ -94,7 +94,7 @@ export function joined(ranges: readonly Range[], [from, to]: Range): readonly Ra
   return [...before, [Math.min(from, touched[0]?.[0] ?? from), Math.max(to, touched.at(-1)?.[1] ?? to)], ...after];
 }
 
-/** What a segment's bytes were to the receiver. */
+/** How an arriving segment relates to the bytes already received. */
 export type Arrival = 'in-order' | 'closes-gap' | 'beyond-gap' | 'known';
 
 /** Takes the bytes of a segment, its FIN included. */
@@ -137,7 +137,7 @@ function withPieces({ pieces, next }: Receiving, fresh: readonly Piece[]): reado
 }
 
 /**
- * The window grows by twice what arrives, so that it is never what a sender in slow start waits for (Linux:
+ * The window grows by twice the arriving data, so that it never limits a sender in slow start (Linux:
  * `tcp_grow_window`).
  */
 function offerMore({ receiving }: Draft, { config }: ConnectionEffects, length: number): void {
@@ -155,7 +155,7 @@ export function readableUntil({ receiving }: Connection | Draft): number {
   return appetite === 0 ? read : whole[appetite - 1]!.to;
 }
 
-/** What the program reads: the contents of all bytes in order. */
+/** Removes and returns the in-order contents that the program reads. */
 export function takeReadable(draft: Draft, effects: ConnectionEffects): readonly Piece[] {
   const { receiving } = draft;
   const until = effects.bug('read-beyond-gap')
@@ -169,8 +169,8 @@ export function takeReadable(draft: Draft, effects: ConnectionEffects): readonly
 }
 
 /**
- * Whether bytes that arrived are to be acknowledged at once (RFC 1122, 4.2.3.2; RFC 5681, 4.2), or may wait for
- * something to travel with.
+ * Whether arriving data is acknowledged at once (RFC 1122, 4.2.3.2; RFC 5681, 4.2), or the ACK may be delayed to
+ * piggyback on data.
  */
 export function isAcknowledgedAtOnce(
   { receiving, sending }: Draft,

@@ -1,16 +1,16 @@
-/** What may be sent now, and in which segments. */
+/** The sending side: how much may be sent now, and in which segments. */
 import { flyingOf, judgeUse, restart } from './congestion/congestion.ts';
 import { countedFrom } from './initial.ts';
 import { acknowledgementIn } from './receiving.ts';
 import type { Connection, Draft, Mutable, ConnectionEffects, Piece, Range, Segment, Sending, Sent } from './state.ts';
 import { timeoutOf } from './timing.ts';
 
-/** Bytes of data among `seq` up to `end`: a SYN and a FIN have a number each, and are none. */
+/** The data bytes from `seq` up to `end`. A SYN and a FIN each take a sequence number, but are not data. */
 export function dataIn({ written }: Sending, seq: number, end: number): number {
   return Math.max(0, Math.min(end, written) - Math.max(seq, 1));
 }
 
-/** The contents of these bytes. A message of another protocol travels with its last one. */
+/** The contents of a byte range. A carried message travels with its last byte. */
 function contentsOf({ pieces }: Sending, seq: number, end: number): readonly Piece[] {
   const contents: Piece[] = [];
   for (const piece of pieces) {
@@ -33,7 +33,7 @@ function flagsOf({ sending, phase }: Draft, seq: number, end: number, length: nu
   return flags.slice(1);
 }
 
-/** Sends these bytes, for the first time or again, with what there is to acknowledge. */
+/** Sends or retransmits a byte range, with the current acknowledgement. */
 export function emit(draft: Draft, effects: ConnectionEffects, seq: number, end: number): void {
   const { sending, phase, port, peerPort, initial } = draft;
   const length = dataIn(sending, seq, end);
@@ -54,9 +54,9 @@ export function emit(draft: Draft, effects: ConnectionEffects, seq: number, end:
 }
 
 /**
- * Sends an acknowledgement alone.
- * @param again bytes that have just come a second time
- * @param seq a number that was acknowledged long ago asks for an answer: so a closed window is probed
+ * Sends a pure ACK.
+ * @param again bytes that have just arrived a second time
+ * @param seq an old sequence number elicits an answer, which probes a zero window
  */
 export function emitAcknowledgement(
   draft: Draft,
@@ -91,7 +91,7 @@ function nextEnd(draft: Draft, effects: ConnectionEffects, nagle: boolean): numb
   const data = Math.min(segmentBytes, written - next, isBlind ? Infinity : Math.max(0, edge - next));
   const isLast = next + data === written;
   if (data === 0 && next < written) return 'window';
-  // The window cuts it short: that is worth a segment only where it never was much larger (RFC 9293, 3.8.6.2.1).
+  // Send a segment that the window cuts short only if it has half of the largest window (RFC 9293, 3.8.6.2.1).
   if (data < segmentBytes && !isLast && data < sending.roomMost / 2) return 'window';
   if (isLast && ended) return next + data + 1;
   // Nagle's algorithm (RFC 896) in Minshall's variant: only another small segment holds a small one back.
@@ -110,7 +110,7 @@ function joinSmall(sending: Draft['sending'], index: number): void {
     const second = sending.flight[index + 1];
     if (!second || first.seq === 0 || first.fate === 'arrived' || second.fate === 'arrived') return;
     if (dataIn(sending, first.seq, second.end) > sending.segmentBytes) return;
-    // A receiver knows the parts of a text by their bounds, which therefore stay.
+    // A receiver identifies the parts of a text by their bounds, so those must not move.
     if (sending.pieces.some(({ from, to, text }) => text !== undefined && from < first.end && to > first.end)) return;
     sending[second.fate]--;
     sending.flight = sending.flight.toSpliced(index, 2, { ...first, end: second.end });
@@ -150,7 +150,7 @@ function sendNew(draft: Draft, effects: ConnectionEffects, end: number): Sent {
   return { seq, end, at: effects.now, number: sending.count, times: 1, fate: 'flying' };
 }
 
-/** Sends one new segment whatever the congestion window says, if there is one that the receiver has room for. */
+/** Sends one new segment regardless of the congestion window, if the receive window has room for it. */
 export function sendBeyondWindow(draft: Draft, effects: ConnectionEffects): Sent | null {
   const end = nextEnd(draft, effects, false);
   if (typeof end !== 'number') return null;
@@ -159,10 +159,10 @@ export function sendBeyondWindow(draft: Draft, effects: ConnectionEffects): Sent
   return sent;
 }
 
-/** What became of an attempt to send: segments sent for the first time and again, and why it ended. */
+/** The result of an attempt to send: the new segments, the retransmitted ones, and why sending stopped. */
 export type Outcome = { readonly fresh: number; readonly again: readonly Sent[]; readonly held: Held };
 
-/** Sends whatever may be sent: first what is lost, then what is new. */
+/** Sends as much as the windows allow: lost segments first, then new data. */
 export function transmit(draft: Draft, effects: ConnectionEffects): Outcome {
   const { sending, congestion } = draft;
   restart(draft, effects, timeoutOf(draft.timing, effects.config.timeoutMin, 0));
@@ -190,13 +190,13 @@ export function transmit(draft: Draft, effects: ConnectionEffects): Outcome {
   return { fresh: fresh.length, again: repeated, held };
 }
 
-/** Sends the first segment that is not acknowledged, or the last one, again, whatever the window says. */
+/** Retransmits the first unacknowledged segment, or the last one, regardless of the window. */
 export function repeat(draft: Draft, effects: ConnectionEffects, which: 'first' | 'last'): Sent {
   const { flight } = draft.sending;
   return sendAgain(draft, effects, which === 'first' ? 0 : flight.length - 1);
 }
 
-/** What the program or another protocol wrote goes into the stream. */
+/** Appends the data of the program, or of a carried protocol, to the stream. */
 export function write({ sending }: Draft, bytes: number, content: Omit<Piece, 'from' | 'to'>): void {
   const from = sending.written;
   sending.quiet = content.background === true && (sending.quiet || sending.una === from);

@@ -2,9 +2,9 @@ import { defaultsOf, type Requests, type Settings } from '../../../core/model/se
 import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 
 /**
- * What can be set of TCP. The defaults are those of Linux, except for the congestion control.
- * With `from` and `to`, a program on the one node sends bytes to a program on the other, and closes; the other reads,
- * and closes too. Without them, programs read whatever comes, and write and close when they are asked to.
+ * TCP's settings. The defaults are those of Linux, except for the congestion control. With `from` and `to`, a program
+ * on the one node sends bytes to a program on the other, and closes; the other reads, and closes too. Without them,
+ * programs read all data, and write and close when they are asked to.
  */
 export const tcpSettings = {
   from: { type: 'node', default: '', fixed: true },
@@ -14,9 +14,9 @@ export const tcpSettings = {
   text: { type: 'text', default: '', fixed: true },
   /** The size of each of the program's writes; 0: all at once. */
   writeBytes: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000, fixed: true },
-  /** How long it waits between two writes. */
+  /** The interval between the program's writes. */
   writeInterval: { type: 'duration', default: 0, maximum: DAY, fixed: true },
-  /** How long the program at the other end reads nothing. */
+  /** How long the receiving program waits before it starts to read. */
   readAfter: { type: 'duration', default: 0, maximum: DAY, fixed: true },
 
   /** Protocols on the same nodes whose messages travel over TCP; those of all others are datagrams. */
@@ -24,9 +24,7 @@ export const tcpSettings = {
   /** Nodes that accept no connection. */
   refusing: { type: 'node', list: true, default: [] },
 
-  /**
-   * Segments that may be on their way before the first acknowledgement (RFC 6928); 0: 2 to 4, by their size (RFC 5681).
-   */
+  /** The initial congestion window in segments (RFC 6928); 0: 2 to 4, depending on their size (RFC 5681). */
   initialWindow: { type: 'integer', default: 10, minimum: 0, maximum: 1_000, fixed: true },
   /** Reno (RFC 5681), CUBIC (RFC 9438; Linux's default), or Tahoe, which has no fast recovery. */
   congestionControl: { type: 'text', choices: ['reno', 'cubic', 'tahoe'], default: 'reno', fixed: true },
@@ -50,10 +48,10 @@ export const tcpSettings = {
 
 export const tcpDefaults = defaultsOf(tcpSettings);
 
-/** What a program asks of its end of a connection. */
+/** A program's requests on its end of a connection. */
 export const tcpRequests = {
   write: { to: { type: 'node' }, bytes: { type: 'integer', minimum: 1, maximum: 1_000_000_000 } },
   close: { to: { type: 'node' } },
-  /** Ends the connection at once: what was not delivered is lost. */
+  /** Resets the connection; undelivered data is lost. */
   abort: { to: { type: 'node' } },
 } as const satisfies Requests;

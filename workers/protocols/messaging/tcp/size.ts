@@ -2,8 +2,8 @@
 import type { Segment } from './state.ts';
 
 /**
- * A header of 20 with its options: timestamps 12, each range that arrived beyond a gap 8 and 4 for all; a SYN's options
- * are 20 (RFC 9293, 3.1; RFC 7323; RFC 2018).
+ * A 20-byte header plus options: timestamps 12, SACK 4 plus 8 per range; a SYN's options take 20 (RFC 9293, 3.1; RFC
+ * 7323; RFC 2018).
  */
 export function sizeOf({ length, options, sack, flags }: Segment): number {
   if (flags.includes('RST')) return 20;

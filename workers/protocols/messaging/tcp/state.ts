@@ -10,8 +10,8 @@ export type Config = ConfigOf<typeof tcpSettings>;
 export type Request = RequestOf<typeof tcpRequests>;
 
 /**
- * Bytes of one direction of a connection, counted from its start: the SYN is 0, the first byte of data 1. `to` is not
- * among them.
+ * A byte range in one direction of a connection, in relative sequence numbers: the SYN is 0, the first data byte 1.
+ * `to` is exclusive.
  */
 export type Range = readonly [from: number, to: number];
 
@@ -26,10 +26,7 @@ export type Piece = {
   readonly background?: true;
 };
 
-/**
- * Initial sequence numbers, the sender's first: from these its numbers and the other side's are counted (RFC 9293,
- * 3.4.1).
- */
+/** The initial sequence numbers, the sender's first. Both sides' numbers are relative to these (RFC 9293, 3.4.1). */
 export type Initial = readonly [own: number, other: number];
 
 export type Segment = {
@@ -38,20 +35,20 @@ export type Segment = {
   readonly ports: readonly [from: number, to: number];
   readonly seq: number;
   readonly ack?: number;
-  /** Left out where both are 0: they are as long as neither node has restarted. */
+  /** Omitted if both are 0, which they are until a node restarts. */
   readonly initial?: Initial;
   /** Bytes of data. */
   readonly length: number;
-  /** Bytes from `ack` on that the sender of this segment has room for. */
+  /** The advertised receive window, in bytes from `ack` on. */
   readonly window: number;
-  /** Which data segment of its sender it is on this connection, counted from 1. */
+  /** The segment's index among its sender's data segments on this connection, counted from 1. */
   readonly number?: number;
-  /** Timestamps (RFC 7323): when data, a SYN or a FIN was sent, and that time of the segment that is acknowledged. */
+  /** Timestamps (RFC 7323): the sending time of data, a SYN or a FIN, and the echo of the acknowledged segment's. */
   readonly stamp?: Nanoseconds;
   readonly echo?: Nanoseconds;
-  /** What has arrived beyond the gap, the newest first. Bytes below `ack` came twice (RFC 2883). */
+  /** The SACK ranges, newest first. A range below `ack` reports a duplicate (RFC 2883). */
   readonly sack?: readonly Range[];
-  /** For a SYN: the most bytes of data in a segment, and whether selective acknowledgements are understood. */
+  /** For a SYN: the maximum segment size, and whether SACK is permitted. */
   readonly options?: { readonly segmentBytes: number; readonly sack: boolean };
   readonly carries?: readonly Piece[];
 };
@@ -93,14 +90,14 @@ export type Sending = {
   readonly next: number;
   /** The byte after the last one that the program wrote. */
   readonly written: number;
-  /** The program writes no more: a FIN stands at `written`. */
+  /** The program has closed: the FIN has the sequence number `written`. */
   readonly ended: boolean;
-  /** The first byte for which the receiver has no room, and the most room that it ever had. */
+  /** The right edge of the peer's window, and the largest window that the peer has advertised. */
   readonly edge: number;
   readonly roomMost: number;
-  /** In the order of their bytes. */
+  /** The unacknowledged segments, in sequence order. */
   readonly flight: readonly Sent[];
-  /** How many of them are on their way, and how many count as lost. */
+  /** How many of these segments are in flight, and how many count as lost. */
   readonly flying: number;
   readonly lost: number;
   /** Data segments sent so far. */
@@ -112,7 +109,7 @@ export type Sending = {
   readonly waitsFor: SenderTimer | null;
   /** When data was sent last. */
   readonly at: Nanoseconds;
-  /** When the retransmission timer expires, also while a probe or a late segment is waited for instead. */
+  /** When the retransmission timeout expires, even while the probe or reordering timer runs in its place. */
   readonly deadline: Nanoseconds;
   /** Retransmission timeouts, or probes of a window, in a row. */
   readonly tries: number;
@@ -133,11 +130,11 @@ export type Epoch = {
   readonly renoWindow: number;
 };
 
-/** What HyStart has seen in the current round trip, which ends when `until` is acknowledged. */
+/** HyStart's measurements in the current round trip, which ends when `until` is acknowledged. */
 export type Round = {
   readonly until: number;
   readonly startedAt: Nanoseconds;
-  /** The last of the acknowledgements that followed each other closely from the start. */
+  /** The time of the last acknowledgement in the round's initial ACK train. */
   readonly trainAt: Nanoseconds;
   readonly samples: number;
   readonly least: Nanoseconds;
@@ -146,7 +143,7 @@ export type Round = {
 /** `peak`: the window before the last reduction (W_max); 0: there was none. */
 export type Cubic = { readonly peak: number; readonly epoch: Epoch | null; readonly round: Round | null };
 
-/** What is restored if a reduction proves needless, and when the first segment was sent again (RFC 3522, 4015). */
+/** The values to restore after a spurious reduction, and the time of the first retransmission (RFC 3522, 4015). */
 export type Undo = { readonly window: number; readonly threshold: number | null; readonly resentAt: Nanoseconds };
 
 /** Windows and thresholds in segments (RFC 5681). */
@@ -157,7 +154,7 @@ export type Congestion = {
   readonly threshold: number | null;
   /** Segments acknowledged towards the next step of congestion avoidance. */
   readonly credit: number;
-  /** Duplicate acknowledgements, where there are no selective ones. */
+  /** The number of duplicate acknowledgements, used without SACK. */
   readonly duplicates: number;
   /** The recovery point: recovery ends when this byte is acknowledged. */
   readonly until: number;
@@ -166,8 +163,8 @@ export type Congestion = {
   readonly delivered: number;
   readonly sent: number;
   /**
-   * Whether the window, not the program, kept more from being sent; and the most segments under way, up to which byte
-   * that is judged.
+   * Whether the congestion window, not the program, limited sending; the most segments in flight; and the byte up to
+   * which this measurement holds.
    */
   readonly limited: boolean;
   readonly most: number;
@@ -183,8 +180,8 @@ export type Timing = {
   readonly variation: Nanoseconds;
   readonly least: Nanoseconds;
   /**
-   * What the timeout adds to `smoothed`. As in Linux it rises with 4 · `variation` at once, but falls only once a round
-   * trip (when `marginUntil` is acknowledged), towards the most of that round trip.
+   * The timeout's margin above `smoothed`. As in Linux it rises with 4 · `variation` at once, but falls only once per
+   * round trip (when `marginUntil` is acknowledged), towards that round trip's maximum.
    */
   readonly margin: Nanoseconds;
   readonly marginMost: Nanoseconds;
@@ -201,17 +198,17 @@ export type Receiving = {
   /** The next byte in order; the next one that the program has not read. */
   readonly next: number;
   readonly read: number;
-  /** What was acknowledged last, and the first byte beyond the window that was offered. */
+  /** The last acknowledgement number sent, and the right edge of the advertised window. */
   readonly told: number;
   readonly edge: number;
-  /** The most that is offered for now; it grows with what arrives. */
+  /** The current limit of the advertised window; it grows as data arrives. */
   readonly offer: number;
-  /** What lies beyond a gap, in order, and the newest byte of it. */
+  /** The out-of-order ranges, sorted, and the byte of them that arrived last. */
   readonly beyond: readonly Range[];
   readonly newest: number;
   /** Contents that wait for the bytes before them, or for the program. */
   readonly pieces: readonly Piece[];
-  /** Where the other side's FIN stands. */
+  /** The sequence number of the peer's FIN. */
   readonly end: number | null;
   /** The timestamp that acknowledgements echo. */
   readonly echo: Nanoseconds;
@@ -274,13 +271,13 @@ export type Draft = Mutable<Omit<Connection, 'sending' | 'congestion' | 'timing'
 /** A connection's timers: the sender's timer, the delayed ACK, and TIME-WAIT. */
 export type Timer = 'patience' | 'acknowledge' | 'wait';
 
-/** What a connection may do: everything becomes an effect of the event being handled. */
+/** The actions available to a connection. Each becomes an effect of the current event. */
 export interface ConnectionEffects {
   /** By the node's monotonic clock. */
   readonly now: Nanoseconds;
   readonly node: NodeId;
   readonly config: Config;
-  /** Whether the program reads whatever is there. */
+  /** Whether the program reads all available data. */
   readonly reads: boolean;
   /** The initial sequence number of a new connection. */
   readonly initial: number;

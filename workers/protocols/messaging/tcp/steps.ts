@@ -16,7 +16,7 @@ function cellsOf({ from, segments, congestion }: Round, at: number): string[] {
   return [at + 1, timeText(from), windowOf(congestion), congestion.threshold ?? NONE, segments].map(String);
 }
 
-/** The window of the program at `from`. A round begins with the first data that leaves a round trip after the last began. */
+/** Records the window of the node `from` by round. A round begins with the first data sent an RTT after the last. */
 export const tcpSteps: StepRecorderOf = ({ processes }) => {
   const sender = processes.find(({ protocol }) => protocol === tcp.name)?.config['from'];
   if (!sender) return null;

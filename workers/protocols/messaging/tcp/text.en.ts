@@ -1,6 +1,6 @@
 import type { Captions } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of connections. Bytes are counted from the start of each direction. */
+/** English texts for TCP. Bytes are counted from the start of each direction. */
 export const texts = {
   'tcp.message.RST': 'Reset (RST)',
   'tcp.message.FIN': 'Close (FIN)',

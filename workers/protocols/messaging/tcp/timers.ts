@@ -63,8 +63,8 @@ function awaitAcknowledgement(draft: Draft, effects: ConnectionEffects): void {
 }
 
 /**
- * Sets the one timer of the sending side anew.
- * @param late how long a missing segment may still only be late; 0: none is in question
+ * Restarts the sender's single timer.
+ * @param late the time until a missing segment counts as lost; 0: none is missing
  */
 export function wait(draft: Draft, effects: ConnectionEffects, held: Held, late: Nanoseconds = 0): void {
   const { sending } = draft;
@@ -108,7 +108,7 @@ function giveUp(draft: Draft, effects: ConnectionEffects, tries: number): void {
   draft.phase = 'closed';
 }
 
-/** Nothing was acknowledged for the whole timeout: all that is under way counts as lost (RFC 6298, 5.4 to 5.6). */
+/** The retransmission timeout has expired: all segments in flight count as lost (RFC 6298, 5.4 to 5.6). */
 function sendAgain(draft: Draft, effects: ConnectionEffects): void {
   const { sending, congestion, timing } = draft;
   const [first] = sending.flight;

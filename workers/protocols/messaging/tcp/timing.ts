@@ -2,7 +2,7 @@
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Draft, Timing } from './state.ts';
 
-/** As long as nothing has been measured (RFC 6298, 2.1). */
+/** The timeout before the first RTT sample (RFC 6298, 2.1). */
 export const FIRST_TIMEOUT = SECOND;
 
 /** Linux waits no longer than this (`tcp_rto_max_ms`). */

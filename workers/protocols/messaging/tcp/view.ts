@@ -2,7 +2,6 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Segment } from './state.ts';
 import { notes } from './notes.ts';
 
-/** How segments look. */
 export const tcpAppearance: ProtocolAppearance<Segment> = {
   spelling: 'TCP',
   nodes: { disc: { name: 'tcp.node.host', outline: 'disc' } },

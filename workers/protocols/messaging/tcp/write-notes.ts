@@ -1,4 +1,4 @@
-/** Writes the notes on what happens to a connection. */
+/** Writes the notes of a connection's events. */
 import type { Form } from '../../../core/model/note.ts';
 import { flyingOf, isSlowStart, windowOf } from './congestion/congestion.ts';
 import { DUPLICATES, type Verdict } from './loss.ts';
@@ -17,7 +17,7 @@ export function noteWindow({ peer, congestion }: Draft, effects: ConnectionEffec
   });
 }
 
-/** New bytes that left, or why some did not. */
+/** Notes the newly sent bytes, or why some were held back. */
 export function noteSent(draft: Draft, effects: ConnectionEffects, from: number, { fresh, held }: Outcome): void {
   const { sending, congestion, peer } = draft;
   const { node } = effects;
@@ -42,7 +42,7 @@ export function noteSent(draft: Draft, effects: ConnectionEffects, from: number,
   }
 }
 
-/** What a segment's bytes were to their receiver. @param expected the next byte in order before the segment came */
+/** Notes how a segment fits into the received data. @param expected the next in-order byte before it arrived */
 export function noteArrival(
   draft: Draft,
   effects: ConnectionEffects,
@@ -114,7 +114,7 @@ export function noteLate(draft: Draft, effects: ConnectionEffects, seq: number, 
   });
 }
 
-/** What an acknowledgement said, and what follows from it. */
+/** Notes an acknowledgement, and its consequences. */
 export function noteVerdict(
   draft: Draft,
   effects: ConnectionEffects,

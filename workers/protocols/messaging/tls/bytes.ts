@@ -1,7 +1,4 @@
-/**
- * Records of TLS 1.3 (RFC 8446, sections 4 and 5). Without the keys nobody reads what is encrypted, so noise stands in
- * its place.
- */
+/** Records of TLS 1.3 (RFC 8446, sections 4 and 5). Encrypted parts are filled with pseudo-random bytes. */
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { encode } from '../../../wire/codec.ts';
@@ -14,14 +11,14 @@ const [TLS_1_0, TLS_1_2, TLS_1_3] = ['0x0301', '0x0303', '0x0304'] as const;
 const AES_128_GCM = '0x1301';
 const X25519 = 29;
 
-/** Behind the content stand its type and the tag of AES-GCM; a record holds at most so much (5.1, 5.2). */
+/** A record's overhead after its content (content type and AES-GCM tag), and its maximum content size (5.1, 5.2). */
 const AROUND = 1 + 16;
 const CONTENT_MAX = 16_384;
 
 /**
- * Handshake messages that are encrypted: no extensions; a request for a certificate, with one algorithm for its
- * signature; a certificate with a key on P-256, and a signature with it, as OpenSSL makes them; and the HMAC of SHA-256
- * over all of them. Each has a type and a length before it.
+ * The sizes of the encrypted handshake messages: empty extensions; a certificate request with one signature algorithm;
+ * a certificate with a P-256 key and its signature, as OpenSSL makes them; and the HMAC-SHA-256 over all of them. Each
+ * is preceded by a type and a length.
  */
 const lengths = {
   extensions: 4 + 2,
@@ -35,7 +32,7 @@ const lengths = {
 /** A dummy ChangeCipherSpec record, for middlebox compatibility (appendix D.4). */
 const change: JsonObject = { content_type: CHANGE, version: TLS_1_2 };
 
-/** The server repeats the client's (4.1.3). */
+/** The server echoes the client's session id (4.1.3). */
 const sessionId = pseudoCiphertextOf('session')(32);
 
 const share = (noise: PseudoCiphertext): JsonObject => ({
@@ -118,7 +115,7 @@ function recordsOf(message: Message, noise: PseudoCiphertext): readonly JsonObje
   }
 }
 
-/** Lengths of what is always the same. */
+/** A cache of the sizes of messages that never vary. */
 const known = new Map<string, number>();
 
 export function sizeOf(message: Message): number {

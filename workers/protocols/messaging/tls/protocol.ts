@@ -8,7 +8,7 @@ import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { sizeOf } from './bytes.ts';
 import type { Alert, Config, Data, Finished, Message, Process, Session, State } from './state.ts';
 
-/** Stands for the tag of AES-GCM: it changes with every bit of the content. */
+/** A stand-in for the AES-GCM tag: it changes with every bit of the content. */
 const tagOf = ({ message }: CarriedMessage): string => crc32(encodeUtf8(JSON.stringify(message)));
 
 const isOf = (session: Session, peer: NodeId, connection: number): boolean =>
@@ -22,7 +22,7 @@ function tellTcp(self: Process, kind: 'open' | 'close' | 'abort', { peer, connec
   self.tell('tcp', call);
 }
 
-/** The state with this session in the place of the one with the same ends; without it where there is none. */
+/** Replaces the session of this peer and connection, or removes it if no session is given. */
 function withSession(state: State, peer: NodeId, connection: number, session: Session | null): State {
   const others = state.sessions.filter((other) => !isOf(other, peer, connection));
   return { ...state, sessions: session ? [...others, session] : others };
@@ -48,7 +48,7 @@ function say(self: Process, state: State, parcel: CarriedMessage): State {
   if (session && !session.ended) {
     return withSession(state, peer, connection, { ...session, waiting: [...session.waiting, parcel] });
   }
-  // An answer needs the connection of its request. Only a program that knows no connections may call back.
+  // A reply needs the connection of its request. Only a program that does not track connections may reconnect.
   if (session && self.followers.includes(parcel.process)) {
     self.abandon(parcel);
     return state;
@@ -186,7 +186,7 @@ export const tls: Protocol<Config, State, Message, never, never> = {
       case 'Finished':
         return identified(self, state, session, message.certificate);
       case 'Record':
-        // Before the keys are there, a record can only be one of an earlier session.
+        // Before the handshake is complete, a record can only belong to an earlier session.
         return session.open ? decrypt(self, state, session, message) : state;
       case 'Alert':
         self.note('tls.alert', { node: self.id, peer: from, alert: message.alert });

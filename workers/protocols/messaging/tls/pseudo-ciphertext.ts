@@ -1,6 +1,6 @@
 import { hexOf } from '../../../wire/kinds/hex.ts';
 
-/** The next so many bytes, in hexadecimal digits. */
+/** Returns the next `bytes` bytes, in hexadecimal. */
 export type PseudoCiphertext = (bytes: number) => { readonly hex: string };
 
 /**

@@ -1,18 +1,17 @@
 import type { Settings } from '../../../core/model/setting.ts';
 
-/** TLS 1.3 between the programs and TCP, which has to carry both `tls` and what it encrypts. */
+/** TLS 1.3 between the programs and TCP. TCP must carry both `tls` and the protocols that it encrypts. */
 export const tlsSettings = {
   /** Protocols on the same nodes whose messages are encrypted. */
   encrypts: { type: 'text', list: true, default: [], fixed: true },
-  /** Off, they travel over TCP as they are. */
+  /** If false, the messages travel over TCP as plain text. */
   encrypted: { type: 'boolean', default: true, fixed: true },
   /** Servers with an untrusted certificate, as a man in the middle has. */
   untrusted: { type: 'node', list: true, default: [] },
-  /** Whether a client says why it refuses such a server (RFC 8446, 6.2). Node.js only closes the connection. */
+  /** Whether a client refuses such a server with an alert (RFC 8446, 6.2). Node.js only closes the connection. */
   alerts: { type: 'boolean', default: true },
   /**
-   * Whether servers ask for a certificate of the client, and what it has: one that they trust, one that nobody vouches
-   * for, or none.
+   * Whether servers request a client certificate, and whether the client has a trusted one, an untrusted one, or none.
    */
   clientCertificate: {
     type: 'text',

@@ -7,20 +7,17 @@ import type { tlsSettings } from './settings.ts';
 export type Config = ConfigOf<typeof tlsSettings>;
 
 type Said = {
-  /** Over which of several connections to the same node. */
+  /** Identifies one of several connections to the same node. */
   readonly connection: number;
   readonly by: 'client' | 'server';
 };
-/**
- * `tag` is what authenticated encryption computes over the content (RFC 8446, section 5.2): without the key, nobody can
- * make another one that fits.
- */
+/** `tag` is the authentication tag of the content (RFC 8446, section 5.2), which cannot be forged without the key. */
 export type Data = Said & { readonly kind: 'Record'; readonly parcel: CarriedMessage; readonly tag: string };
 export type Alert = Said & {
   readonly kind: 'Alert';
   readonly alert: 'unknown_ca' | 'certificate_required' | 'bad_record_mac';
 };
-/** `requests`: with it comes a request for the client's certificate (4.3.2). */
+/** `requests`: the server also requests the client's certificate (4.3.2). */
 export type ServerHello = Said & { readonly kind: 'ServerHello'; readonly requests?: true };
 /**
  * The end of the client's handshake, with its certificate where one was requested (4.4.2): an empty list where it has
@@ -44,7 +41,7 @@ export type Session = {
   readonly waiting: readonly CarriedMessage[];
 };
 
-/** Records that were encrypted, and those that did not fit their tag. */
+/** The numbers of records encrypted, and of records rejected for a wrong tag. */
 export type State = { readonly sessions: readonly Session[]; readonly records: number; readonly refused: number };
 
 export type Process = Self<Config, Message, never>;

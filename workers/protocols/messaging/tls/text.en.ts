@@ -1,6 +1,6 @@
 import type { Captions } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of TLS. */
+/** English texts for TLS. */
 export const texts = {
   'tls.message.Alert': 'TLS error',
   'tls.message.Record': 'Encrypted data',

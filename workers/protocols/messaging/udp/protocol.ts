@@ -12,7 +12,7 @@ function sendNext(self: Self<Config, Datagram, 'next'>, state: State): State {
   return { ...state, sent: number };
 }
 
-/** Datagrams: sent once, without asking first, and not asked for again (RFC 768). */
+/** UDP: datagrams are sent once, without a handshake or retransmission (RFC 768). */
 export const udp: Protocol<Config, State, Datagram, 'next', never> = {
   name: 'udp',
   behaviour: 1,

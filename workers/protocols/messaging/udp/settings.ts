@@ -2,8 +2,8 @@ import type { Settings } from '../../../core/model/setting.ts';
 import { DAY, MICROSECOND } from '../../../core/model/time.ts';
 
 /**
- * A program on `from` sends bytes to one on `to`. What TCP has as well is called the same, so that one can run in the
- * place of the other.
+ * A program on `from` sends bytes to one on `to`. Settings that TCP also has share its names, so that either can
+ * replace the other.
  */
 export const udpSettings = {
   from: { type: 'node', default: '', fixed: true },

@@ -3,12 +3,12 @@ import type { udpSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof udpSettings>;
 
-/** UDP itself numbers nothing: the program does, to see what is missing. */
+/** UDP has no sequence numbers; the program adds them to detect losses. */
 export type Datagram = { readonly kind: 'Datagram'; readonly number: number; readonly length: number };
 
 export type State = {
   readonly sent: number;
-  /** Datagrams and bytes that came, and the highest number among them. */
+  /** The numbers of datagrams and bytes received, and the highest datagram number. */
   readonly received: number;
   readonly bytes: number;
   readonly highest: number;

@@ -1,6 +1,6 @@
 import type { Captions } from '../../../core/model/presentation/texts.ts';
 
-/** What is said of datagrams. */
+/** English texts for UDP. */
 export const texts = {
   'udp.message.Datagram': 'Datagram',
   'udp.send.sentence': '<n>{node}</n> sends datagram {number} to <n>{peer}</n>, and keeps no copy.',

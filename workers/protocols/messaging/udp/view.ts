@@ -2,7 +2,6 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Datagram } from './state.ts';
 import { notes } from './notes.ts';
 
-/** How datagrams look. */
 export const udpAppearance: ProtocolAppearance<Datagram> = {
   spelling: 'UDP',
   nodes: { disc: { name: 'udp.node.host', outline: 'disc' } },

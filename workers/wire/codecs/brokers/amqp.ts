@@ -16,8 +16,8 @@ const isBytes = (value: Json): boolean => typeof value === 'string' || bytesOfOc
 const DIGITS_MAX = 0xffff_ffff;
 
 /**
- * The number of decimal places, then the digits (section 4.2.5.5). It is told as a text, which keeps the places:
- * `3.10`.
+ * A decimal: the number of decimal places, then the digits (section 4.2.5.5). It is shown as a string, which keeps the
+ * places: `3.10`.
  */
 const decimal: Kind<string> = {
   expected: '"3.14"',
@@ -36,7 +36,7 @@ const decimal: Kind<string> = {
   },
 };
 
-/** Values in tables, each behind a letter for its type. */
+/** The value types of field tables, by their type letter. */
 const valueKinds: { readonly [letter: string]: Kind<Json> } = {
   t: boolean,
   b: i8,
@@ -84,7 +84,7 @@ const letterKind: Kind<string> = {
   write: (output, value) => output.put([value.charCodeAt(0)]),
 };
 
-/** A value behind its letter. @returns the letter where it is not the usual one, of a list those of its values */
+/** A type letter and its value. @returns the letter if it is not the default one; for a list, its values' letters */
 function typedValue(wire: Wire, name: string, said: Json | undefined): Unusual {
   const given = wire.given(name) ?? null;
   const letter = wire.silent(letterKind, () => letterKind.accept(said ?? null) ?? usualLetter(given));
@@ -113,7 +113,7 @@ function table(wire: Wire, name: string): void {
   wire.group(name, () => wire.sized(null, u32, () => wire.entries(short, (key) => tableValue(wire, key))));
 }
 
-/** Analysers show some tables as the empty text where nothing is in them. */
+/** Analysers show some empty tables as the empty string. */
 const nothing: Kind<string> = {
   expected: '""',
   read: (input) => (u32.read(input) === 0 ? '' : input.refuse('…', '""')),
@@ -161,7 +161,7 @@ function method(wire: Wire): void {
   else if (wire.more('unknown')) wire.field('unknown', octets);
 }
 
-/** A time to live is a text of digits, which everybody reads as a number. */
+/** A TTL is a string of digits, which is shown as a number. */
 const expiration: Kind<number | Octets> = {
   expected: '"60000"',
   read(input) {
@@ -208,7 +208,7 @@ function contentHeader(wire: Wire): void {
   });
 }
 
-/** What a frame carries, by its type. A heartbeat carries nothing. */
+/** The payload of each frame type. A heartbeat has none. */
 const frames: { readonly [type: number]: (wire: Wire) => void } = {
   1: method,
   2: contentHeader,

@@ -1,7 +1,7 @@
 /**
  * The messages of Kafka's clients by version (kafka.apache.org/protocol). A line has fields with their types, deeper
- * lines are inside. `[]` is a list, `=` a group, `?` may be null, and `@` says which versions have it. Behind each name
- * stand the last version that is described here, and the first flexible one.
+ * lines are inside. `[]` is a list, `=` a group, `?` may be null, and `@` says which versions have it. Each name is
+ * followed by the last version that is described here, and the first flexible one.
  */
 const text = `
 0 Produce 13 9
@@ -231,7 +231,7 @@ const text = `
 
 export interface Entry {
   readonly name: string;
-  /** A type, or what is inside of a group. */
+  /** A type name, or the entries of a group. */
   readonly content: string | readonly Entry[];
   readonly list: boolean;
   readonly from: number;
@@ -246,7 +246,7 @@ export interface Api {
   readonly response: readonly Entry[];
 }
 
-/** `name:type[]@2-4`, or `Name[]` and `Name=` with what is inside. */
+/** Parses `name:type[]@2-4`, or `Name[]` and `Name=` with their nested entries. */
 function entryOf(part: string, inside: readonly Entry[] | null): Entry {
   const [, name = '', type = '', list, from = '0', plus, to] =
     /^([^:=[@]+)(?::([\w?]+)|=|(?=\[))(\[\])?(?:@(\d+)(\+)?(?:-(\d+))?)?$/.exec(part) ?? [];

@@ -16,7 +16,7 @@ const packings: readonly (Packing | undefined)[] = [undefined, gzip, snappy, lz4
 /** Offset and size of a batch. */
 const HEAD_BYTES = 12;
 
-/** Numbers in records are folded to positive ones, so that small ones take a byte. */
+/** Numbers in records are zigzag-encoded, so that small negative ones also take one byte. */
 const folded = varlong(-(1n << 63n), (1n << 63n) - 1n, true);
 const small: Kind<number> = {
   ...varlong(-(1n << 31n), (1n << 31n) - 1n, true),
@@ -25,7 +25,7 @@ const small: Kind<number> = {
   write: (output, value) => folded.write(output, value),
 };
 
-/** Bytes behind their length; nobody tells nothing from an empty text, unless it is one. */
+/** Length-prefixed bytes. Null and empty look alike, so an empty value gets a flag field of its own. */
 function content(wire: Wire, name: string): void {
   const flag = `${name} (empty)`;
   const given = wire.given(flag) === true;
@@ -99,10 +99,7 @@ function record(wire: Wire, offset: Long, time: Long): void {
   );
 }
 
-/**
- * Packed records are told as they are, because nobody packs them into the same bytes again, and then as what is in
- * them.
- */
+/** Compressed records are shown both as raw bytes, since recompression would not reproduce them, and decoded. */
 function packedRecords(wire: Wire, codec: number, records: () => void): void {
   const name = `records (${codecs[codec] ?? codec})`;
   const packing = packings[codec];

@@ -9,15 +9,15 @@ import { apis, type Entry } from './kafka-messages.ts';
 import { acknowledgements, apiNames, coordinatorTypes, errors, isolationLevels } from './kafka-names.ts';
 import { batches } from './kafka-records.ts';
 
-/** What was asked, oldest first: an answer does not say what it answers. */
+/** The pending requests, oldest first: a response does not name its API or version. */
 type Conversation = { readonly asked: readonly (readonly [correlation: number, api: number, version: number])[] };
-/** Some requests want no answer. No client has more than this under way. */
+/** Some requests get no response, so the list is capped. No client has more than this in flight. */
 const ASKED_MAX = 1000;
 type KafkaWire = Wire<Conversation>;
 
 const NULL = '[ Null ]';
 const unsigned = varint(5);
-/** In flexible versions a length is one more than it says, so that 0 is null. */
+/** In flexible versions a length is encoded plus one, so that 0 means null. */
 const compact: Kind<number> = {
   expected: '-1 …',
   read: (input) => unsigned.read(input) - 1,
@@ -25,7 +25,7 @@ const compact: Kind<number> = {
   write: (output, value) => unsigned.write(output, value + 1),
 };
 
-/** Bytes behind their length, or null. */
+/** Length-prefixed bytes, or null. */
 function sizedBytes(length: Kind<number>, readable?: () => boolean): Kind<Octets> {
   return {
     expected: `${octets.expected}, "${NULL}"`,
@@ -59,7 +59,7 @@ const numbers: { readonly [type: string]: readonly [kind: Kind<Json>, names?: Va
   coordinator: [i8, coordinatorTypes],
 };
 
-/** Elements behind their number. That there is no list is something else than an empty one. */
+/** A count-prefixed array. A null array differs from an empty one. */
 function list(wire: Wire, name: string, flexible: boolean, body: () => void): void {
   const count = flexible ? compact : i32;
   const flag = `${name} (null)`;
@@ -70,7 +70,7 @@ function list(wire: Wire, name: string, flexible: boolean, body: () => void): vo
   } else wire.counted(null, count, name, body);
 }
 
-/** What the members of a group tell each other, which brokers pass on unread (ConsumerProtocol). */
+/** The data that group members exchange, which is opaque to brokers (ConsumerProtocol). */
 const memberData: { readonly [type: string]: (wire: Wire) => void } = {
   subscription(wire) {
     wire.field('version', i16);
@@ -93,7 +93,7 @@ const memberData: { readonly [type: string]: (wire: Wire) => void } = {
   },
 };
 
-/** Bytes with fields inside, or with something that others than consumers have put there. */
+/** Length-prefixed bytes that hold a consumer's fields, or opaque data from another kind of client. */
 function inside(wire: Wire, name: string, length: Kind<number>, body: (wire: Wire) => void): void {
   const given = wire.given(name);
   const isGroup = wire.writing ? isTable(given) : (readFrom(length, wire.ahead) ?? 0) > 0;
@@ -158,11 +158,11 @@ function message(wire: KafkaWire, side: 'request' | 'response', key: number, ver
     return;
   }
   const flexible = version >= api.flexible;
-  // So that everybody can read them, the answers about versions have the old head.
+  // ApiVersions responses always use the old header, so that every client can read them.
   if (side === 'request' || api.name !== 'ApiVersions') tagged(wire, flexible);
   fields(wire, api[side], version, flexible);
   tagged(wire, flexible);
-  // Some programs write more than the fields, and their peers pass over it.
+  // Some programs write trailing bytes after the fields, which their peers skip.
   if (wire.more('rest')) wire.field('rest', raw);
 }
 
@@ -179,7 +179,7 @@ function response(wire: KafkaWire): void {
   const correlation = wire.field('correlation_id', i32);
   const { asked } = wire.conversation;
   const at = asked.findIndex(([one]) => one === correlation);
-  // Whoever writes an answer knows best what it answers: a client that has restarted uses its numbers again.
+  // When encoding, the given API key wins: a restarted client reuses its correlation ids.
   const key = i16.accept(wire.given('api_key') ?? null) ?? asked[at]?.[1] ?? -1;
   const version = i16.accept(wire.given('version') ?? null) ?? asked[at]?.[2] ?? -1;
   // Answers come in the order of the requests.

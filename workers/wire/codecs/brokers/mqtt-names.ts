@@ -94,6 +94,6 @@ export const reasons: ValueNames = {
   162: 'Wildcard Subscription not supported',
 };
 
-/** The same number is said differently in answers to SUBSCRIBE and in DISCONNECT. */
+/** The same reason code has different names in SUBACK and in DISCONNECT. */
 export const subscribeReasons: ValueNames = { ...reasons, 0: 'Granted QoS 0' };
 export const disconnectReasons: ValueNames = { ...reasons, 0: 'Normal disconnection' };

@@ -17,14 +17,14 @@ import {
 import type { Codec } from '../../codec.ts';
 import { sizedText, type Bits, type Wire } from '../../wire.ts';
 
-/** CONNECT says which version the messages after it have. */
+/** CONNECT sets the protocol version of the later messages. */
 type Conversation = { readonly version: number };
 type MqttWire = Wire<Conversation>;
 
 const length = varint(4);
 const short = prefixed(u16, octets, true);
 
-/** MQTT 5, section 2.2.2.2: a property has one type wherever it stands. */
+/** MQTT 5, section 2.2.2.2: a property has the same type in every packet. */
 const properties: readonly (readonly [identifier: number, name: string, kind: Kind<Json>])[] = [
   [1, 'Payload Format Indicator', u8],
   [2, 'Publication Expiry Interval', u32],
@@ -60,7 +60,7 @@ const propertyKinds = new Map<string | number, Kind<Json>>(properties.map(([, na
 function property(wire: MqttWire): void {
   const identifier = wire.field('ID', propertyId);
   if (identifier === 'User Property') wire.field('key', short);
-  // Nobody knows how long a property is that the specification does not have.
+  // An unknown property has no known length, so it takes the remaining bytes.
   wire.field('value', propertyKinds.get(identifier) ?? octets);
 }
 
@@ -119,7 +119,7 @@ function publish(wire: MqttWire, quality: number): void {
   wire.field('msg', octets);
 }
 
-/** Reason and properties may be left out where there is nothing to say (MQTT 5, section 3.4.2.1). */
+/** The reason code and the properties may be omitted if they are the defaults (MQTT 5, section 3.4.2.1). */
 function reason(wire: MqttWire, names = reasons): void {
   if (wire.conversation.version < 5 || !wire.more('reason_code')) return;
   wire.field('reason_code', u8, names);
@@ -168,7 +168,7 @@ function unsubscribeAcknowledgement(wire: MqttWire): void {
   wire.repeat('reason_code', () => wire.field('reason_code', u8, reasons));
 }
 
-/** What follows the length, by the type of the message. PINGREQ and PINGRESP have nothing. */
+/** The body after the length, by packet type. PINGREQ and PINGRESP have none. */
 const bodies: { readonly [type: number]: (wire: MqttWire, quality: number) => void } = {
   1: connect,
   2: connectAcknowledgement,

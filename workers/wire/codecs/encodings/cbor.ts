@@ -1,4 +1,4 @@
-/** CBOR (RFC 8949) as section 4.1 prefers it. A value that somebody wrote in another way says so with its bytes. */
+/** CBOR (RFC 8949) in the preferred serialisation (section 4.1). Any other encoding also keeps its raw bytes. */
 import type { Json } from '../../../core/util/json.ts';
 import { bytesBy, readFrom, type Input, type Kind } from '../../kinds/kind.ts';
 import { bytesOfHex, hexOf } from '../../kinds/hex.ts';
@@ -8,7 +8,7 @@ import type { Codec } from '../../codec.ts';
 import { unusualBytes, unusualOf, type Unusual } from '../../unusual.ts';
 import type { Wire } from '../../wire.ts';
 
-/** Three bits say what a value is, the other five how long it is, or how many bytes say that. */
+/** Three bits hold the major type; the other five hold the length, or the size of the length field. */
 const [WHOLE, NEGATIVE, BYTES, TEXT, LIST, MAP, TAG, SIMPLE] = [0, 1, 2, 3, 4, 5, 6, 7] as const;
 const widths: readonly Kind<Long>[] = [asLong(u8), asLong(u16), asLong(u32), u64];
 const FIRST_WIDTH = 24;
@@ -26,7 +26,7 @@ function headBytes(major: number, number: bigint): readonly number[] {
   return [major * 32 + FIRST_WIDTH + width, ...bytesBy(widths[width]!, longOf(number))];
 }
 
-/** Fractions of 16 bits: a sign, 5 bits of exponent, 10 of the fraction. */
+/** A half-precision float: a sign, 5 bits of exponent, 10 of fraction. */
 function halfOf(bits: number): number {
   const [exponent, fraction] = [(bits >> 10) & 31, bits & 1023];
   const size =
@@ -52,7 +52,7 @@ function halfBits(value: number): number | undefined {
   return exponent < 0 ? undefined : sign + exponent * 1024 + fractions[exponent]!;
 }
 
-/** The shortest fraction that is the same. */
+/** The shortest float encoding that holds the value exactly. */
 function fractionBytes(value: number): readonly number[] {
   const half = halfBits(value);
   if (half !== undefined) return [SIMPLE * 32 + 25, ...bytesBy(u16, half)];
@@ -69,7 +69,7 @@ const half: Kind<Long> = {
     return Number.isFinite(found) ? found : String(found);
   },
 };
-/** Fractions by their first bytes. */
+/** The float formats, by initial byte. */
 const reals = new Map<number | undefined, Kind<Long>>([
   [0xf9, half],
   [0xfa, float],
@@ -79,7 +79,7 @@ const reals = new Map<number | undefined, Kind<Long>>([
 const constants: readonly Json[] = [false, true, null];
 const FIRST_CONSTANT = 20;
 
-/** A value that holds no others, as most write it. */
+/** The preferred encoding of a scalar. */
 function usualBytes(value: Json): readonly number[] {
   if (typeof value === 'number') {
     if (!Number.isInteger(value) || Object.is(value, -0)) return fractionBytes(value);
@@ -91,7 +91,7 @@ function usualBytes(value: Json): readonly number[] {
   return [...headBytes(typeof value === 'string' ? TEXT : BYTES, BigInt(bytes.length)), ...bytes];
 }
 
-/** What a tag says of a value is left out: its bytes tell it, because most write none. */
+/** Tags are skipped. They survive in the value's raw bytes, since the preferred encoding has none. */
 function skipTags(input: Input): void {
   while ((input.peek() ?? 0) >> 5 === TAG) readHead(input);
 }
@@ -113,7 +113,7 @@ function readValue(input: Input): Json {
     : constant;
 }
 
-/** A value; `given` are its bytes where somebody wrote it in another way. */
+/** A scalar; `given` holds its raw bytes if it was not in the preferred encoding. */
 const scalar = (given: Uint8Array | undefined): Kind<Json> => ({
   expected: 'RFC 8949',
   read: readValue,

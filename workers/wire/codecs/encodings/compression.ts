@@ -1,4 +1,4 @@
-/** Snappy, LZ4 and Zstandard, as Kafka's clients write them. Each is only unpacked. */
+/** Snappy, LZ4 and Zstandard, as Kafka's clients write them. Only decompression is implemented. */
 import { Decompress } from 'fzstd';
 import lz4js from 'lz4js';
 import snappyjs from 'snappyjs';
@@ -6,7 +6,7 @@ import { joined } from '../../joined.ts';
 import type { Packing } from '../../wire.ts';
 import { BYTES_MAX } from './gzip.ts';
 
-/** @param unpack may throw where the bytes are none of its format */
+/** @param unpack may throw if the bytes are not in its format */
 function unpacking(name: string, unpack: (bytes: Uint8Array) => Uint8Array | null): Packing {
   return {
     name,
@@ -22,7 +22,7 @@ function unpacking(name: string, unpack: (bytes: Uint8Array) => Uint8Array | nul
 
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 
-/** Java's clients write the stream of snappy-java: "\x82SNAPPY\0", two versions, and blocks behind their lengths. */
+/** Java's clients write snappy-java's stream format: "\x82SNAPPY\0", two versions, and length-prefixed blocks. */
 const [XERIAL, XERIAL_HEAD] = [0x8253_4e41, 16];
 
 export const snappy = unpacking('snappy', (bytes) => {
@@ -39,7 +39,7 @@ export const snappy = unpacking('snappy', (bytes) => {
 
 const LZ4_MAGIC = 0x184d_2204;
 const [BLOCK_CHECKSUM, CONTENT_SIZE, STORED] = [0x10, 0x08, 0x8000_0000];
-/** One byte of a block stands for at most so many. */
+/** The maximum compression ratio of an LZ4 block. */
 const LZ4_RATIO = 255;
 
 /** The frame is read here: the library's reader believes any length, and misplaces the checksums of blocks. */

@@ -1,4 +1,4 @@
-/** Bytes of which nobody has said what they mean. */
+/** Opaque bytes of an unknown protocol. */
 import { octets } from '../../kinds/octets.ts';
 import type { Codec } from '../../codec.ts';
 

@@ -3,7 +3,7 @@ import { gunzipSync, gzipSync } from 'fflate';
 import type { Packing } from '../../wire.ts';
 import { continueCrc32 } from './crc32.ts';
 
-/** More than any message unpacks to. What was made to grow without an end is refused. */
+/** The limit of the decompressed size: above any real message, and a guard against decompression bombs. */
 export const BYTES_MAX = 1 << 24;
 
 /** Whether packed bytes end in this checksum and size of their content. fflate checks neither. */
@@ -17,7 +17,7 @@ export const isIntact = (packed: Uint8Array, content: Uint8Array): boolean =>
   hasTrailer(packed, continueCrc32(0, content), content.length);
 
 function unpacked(bytes: Uint8Array): Uint8Array | null {
-  // The last four bytes say how long the text is, so nobody has to unpack what is too long.
+  // The last four bytes hold the decompressed size, so oversized data is refused without decompressing it.
   const size =
     bytes.length < 18 ? Infinity : new DataView(bytes.buffer, bytes.byteOffset + bytes.length - 4).getUint32(0, true);
   if (size > BYTES_MAX) return null;

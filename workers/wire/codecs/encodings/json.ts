@@ -1,4 +1,4 @@
-/** JSON (RFC 8259), with the place of each value. */
+/** JSON (RFC 8259), with the byte position of each value. */
 import { isObject, type Json } from '../../../core/util/json.ts';
 import type { Input, Kind } from '../../kinds/kind.ts';
 import { u32 } from '../../kinds/numbers.ts';
@@ -15,7 +15,7 @@ function skipSpaces(input: Input): void {
   while (isSpace(input.peek())) input.unsigned(1);
 }
 
-/** The next byte that is no space. */
+/** The next byte that is not whitespace. */
 function nextSign(wire: Wire): number | undefined {
   let at = 0;
   while (isSpace(wire.peek(at))) at++;
@@ -28,7 +28,7 @@ function expect(input: Input, byte: number): void {
   if (found !== byte) input.refuse(String.fromCharCode(found), String.fromCharCode(byte));
 }
 
-/** Where the text ends that begins here. */
+/** The end of the string that begins at `start`. */
 function textEnd(input: Input, start: number): number {
   let at = start + 1;
   for (let byte = input.peek(at); byte !== undefined && byte !== QUOTE; byte = input.peek(at)) {
@@ -37,7 +37,7 @@ function textEnd(input: Input, start: number): number {
   return at + 1;
 }
 
-/** Where the number or word ends that comes next. */
+/** The end of the next number or literal. */
 function wordEnd(input: Input): number {
   for (let at = 0; ; at++) {
     const byte = input.peek(at);
@@ -45,7 +45,7 @@ function wordEnd(input: Input): number {
   }
 }
 
-/** A text, a number or a word. */
+/** A string, a number or a literal. */
 const scalar: Kind<Json> = {
   expected: 'RFC 8259',
   read(input) {
@@ -61,7 +61,7 @@ const scalar: Kind<Json> = {
   write: (output, value) => output.put(encodeUtf8(JSON.stringify(value))),
 };
 
-/** How many values stand between here and the end of what was just opened. */
+/** The number of values up to the end of the array or object that was just opened. */
 function countValues(input: Input): number {
   let [count, depth] = [0, 0];
   for (let at = 0, byte = input.peek(); byte !== undefined; byte = input.peek(++at)) {
@@ -76,7 +76,7 @@ function countValues(input: Input): number {
   return count;
 }
 
-/** The sign that opens a list or an object, and what it has. */
+/** The opening bracket of an array or an object. Its value is the number of elements. */
 function opening(sign: number): Kind<number> {
   return {
     expected: String.fromCharCode(sign),

@@ -4,7 +4,7 @@ const END = 257;
 const FIRST_WIDTH = 9;
 const WIDTH_MAX = 12;
 const CODES_MAX = 1 << WIDTH_MAX;
-/** More than any message unpacks to. What was made to grow without an end is refused. */
+/** The limit of the decompressed size: above any real message, and a guard against decompression bombs. */
 const BYTES_MAX = 1 << 24;
 
 export function lzwPacked(bytes: Uint8Array): Uint8Array {
@@ -19,7 +19,7 @@ export function lzwPacked(bytes: Uint8Array): Uint8Array {
     put(CLEAR);
     [last, width, known] = [END, FIRST_WIDTH, new Map()];
   };
-  /** Puts a code, after which the reader knows one more. The last one begins anew. */
+  /** Emits a code, which adds one entry to the decoder's table. A full table is cleared. */
   const learn = (code: number): void => {
     put(code);
     last++;
@@ -43,10 +43,10 @@ export function lzwPacked(bytes: Uint8Array): Uint8Array {
   return Uint8Array.from(packed);
 }
 
-/** The bytes, or null where these are not packed so. */
+/** The decompressed bytes, or null if the input is not valid LZW. */
 export function lzwUnpacked(packed: Uint8Array): Uint8Array | null {
   const bytes: number[] = [];
-  /** For each code, where its bytes stand among those that are unpacked, and how many they are. */
+  /** For each code, the offset and length of its bytes in the output. */
   let known = new Map<number, readonly [start: number, length: number]>();
   let [next, width, bits, count] = [END, FIRST_WIDTH, 0, 0];
   let before: readonly [start: number, length: number] | null = null;
@@ -62,7 +62,7 @@ export function lzwUnpacked(packed: Uint8Array): Uint8Array | null {
       [next, width, known, before] = [END, FIRST_WIDTH, new Map(), null];
       continue;
     }
-    // A code stands for what came before and one byte more, which is the first of what it is read with.
+    // A new code is the previous sequence plus the first byte of the current one.
     if (before !== null && next < CODES_MAX) known.set(next, [before[0], before[1] + 1]);
     const start = bytes.length;
     const [from, length] = code < CLEAR ? [-1, 1] : (known.get(code) ?? [0, 0]);

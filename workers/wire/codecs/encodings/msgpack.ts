@@ -1,4 +1,4 @@
-/** MessagePack (msgpack.org): each value follows a byte that says what it is, and how long. */
+/** MessagePack (msgpack.org): each value begins with a format byte that gives its type and length. */
 import type { Json } from '../../../core/util/json.ts';
 import type { Input, Kind, Output } from '../../kinds/kind.ts';
 import { double, float, i16, i32, i64, i8, u16, u32, u64, u8 } from '../../kinds/numbers.ts';
@@ -9,13 +9,13 @@ import type { Wire } from '../../wire.ts';
 
 type Content = 'constant' | 'small' | 'number' | 'text' | 'bytes' | 'extension' | 'list' | 'map';
 
-/** What one first byte says, or a range of them: then the rest of the byte is the value or its length. */
+/** The format of a first byte, or of a range of them; in a range the low bits hold the value or its length. */
 interface Format {
   readonly name: string;
   readonly first: number;
   readonly last: number;
   readonly content: Content;
-  /** The number that follows: the value itself, or how long it is. */
+  /** The number after the format byte: the value itself, or its length. */
   readonly number?: Kind<Json>;
   readonly constant?: Json;
 }
@@ -81,11 +81,11 @@ const byName = new Map(formats.map((format) => [format.name, format]));
 const formatOf = (byte: number | undefined): Format | undefined =>
   formats.find(({ first, last }) => byte !== undefined && byte >= first && byte <= last);
 
-/** How a program writes what could be written in several ways. */
+/** An implementation's choices among equivalent encodings. */
 export interface Dialect {
-  /** Bytes are texts, and texts of 32 bytes and more have a length of 16 bits: as before the version of 2013. */
+  /** The format before 2013: binary data is a string, and strings of 32 bytes or more have a 16-bit length. */
   readonly old?: boolean;
-  /** All numbers are binary fractions. */
+  /** All numbers are floats. */
   readonly fractions?: boolean;
 }
 
@@ -151,7 +151,7 @@ function writeHead({ first, number }: Format, output: Output, value: number): vo
   number?.write(output, value);
 }
 
-/** A value that holds no others. */
+/** A scalar in the given format. */
 function scalar(format: Format): Kind<Json> {
   const { content, number, first } = format;
   return {
@@ -202,7 +202,7 @@ export const listHead = head([
   [0x1_0000, 'array 16'],
   [Infinity, 'array 32'],
 ]);
-/** Bytes in the old way, behind their length. */
+/** The length prefix of binary data in the old format. */
 export const bytesHead = head([
   [32, 'fixstr'],
   [0x1_0000, 'str 16'],
@@ -216,7 +216,7 @@ const mapHead = head([
 /** Whether a map comes next. */
 export const isMap = (next: number | undefined): boolean => formatOf(next)?.content === 'map';
 
-/** The names of a map are texts. */
+/** Map keys are strings. */
 function key({ old = false }: Dialect): Kind<Octets> {
   return {
     expected: '"…"',
@@ -230,10 +230,10 @@ function key({ old = false }: Dialect): Kind<Octets> {
   };
 }
 
-/** What values of certain names hold, where it is more than a value. */
+/** Custom descriptions for the values of certain keys, which have an inner structure. */
 type Special = { readonly [name: string]: (wire: Wire) => void };
 
-/** Names with their values. */
+/** A map of keys and values. */
 export function packedMap(wire: Wire, dialect: Dialect = {}, special: Special = {}): void {
   wire.entries(
     key(dialect),
@@ -242,7 +242,7 @@ export function packedMap(wire: Wire, dialect: Dialect = {}, special: Special = 
   );
 }
 
-/** A value. @returns its format where that is longer than it need be, of a list those of its values */
+/** A value. @returns its format if that is longer than necessary; for a list, the formats of its values */
 function typedValue(wire: Wire, name: string, dialect: Dialect, said: Json | undefined): Unusual {
   const given = wire.given(name) ?? null;
   if (wire.writing ? Array.isArray(given) : formatOf(wire.peek())?.content === 'list') {
@@ -270,7 +270,7 @@ export function packedValue(wire: Wire, name: string, dialect: Dialect = {}): vo
   wire.derived(flag, () => said ?? undefined);
 }
 
-/** 0xc1 is no format, and never will be. */
+/** The format byte 0xc1 is never used. */
 const never: Kind<Json> = {
   expected: '00 … c0, c2 … ff',
   read: (input) => input.refuse(input.unsigned(1), '00 … c0, c2 … ff'),

@@ -1,4 +1,4 @@
-/** Protocol Buffers (protobuf.dev, "Encoding"): a message is what its type says of the numbers in it. */
+/** Protocol Buffers (protobuf.dev, "Encoding"): a message type gives its field numbers their names and types. */
 import type { Json } from '../../../core/util/json.ts';
 import { readFrom, type Kind } from '../../kinds/kind.ts';
 import { double, float, i32, i64, lowestFirst, u32, u64, varint, varlong } from '../../kinds/numbers.ts';
@@ -31,7 +31,7 @@ export type Message = readonly (readonly [
   repeated?: 'repeated',
 ])[];
 
-/** How a value ends (wire type): with its last group of 7 bits, after 8 or 4 bytes, or after its length. */
+/** The wire types: varint, 8 bytes, length-delimited, and 4 bytes. */
 const [VARINT, EIGHT, SIZED, FOUR] = [0, 1, 2, 5] as const;
 
 const within = (bits: bigint, signed: boolean): readonly [bigint, bigint] =>
@@ -65,7 +65,7 @@ const kinds: { readonly [scalar in Scalar]: readonly [wireType: number, kind: Ki
 
 const size = varint(5);
 const unsigned = kinds.uint64[1];
-/** Numbers that a type does not have are named by themselves and by how they end. */
+/** Unknown fields are named by their field number and wire type. */
 const unknown: { readonly [wireType: number]: readonly [name: string, kind: Kind<Json>] } = {
   [VARINT]: ['varint', unsigned],
   [EIGHT]: ['8 bytes', rawOfSize(8)],
@@ -73,7 +73,7 @@ const unknown: { readonly [wireType: number]: readonly [name: string, kind: Kind
   [FOUR]: ['4 bytes', rawOfSize(4)],
 };
 
-/** Groups, and ways to end that nobody has defined. */
+/** Groups, and undefined wire types. */
 const impossible: Kind<null> = {
   expected: '0, 1, 2, 5',
   read: (input) => input.refuse(input.unsigned(1) % 8, '0, 1, 2, 5'),
@@ -81,7 +81,7 @@ const impossible: Kind<null> = {
   write: () => undefined,
 };
 
-/** A value behind its key: the number of its field, and how it ends. */
+/** A value after its key, which holds the field number and the wire type. */
 function entry(wire: Wire, number: number, name: string, wireType: number, kind: Kind<Json>): void {
   const value = (): void => void wire.field(name, kind);
   wire.behind(
@@ -100,7 +100,7 @@ function knownEntry(wire: Wire, [number, name, type, repeated]: Message[number])
     );
   if (typeof type !== 'string') return sized(() => wire.group(name, () => protobuf(wire, type)));
   const [wireType, kind] = kinds[type];
-  // Repeated numbers share one key.
+  // Packed repeated numbers share one key.
   return repeated && wireType !== SIZED
     ? sized(() => wire.repeat(name, () => void wire.field(name, kind)))
     : entry(wire, number, name, wireType, kind);
@@ -131,13 +131,13 @@ function writeEntries(wire: Wire, message: Message): void {
   }
 }
 
-/** The fields of a message up to the end of what is being read. */
+/** The fields of a message, up to the end of the enclosing length. */
 export function protobuf(wire: Wire, message: Message): void {
   if (wire.writing) writeEntries(wire, message);
   else while (wire.more('')) readEntry(wire, message);
 }
 
-/** Messages of one type on their own. Of one that nobody described, fields are told by their numbers. */
+/** A codec for standalone messages of one type. Fields without a description are shown by number. */
 export function protobufOf(message: Message): Codec {
   return { begin: null, message: (wire) => protobuf(wire, message) };
 }

@@ -6,7 +6,7 @@ import { hex, raw } from '../../kinds/octets.ts';
 import type { Codec } from '../../codec.ts';
 import type { Sender, Wire } from '../../wire.ts';
 
-/** What an OPEN offers. `addPath` is for IPv4 unicast: 1 receives, 2 sends, 3 does both. */
+/** The capabilities in an OPEN. `addPath` is for IPv4 unicast: 1 receives, 2 sends, 3 does both. */
 type Capabilities = { readonly as4: boolean; readonly addPath: number };
 /** Null for an OPEN that was not seen. */
 type Conversation = { readonly [sender in Sender]: Capabilities | null };

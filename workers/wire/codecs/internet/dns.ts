@@ -1,4 +1,4 @@
-/** DNS (RFC 1035), with the records that services are found by. */
+/** DNS (RFC 1035), including the records for service discovery. */
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { classes, opcodes, responseCodes, types } from './dns-names.ts';
 import { hexOf } from '../../kinds/hex.ts';
@@ -18,7 +18,7 @@ const NAME_MAX = 255;
 const POINTERS = 0xc0;
 const POINTERS_MAX = 0x4000;
 
-/** Names that stood in a message, which later ones may point to. */
+/** The names seen so far in a message, which are the targets of compression pointers. */
 interface Names {
   /** The message from its start, on a wire that reads. */
   readonly bytes: Uint8Array;
@@ -27,7 +27,7 @@ interface Names {
   readonly seen: Map<string, number>;
 }
 
-/** The labels of a name at a position, and where what follows begins; null where there is none. */
+/** The labels of the name at a position, and the position after it; null if there is no valid name. */
 function labelsAt(
   bytes: Uint8Array,
   start: number,
@@ -40,7 +40,7 @@ function labelsAt(
     if (length === 0) return { labels, end: end < 0 ? at + 1 : end };
     if (length >= POINTERS) {
       const target = (length - POINTERS) * 256 + (bytes[at + 1] ?? 0xffff);
-      // Only what came before may be pointed to, so nobody goes in circles.
+      // A pointer may only point backwards, which prevents loops.
       if (target >= limit) return null;
       if (end < 0) end = at + 2;
       [at, limit] = [target, target];
@@ -54,7 +54,7 @@ function labelsAt(
   return null;
 }
 
-/** Bytes that would not be read as what they are stand as `\DDD` (section 5.1). */
+/** Special and unprintable bytes are escaped as `\DDD` (section 5.1). */
 const labelText = (label: Uint8Array): string =>
   label.reduce(
     (text, byte) =>
@@ -67,7 +67,7 @@ const labelText = (label: Uint8Array): string =>
 const nameText = (labels: readonly Uint8Array[]): string =>
   labels.length === 0 ? ROOT : labels.map(labelText).join('.');
 
-/** The bytes of a name without pointers, or undefined where it is none. */
+/** The bytes of a name without pointers, or undefined if the name is invalid. */
 function plainName(name: string): readonly number[] | undefined {
   const bytes: number[] = [];
   for (const escaped of name === ROOT ? [] : name.split('.')) {
@@ -82,7 +82,7 @@ function plainName(name: string): readonly number[] | undefined {
   return bytes.length <= NAME_MAX && bytes.every((byte) => byte < 256) ? bytes : undefined;
 }
 
-/** Most write the name of a record as a pointer to where it stood before, and names inside of records in full. */
+/** The usual encoding: a record's owner name points to an earlier occurrence, and names in its data are in full. */
 function usualName({ seen }: Names, name: string, owner: boolean): readonly number[] {
   const before = owner ? seen.get(name) : undefined;
   return before === undefined ? (plainName(name) ?? []) : [POINTERS + (before >> 8), before & 0xff];
@@ -103,14 +103,14 @@ function nameKind(wire: Wire, names: Names, owner: boolean): Kind<string> {
   };
 }
 
-/** Two forms of a name: the whole, and what its field shows of it. */
+/** Converts between a whole name and the part that its field shows. */
 interface Part {
   readonly shown: (whole: string) => string;
   readonly whole: (shown: string) => string;
 }
 const all: Part = { shown: (whole) => whole, whole: (shown) => shown };
 
-/** A name, and its bytes besides where somebody wrote it in another way than most. */
+/** A domain name, plus its raw bytes if it is not in the usual encoding. */
 function domain(wire: Wire, names: Names, field: string, owner = false, { shown, whole }: Part = all): string {
   const flag = `${field} (bytes)`;
   const given = bytesOfOctets(wire.given(flag) ?? null);
@@ -130,7 +130,7 @@ function domain(wire: Wire, names: Names, field: string, owner = false, { shown,
   return value;
 }
 
-/** What a record holds, by its type. */
+/** The data of each record type. */
 const data: { readonly [type: number]: (wire: Wire, names: Names) => void } = {
   1: (wire) => void wire.field('a', ipv4),
   2: (wire, names) => void domain(wire, names, 'ns'),
@@ -173,7 +173,7 @@ function options(wire: Wire): void {
   wire.sized('len', u16, () => wire.more('opt') && wire.field('opt', raw));
 }
 
-/** The name of a service begins with what it is and how it is spoken (RFC 2782). */
+/** A service name begins with the service and its protocol (RFC 2782). */
 function serviceName(name: string): { readonly part: Part; readonly service: string; readonly proto: string } {
   const [service = '', proto = '', ...rest] = name.split('.');
   const before = `${service}.${proto}.`;

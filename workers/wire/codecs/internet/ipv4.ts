@@ -5,7 +5,7 @@ import { hex, raw } from '../../kinds/octets.ts';
 import type { Codec } from '../../codec.ts';
 import { internetChecksum, pairsOf } from './internet-checksum.ts';
 
-/** What the header says of the bytes behind it: their count. */
+/** The input that the header needs about its payload: the length. */
 export type BehindIp = { readonly length: number };
 
 const HEAD_BYTES = 20;
@@ -22,7 +22,7 @@ export const ipv4: Codec<BehindIp> = {
     wire.field('dsfield', hex(1));
     wire.follows('len', u16, () => {
       const length = HEAD_BYTES + wire.conversation.length;
-      // What the network card will cut into packets has no length yet.
+      // With segmentation offload, an oversized packet has the length 0.
       return length > 0xffff ? 0 : length;
     });
     wire.field('id', hex(2));

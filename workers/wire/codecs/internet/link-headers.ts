@@ -26,7 +26,7 @@ export const vlan: Codec<null> = {
   },
 };
 
-/** What Linux writes for packets of all its interfaces together (LINKTYPE_LINUX_SLL). */
+/** Linux's cooked header, for captures on all interfaces (LINKTYPE_LINUX_SLL). */
 export const cooked: Codec<null> = {
   begin: null,
   message(wire) {
@@ -54,5 +54,5 @@ export const cooked2: Codec<null> = {
   },
 };
 
-/** The family of addresses, in the order of the machine (LINKTYPE_NULL) or of the network (LINKTYPE_LOOP). */
+/** The address family, in host byte order (LINKTYPE_NULL) or network byte order (LINKTYPE_LOOP). */
 export const loopback: Codec<null> = { begin: null, message: (wire) => void wire.field('family', hex(4)) };

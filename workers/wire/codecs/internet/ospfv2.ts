@@ -39,7 +39,7 @@ function fletcherChecksum(bytes: Uint8Array, at: number): string {
   return text16(high * 256 + (low > 255 ? low - 255 : low));
 }
 
-/** The bytes since a position, with two of them zero: where the checksum itself stands. */
+/** The bytes since a position, with the two checksum bytes set to zero. */
 function without(wire: Wire, start: number, at: number): Uint8Array {
   const bytes = Uint8Array.from(wire.since(start));
   bytes.fill(0, at, at + 2);
@@ -67,7 +67,7 @@ function hello(wire: Wire): void {
   });
 }
 
-/** The head of an advertisement up to its checksum (A.4.1). */
+/** The LSA header up to its checksum (A.4.1). */
 function advertisementHead(wire: Wire): number {
   wire.flatBits(null, 2, (bits) => {
     bits.number('age', 0x7fff);
@@ -81,7 +81,7 @@ function advertisementHead(wire: Wire): number {
   return type;
 }
 
-/** Groups are named after the type of the advertisement, which stands in its fourth byte. */
+/** Groups are named after the LSA type, which is in the fourth byte. */
 function advertisements(wire: Wire, body: () => void): void {
   while (wire.ahead.length > 0) wire.group(`LSA-type ${wire.peek(3) ?? 0}`, body);
   for (const name of wire.names().filter((one) => one.startsWith('LSA-type '))) {
@@ -89,7 +89,7 @@ function advertisements(wire: Wire, body: () => void): void {
   }
 }
 
-/** Heads alone: what a router has, or what it has got. */
+/** LSA headers without bodies, as in Database Description and Link State Acknowledgment packets. */
 function headsAlone(wire: Wire): void {
   advertisements(wire, () => {
     advertisementHead(wire);
@@ -158,7 +158,7 @@ function externals(wire: Wire): void {
   wire.repeat('metric', () => external(wire));
 }
 
-/** What an advertisement tells, by its type (A.4.2 to A.4.5). */
+/** The body of each LSA type (A.4.2 to A.4.5). */
 const bodies: { readonly [type: number]: (wire: Wire) => void } = {
   1(wire) {
     wire.bits('flags', 1, () => undefined);
@@ -227,12 +227,12 @@ function authentication(wire: Wire): number {
   return type;
 }
 
-/** The length of the packet. What an interface adds behind it, and the digest, do not belong to it. */
+/** The packet length, which excludes link padding and the digest. */
 const packetLength: Kind<number> = {
   ...u16,
   read(input) {
     const length = u16.read(input);
-    // Version, type and the length itself came before. Asking for more than there is tells what is missing.
+    // Version, type and length are already read. Taking more bytes than there are reports how many are missing.
     if (length - 4 > input.ahead.length) input.take(length - 4);
     return length;
   },
@@ -267,7 +267,5 @@ function message(wire: Wire): void {
 
 export const ospfv2: Codec = { begin: null, message };
 
-/**
- * An advertisement alone: how long it is, and its checksum, stand in its head wherever that is told without the rest.
- */
+/** A standalone LSA, to compute the length and checksum for a header that is sent without its body. */
 export const advertisementAlone: Codec = { begin: null, message: advertisement };

@@ -6,10 +6,10 @@ import { hex, padded, raw, rawOfSize } from '../../kinds/octets.ts';
 import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 
-/** Address families that say what an entry is. */
+/** Special address families that identify an entry's kind. */
 const AUTHENTICATION = 0xffff;
 const UNSPECIFIED = 0;
-/** Ways to authenticate. The digest itself follows the last route, as if it were another way. */
+/** Authentication types. The digest follows the last route, as an entry with a type of its own. */
 const [TRAILER, DIGEST] = [1, 3] as const;
 
 function authentication(wire: Wire): void {

@@ -21,7 +21,7 @@ const NO_OPERATION = 1;
 /** The length of an option counts its kind and itself. */
 const LENGTH_BESIDES = 2;
 
-/** What an option holds, by its kind. */
+/** The content of each option kind. */
 const options: { readonly [kind: number]: (wire: Wire) => void } = {
   2: (wire) => void wire.field('mss_val', u16),
   3: (wire) => void wire.field('shift', u8),

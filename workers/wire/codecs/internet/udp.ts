@@ -4,7 +4,7 @@ import { hex } from '../../kinds/octets.ts';
 import type { Codec } from '../../codec.ts';
 import { internetChecksum, pairsOf } from './internet-checksum.ts';
 
-/** What is summed up besides the header (addresses, protocol, length, data), and how many bytes of data there are. */
+/** The checksum's partial sum outside the header (addresses, protocol, length, data), and the payload length. */
 export type BehindTransport = { readonly sum: number; readonly length: number };
 
 const HEAD_BYTES = 8;
@@ -19,7 +19,7 @@ export const udp: Codec<BehindTransport> = {
     const settle = wire.computed('checksum', hex(2), '0x0000');
     settle(() => {
       const sum = internetChecksum(pairsOf(wire.since(start).subarray(0, 6)) + wire.conversation.sum);
-      // Zero says that nobody has summed up.
+      // A zero checksum means that none was computed.
       return sum === '0x0000' ? '0xffff' : sum;
     });
   },

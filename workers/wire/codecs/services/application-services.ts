@@ -1,4 +1,4 @@
-/** What applications and their clients say to each other: one stream of messages each way. */
+/** The gRPC services of the applications: one stream of messages in each direction. */
 import type { Shape } from './grpc-messages.ts';
 
 const dot: Shape = [

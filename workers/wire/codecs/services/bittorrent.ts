@@ -1,4 +1,4 @@
-/** What peers of BitTorrent say to each other (BEP 3, "peer protocol"). */
+/** BitTorrent's peer messages (BEP 3, "peer protocol"). */
 import type { ValueNames } from '../../kinds/kind.ts';
 import { u32, u8 } from '../../kinds/numbers.ts';
 import { digits, octetsOfSize, raw, text } from '../../kinds/octets.ts';
@@ -29,7 +29,7 @@ function handshake(wire: Wire): void {
 
 function message(wire: Wire): void {
   wire.sized('msg_length', u32, () => {
-    // A message without anything keeps the connection alive.
+    // An empty message is a keepalive.
     if (!wire.more('msg_type')) return;
     const type = wire.field('msg_type', u8, types);
     if (type === BITFIELD) return void wire.field('bitfield', raw);

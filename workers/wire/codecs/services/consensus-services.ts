@@ -1,6 +1,6 @@
 /**
- * What the servers of consensus and their clients say to each other: one stream of messages each way, and a type for
- * each service.
+ * The gRPC services of consensus servers and their clients: one stream of messages in each direction, and one type per
+ * service.
  */
 import type { Shape } from './grpc-messages.ts';
 

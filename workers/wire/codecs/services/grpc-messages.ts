@@ -1,7 +1,6 @@
 /**
- * Messages of a program as protobuf over gRPC. Their types are described once: number and name of each field, which the
- * program calls the same in its own spelling (`last_log_index` is `lastLogIndex`). What is 0, false or missing takes no
- * bytes.
+ * A program's messages as protobuf over gRPC. Each type lists the number and name of its fields; the program uses the
+ * same names in camel case (`last_log_index` is `lastLogIndex`). A field that is 0, false or missing takes no bytes.
  */
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { hexOf } from '../../kinds/hex.ts';
@@ -11,7 +10,7 @@ import { protobufOf, type Message } from '../encodings/protobuf.ts';
 import { unlimitedWindows } from '../encodings/http2-windows.ts';
 
 /**
- * `json`: bytes that hold any value as JSON; `zeros`: as many bytes as the number says; a list of names: an enum,
+ * `json`: bytes that hold any value as JSON; `zeros`: zero bytes, as many as the value; a list of names: an enum,
  * counted from 0.
  */
 type Type = 'uint32' | 'uint64' | 'bool' | 'string' | 'json' | 'zeros' | { readonly names: readonly string[] } | Shape;
@@ -19,7 +18,7 @@ export type Shape = readonly (readonly [number: number, name: string, type: Type
 
 const isShape = (type: Type): type is Shape => Array.isArray(type);
 
-/** The type in the words of `protobuf.ts`. */
+/** Converts a shape to the message type of `protobuf.ts`. */
 export function messageOf(shape: Shape): Message {
   return shape.map(([number, name, type, repeated]) => {
     const plain = isShape(type)
@@ -35,7 +34,7 @@ export function messageOf(shape: Shape): Message {
 
 const spelled = (name: string): string => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
 
-/** Bytes of a number in groups of 7 bits. */
+/** The size of a varint. */
 function varintLength(value: number): number {
   let length = 1;
   for (let rest = value; rest >= 128; rest = Math.floor(rest / 128)) length++;
@@ -99,7 +98,7 @@ function givenBy(value: Json, type: Type): Json {
   return type === 'json' ? JSON.stringify(value) : type === 'zeros' ? { hex: '00'.repeat(Number(value)) } : value;
 }
 
-/** The fields as the description of protobuf takes them. */
+/** Converts a value to the fields that the protobuf codec encodes. */
 function fieldsBy(shape: Shape, value: Json): JsonObject {
   if (!isObject(value)) return {};
   return Object.fromEntries(
@@ -119,8 +118,8 @@ function fieldsBy(shape: Shape, value: Json): JsonObject {
 }
 
 /**
- * A frame of HTTP/2 has 9 bytes before what it carries, at most 16,384 (RFC 9113, section 4); gRPC has 5 before a
- * message.
+ * An HTTP/2 frame has a 9-byte header and at most 16,384 bytes of payload (RFC 9113, section 4); a gRPC message has a
+ * 5-byte prefix.
  */
 const FRAME_HEAD = 9;
 const FRAME_MAX = 16_384;
@@ -152,17 +151,14 @@ function framed(fieldBytes: number): number {
   return length + FRAME_HEAD * Math.ceil(length / FRAME_MAX);
 }
 
-/**
- * The same for a message whose fields are all numbers. Reading them by their names, as above, is slower than being
- * given them.
- */
+/** Like `grpcLengths`, for a message of numbers only. Passing them directly is faster than reading them by name. */
 export function grpcLengthOfNumbers(...numbers: readonly number[]): number {
   let length = 0;
   for (const number of numbers) length += numberLength(number);
   return framed(delimited(length));
 }
 
-/** These frames. */
+/** The HTTP/2 frames of a message. */
 export function grpcFrames(service: Shape, message: Kinded): readonly JsonObject[] {
   const { bytes } = encode(
     protobufOf(messageOf(service)),
@@ -179,7 +175,7 @@ export function grpcFrames(service: Shape, message: Kinded): readonly JsonObject
 
 const header = ([name, value]: readonly [string, string]): JsonObject => ({ name, value });
 
-/** What both sides say when a stream of messages begins. */
+/** The frames with which both sides open a stream of messages. */
 export function grpcOpening(path: string): {
   readonly client: readonly JsonObject[];
   readonly server: readonly JsonObject[];

@@ -39,7 +39,7 @@ const serfTypes: ValueNames = {
 };
 
 const old: Dialect = { old: true };
-/** First bytes of data that hold Serf's tags, and its coordinates. */
+/** The marker bytes of Serf's tags, and of its coordinates. */
 const TAGS = 0xff;
 const COORDINATE = 1;
 const NIL = 0xc0;
@@ -52,7 +52,7 @@ const firstInside: Kind<number> = {
   write: () => undefined,
 };
 
-/** Bytes that hold fields of their own where they begin in this way. */
+/** Bytes that are decoded as nested fields if they begin with the byte `first`. */
 function inside(wire: Wire, name: string, first: number, body: () => void): void {
   const given = wire.given(name);
   const isGroup = wire.writing ? isTable(given) : readFrom(firstInside, wire.ahead) === first;
@@ -68,7 +68,7 @@ function meta(wire: Wire): void {
   });
 }
 
-/** An acknowledgement brings where its sender is in the network's coordinates. */
+/** An acknowledgement carries its sender's network coordinates. */
 function payload(wire: Wire): void {
   inside(wire, 'Payload', COORDINATE, () => {
     wire.field('version', u8);
@@ -76,7 +76,7 @@ function payload(wire: Wire): void {
   });
 }
 
-/** Room for many events, of which few are there. */
+/** The event buffer: a long list in which most slots are nil. */
 function events(wire: Wire): void {
   wire.group('Events', () => {
     const length = wire.field('length', listHead);
@@ -101,7 +101,7 @@ function user(wire: Wire): void {
   wire.group('body', () => packedMap(wire, old, { Events: events }));
 }
 
-/** Several messages behind all their lengths. */
+/** A compound message: all lengths, then the messages. */
 function compound(wire: Wire): void {
   const count = wire.follows('count', u8, () => wire.count('messages'));
   const lengths = Array.from({ length: count }, (_, at) => readFrom(u16, wire.ahead.subarray(2 * at)) ?? 0);
@@ -150,7 +150,7 @@ function checked(wire: Wire): void {
   settle(() => crc32(wire.since(start)));
 }
 
-/** All that one knows for all that the other knows: members, and what Serf keeps. */
+/** A push/pull exchange of the full state: the members, and Serf's own state. */
 function pushPull(wire: Wire): void {
   wire.group('body', () => packedMap(wire, old));
   wire.list('nodes', () => {

@@ -25,13 +25,13 @@ export const order: Message = [
 
 type Method = { readonly client: Message; readonly server: Message };
 
-/** Both sides say the same kinds of messages, when they like. */
+/** A bidirectional stream with the same message type in both directions. */
 function talk(service: Shape): Method {
   const message = messageOf(service);
   return { client: message, server: message };
 }
 
-/** What a method takes and gives, by its path. */
+/** The request and response types of each method, by path. */
 export const methods: { readonly [path: string]: Method } = {
   '/netsplit.Raft/Talk': talk(raftService),
   '/netsplit.Store/Talk': talk(storeService),

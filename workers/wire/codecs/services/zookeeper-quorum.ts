@@ -31,7 +31,7 @@ const packets = {
 
 const session = (wire: KeeperWire): void => void wire.field('sessionId', hex(8));
 
-/** What a transaction does, by its type (`CreateTxn` and the like). */
+/** The body of each transaction type (`CreateTxn` and the like). */
 const changes: { readonly [type: number]: (wire: KeeperWire) => void } = {
   [-10]: (wire) => void wire.field('timeOut', i32),
   [-1]: (wire) => void wire.field('err', i32, errors),
@@ -78,7 +78,7 @@ function learnerInfo(wire: KeeperWire): void {
   wire.field('configVersion', longText);
 }
 
-/** What a packet has as its data, by its type; the others have none. */
+/** The data of each packet type; other types have none. */
 const contents: { readonly [type: number]: (wire: KeeperWire) => void } = {
   1(wire) {
     session(wire);
@@ -165,7 +165,7 @@ function packet(wire: KeeperWire): void {
   const type = wire.field('type', i32, packets);
   wire.field('zxid', longText);
   const content = contents[type];
-  // A leader's own PING asks, and has nothing to say; its SYNC may be as empty.
+  // A leader's PING has no data, and its SYNC may have none either.
   const isEmpty = (type === 5 && wire.sender === 'server') || (type === 7 && !has(wire, 'cxid'));
   if (content && !isEmpty) wire.sized(null, i32, () => content(wire));
   else if (has(wire, 'data')) wire.field('data', buffer);
@@ -177,7 +177,7 @@ function packet(wire: KeeperWire): void {
 
 const standings = { 0: 'LOOKING', 1: 'FOLLOWING', 2: 'LEADING', 3: 'OBSERVING' } as const;
 
-/** Whoever connects first says who it is, behind a negative version (`QuorumCnxManager.InitialMessage`). */
+/** The connecting server first sends a negative version and its id (`QuorumCnxManager.InitialMessage`). */
 function introduction(wire: KeeperWire): void {
   wire.field('protocolVersion', longText);
   wire.field('serverid', longText);

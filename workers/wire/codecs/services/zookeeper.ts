@@ -7,11 +7,11 @@ import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 import { errors, modes, operations, states, watchEvents } from './zookeeper-names.ts';
 
-/** What was asked by the number of the request: an answer does not say what it answers. */
+/** The type of each pending request by xid: a response does not name its type. */
 type Conversation = { readonly asked: { readonly [xid: string]: number } };
 export type KeeperWire = Wire<Conversation>;
 
-/** Bytes behind their length; −1 is no value. */
+/** Length-prefixed bytes; a length of −1 means null. */
 export const buffer: Kind<Octets | null> = {
   expected: `${octets.expected}, null`,
   read(input) {
@@ -26,7 +26,7 @@ export const buffer: Kind<Octets | null> = {
   },
 };
 
-/** A password is shown as digits, whatever they would spell. */
+/** A password is always shown in hexadecimal, even if it is printable. */
 const digits: Kind<string> = {
   expected: '"00…"',
   read: (input) => hexOf(input.take(Math.max(0, i32.read(input)))),
@@ -37,7 +37,7 @@ const digits: Kind<string> = {
   },
 };
 
-/** Identifiers and times have more digits than many readers of JSON keep, so they are texts. */
+/** Ids and times have more digits than many JSON parsers keep, so they are strings. */
 export const longText: Kind<string> = {
   expected: i64.expected,
   read: (input) => String(i64.read(input)),
@@ -52,7 +52,7 @@ const watched = (wire: KeeperWire): void => {
   wire.field('watch', boolean);
 };
 
-/** A list behind its length. */
+/** A count-prefixed list. */
 export function vector(wire: KeeperWire, name: string, item: () => void): void {
   wire.list(name, () => wire.counted(null, i32, 'item', item));
 }
@@ -97,7 +97,7 @@ function setWatches(wire: KeeperWire): void {
   for (const kind of ['dataWatches', 'existWatches', 'childWatches']) texts(wire, kind);
 }
 
-/** What a request asks for, by its type. */
+/** The body of each request type. */
 export const requests: { readonly [type: number]: (wire: KeeperWire) => void } = {
   1: create,
   2(wire) {
@@ -173,7 +173,7 @@ function pathAndStat(wire: KeeperWire): void {
 }
 const children = (wire: KeeperWire): void => texts(wire, 'children');
 
-/** What an answer brings, by the type of its request. */
+/** The body of a response, by the type of its request. */
 const answers: { readonly [type: number]: (wire: KeeperWire) => void } = {
   1: path,
   3: stat,
@@ -201,7 +201,7 @@ const answers: { readonly [type: number]: (wire: KeeperWire) => void } = {
   104: (wire) => void wire.field('totalNumber', i32),
 };
 
-/** Operations that are done together, each behind a head, and one head more that ends them. */
+/** A multi-operation: each operation follows a header, and a final header ends the list. */
 function transaction(wire: KeeperWire, name: string, bodies: typeof requests): void {
   const end = [0xff, 0xff, 0xff, 0xff, 1, 0xff, 0xff, 0xff, 0xff];
   wire.list(name, () => {
@@ -218,7 +218,7 @@ function transaction(wire: KeeperWire, name: string, bodies: typeof requests): v
   });
 }
 
-/** What opens a session has no head; it is known by the password of 16 bytes at its place. */
+/** A session's connect message has no header; it is recognised by its 16-byte password at a fixed offset. */
 const isSession = (wire: KeeperWire, offset: number): boolean =>
   wire.given('protocolVersion') !== undefined ||
   ([0, 0, 0, 0].every((byte, at) => wire.peek(at) === byte) &&
@@ -241,7 +241,7 @@ function request(wire: KeeperWire): void {
   requests[type]?.(wire);
 }
 
-/** Where nobody knows what was asked, an answer is what its length allows. */
+/** If the request is unknown, the response's type is inferred from its length. */
 function unknownAnswer(wire: KeeperWire): void {
   const STAT = 68;
   const { ahead } = wire;

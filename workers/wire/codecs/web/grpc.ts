@@ -7,7 +7,7 @@ import { protobuf } from '../encodings/protobuf.ts';
 import type { Codec } from '../../codec.ts';
 import { methods } from '../services/services.ts';
 
-/** Compression, and the length of the message behind it. */
+/** A message's prefix: the compression flag, and the length. */
 const HEAD_BYTES = 5;
 
 function message(wire: Http2Wire, stream: number): void {

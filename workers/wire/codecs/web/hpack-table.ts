@@ -1,9 +1,9 @@
-/** The tables of HPACK (RFC 7541): headers that a number stands for. */
+/** HPACK's static and dynamic tables (RFC 7541), which map indexes to headers. */
 import { bytesOfOctets, type Octets } from '../../kinds/octets.ts';
 
 export type Header = readonly [name: Octets, value: Octets];
 
-/** What one side has said, newest first, and how many bytes of it may be kept. */
+/** One side's dynamic table, newest first, and its maximum size in bytes. */
 export type HeaderTable = {
   readonly headers: readonly Header[];
   readonly maximum: number;
@@ -14,10 +14,10 @@ export type HeaderTable = {
 /** As Wireshark shows a header that was learnt before the capture. */
 const unknown: Header = ['<unknown>', '<unknown>'];
 
-/** SETTINGS_HEADER_TABLE_SIZE is 4,096 where nobody says otherwise (RFC 9113, section 6.5.2). */
+/** The default of SETTINGS_HEADER_TABLE_SIZE is 4,096 (RFC 9113, section 6.5.2). */
 export const emptyTable: HeaderTable = { headers: [], maximum: 4096 };
 
-/** Appendix A. */
+/** The static table (appendix A). */
 const fixed: readonly Header[] = `:authority
 :method GET
 :method POST
@@ -85,15 +85,15 @@ www-authenticate`
     return [name, value.join(' ')] as const;
   });
 
-/** Numbers up to this one never change. */
+/** The last index of the static table. */
 export const FIXED = fixed.length;
 
 const bytesIn = (text: Octets): number => bytesOfOctets(text)?.length ?? 0;
 
-/** Section 4.1. */
+/** The size of a table entry (section 4.1). */
 const sizeOf = ([name, value]: Header): number => bytesIn(name) + bytesIn(value) + 32;
 
-/** The header of a number, counted from 1: first the fixed ones, then the newest. */
+/** The header at an index, counted from 1: first the static table, then the dynamic one, newest first. */
 export function headerAt({ headers, isPartial }: HeaderTable, index: number): Header | undefined {
   if (index <= fixed.length) return fixed[index - 1];
   return headers[index - fixed.length - 1] ?? (isPartial && unknown);
@@ -113,7 +113,7 @@ export function withHeader(table: HeaderTable, header: Header): HeaderTable {
 const same = (one: Octets, other: Octets): boolean =>
   one === other || (typeof one !== 'string' && typeof other !== 'string' && one.hex === other.hex);
 
-/** The number of a header, and else that of one with the same name; 0 is none. */
+/** The index of a header, or else of one with the same name; 0: not found. */
 export function indexOf(
   { headers }: HeaderTable,
   [name, value]: Header,

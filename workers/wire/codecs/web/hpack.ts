@@ -16,7 +16,7 @@ import type { Wire } from '../../wire.ts';
 
 export { emptyTable, type HeaderTable };
 
-/** A number whose first byte has room for `bits` bits of it, behind a pattern (section 5.1). */
+/** An integer with a prefix of `bits` bits, after a bit pattern in its first byte (section 5.1). */
 function integer(bits: number, pattern: number): Kind<number> {
   const most = (1 << bits) - 1;
   return {
@@ -45,7 +45,7 @@ function integer(bits: number, pattern: number): Kind<number> {
 const plainLength = integer(7, 0x00);
 const huffman = integer(7, 0x80);
 
-/** A text (section 5.2): Huffman-coded where that is shorter, or the other way round. */
+/** A string (section 5.2). With `usual` it is Huffman-coded if that is shorter; otherwise the choice is reversed. */
 function textKind(usual: boolean): Kind<Octets> {
   return {
     expected: octets.expected,
@@ -67,7 +67,7 @@ function textKind(usual: boolean): Kind<Octets> {
 const text = textKind(true);
 const longerText = textKind(false);
 
-/** A text that is coded in the way that takes more bytes says so in a field of its own. */
+/** A string in the longer of its two codings gets a flag field of its own. */
 function textOf(wire: Wire, name: string): Octets {
   const flag = `${name} (longer coding)`;
   const start = wire.position;
@@ -80,7 +80,7 @@ function textOf(wire: Wire, name: string): Octets {
   return value;
 }
 
-/** Section 6: how a header begins, and how many bits of its first byte are left for a number. */
+/** The header representations (section 6): the bit pattern of each, and the prefix bits left for an index. */
 const forms = [
   { name: 'Indexed Header Field', pattern: 0x80, bits: 7 },
   { name: 'Literal Header Field with Incremental Indexing', pattern: 0x40, bits: 6 },
@@ -96,15 +96,13 @@ const representations = forms.flatMap((form) =>
   form === INDEXED ? [form.name] : [form.name + KNOWN, form.name + NEW],
 );
 
-/**
- * The form of a header. Where its name is new the whole byte says that, otherwise the rest of it belongs to a number.
- */
+/** A header's representation. With a new name it takes the whole byte; otherwise the remaining bits begin an index. */
 const representationKind: Kind<string> = {
   expected: representations.join(', '),
   looksAt: 1,
   read(input) {
     const byte = input.peek() ?? input.unsigned(1);
-    // Only the first headers may come behind a new size of the table.
+    // A table size update may only come at the start of a header block.
     if (byte >> 5 === 1) return input.refuse(byte, this.expected);
     const form = forms.find(({ pattern }) => byte >= pattern) ?? PLAIN;
     if (form === INDEXED) return form.name;
@@ -116,7 +114,7 @@ const representationKind: Kind<string> = {
   write: (output, value) => output.put(value.endsWith(NEW) ? [formOf(value).pattern] : []),
 };
 
-/** Headers that change with every message, so that nobody learns them, as nghttp2 has it. */
+/** Headers that change with every message, and so are not indexed, as in nghttp2. */
 const changing = new Set<Octets>([
   ':path',
   'age',
@@ -128,7 +126,7 @@ const changing = new Set<Octets>([
   'set-cookie',
 ]);
 
-/** How most would write a header. */
+/** The representation that most encoders would choose for a header. */
 function usualForm(
   table: HeaderTable,
   name: Octets,
@@ -140,7 +138,7 @@ function usualForm(
   return { representation: form.name + (index > 0 ? KNOWN : NEW), index };
 }
 
-/** The number of a header that one side knows. */
+/** An index into one side's table. */
 function indexKind(table: HeaderTable, { bits, pattern }: (typeof forms)[number]): Kind<number> {
   const number = integer(bits, pattern);
   const expected = `1 … ${FIXED + table.headers.length}`;
@@ -156,7 +154,7 @@ function indexKind(table: HeaderTable, { bits, pattern }: (typeof forms)[number]
 }
 
 function header(wire: Wire, table: HeaderTable): readonly [Header, HeaderTable] {
-  // What is given is asked for before it is taken.
+  // Look at the given fields before writing consumes them.
   const isFree = wire.writing && wire.given('representation') === undefined;
   const usual = isFree
     ? usualForm(table, asOctets(wire.given('name')) ?? '', asOctets(wire.given('value')) ?? '')
@@ -179,7 +177,7 @@ function header(wire: Wire, table: HeaderTable): readonly [Header, HeaderTable] 
   return after([name, value]);
 }
 
-/** A list of headers up to the end of what is being read. @returns the headers, and what the table has become */
+/** A header list up to the end of the enclosing block. @returns the headers, and the updated table */
 export function headerList(
   wire: Wire,
   before: HeaderTable,

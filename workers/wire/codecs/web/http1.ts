@@ -6,8 +6,8 @@ import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 
 /**
- * Methods of the requests that wait for their answers, because whether an answer has a body depends on what was asked,
- * and the end of a body that was announced and comes later.
+ * `methods`: those of the pending requests, which decide whether a response has a body. `later`: how a body ends that
+ * was announced and comes later.
  */
 type Conversation = { readonly methods: readonly Octets[]; readonly later: End };
 type Headers = readonly (readonly [name: string, value: string])[];
@@ -35,8 +35,8 @@ const token = /^[\w!#$%&'*+.^`|~-]+$/;
 const bare = (name: string): string => name.replace(/:[ \t]*$/, '');
 
 /**
- * The name of a header, its colon, and the spaces before the value: nearly everybody writes one. Where somebody did
- * not, they are told with the name.
+ * A header's name, its colon, and the spaces before the value. Any spacing other than one space is shown as part of the
+ * name.
  */
 const headerName: Kind<string> = {
   expected: 'Name: ',
@@ -90,7 +90,7 @@ const chunks: Kind<Octets> = {
   },
 };
 
-/** How a body ends (section 6.3): after so many bytes, with its last chunk, or with the connection. Null is none. */
+/** How a body ends (section 6.3): after a byte count, with its last chunk, or with the connection. Null: no body. */
 type End = number | 'chunks' | 'close' | null;
 
 function endOf(headers: Headers, asked: boolean): End {
@@ -115,7 +115,7 @@ function request(wire: Wire<Conversation>): void {
   wire.field('version', line);
   const headers = headersOf(wire);
   const end = endOf(headers, true);
-  // Who waits for "100 Continue" sends the body later, as a message of its own.
+  // A client that waits for "100 Continue" sends the body later, as a message of its own.
   const later =
     end !== null &&
     !wire.more('body') &&
@@ -132,14 +132,12 @@ function answer(wire: Wire<Conversation>): void {
   const [method, ...waiting] = wire.conversation.methods;
   if (code >= 200) wire.conversation = { ...wire.conversation, methods: waiting };
   const none = method === 'HEAD' || code < 200 || code === 204 || code === 304;
-  // Nobody knows what was asked where the conversation begins with an answer: perhaps only for its head.
+  // If the conversation begins with a response, the request is unknown, and may have been a HEAD.
   const unknown = method === undefined && !wire.more('body');
   bodyOf(wire, none || unknown ? null : end);
 }
 
-/**
- * Whoever writes a body piece by piece gives the later ones alone. They are read together, when the last one is there.
- */
+/** When a body is encoded piece by piece, later pieces have no head. They are decoded together, after the last one. */
 function isPiece(wire: Wire<Conversation>): boolean {
   return (
     wire.writing &&

@@ -18,7 +18,7 @@ export type Http2Conversation = {
 };
 export type Http2Wire = Wire<Http2Conversation>;
 
-/** `PRI * HTTP/2.0` and what comes with it (section 3.4). */
+/** The size of the connection preface, `PRI * HTTP/2.0…` (section 3.4). */
 const PREFACE_BYTES = 24;
 const types: ValueNames = {
   0: 'DATA',
@@ -97,7 +97,7 @@ function flagsOf(bits: Bits, type: number): Flags {
   return type === 9 ? { ...none, endHeaders: bits.flag('eh', 0x04) } : none;
 }
 
-/** What may be followed by padding (section 6.1). */
+/** A payload with optional padding (section 6.1). */
 function padded(wire: Http2Wire, { padded: yes }: Flags, body: () => void): void {
   if (!yes) {
     wire.derived('pad_length', () => 0);
@@ -124,7 +124,7 @@ function priority(wire: Http2Wire): void {
   wire.derived('weight_real', () => weight + 1);
 }
 
-/** A header block that began in earlier frames is only a whole with what this one adds. */
+/** Prepends the header block's fragments from earlier frames, so that the whole block can be decoded. */
 function continued(begun: string): Packing {
   const before = bytesOfHex(begun) ?? new Uint8Array();
   return {
@@ -171,7 +171,7 @@ function setting(wire: Http2Wire): void {
   wire.field(settingFields[identifier] ?? 'unknown', u32);
 }
 
-/** What a frame carries, by its type. `data` says what the bytes of a DATA frame are. */
+/** Describes the payload of a DATA frame. */
 export type Data = (wire: Http2Wire, stream: number) => void;
 
 function payload(wire: Http2Wire, type: number, stream: number, flags: Flags, data: Data): void {
@@ -210,7 +210,7 @@ function payload(wire: Http2Wire, type: number, stream: number, flags: Flags, da
   }
 }
 
-/** Nine bytes come before what a frame carries; its length counts only that (section 4.1). */
+/** A frame's length counts only the payload, not the nine bytes of its header (section 4.1). */
 const BESIDES = -6;
 
 export function frame(wire: Http2Wire, data: Data): void {
@@ -241,7 +241,7 @@ export const emptyConversation: Http2Conversation = {
   unfinished: {},
 };
 
-/** Missed headers have moved all others in the table of their sender. */
+/** Missed headers have shifted all indexes in their sender's dynamic table. */
 export function afterGap(conversation: Http2Conversation, sender: Sender): Http2Conversation {
   const table: HeaderTable = { ...conversation.tables[sender], headers: [], isPartial: true };
   return { ...conversation, tables: { ...conversation.tables, [sender]: table }, begun: '', unfinished: {} };

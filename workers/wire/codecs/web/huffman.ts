@@ -1,8 +1,8 @@
 /** The Huffman code of HPACK (RFC 7541, Appendix B). */
 
 /**
- * How many bits each byte takes, in base 36. The codes follow: shorter ones come first, and of equal length the lower
- * byte.
+ * The code length of each byte, in base 36. The code is canonical: shorter codes come first, and at equal length the
+ * lower byte.
  */
 const lengths = Array.from(
   [
@@ -13,7 +13,7 @@ const lengths = Array.from(
   ].join(''),
   (digit) => Number.parseInt(digit, 36),
 );
-/** The longest code, of ones alone, ends a text. Its first bits fill up the last byte. */
+/** The longest code, all ones, is EOS. Its first bits pad the last byte. */
 const END_LENGTH = 30;
 
 /** Bytes by length of their code, in the order of the codes. */
@@ -45,7 +45,7 @@ export function huffmanEncoded(text: Uint8Array): Uint8Array {
   return bytes;
 }
 
-/** The text, or null where these bytes are none: a code that does not exist, or a wrong end. */
+/** The decoded bytes, or null for invalid input: an unknown code, or wrong padding. */
 export function huffmanDecoded(bytes: Uint8Array): Uint8Array | null {
   const text: number[] = [];
   let code = 0;

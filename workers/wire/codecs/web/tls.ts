@@ -1,6 +1,4 @@
-/**
- * TLS 1.2 and 1.3 (RFC 5246 and 8446) as anybody sees them on the way: without the keys, what is encrypted is bytes.
- */
+/** TLS 1.2 and 1.3 (RFC 5246 and 8446) as an observer sees them: without the keys, encrypted parts are opaque bytes. */
 import type { Kind, ValueNames } from '../../kinds/kind.ts';
 import { asLong, u16, u24, u32, u8 } from '../../kinds/numbers.ts';
 import { hex, isTable, octets, raw, rawOfSize, text } from '../../kinds/octets.ts';
@@ -23,21 +21,21 @@ import {
   versions,
 } from './tls-names.ts';
 
-/** The version that both agree on, and who encrypts what follows. */
+/** The negotiated version, and which sides have begun to encrypt. */
 type Conversation = { readonly version: '1.2' | '1.3'; readonly encrypted: { readonly [sender in Sender]: boolean } };
 type TlsWire = Wire<Conversation>;
 
 const [CHANGE, ALERT, HANDSHAKE, DATA] = [20, 21, 22, 23] as const;
 const CLIENT_HELLO = 1;
 
-/** Bytes behind their length, which are left out where there are none. */
+/** Length-prefixed bytes, whose field is omitted if they are empty. */
 function optional(wire: Wire, length: string, kind: Kind<number>, name: string): void {
   wire.sized(length, kind, () => {
     if (wire.more(name)) wire.field(name, raw);
   });
 }
 
-/** The first four bytes were once the time; since TLS 1.3 nobody pretends so. */
+/** Before TLS 1.3 the first four bytes were a timestamp. */
 function random(wire: TlsWire, plain: boolean): void {
   if (plain) wire.field('random', rawOfSize(32));
   else {
@@ -48,7 +46,7 @@ function random(wire: TlsWire, plain: boolean): void {
   }
 }
 
-/** Numbers behind their length, in a group of their own. */
+/** A length-prefixed list of numbers, in a group of its own. */
 function numbers<Value extends number | string>(
   wire: Wire,
   length: string,
@@ -63,7 +61,7 @@ function numbers<Value extends number | string>(
   );
 }
 
-/** A way to sign: before TLS 1.3 its two bytes were a hash and a signature. */
+/** A signature scheme. Before TLS 1.3 its two bytes named a hash and a signature algorithm. */
 function algorithm(wire: Wire, parts: boolean): void {
   const start = wire.position;
   wire.field('sig_hash_alg', hex(2), signatures);
@@ -77,7 +75,7 @@ function algorithm(wire: Wire, parts: boolean): void {
 function signatureAlgorithms(wire: Wire): void {
   wire.sized('sig_hash_alg_len', u16, () =>
     wire.group('sig_hash_algs', () => {
-      // Analysers show the parts of the first one alone.
+      // Analysers split only the first algorithm into its parts.
       const start = wire.position;
       wire.repeat('sig_hash_alg', () => algorithm(wire, wire.position === start));
     }),
@@ -151,7 +149,7 @@ function renegotiation(wire: Wire): void {
   );
 }
 
-/** What an extension holds, by its type. `hello` is the type of the message in which it stands. */
+/** The content of each extension type. `hello` is the type of the enclosing handshake message. */
 const extensions: { readonly [type: number]: (wire: Wire, hello: number) => void } = {
   0: serverName,
   10: (wire) =>
@@ -196,7 +194,7 @@ const extensions: { readonly [type: number]: (wire: Wire, hello: number) => void
   65281: renegotiation,
 };
 
-/** What a part holds. Bytes in another form than they should have are told as they are. */
+/** Reads a part with `body`. Malformed bytes are shown raw. */
 function known(wire: Wire, body: (() => void) | undefined): void {
   if (wire.writing && !wire.more('data')) body?.();
   else if ((wire.writing || !body || !wire.attempt(() => wire.before(0, body))) && wire.more('data')) {
@@ -212,7 +210,7 @@ function extension(wire: Wire, hello: number): void {
 }
 
 function extensionList(wire: Wire, hello: number): void {
-  // Old messages end before them.
+  // Old hello messages have no extensions.
   if (!wire.more('Extension') && !wire.writing) return;
   wire.sized('extensions_length', u16, () => wire.repeat('Extension', () => extension(wire, hello)));
 }
@@ -287,7 +285,7 @@ function handshake(wire: TlsWire): void {
 }
 
 function content(wire: TlsWire, type: number): void {
-  // A handshake that is given by its fields is in the clear: the two have begun anew.
+  // A handshake that is given as fields is unencrypted, so the two ends have started a new session.
   if (isTable([wire.given('handshake')].flat()[0])) {
     wire.conversation = { ...wire.conversation, encrypted: { ...wire.conversation.encrypted, [wire.sender]: false } };
   }
@@ -311,7 +309,7 @@ function content(wire: TlsWire, type: number): void {
   }
 }
 
-/** In TLS 1.3 the type of what is encrypted is encrypted too, and "Application Data" says nothing. */
+/** TLS 1.3 encrypts the content type too, so the outer type "Application Data" is meaningless. */
 function message(wire: TlsWire): void {
   const opaque = wire.writing ? wire.more('opaque_type') : wire.conversation.version === '1.3' && wire.peek() === DATA;
   const type = wire.field(opaque ? 'opaque_type' : 'content_type', u8, contentTypes);

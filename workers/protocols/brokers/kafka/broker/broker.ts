@@ -1,4 +1,4 @@
-/** A broker: it leads some partitions and copies others. */
+/** A broker: it leads some partitions and follows others. */
 import type { Json } from '../../../../core/util/json.ts';
 import { emptyTable, tableDifferences, tableGet, tableSet } from '../../../../core/util/table.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';

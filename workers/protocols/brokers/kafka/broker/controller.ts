@@ -48,7 +48,7 @@ export function isActive({ sessions }: BrokerState): boolean {
 export function answeredByRaft(self: Process, state: BrokerState, told: LogNotification): BrokerState {
   switch (told.kind) {
     case 'refused':
-      // Nobody leads yet.
+      // Raft has no leader yet.
       if (told.leader === null) self.setTimer('beat', self.config['retry.backoff.ms'] * MILLISECOND, true);
       return told.ref === WHO ? speak(self, { ...resigned(state), controller: told.leader }) : resigned(state);
     case 'readable':

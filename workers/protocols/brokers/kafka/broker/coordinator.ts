@@ -240,7 +240,7 @@ function completeJoin(self: Process, state: BrokerState, name: string): BrokerSt
   });
 }
 
-// ── What a member of this generation asks ──
+// ── Requests from members of the current generation ──
 
 /** The error with which a member's request is refused, or `NONE`. */
 export function refusal(

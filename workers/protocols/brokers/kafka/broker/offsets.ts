@@ -37,8 +37,8 @@ export function replicatedOffset({ offsets, replicas }: BrokerState, key: string
 }
 
 /**
- * A commit is a record like any other, and is answered when all in-sync replicas have it. One in a transaction counts
- * once that is committed.
+ * An offset commit is an ordinary record, acknowledged once all in-sync replicas have it. A transactional one takes
+ * effect when its transaction commits.
  */
 export function commitOffsets(
   self: Process,
@@ -90,7 +90,7 @@ function commitRefusal(
   return isCompleting && asked.kind === 'OffsetCommit' ? 'REBALANCE_IN_PROGRESS' : 'NONE';
 }
 
-/** A producer's transaction is committed: the offsets that it has written since then count now. */
+/** Applies the offsets that a producer wrote in its transaction, now that the transaction has committed. */
 export function applyTransaction(state: BrokerState, partition: string, producer: number, first: number): BrokerState {
   const log = tableGet(state.replicas, partition)!.log;
   const written = read(log, first, log.end, Infinity).filter(

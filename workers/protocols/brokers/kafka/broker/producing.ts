@@ -23,7 +23,7 @@ function refused(partition: string, error: ErrorName): Result {
   return { partition, error, offset: NOWHERE, end: 0, epoch: NOWHERE };
 }
 
-/** A partition with fewer replicas than `min.insync.replicas` needs all that it has. */
+/** A partition with fewer replicas than `min.insync.replicas` needs all its replicas. */
 function neededOf({ config }: Process, partition: string, { replicas }: Partition): number {
   return Math.min(topicSetting(config, topicOf(partition), 'min.insync.replicas'), replicas.length);
 }
@@ -41,7 +41,7 @@ function invalidity({ config }: Process, topic: string, { bytes, entries }: Batc
   return needsKeys && entries.some(({ key }) => key === '') ? 'INVALID_RECORD' : 'NONE';
 }
 
-/** Appends a batch where this broker leads. */
+/** Appends a batch to a partition that this broker leads. */
 export function appendTo(
   self: Process,
   state: BrokerState,

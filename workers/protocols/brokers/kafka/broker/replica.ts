@@ -18,7 +18,7 @@ export const emptyReplica: Replica = {
 /** The number of batches remembered per producer: as many as it may have in flight (KIP-98). */
 const REMEMBERED = 5;
 
-/** What is remembered of a producer after its next batch. */
+/** The producer's state after this batch. */
 function after(was: Written | undefined, batch: Batch): Written {
   const same = was?.epoch === batch.producerEpoch ? was : undefined;
   if (batch.control) return { epoch: batch.producerEpoch, batches: same?.batches ?? [], first: null };

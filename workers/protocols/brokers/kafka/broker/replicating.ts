@@ -11,7 +11,7 @@ import { emptyReplica, truncated, withBatch } from './replica.ts';
 import type { ResponseBody, Fetched, FetchOf } from '../messages.ts';
 import type { BrokerState, Process, Replica } from '../state.ts';
 
-/** The most that one answer brings (`replica.fetch.response.max.bytes`). */
+/** The maximum size of a fetch response (`replica.fetch.response.max.bytes`). */
 const RESPONSE_MAX = 10_485_760;
 
 /** The partitions that this broker follows, by leader. */
@@ -55,7 +55,7 @@ export function follow(self: Process, state: BrokerState): BrokerState {
   return lines === state.lines && fetchers.length === state.fetchers.length ? state : { ...state, lines, fetchers };
 }
 
-/** The leader's answer: its records are appended as they are, offsets and all. */
+/** Handles the leader's fetch response: its records are appended unchanged, with their offsets. */
 export function replicate(
   self: Process,
   state: BrokerState,
@@ -66,7 +66,7 @@ export function replicate(
   if (!state.fetchers.some((fetcher) => fetcher.leader === from && fetcher.id === id)) return state;
   let { replicas } = state;
   let isChanged = false;
-  // The caption tells an event's first truncation, which should be that of a topic on the stage.
+  // The caption shows an event's first truncation, which should be that of a topic on the stage.
   const ordered = partitions.some(({ diverging }) => diverging)
     ? partitions.toSorted((a, b) => Number(isInternal(a.partition)) - Number(isInternal(b.partition)))
     : partitions;
@@ -128,7 +128,7 @@ function copied(
   return committed === next.highWatermark ? next : { ...next, highWatermark: committed };
 }
 
-/** Where the batches of the epochs up to this one end here. */
+/** The end offset, in this log, of the epochs up to `epoch`. */
 function endOfOwn({ log: { epochs, end } }: Replica, epoch: number): number {
   return epochs.find((entry) => entry.epoch > epoch)?.start ?? end;
 }

@@ -21,8 +21,7 @@ import type { BrokerState, Process, Transaction } from '../state.ts';
 type Of<Kind extends RequestBody['kind']> = Extract<RequestBody, { kind: Kind }>;
 
 /**
- * How often it looks for transactions that take too long
- * (`transaction.abort.timed.out.transaction.cleanup.interval.ms`).
+ * The interval of the check for timed-out transactions (`transaction.abort.timed.out.transaction.cleanup.interval.ms`).
  */
 export const LATE: Nanoseconds = 10 * SECOND;
 

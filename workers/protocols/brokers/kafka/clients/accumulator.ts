@@ -10,7 +10,7 @@ import { BATCH_HEAD, messageEntry, valueBytesOf } from '../records.ts';
 import type { ClientState, ProducerState, Process, Queued } from '../state.ts';
 import { withProducer } from './producer-state.ts';
 
-/** By the metadata, or by the client's own settings until the metadata has the topic. */
+/** From the metadata, or from the client's own settings until the metadata has the topic. */
 export function partitionCount({ config }: Process, { leaders }: ClientState, topic: string): number {
   const known = leaders?.filter(({ partition }) => isOf(topic, partition)).length ?? 0;
   return known > 0 ? known : topicSetting(config, topic, 'partitions');

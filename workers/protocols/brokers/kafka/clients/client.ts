@@ -32,7 +32,7 @@ export function ask(
   return { ...state, lines, pending: [...state.pending, { id, to, at: self.monotonic, until, request }] };
 }
 
-/** The state without the answered request, and that request; undefined if it had been given up. */
+/** The state without the answered request, and that request (undefined if it was abandoned). */
 export function answeredBy(state: ClientState, id: number): readonly [ClientState, Pending | undefined] {
   const asked = state.pending.find((pending) => pending.id === id);
   if (!asked) return [state, undefined];
@@ -106,7 +106,7 @@ export function instanceOf({ config, id }: Process): string {
   return expanded(config['group.instance.id'], id);
 }
 
-/** How a consumer names itself to its coordinator. */
+/** The identity that a consumer sends to its coordinator. */
 export function memberOf(self: Process, { consumes }: ClientState): GroupMember {
   const { generation, member } = consumes!;
   return { group: self.config['group.id'], generation, member, instance: instanceOf(self) };

@@ -33,7 +33,7 @@ export function newReading(partition: string): Reading {
   return { partition, next: null, resets: false, end: 0, ...unknown };
 }
 
-/** The most that one answer brings (`fetch.max.bytes`). */
+/** The maximum size of a fetch response (`fetch.max.bytes`). */
 const RESPONSE_MAX = 52_428_800;
 
 export function withConsumer(state: ClientState, change: Partial<ConsumerState>): ClientState {
@@ -131,7 +131,7 @@ export function fetchedFrom(
 }
 
 /**
- * The leader lacks records that this consumer has read. It goes on at the first offset that differs, whatever
+ * The leader lacks records that this consumer has read. The consumer resumes at the first diverging offset, whatever
  * `auto.offset.reset` says (KIP-320; `SubscriptionState.maybeCompleteValidation`).
  */
 function rewound(self: Process, was: Reading, end: number): Reading {
@@ -154,7 +154,7 @@ export function causeOf({ cause }: Entry): Pick<Notes['broker.deliver'], 'causeO
   return cause ? { causeOrigin: cause.origin, causeNumber: cause.number, causeGroup: cause.group } : {};
 }
 
-/** Retention may have deleted the offset that it wanted. */
+/** Retention may have deleted the offset that the consumer requested. */
 function noteSkipped(self: Process, { partition, start, highWatermark, markers }: Fetched, wanted: number): void {
   const reset = self.config['auto.offset.reset'];
   const offset = reset === 'earliest' ? start : highWatermark;
@@ -186,7 +186,7 @@ function recordsIn({ partition, batches, aborted }: Fetched, from: number, ignor
   });
 }
 
-/** Where nothing is committed, or what was committed is no longer there, `auto.offset.reset` says where to begin. */
+/** Without a committed offset, or with one that is out of range, `auto.offset.reset` chooses the position. */
 function resetPositions(self: Process, before: ClientState): ClientState {
   const lacking = before.consumes!.reading.filter(({ resets }) => resets).map(({ partition }) => partition);
   if (lacking.length === 0) return before;
@@ -225,7 +225,7 @@ export function beginAt(
   return fetchMore(self, withConsumer(state, { reading }));
 }
 
-/** Reads on from another offset, in every partition (`seek`). */
+/** Moves the position in every partition to this offset (`seek`). */
 export function seek(self: Process, state: ClientState, offset: number): ClientState {
   const { reading } = state.consumes!;
   self.note('kafka.seek', { node: self.id, group: self.config['group.id'], offset, partitions: reading.length });

@@ -50,9 +50,9 @@ export function found(self: Process, state: ClientState, node: NodeId | null): C
   return node === null || state.silent.includes(node) ? later(self, state) : withConsumer(state, { coordinator: node });
 }
 
-// ── What `poll` does ──
+// ── The steps of `poll` ──
 
-/** Takes on a new assignment, joins the group where that is due, and asks where to begin in new partitions. */
+/** Applies a new assignment, joins the group if necessary, and fetches the offsets of new partitions. */
 export function updateAssignment(self: Process, before: ClientState): ClientState {
   const state = before.consumes!.reconciles ? reconcile(self, before) : before;
   const { coordinator, phase, rejoins, retryAt } = state.consumes!;
@@ -81,7 +81,7 @@ function joinGroup(self: Process, state: ClientState, coordinator: NodeId): Clie
     instance: instanceOf(self),
     topics: subscriptionOf(config),
     strategy,
-    // The eager sticky assignor owns nothing now, and names what it had.
+    // With the eager sticky assignor the member has revoked everything, so it reports its previous assignment.
     owned: strategy === 'sticky' ? assigned : ownedBy(freed),
     session: config['session.timeout.ms'] * MILLISECOND,
     patience,
@@ -128,7 +128,7 @@ export function close(self: Process, state: ClientState): ClientState {
   return withConsumer(leave(self, letGo(self, commit(self, state), [])), { phase: 'left' });
 }
 
-// ── What the coordinator answers ──
+// ── The coordinator's responses ──
 
 export function joined(
   self: Process,
@@ -194,7 +194,7 @@ export function offsetsKnown(
   return beginAt(self, state, offsets, 'committed');
 }
 
-/** An error that concerns an earlier generation, or comes during a rebalance, says nothing new. */
+/** An error is ignored if it concerns an earlier generation or arrives during a rebalance. */
 export function refusedAs(self: Process, state: ClientState, request: RequestBody, error: ErrorName): ClientState {
   const { phase, generation } = state.consumes!;
   const isCurrent = phase === 'stable' && 'generation' in request && request.generation === generation;
@@ -258,7 +258,7 @@ function sendHeartbeat(self: Process, state: ClientState, generation: number, fo
   if (coordinator === null) return state;
   const member = { ...memberOf(self, state), generation };
   if (isClassic(self)) {
-    // After a session without an answer the consumer looks for another coordinator (`AbstractCoordinator`).
+    // After a session timeout without a response, the consumer seeks another coordinator (`AbstractCoordinator`).
     const waits = Math.max(
       config['session.timeout.ms'] - config['heartbeat.interval.ms'],
       config['heartbeat.interval.ms'],

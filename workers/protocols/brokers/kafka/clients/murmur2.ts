@@ -7,7 +7,7 @@ import { encodeUtf8 } from '../../../../wire/kinds/utf8.ts';
 const SEED = 0x9747b28c | 0;
 const MULTIPLIER = 0x5bd1e995;
 
-/** A whole number of 32 bits, with its sign. */
+/** Returns a signed 32-bit integer. */
 export function murmur2(text: string): number {
   const bytes = encodeUtf8(text);
   const whole = bytes.length & ~3;
@@ -33,12 +33,12 @@ export function hashOfKey(key: string): number {
   return murmur2(key) & 0x7fffffff;
 }
 
-/** The number of the partition in which a key's messages stand. */
+/** The partition number for a key. */
 export function partitionOfKey(key: string, partitions: number): number {
   return hashOfKey(key) % partitions;
 }
 
-/** `String.hashCode` of Java, made positive: by it a group finds its partition of `__consumer_offsets`. */
+/** Java's `String.hashCode`, made positive, picks a group's partition of `__consumer_offsets`. */
 export function partitionOfGroup(group: string, partitions: number): number {
   let hash = 0;
   for (let at = 0; at < group.length; at++) hash = (Math.imul(hash, 31) + group.charCodeAt(at)) | 0;

@@ -1,6 +1,6 @@
 /**
- * The program around a consumer: it calls `poll`, and works on all that it got before it calls `poll` again. Commits,
- * rebalances and `close` happen between two such batches, never within one (`KafkaConsumer.poll`).
+ * The program around a consumer: it calls `poll`, and handles all returned records before it calls `poll` again.
+ * Commits, rebalances and `close` happen between two such batches, never within one (`KafkaConsumer.poll`).
  */
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { Consumed, Handled } from '../../../shared/layers/application.ts';
@@ -34,7 +34,7 @@ function mayPoll(self: Process, { consumes, produces }: ClientState): boolean {
   return produces!.queue.length === 0 || (self.config['enable.auto.commit'] && !closing);
 }
 
-/** The program takes what is there, up to `max.poll.records`. */
+/** Hands the program the buffered records, up to `max.poll.records`. */
 function poll(self: Process, before: ClientState): ClientState {
   if (before.consumes!.closing) return close(self, before);
   const state = commitIfDue(self, pastMarkers(updateAssignment(self, before)));
@@ -54,7 +54,7 @@ function behind(reading: Reading, polled: readonly Taken[]): Reading {
   return last ? { ...reading, position: last.offset + 1, positionEpoch: last.epoch } : reading;
 }
 
-/** The position also passes what the program never sees: transaction markers and aborted records. */
+/** The position also skips transaction markers and aborted records, which the program never sees. */
 function pastMarkers(state: ClientState): ClientState {
   const { reading, fetched } = state.consumes!;
   const lags = ({ partition, next, position }: Reading): boolean =>

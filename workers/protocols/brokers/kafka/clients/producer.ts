@@ -1,4 +1,4 @@
-/** What a program asks of a producer. `accumulator.ts` batches the messages, and `sender.ts` sends the batches. */
+/** The producer's API. `accumulator.ts` batches the messages, and `sender.ts` sends the batches. */
 import { extended } from '../../../../core/util/json.ts';
 import { keyed } from '../../delivery/notes.ts';
 import { gapAfter, keyAt } from '../../workload.ts';
@@ -24,7 +24,7 @@ export function produceNext(self: Process, state: ClientState): ClientState {
   return publish(self, state, keyAt(self.config, state.produces!.sent + 1));
 }
 
-/** @param bytes of its value; null: it has none, and is a tombstone */
+/** @param bytes the size of the value; null for a tombstone */
 export function publish(
   self: Process,
   state: ClientState,
@@ -38,7 +38,7 @@ export function publishTo(self: Process, state: ClientState, topic: string, key:
   return send(self, state, topic, { key }, self.config.messageBytes);
 }
 
-/** What a program writes to `output` for a message that it has handled. */
+/** Publishes a record to `output` for a message that the program has handled. */
 export function publishOutput(self: Process, state: ClientState, { key, origin, number }: Entry): ClientState {
   const { output, messageBytes, 'group.id': group } = self.config;
   return send(self, state, output, { key, cause: { origin: origin!, number: number!, group } }, messageBytes);
@@ -76,7 +76,7 @@ function send(
   return sendReadyBatches(self, after);
 }
 
-/** What `broker.publish` says of how a key picks its partition. */
+/** The arguments of `broker.publish` that show how a key hashes to its partition. */
 function hashed(key: string, partitions: number) {
   return { form: 'hashed', key, hash: hashOfKey(key), partitions, index: partitionOfKey(key, partitions) } as const;
 }

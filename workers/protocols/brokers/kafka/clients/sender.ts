@@ -63,17 +63,15 @@ export function sendReadyBatches(self: Process, before: ClientState): ClientStat
   return byLeader.size > 0 ? sendReadyBatches(self, state) : state;
 }
 
-/**
- * When a batch fails, whether it waits, finds no leader or is in flight (KIP-91; `Sender.getExpiredInflightBatches`).
- */
+/** When a batch expires, whether queued, leaderless or in flight (KIP-91; `Sender.getExpiredInflightBatches`). */
 function deadlineOf(config: Config, { since }: Queued): Nanoseconds {
   const { 'delivery.timeout.ms': timeout, 'linger.ms': linger, 'request.timeout.ms': request } = config;
-  // The default grows to fit the other two (`KafkaProducer.configureDeliveryTimeout`).
+  // The default grows to fit `linger.ms` plus `request.timeout.ms` (`KafkaProducer.configureDeliveryTimeout`).
   const isDefault = timeout === kafkaSettings['delivery.timeout.ms'].default;
   return since + (isDefault ? Math.max(timeout, linger + request) : timeout) * MILLISECOND;
 }
 
-/** `flush` and `close` send what waits for `linger.ms` at once. A program flushes before it commits by itself. */
+/** `flush` and `close` send batches without waiting for `linger.ms`. A program flushes before a manual commit. */
 function isFlushing(self: Process, { stopping, consumes }: ClientState): boolean {
   if (stopping) return true;
   if (!consumes || self.config.output === '' || consumes.polled.length > 0) return false;

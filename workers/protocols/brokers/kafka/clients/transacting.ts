@@ -75,7 +75,7 @@ export function foundForTransactions(self: Process, state: ClientState, node: No
   return later(self, state);
 }
 
-/** Requests that will not be answered. */
+/** Handles requests that will never be answered. */
 export function interrupted(self: Process, before: ClientState, lost: readonly Pending[]): ClientState {
   const { coordinator } = before.produces!;
   const state =

@@ -1,4 +1,4 @@
-/** A scenario as the warnings look at it: the nodes of each role, with their settings. */
+/** A scenario as input for the warnings: the nodes of each role, with their settings. */
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { ProtocolWarning } from '../../../../core/model/protocol.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
@@ -8,7 +8,7 @@ import type { JsonObject } from '../../../../core/util/json.ts';
 import { kafkaSettings } from '../settings.ts';
 import type { Config } from '../state.ts';
 
-/** `given` is what the scenario sets: Kafka treats some defaults otherwise than the same value written out. */
+/** `given`: the explicit settings. Kafka treats some defaults differently from the same value set explicitly. */
 export type Program = { readonly id: NodeId; readonly config: Config; readonly given: JsonObject };
 
 export type Deployment = {

@@ -1,4 +1,4 @@
-/** Set-ups in which something cannot happen, and settings that have no effect where they stand. */
+/** Warnings about set-ups that prevent something, and about settings that have no effect on their node. */
 import type { ProtocolWarning } from '../../../../core/model/protocol.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
 import type { Settings } from '../../../../core/model/setting.ts';
@@ -78,7 +78,7 @@ function ofRoles({ all, servers, consumers, writers }: Deployment): Warnings {
 function ofTopics({ consumers, writers }: Deployment, broker: Config): Warnings {
   const read = consumers.flatMap(({ config }) => subscriptionOf(config));
   const written = writers.map(({ topic }) => topic);
-  // Which topics an application writes is not among Kafka's settings.
+  // Kafka's settings do not name the topics that an application writes.
   const isKnown = writers.every(({ config }) => config.application === '');
   const absent = [...writers, ...consumers]
     .flatMap(topicsOf)

@@ -1,4 +1,4 @@
-/** A broker: how it starts and stops, which handler gets an input, and what it writes to its disk. */
+/** A broker's start and stop, its dispatch of inputs to handlers, and its disk writes. */
 import { SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { emptyTable, tableFrom, tableGet, tableKeys, tableSet, tableValues } from '../../../../core/util/table.ts';
@@ -16,10 +16,10 @@ import { deleteIfUnused, renew, UNUSED } from './queue-expiry.ts';
 import { LOG, resend } from './quorum-queues.ts';
 import { beat, closeIfOverdue, listen, watchDeliveries } from './timeouts.ts';
 
-/** A stopping broker waits at most so long for its last commands, and for a new leader. */
+/** The longest time that a stopping broker waits for its last commands, and for a new leader. */
 const HANDOVER_TIME = 2 * SECOND;
 
-/** What a restart finds of a queue. A quorum queue keeps every message, also a transient one. */
+/** A queue as recovered after a restart. A quorum queue keeps every message, even a transient one. */
 export function queueOnDisk(disk: BrokerDisk | undefined, { name, quorum, durable }: QueueRules): Queue {
   const queue = disk && durable ? tableGet(disk.queues, name) : undefined;
   if (!queue) return emptyQueue(name);
@@ -155,14 +155,14 @@ export function connectionEnded(self: Process, state: BrokerState, node: NodeId,
   );
 }
 
-/** The queues whose clock and limits this node watches: of the replicas, only the leader does, while it is idle. */
+/** The queues whose TTLs and limits this node enforces. For a replicated queue only the leader does, while idle. */
 function watchedQueues(self: Process, state: BrokerState): readonly Queue[] {
   const queues = tableValues(state.queues);
   if (state.peers.size === 0 || (state.leads && state.pending.size === 0)) return queues;
   return queues.filter(({ name }) => !isReplicated(self.config, rulesOf(state, name)!));
 }
 
-/** A lower `max-length` holds at once. A new `message-ttl` holds for messages that come from now on. */
+/** A lower `max-length` applies at once. A new `message-ttl` applies only to later messages. */
 export function followPolicy(self: Process, state: BrokerState): BrokerState {
   return handle(self, state, ({ commands }) => {
     for (const { name } of watchedQueues(self, state)) commands.push({ kind: 'trim', queue: name });

@@ -131,7 +131,7 @@ function suspectDownNodes({ commands }: Turn, state: BrokerState): void {
   }
 }
 
-/** A user can put anything into the log of Raft. */
+/** A user can append arbitrary data to Raft's log. */
 export const isEntry = (data: Json): data is Entry => isObject(data) && 'epoch' in data && isObject(data['command']);
 
 export function hearRaft(turn: Turn, state: BrokerState, told: LogNotification | LeaderChange): BrokerState {
@@ -142,7 +142,7 @@ export function hearRaft(turn: Turn, state: BrokerState, told: LogNotification |
     case 'stepped-down':
       return { ...state, leader: null, leads: false };
     case 'apply':
-      // After a restart Raft begins at its first entry, and the replica where its disk ended.
+      // After a restart Raft replays from its first entry, but the replica resumes from its state on disk.
       if (told.index <= state.progress.applied || !isEntry(told.data)) return state;
       return applyEntry(turn, { ...state, progress: { ...state.progress, applied: told.index } }, told.data);
     case 'refused':

@@ -83,7 +83,7 @@ function consume(turn: Turn, state: BrokerState, key: string, frame: Method<'Con
 const amqpTypeOf = (value: Json): string =>
   typeof value === 'string' ? 'longstr' : typeof value === 'number' ? 'long' : 'bool';
 
-/** @returns the name of what a declaration without arguments says differently, and how */
+/** @returns the name of the property in which a declaration differs from the existing queue, and the difference */
 function differenceOf(known: QueueRules, declared: QueueRules): readonly [string, string] | null {
   if (known.durable !== declared.durable) {
     return ['durable', `received '${declared.durable}' but current is '${known.durable}'`];

@@ -1,4 +1,4 @@
-/** A broker's connections to the other brokers, which stand for Erlang's distribution. */
+/** A broker's connections to the other brokers, which model Erlang distribution. */
 import { SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { tableGet, tableKeys, tableSet } from '../../../../core/util/table.ts';
@@ -33,7 +33,7 @@ function tickOf(self: Process, { definitions, memory }: BrokerState): ClusterFra
   return { kind: 'Tick', queues, alarm: memory.alarm };
 }
 
-/** Tells all brokers which queues live here, and whether memory is short. */
+/** Announces this node's queues and its memory alarm to all brokers. */
 export function announce(self: Process, state: BrokerState, background = false): void {
   for (const node of tableKeys(state.peers)) tell(self, state, node, tickOf(self, state), background);
 }

@@ -9,14 +9,14 @@ import type { BrokerState, Process } from '../state.ts';
 import { announce } from './peers.ts';
 import { isReplicated, rulesOf } from './placement.ts';
 
-/** How the name of a queue's timer begins. */
+/** The prefix of the name of a queue's expiry timer. */
 export const UNUSED = 'unused:';
 
 /** Restarts a queue's expiry timer after a declaration, a `basic.get`, or the loss of a consumer. */
 export function renew(self: Process, rules: QueueRules): void {
   const { name, expires } = rules;
   if (isReplicated(self.config, rules)) return;
-  // No run lasts until a time of months is over.
+  // No run lasts long enough for a TTL of months.
   if (expires !== null && self.monotonic + expires <= TIME_MAX) self.setTimer(`${UNUSED}${name}`, expires);
 }
 

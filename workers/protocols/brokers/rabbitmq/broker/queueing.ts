@@ -1,5 +1,5 @@
 /**
- * What a queue does with a command: it stores, delivers, requeues and drops. A pure function, since every replica of a
+ * Applies a command to a queue, which stores, delivers, requeues and drops. A pure function, since every replica of a
  * quorum queue runs it.
  */
 import type { Note, Notes } from '../../../../core/model/note.ts';
@@ -27,7 +27,7 @@ import {
   type Placed,
 } from './queue.ts';
 
-/** What a command causes outside the queue. `from`: the program that gave the message up. */
+/** A command's effect outside the queue. `from`: the program that gave the message up. */
 export type Outcome =
   | { readonly kind: 'reply'; readonly to: ChannelId; readonly reply: Reply }
   | Note<QueueNoteKey>
@@ -46,7 +46,7 @@ export type Context = {
 
 type Of<Kind extends Command['kind']> = Command & { readonly kind: Kind };
 
-/** A quorum queue gives a consumer without a prefetch at most so many messages. */
+/** A quorum queue's limit of unacknowledged messages for a consumer without a prefetch. */
 const QUORUM_PREFETCH_MAX = 2000;
 /** In a quorum queue, the priorities from this one on are high. */
 const HIGH_PRIORITY = 5;
@@ -248,7 +248,7 @@ function deliver(context: Context, before: Queue): Queue {
   return queue;
 }
 
-/** What expires at this very moment has been offered first: a TTL of 0 allows a delivery at once. */
+/** A message that expires at this instant has been offered first, so a TTL of 0 allows an immediate delivery. */
 function expire(context: Context, before: Queue): Queue {
   let queue = before;
   while (expiryOf(queue) <= context.now) queue = drop(context, queue, headOf(queue)!, 'expired');
@@ -272,7 +272,7 @@ function served(context: Context, queue: Queue, at: number): Queue {
 
 // ── Acknowledgements ──
 
-/** A channel's consumer has one message less. */
+/** Decrements a consumer's count of unacknowledged messages, and unparks it. */
 function relieved(queue: Queue, { by, isFetched }: Held): Queue {
   const at = isFetched ? -1 : queue.consumers.findIndex((consumer) => isSame(consumer, by));
   const consumer = queue.consumers[at];
@@ -327,7 +327,7 @@ function requeue(context: Context, queue: Queue, place: string, { item, by }: He
   return rules.quorum ? put(queue, RETURNED, again) : putAt({ ...queue, dormantUntil: null }, place, again);
 }
 
-/** What consumers had comes back before what was fetched with `basic.get`. */
+/** Consumers' deliveries are requeued before the messages fetched with `basic.get`. */
 function forgetChannels(context: Context, before: Queue, isGone: (channel: ChannelId) => boolean): Queue {
   const returning: (readonly [string, Held])[] = [];
   tableForEach(before.held, (held, place) => isGone(held.by) && returning.push([place, held]));

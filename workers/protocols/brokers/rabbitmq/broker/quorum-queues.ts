@@ -49,7 +49,7 @@ export function resend(self: Process, state: BrokerState): BrokerState {
   return dial(self, state, state.leader);
 }
 
-/** @returns the state that has counted the entry; null for a duplicate, and for an entry behind a gap */
+/** @returns the state with the entry's sequence number recorded; null for a duplicate, or an entry after a gap */
 export function admit(self: Process, state: BrokerState, { node, epoch, sequence }: Entry): BrokerState | null {
   const known = tableGet(state.progress.expected, node);
   const due = !known || known.epoch < epoch ? { epoch, sequence: 0 } : known;

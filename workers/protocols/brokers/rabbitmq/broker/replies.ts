@@ -1,4 +1,4 @@
-/** What a channel does with the replies of queues: it delivers, and confirms what all its queues have stored. */
+/** A channel's handling of its queues' replies: deliveries, and confirms once all queues have stored a message. */
 import { tableFirst, tableGet, tableRemove, tableSet } from '../../../../core/util/table.ts';
 import { unqualified } from '../definitions/names.ts';
 import type { BrokerState, Command, Process, Reply, Subscription } from '../state.ts';

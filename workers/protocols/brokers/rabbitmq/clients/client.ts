@@ -34,7 +34,7 @@ export function startClient(self: Process, { number, produced }: ClientDisk = { 
   return connect(self, state);
 }
 
-/** A graceful stop: the program takes no more work, and exits when it has finished what it has begun. */
+/** A graceful stop: the program takes no more work, and exits once its current work is finished. */
 export function stopClient(self: Process, state: ClientState): ClientState {
   self.clearTimer('publish');
   const stopping = { ...state, isStopping: true };

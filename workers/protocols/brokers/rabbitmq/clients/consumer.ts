@@ -1,4 +1,4 @@
-/** A consumer: one message at a time, unless it has an application; what was delivered meanwhile waits in its line. */
+/** A consumer handles one message at a time, unless it has an application. Other deliveries wait in its `line`. */
 import { extended } from '../../../../core/util/json.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { Consumed } from '../../../shared/layers/application.ts';
@@ -7,12 +7,12 @@ import { say } from './connection.ts';
 import type { ClientState, Config, Content, Message, Process } from '../state.ts';
 import { inTurn, publish, type Draft } from './producer.ts';
 
-/** A consumer's value in a list with one for each consumer. The last one also holds for all after it. */
+/** A consumer's entry in a per-consumer list; the last entry applies to the remaining consumers. */
 export function ownOf({ consumers }: Config, node: string, values: readonly string[]): string {
   return values[Math.min(consumers.indexOf(node), values.length - 1)]!;
 }
 
-/** What a consumer publishes for a message that it has handled: the next step of a pipeline, or the answer to a call. */
+/** The message that a consumer publishes after handling one: the next step of a pipeline, or an RPC reply. */
 export function sequelOf(
   config: Config,
   node: string,
@@ -87,7 +87,7 @@ export function finishWork(self: Process, state: ClientState, at = 0): ClientSta
   return beginWork(self, isOwed && !awaitsConfirm ? say(self, after, said) : after);
 }
 
-/** Such a consumer requeues a delivery when the broker refuses what it has published for it. */
+/** Such a consumer requeues a delivery when the broker nacks the message published for it. */
 export function acknowledgesAfterConfirm(config: Process['config']): boolean {
   return config.confirms && config.acknowledge === 'after-confirm' && !config['no-ack'];
 }

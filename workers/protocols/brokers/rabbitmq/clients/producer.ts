@@ -9,7 +9,7 @@ import { queuesMeantFor } from '../readers.ts';
 import { tagKey } from '../tags.ts';
 import type { ClientDisk, ClientState, Config, Content, Process, Publication } from '../state.ts';
 
-/** What a program says of a new message. */
+/** The fields of a new message that its program chooses. */
 export type Draft = Omit<Content, 'origin' | 'number' | 'bytes'>;
 
 export function publish(
@@ -35,7 +35,7 @@ export function publish(
   return sendWaiting(self, { ...state, number, unsent }, number);
 }
 
-/** The next message of its work. */
+/** Publishes the workload's next message. */
 export function publishNext(self: Process, state: ClientState): ClientState {
   const produced = state.produced + 1;
   planPublish(self, produced);

@@ -1,6 +1,6 @@
 /**
- * Vhosts, exchanges, queues, bindings and policies, from RabbitMQ's definitions file. A value that RabbitMQ would refuse
- * counts as not said; `warnings/file.ts` names it.
+ * Vhosts, exchanges, queues, bindings and policies, from RabbitMQ's definitions file. A value that RabbitMQ would
+ * refuse counts as unset; `warnings/file.ts` names it.
  */
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -18,7 +18,7 @@ export type Source = {
   readonly brokers: readonly NodeId[];
 };
 
-/** What a queue's arguments and policies say; null: nothing. Names are `qualified`, except `deadExchange`. */
+/** A queue's effective arguments and policies; null: unset. Names are `qualified`, except `deadExchange`. */
 export type QueueRules = {
   readonly name: string;
   readonly vhost: string;
@@ -28,7 +28,7 @@ export type QueueRules = {
   readonly quorum: boolean;
   readonly arguments: JsonObject;
   readonly messageTtl: Nanoseconds | null;
-  /** Queue TTL: it is deleted after so long without use. */
+  /** Queue TTL: the queue is deleted after this time without use. */
   readonly expires: Nanoseconds | null;
   readonly maxLength: number | null;
   readonly maxBytes: number | null;
@@ -62,7 +62,7 @@ export type Definitions = {
 
 export const exchangeTypes: readonly string[] = ['direct', 'fanout', 'topic', 'headers'];
 
-/** The lowest of some limits. A negative one stands for no limit. */
+/** The lowest of several limits. A negative value means no limit. */
 export function lowest(limits: readonly (Json | undefined)[]): number | null {
   const said = limits.filter((limit) => typeof limit === 'number');
   const finite = said.filter((limit) => limit >= 0);
@@ -118,7 +118,7 @@ function queueOf(source: Source, declared: JsonObject, policies: readonly Policy
   };
 }
 
-/** A queue that a program declares: the file's policies hold for it as well. */
+/** A queue that a program declares. The file's policies apply to it too. */
 export function declaredQueue(source: Source, declared: JsonObject): QueueRules {
   return queueOf(source, declared, policiesOf(fieldsOf(source.definitions), [nameOf(declared)]));
 }
@@ -153,7 +153,7 @@ function distinct<Named extends { readonly name: string }>(all: readonly Named[]
   return all.filter(({ name }) => !seen.has(name) && seen.add(name));
 }
 
-/** Reads what `rabbitmqctl export_definitions` writes. */
+/** Parses the output of `rabbitmqctl export_definitions`. */
 export function definitionsOf(source: Source): Definitions {
   const file = fieldsOf(source.definitions);
   const [queues, own] = [listOf(file['queues']), listOf(file['exchanges'])];

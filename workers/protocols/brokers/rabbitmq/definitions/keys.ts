@@ -1,4 +1,4 @@
-/** What a queue's arguments (with the prefix `x-`) and policies may say, and which values RabbitMQ takes. */
+/** The keys of queue arguments (with the prefix `x-`) and of policies, and the values that RabbitMQ accepts. */
 import type { Json } from '../../../../core/util/json.ts';
 import { lookUp } from '../../../../core/util/names.ts';
 
@@ -13,7 +13,7 @@ type Key = {
   readonly takes: (value: Json, version: Version) => boolean;
   /** Queues of the other type refuse the argument, and skip a policy that has the key. */
   readonly only?: QueueType;
-  /** Where the key may stand besides the arguments. An operator policy's keys are those of a policy too. */
+  /** The kind of policy that also allows the key. Operator policy keys are valid in user policies too. */
   readonly policy?: 'user' | 'operator';
 };
 

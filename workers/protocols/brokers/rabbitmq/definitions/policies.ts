@@ -60,13 +60,13 @@ export function matches({ vhost, appliesTo, pattern }: Policy, subject: Subject)
   return vhost === subject.vhost && kinds.includes(appliesTo) && pattern !== null && pattern.test(subject.name);
 }
 
-/** A key that keeps the whole policy from holding for a queue of this type. */
+/** A key that makes a queue of this type skip the whole policy. */
 export function foreignKeyOf({ definition }: Policy, { type }: Subject): string | undefined {
   const names = Object.keys(definition).sort();
   return names.find((name) => type !== 'exchange' && isForeign(name, type));
 }
 
-/** The one policy and the one operator policy that hold: of those that match, the ones with the highest priority. */
+/** The matching policy and the matching operator policy with the highest priority. */
 export function policiesFor(policies: readonly Policy[], subject: Subject): { user: JsonObject; operator: JsonObject } {
   const matching = policies
     .filter((policy) => matches(policy, subject) && foreignKeyOf(policy, subject) === undefined)

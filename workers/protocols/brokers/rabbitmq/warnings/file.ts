@@ -1,4 +1,4 @@
-/** What a definitions file says that RabbitMQ would refuse or skip, and what is not simulated. */
+/** Warnings about entries of a definitions file that RabbitMQ would refuse or skip, or that are not simulated. */
 import { isObject, type Json, type JsonObject } from '../../../../core/util/json.ts';
 import { shown } from '../../../../core/util/shown.ts';
 import { limitsOf } from '../broker/limits.ts';

@@ -1,8 +1,8 @@
 import type { ProtocolWarning } from '../../../../core/model/protocol.ts';
 
 /**
- * `code` names the text `warning.rabbitmq-CODE`. `what` is the setting or the name at fault, `where` who has it,
- * and `other` a setting that takes away its effect.
+ * `code` names the text `warning.rabbitmq-CODE`. `what` is the setting or name at fault, `where` its owner, and `other`
+ * a setting that cancels its effect.
  */
 export type Finding = { readonly code: string; readonly what: string; readonly where: string; readonly other?: string };
 

@@ -14,10 +14,10 @@ import type { Config, Request } from '../state.ts';
 import { findingIf, noEffectIf, type Finding } from './finding.ts';
 
 export type Program = { readonly node: NodeId; readonly config: Config; readonly requests: readonly Request[] };
-/** `broker`: the settings of the first one. */
+/** `broker`: the settings of the first broker. */
 type Cluster = { readonly broker: Config; readonly definitions: Definitions };
 
-/** Lists that are used in turn are followed for so many messages. */
+/** The number of messages examined for settings whose values are used in turn. */
 const DRAFTS_MAX = 64;
 
 const vhostOf = ({ config }: Program, { definitions }: Cluster): string => config.vhost || usualVhost(definitions);

@@ -1,4 +1,4 @@
-/** What a user must know about a scenario with RabbitMQ. This file looks at the processes and the brokers' settings. */
+/** Warnings about a RabbitMQ scenario. This file checks the processes and the brokers' settings. */
 import type { ProtocolWarning } from '../../../../core/model/protocol.ts';
 import type { ProcessSpec, Scenario } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';

@@ -13,11 +13,11 @@ import { workloadSettings } from '../../workload.ts';
 import { brokerScenario, groupedIn } from '../build.ts';
 
 type Draft = Omit<Parameters<typeof brokerScenario>[0], 'system' | 'protocol' | 'settings'> & {
-  /** What is set otherwise on some nodes: such as the group to which they belong. */
+  /** Per-node overrides of settings, such as the consumer group. */
   readonly others?: readonly (readonly [node: NodeId, set: JsonObject])[];
   /** Dedicated controllers. */
   readonly controllers?: readonly NodeId[];
-  /** When programs start that are not there from the beginning. */
+  /** The start times of programs that start late. */
   readonly late?: readonly (readonly [node: NodeId, start: Nanoseconds])[];
   readonly requests?: readonly Omit<WorkloadRequest, 'process'>[];
   /** RabbitMQ may do the same job in the place of Kafka. */
@@ -33,7 +33,7 @@ function withControllers(topology: Topology, controllers: readonly NodeId[], bro
   return { ...topology, nodes: [...topology.nodes, ...nodesOf(controllers)], links };
 }
 
-/** Which of the two runs, the work that both are given, and what RabbitMQ's programs do. */
+/** Parameters: the choice of Kafka or RabbitMQ, their common workload, and the settings of RabbitMQ's programs. */
 const forBoth: readonly ParameterDraft[] = [
   { name: 'system', type: 'text', choices: ['kafka', 'rabbitmq'], default: 'kafka', sets: [], exchanges: true },
   ...groupedIn(workloadSettings).map((config) => ({
@@ -46,7 +46,7 @@ const forBoth: readonly ParameterDraft[] = [
   ),
 ];
 
-/** Brokers with a copy of each partition each, unless told otherwise. The first one asks for votes first. */
+/** By default every broker has a replica of every partition. The first broker starts the first election. */
 export function kafkaScenario({
   brokers = three,
   controllers = [],

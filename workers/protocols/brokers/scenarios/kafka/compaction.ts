@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { kafkaScenario } from './build.ts';
 
-/** Of each key only the newest message stays. */
+/** Compaction keeps only the newest message of each key. */
 export const compaction = kafkaScenario({
   id: 'broker-compaction',
   text: {

@@ -44,7 +44,7 @@ export function withOwnSettings(
   return { ...scenario, processes: [...scenario.processes.slice(0, -1), { ...common, nodes: others }, ...specs] };
 }
 
-/** A durable queue, as a definitions file has it. */
+/** A durable queue, in the format of a definitions file. */
 export function queue(name: string, says: JsonObject = {}): JsonObject {
   return { name, durable: true, arguments: says };
 }

@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { handledBy } from '../figures.ts';
 import { queue, rabbitScenario } from './build.ts';
 
-/** A consumer that publishes, before a queue that refuses: when it acknowledges decides whether work is lost. */
+/** A consumer publishes to a queue that refuses messages. The time of its ack decides whether work is lost. */
 export const pipeline = rabbitScenario({
   id: 'broker-rabbitmq-pipeline',
   text: {

@@ -3,7 +3,7 @@ import { happens, noted } from '../../../shared/scenarios/builder.ts';
 import { handledBy } from '../figures.ts';
 import { queue, rabbitScenario } from './build.ts';
 
-/** Calls and answers through two queues. A link fails between an answer's work and its acknowledgement. */
+/** RPC through two queues. A link fails after a call is handled, but before it is acknowledged. */
 export const rpc = rabbitScenario({
   id: 'broker-rabbitmq-rpc',
   text: {

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { binding, queue, rabbitScenario } from './build.ts';
 
-/** One exchange, three queues, and keys that fit some of them. */
+/** One topic exchange, three queues, and routing keys that match some of them. */
 export const topicExchange = rabbitScenario({
   id: 'broker-topic-exchange',
   text: {

@@ -3,7 +3,7 @@ import { queue, rabbitScenario, withOwnSettings } from './build.ts';
 
 const limit = (length: number) => ({ pattern: '^work$', 'apply-to': 'queues', definition: { 'max-length': length } });
 
-/** Two vhosts with the same queue and the same policy; an operator policy holds in one of them. */
+/** Two vhosts with the same queue and the same policy; an operator policy applies in one of them. */
 const shared = rabbitScenario({
   id: 'broker-rabbitmq-vhosts',
   text: {

@@ -10,7 +10,7 @@ export type Write = { readonly by: number; readonly value: number; isLast: boole
 export type Read = {
   readonly by: number;
   readonly value: Json;
-  /** What the transaction had written to this key by then. */
+  /** The values that the transaction had written to this key before the read. */
   readonly own: readonly number[];
   /** Its previous read of this key. */
   readonly previous: Read | null;

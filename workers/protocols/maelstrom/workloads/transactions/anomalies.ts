@@ -7,7 +7,7 @@ import type { Accesses, Read } from './accesses.ts';
 import type { DataType } from './data-types.ts';
 import type { AnomalyName } from './models.ts';
 
-/** What no model of Elle names, and every store forbids. */
+/** Anomalies that none of Elle's models names, but that every store forbids. */
 const STRICTER = ['never-written', 'own-write-missed'] as const;
 const isStricter = (name: string): boolean => STRICTER.some((each) => each === name);
 

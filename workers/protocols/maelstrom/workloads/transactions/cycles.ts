@@ -1,7 +1,7 @@
 /** Finds cycles in the graph of dependencies between transactions. */
 import type { CycleName, Order } from './models.ts';
 
-/** `ww`: `to` overwrote what `from` wrote. `wr`: `to` read it. `rw`: `to` overwrote what `from` read. */
+/** `ww`: `to` overwrote the write of `from`. `wr`: `to` read it. `rw`: `to` overwrote the value that `from` read. */
 export type Dependency = {
   readonly from: number;
   readonly to: number;
@@ -9,7 +9,7 @@ export type Dependency = {
   readonly key?: number;
 };
 
-/** An edge between states of a search, and the dependency for which it stands. */
+/** An edge between states of a search, and the dependency that it represents. */
 type Edge = { readonly from: number; readonly to: number; readonly dependency: Dependency };
 type Graph = readonly (readonly Edge[])[];
 

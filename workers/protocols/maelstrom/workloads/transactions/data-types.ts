@@ -1,4 +1,4 @@
-/** What reads tell of the order of a key's versions. A list holds its whole past; a register tells little. */
+/** Infers a key's version order from reads. A list holds its whole history; a register reveals little. */
 import type { Json } from '../../../../core/util/json.ts';
 import { canonicalText } from '../../../../core/util/canonical.ts';
 import { listOf } from '../answers.ts';
@@ -10,7 +10,7 @@ export type DataType = {
   readonly write: string;
   /** The written values that a read shows, the latest last. */
   valuesOf(read: Read): readonly Json[];
-  /** Whether a read agrees with what its own transaction has read and written before. */
+  /** Whether a read agrees with the earlier reads and writes of its own transaction. */
   agrees(read: Read): boolean;
   /** Two reads that no order of the writes explains. */
   incompatible?(reads: readonly Read[]): readonly [Read, Read] | null;
@@ -41,7 +41,7 @@ export const lists: DataType = {
   },
   successions({ reads, writes }, isCommitted) {
     const seen = [...new Set(listOf(longestOf(reads)?.value))].flatMap((value) => writes.get(value) ?? []);
-    // What no read shows was appended after all that the longest read shows.
+    // Writes that no read shows come after all elements of the longest read.
     const unseen = [...writes.values()].filter((write) => isCommitted(write) && !seen.includes(write));
     return [
       ...seen.map((write, at) => [seen[at - 1] ?? null, write] as const),

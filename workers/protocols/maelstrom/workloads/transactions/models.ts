@@ -1,6 +1,6 @@
 /**
- * What each consistency model forbids, by the names of Adya ("Weak Consistency", 1999) and of Elle (Kingsbury and
- * Alvaro, 2020).
+ * The anomalies that each consistency model forbids, as named by Adya ("Weak Consistency", 1999) and by Elle (Kingsbury
+ * and Alvaro, 2020).
  */
 
 /** Cycles of dependencies. Each kind includes those before it. */

@@ -1,4 +1,4 @@
-/** What senders and receivers do over time: who waits, who works, and what gets lost. */
+/** The activity of senders and receivers over time: waiting, working, and lost messages. */
 import { isNote, type Note } from '../../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
@@ -26,7 +26,7 @@ type Doings = {
   readonly firstSentAt: Nanoseconds;
   readonly lastSentAt: Nanoseconds;
   readonly lost: number;
-  /** How long it has worked: the busiest receiver is the one to look at. */
+  /** The node's total working time, which identifies the busiest receiver. */
   readonly worked: Nanoseconds;
 };
 
@@ -59,7 +59,7 @@ function trim(doings: Draft, nodes: number): void {
   if (doings.points.length > kept) doings.points = doings.points.slice(-kept);
 }
 
-/** Whatever was going on ends now. */
+/** Ends the node's open span. */
 function stop(doings: Draft, time: Nanoseconds): void {
   const last = doings.spans.at(-1);
   if (!last || last.until !== null) return;
@@ -143,7 +143,7 @@ function fallen(event: TapeEvent): readonly NodeId[] {
   return downedBy(event);
 }
 
-/** How many senders are shown, and how many others; where there are more of those, the busiest alone. */
+/** The maximum numbers of senders and of other nodes shown. With more other nodes, only the busiest is shown. */
 const [SENDERS_MAX, OTHERS_MAX] = [2, 2];
 
 function workedBy({ worked, spans }: Doings, time: Nanoseconds): Nanoseconds {

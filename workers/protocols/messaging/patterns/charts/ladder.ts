@@ -9,7 +9,7 @@ import type { Message } from '../state.ts';
 
 export type Ladder = readonly (Omit<LadderPacket, 'down'> & { readonly packet: PacketId; readonly from: NodeId })[];
 
-/** So many of the newest are kept. */
+/** The number of newest packets kept. */
 const KEPT = 120;
 
 function ended(ladder: Ladder, packet: PacketId, ends: number, part: number): Ladder {

@@ -12,7 +12,7 @@ import { awaitingRetry, onTheWay, tallied, type Tally } from '../tally.ts';
 
 const round = (number: number): number => Math.round(number * 100) / 100;
 
-/** @param hasRetries whether the time that is neither transmission nor propagation may hold waits for another attempt */
+/** @param hasRetries whether the delay besides transmission and propagation may include waits for a retry */
 function delaySum({ delivered, delaySum: all, transmissionSum, propagationSum }: Tally, hasRetries: boolean): TextRef {
   const mean = (sum: number): number => round(sum / delivered / MILLISECOND);
   return {

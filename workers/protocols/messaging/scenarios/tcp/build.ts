@@ -11,7 +11,7 @@ import { udpSettings } from '../../udp/settings.ts';
 type Draft = ScenarioBasics & {
   readonly direction?: Partial<LinkDirection>;
   readonly config: JsonObject;
-  /** Settings of TCP that can be chosen before a run, and quantities of the link. */
+  /** The TCP settings and the link settings that can be chosen before a run. */
   readonly parameters: readonly (keyof typeof tcpSettings)[];
   readonly links?: readonly (keyof typeof linkSettings)[];
   /** Whether the same program may use datagrams instead. */

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { socketScenario } from './build.ts';
 
-/** Five writes of one byte, 15 ms apart, on a link of 25 ms: what leaves when. */
+/** Five writes of one byte, 15 ms apart, on a link of 25 ms: shows when each segment leaves. */
 export const hello = socketScenario({
   id: 'message-hello',
   text: {

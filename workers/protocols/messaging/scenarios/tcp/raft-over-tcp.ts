@@ -22,7 +22,7 @@ const parameters: readonly ParameterDraft[] = [
   { sets: [{ protocol: 'tcp', config: 'nagle' }] },
 ];
 
-/** Raft knows nothing of what carries its messages. */
+/** Raft runs unchanged over TCP. */
 export const raftOverTcp = scenarioOf(
   {
     family: 'message',

@@ -45,7 +45,7 @@ const balancing = balanceScenario({
   opening: { time: 40 * MILLISECOND, speed: 0.02, select: 'LB' },
 });
 
-/** The balancer of the other family, with nothing changed but what carries its messages. */
+/** Another family's balancer scenario, with only its transport changed. */
 export const refused: Scenario = {
   ...balancing,
   family: 'message',

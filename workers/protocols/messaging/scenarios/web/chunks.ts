@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { webScenario } from './build.ts';
 
-/** A page that comes into being line by line: its length is known only at its end. */
+/** A page that is generated line by line, so its length is known only at the end. */
 export const chunks = webScenario({
   id: 'message-chunks',
   text: {

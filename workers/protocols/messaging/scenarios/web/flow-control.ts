@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { webScenario } from './build.ts';
 
-/** A film that nobody watches yet: its stream may fill its own window, and that of the connection with it. */
+/** An unread video stream can fill its own flow-control window, and with it the connection's. */
 export const flowControl = webScenario({
   id: 'message-flow-control',
   text: {

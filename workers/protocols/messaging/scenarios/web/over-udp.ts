@@ -6,7 +6,7 @@ import { pageLoad } from './page-load.ts';
 
 const { topology, horizon, opening } = pageLoad;
 
-/** The same page and the same loss: behind a gap TCP stops all streams, and QUIC only the one that it is in. */
+/** The same page and the same loss: TCP blocks all streams, and QUIC only the affected one. */
 export const overUdp = scenarioOf(
   {
     id: 'message-over-udp',

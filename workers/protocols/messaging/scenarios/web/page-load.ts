@@ -6,7 +6,7 @@ import { tcpSettings } from '../../tcp/settings.ts';
 
 const direction = { ...defaultDirection, latency: 25 * MILLISECOND, bandwidth: 10_000_000 };
 
-/** One segment is lost on its way to the browser: whatever stands behind it on the same connection cannot be read. */
+/** One segment is lost on its way to the browser, which blocks all later data on the same connection. */
 export const pageLoad = scenarioOf(
   {
     id: 'message-page-load',

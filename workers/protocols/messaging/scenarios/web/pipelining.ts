@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { webScenario } from './build.ts';
 
-/** The first file is slow to prepare: what is ready behind it has to wait. */
+/** The first file is slow to prepare, so the finished responses behind it have to wait. */
 export const pipelining = webScenario({
   id: 'message-pipelining',
   text: {

@@ -2,7 +2,7 @@ import { noted } from '../../../shared/scenarios/builder.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { webScenario } from './build.ts';
 
-/** The request that every tutorial begins with, and what a server says to it. */
+/** A simple POST of JSON, and the server's responses to it. */
 export const post = webScenario({
   id: 'message-post',
   text: {

@@ -12,10 +12,10 @@ import { tcp } from '../protocol.ts';
 import { joined } from '../receiving.ts';
 import type { Range, Segment } from '../state.ts';
 
-/** Events in which segments come or leave. */
+/** The events in which segments arrive or leave. */
 export const onSegments = ['receive', 'timer', 'told', 'request'] as const;
 
-/** A segment and who is at the other end. */
+/** A segment and the peer at the other end. */
 export type Passing = { readonly peer: NodeId; readonly segment: Segment };
 
 export function received(event: TapeEvent): Passing | null {
@@ -40,7 +40,7 @@ let last: { node: NodeId | null; key: string; initial: number; name: string } = 
   name: '',
 };
 
-/** Names the end at which a segment came, or which it left, and from where the other side counts. */
+/** The key of the connection end at which a segment arrived or left, including the peer's initial sequence number. */
 export function endOf(node: NodeId | null, { peer, segment }: Passing, way: 'came' | 'left'): string {
   const { ports } = segment;
   const other = way === 'came' ? 0 : 1;
@@ -52,7 +52,7 @@ export function endOf(node: NodeId | null, { peer, segment }: Passing, way: 'cam
   return last.name;
 }
 
-/** Ranges of bytes by the end at which they came. */
+/** The received byte ranges, by connection end. */
 export type Arrivals = Table<readonly Range[]>;
 
 const OPENINGS = ['tcp.accept', 'tcp.open'] as const;
@@ -70,7 +70,7 @@ export const withArrival = sharedStep((arrivals: Arrivals, event): Arrivals => {
   return tableSet(arrivals, end, joined(isFirst ? [] : (tableGet(arrivals, end) ?? []), [seq, until]));
 });
 
-/** The first byte that has not come. */
+/** The first byte that has not arrived. */
 export function firstMissing(arrivals: Arrivals, end: string): number {
   const first = tableGet(arrivals, end)?.[0];
   return first?.[0] === 0 ? first[1] : 0;

@@ -1,4 +1,4 @@
-/** What is counted of all connections together. */
+/** Metrics summed over all connections. */
 import { isNote } from '../../../../core/model/note.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Fold } from '../../../../core/model/invariant.ts';

@@ -1,10 +1,10 @@
-/** Where a transfer is known to go differently than on Linux (docs/fidelity.md). */
+/** Warnings for cases in which a transfer is known to differ from Linux (docs/fidelity.md). */
 import type { ProtocolWarning } from '../../../../core/model/protocol.ts';
 import type { ProcessSpec, Scenario } from '../../../../core/model/scenario.ts';
 import { tcp } from '../protocol.ts';
 import { tcpDefaults } from '../settings.ts';
 
-/** What the window field of a SYN can offer. */
+/** The largest window that a SYN can advertise. */
 const FIRST_WINDOW_MAX = 65_535;
 
 function warningsOfTransfer({ config }: ProcessSpec, isLossy: boolean): ProtocolWarning[] {

@@ -1,4 +1,4 @@
-/** How many segments may be on their way: Reno and CUBIC as Linux counts them (RFC 5681, 6937), and Tahoe. */
+/** The congestion window, in segments: Reno and CUBIC as Linux implements them (RFC 5681, 6937), and Tahoe. */
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { afterLoss, afterPause, BETA, followCurve, freshCubic } from './cubic.ts';
 import type { Config, Congestion, Connection, Draft, ConnectionEffects, Undo } from '../state.ts';
@@ -6,18 +6,13 @@ import type { Config, Congestion, Connection, Draft, ConnectionEffects, Undo } f
 /** The smallest threshold, in segments (RFC 5681, equation 4). */
 const THRESHOLD_MIN = 2;
 
-/**
- * Segments that may be on their way before anything was acknowledged (RFC 5681, 3.1, unless another number is wanted).
- */
+/** The initial congestion window in segments (RFC 5681, 3.1, unless `initialWindow` is set). */
 export function initialWindowOf({ initialWindow, segmentBytes }: Config): number {
   if (initialWindow > 0) return initialWindow;
   return segmentBytes > 2190 ? 2 : segmentBytes > 1095 ? 3 : 4;
 }
 
-/**
- * Segments that are on their way. Without selective acknowledgements, each duplicate says that one has left the
- * network.
- */
+/** The number of segments in flight. Without SACK, each duplicate ACK means that one has left the network. */
 export function flyingOf({ sending, congestion }: Connection | Draft): number {
   return Math.max(0, sending.flying - congestion.duplicates);
 }
@@ -35,8 +30,8 @@ export function isSlowStart({ window, threshold }: Congestion): boolean {
 }
 
 /**
- * Half of what is under way (RFC 5681, 3.1), or CUBIC's 70%. Linux takes that share of the window, which it lets grow
- * only where it is used.
+ * Sets `ssthresh` to half of the flight size (RFC 5681, 3.1), or to CUBIC's 70%. Linux takes that share of the window,
+ * which it grows only while the window is used.
  */
 export function lowerThreshold(congestion: Draft['congestion']): void {
   const { window, cubic } = congestion;
@@ -50,7 +45,7 @@ function provenThreshold({ window, threshold }: Congestion): number | null {
   return threshold === null ? null : Math.max(threshold, (window >> 1) + (window >> 2));
 }
 
-/** Remembers the window before a reduction. Tahoe never goes back. */
+/** Remembers the window before a reduction, for an undo. Tahoe never undoes one. */
 function prepareUndo(congestion: Draft['congestion'], { config, now }: ConnectionEffects): void {
   if (config.congestionControl === 'tahoe') return;
   congestion.undo = { window: congestion.window, threshold: provenThreshold(congestion), resentAt: now };
@@ -65,8 +60,8 @@ export function undoReduction(congestion: Draft['congestion'], { window, thresho
 }
 
 /**
- * One segment more for each that was acknowledged; from the threshold on, one more for each window of them (RFC 5681,
- * 3.1), or as CUBIC's curve says.
+ * Grows the window: by one segment per acknowledged segment in slow start; above the threshold by one per window (RFC
+ * 5681, 3.1), or along CUBIC's curve.
  */
 export function grow(draft: Draft, acknowledged: number, now: Nanoseconds): void {
   const { congestion } = draft;
@@ -91,7 +86,7 @@ function isUsed(congestion: Congestion): boolean {
   return congestion.limited || (isSlowStart(congestion) && congestion.window < 2 * congestion.most);
 }
 
-/** After sending: whether it was the window that kept more from being sent. */
+/** After sending, records whether the congestion window was the limit. */
 export function judgeUse({ sending, congestion }: Draft, limited: boolean): void {
   if (sending.una < congestion.judged && !limited && (congestion.limited || sending.flight.length <= congestion.most)) {
     return;

@@ -8,7 +8,7 @@ export const BETA = 717 / 1024;
 /** Segments per cubed second. */
 const C = 0.4;
 
-/** Segments a round trip with which a flow that reduces to `BETA` is as fast as Reno (RFC 9438, 4.3). */
+/** The increase in segments per round trip at which a flow that reduces to `BETA` matches Reno (RFC 9438, 4.3). */
 const ALPHA = (3 * (1 - BETA)) / (1 + BETA);
 
 export const freshCubic: Cubic = { peak: 0, epoch: null, round: null };
@@ -55,7 +55,7 @@ export function followCurve(
   return Math.max(2, cubic.peak === 0 ? Math.min(cost, 20) : cost);
 }
 
-/** The curve stands still while nothing is sent (RFC 9438, 5.8). */
+/** The curve does not advance while the sender is idle (RFC 9438, 5.8). */
 export function afterPause(cubic: Cubic, pause: Nanoseconds): Cubic {
   const { epoch } = cubic;
   return epoch ? { ...cubic, epoch: { ...epoch, plateauAt: epoch.plateauAt + pause } } : cubic;
